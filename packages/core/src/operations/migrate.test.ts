@@ -15,7 +15,7 @@ import { simulatedClock } from "../testing/kit/simulated-clock.ts";
 const HOUR_MS = 3_600_000;
 const { paying, shipping, ...OTHERS } = ORDER_CHART.states;
 
-/** The order's chart as version 2, with other states. */
+/** Version 2 of the order chart, with the given states overridden. */
 const version2 = (states: object, context: object = ORDER_CHART.context) => ({
   ...ORDER_CHART,
   version: "2",
@@ -23,7 +23,7 @@ const version2 = (states: object, context: object = ORDER_CHART.context) => ({
   states: { ...ORDER_CHART.states, ...states },
 });
 
-/** An engine on version 1, and the deployment of a later chart over the same database. */
+/** An engine on version 1, and a function that deploys a later chart on the same database. */
 function bench() {
   const shop = fakeShop();
   const clock = simulatedClock();
@@ -36,7 +36,7 @@ function bench() {
     });
   const first = engineOn(ORDER_CHART, "first");
   const deploy = async (chart: object): Promise<MemoryEngine> => {
-    clock.advance(HOUR_MS / 120); // long enough for the first worker to be gone
+    clock.advance(HOUR_MS / 120); // Long enough for the first worker to count as dead.
     const next = engineOn(chart, `next-${database.charts.rows().length}`);
     await next.runUntilQuiet();
     return next;
@@ -45,7 +45,7 @@ function bench() {
 }
 
 describe("migrating an instance", () => {
-  it("moves it to the current version, its context and timers as they are", async () => {
+  it("moves it to the current version, keeping its context and timers", async () => {
     const { first, deploy, clock } = bench();
     await first.handle(orderEvent("PLACE"));
     const due = (await first.inspect.timers())[0]?.dueAt;
@@ -78,7 +78,7 @@ describe("migrating an instance", () => {
     expect(clock.count()).toBe(0);
   });
 
-  it("is refused when an active state is not there, unless a mapping says where it goes", async () => {
+  it("is refused when an active state no longer exists, unless a mapping replaces it", async () => {
     const { first, deploy } = bench();
     await first.handle(orderEvent("PLACE"));
     const next = await deploy({
@@ -124,7 +124,7 @@ describe("migrating an instance", () => {
     expect((await next.findInstance("order", "o-1"))?.states).toEqual(["sending.away"]);
   });
 
-  it("keeps the call that both versions wait for, and starts the one that is new", async () => {
+  it("keeps a call that both versions wait for, and starts a new one", async () => {
     const { shop, first, deploy, clock } = bench();
     shop.services.chargeCard = () => clock.sleep(HOUR_MS).then(() => "tx");
     await first.handle(orderEvent("PLACE"));
@@ -151,7 +151,7 @@ describe("migrating an instance", () => {
     });
   });
 
-  it("ends the call that the other version does not wait for", async () => {
+  it("cancels a call that the target version does not wait for", async () => {
     const { shop, first, deploy, clock } = bench();
     shop.services.chargeCard = ({ signal }) => clock.sleep(HOUR_MS, signal).then(() => "tx");
     await first.handle(orderEvent("PLACE"));
@@ -162,7 +162,7 @@ describe("migrating an instance", () => {
     expect((await next.inspect.effects())[0]).toMatchObject({ status: "cancelled" });
   });
 
-  it("moves back to an earlier version by name, and only to registered ones [LIM-13]", async () => {
+  it("migrates back to an earlier version by name, and only to registered versions [LIM-13]", async () => {
     const { first, deploy } = bench();
     await first.handle(orderEvent("PLACE"));
     const next = await deploy(version2({}));
@@ -188,7 +188,7 @@ describe("migrating an instance", () => {
 });
 
 describe("a worker without the code of an instance's version", () => {
-  /** Version 2 of the machine no longer has the action that version 1 names. */
+  /** Deploy a version 2 that no longer has the action that version 1 references. */
   async function deployedWithout() {
     const { shop, clock, first } = bench();
     await first.handle(orderEvent("PLACE"));
@@ -211,19 +211,19 @@ describe("a worker without the code of an instance's version", () => {
   const why =
     /^machine 'order' version 1 needs logic that is missing or has changed in this deployment \(states\.\S+: 'keepTotal' is not in logic\.actions\): start a worker with the code of that version, list that version under 'previous', or move the instance with 'sagascope instances migrate'$/;
 
-  it("says which machine and version, and what to do", async () => {
+  it("names the machine and version, and explains what to do", async () => {
     const next = await deployedWithout();
     const report = await operate(next, { kind: "send", event: "SHIPPED" });
     expect(report.refusals).toEqual([expect.stringMatching(why)]);
   });
 
-  it("holds its events until somebody has", async () => {
+  it("holds the instance's events until a worker has the code", async () => {
     const next = await deployedWithout();
     expect(await next.handle(orderEvent("SHIPPED"))).toBe("retry");
     expect(await next.inspect.deliveries()).toMatchObject([{ attempts: 0 }]);
   });
 
-  it("can still cancel it, and move it to a version that it has", async () => {
+  it("can still cancel the instance, or migrate it to an available version", async () => {
     const next = await deployedWithout();
     expect(await operate(next, { kind: "cancel" }, { dryRun: true })).toMatchObject({
       outcome: "processed",

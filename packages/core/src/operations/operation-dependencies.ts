@@ -7,21 +7,21 @@ import type { Project } from "../projects/define-project.ts";
 import type { Route } from "../projects/project.ts";
 import type { FarSides } from "./far-side.ts";
 
-/** What it takes to carry out operators' requests. */
+/** The dependencies for executing operator commands. */
 export interface OperationDependencies {
   readonly env: PlanEnvironment;
   readonly lanes: LaneStore;
   readonly commands: CommandStore;
   readonly charts: ChartStore;
   readonly routes: readonly Route[];
-  /** For the command that verifies a machine. */
+  /** Needed only by the `verify` command. */
   readonly project?: Project;
-  /** For letters of relays and feeds. */
+  /** Replay destinations for dead letters of relays and feeds. */
   readonly farSides: FarSides;
-  /** For imported dead letters. */
+  /** Looks up the source of an imported dead letter. */
   readonly findSource?: (name: string) => OpenSource | undefined;
   readonly keys: SealKeyRing | undefined;
-  /** Make chart versions known to the catalog before planning. */
+  /** Load chart versions into the catalog before planning. */
   readonly prepareCharts: (chartIds: readonly number[]) => Promise<void>;
 }
 

@@ -17,7 +17,7 @@ const LETTER: LetterRecord = {
   occurrences: 1,
 };
 
-/** Whoever parses and writes these anew changes them. */
+/** Texts that would change if they were parsed and serialized again. */
 const TEXTS = [
   '{ "id" :"e1",\n"type":"pay" ,"data":{"n":1.0,"n":2}}',
   '{"id":"e2","data":"\\u00e9 \\ud83d\\ude00 é 😀"}',
@@ -26,7 +26,7 @@ const TEXTS = [
 ];
 
 describe("the original that a replay sends", () => {
-  it.each(TEXTS)("is the one that was sealed, byte by byte: %j [RPL-07]", (text) => {
+  it.each(TEXTS)("is byte-identical to the one that was sealed: %j [RPL-07]", (text) => {
     const sealed = seal(TEST_SEAL_KEYS, Buffer.from(text), LETTER.id);
     const opened = openOriginal({ ...LETTER, sealed }, TEST_SEAL_KEYS);
     expect(opened).toEqual({ kind: "original", text });

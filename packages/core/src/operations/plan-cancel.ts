@@ -16,8 +16,8 @@ import {
 } from "./situation.ts";
 
 /**
- * End an instance where it stands: its snapshot stays, its calls, side effects and timers end with it. No step is taken, so
- * it needs nobody's code: it works where no worker has the chart's version any more.
+ * Terminate an instance in its current state: the snapshot is kept, and its calls, side effects and timers are
+ * cancelled. No step runs and no user code is needed, so this works even if no worker has the chart's version any more.
  */
 export function planCancel(situation: Situation<CancelAction>): InstancePlan {
   const { command, instance, work } = situation;

@@ -12,15 +12,15 @@ import { auditEntry, type ReplayPlan, refusedCommit } from "./plan-replay.ts";
 import { emptyReport, type ReplayReport } from "./replay-report.ts";
 
 /** A call that may have taken effect, and the compensation of its step. */
-interface Undoing {
+interface CompensationTarget {
   readonly runtime: MachineRuntime;
   readonly call: EarlierCall;
   readonly compensation: OutlineCompensation;
 }
 
 /**
- * Replay the dead letter of a saga step with an unknown outcome: call the step's compensation. That call is a side effect, so it
- * runs whatever has become of the saga, and moves nothing. Its success resolves the dead letter.
+ * Replay the dead letter of a saga step with an unknown outcome by calling the step's compensation. The call is a side
+ * effect, so it runs whatever state the saga is in, and does not advance it. Its success resolves the dead letter.
  *
  * @throws {StoreUnavailableError} if the store cannot be reached
  */
@@ -37,7 +37,7 @@ export async function planCompensationReplay(
   if (running?.commandId === command.id) {
     return { report: empty, commit: undefined, isUnderWay: true };
   }
-  const undoing = await loadUndoing(deps, letter, abandoned);
+  const undoing = await loadCompensationTarget(deps, letter, abandoned);
   const findings = [
     ...obstacles(command, letter, running !== undefined),
     typeof undoing === "string" ? finding("Compensation", "refusal", undoing) : resultOf(undoing),
@@ -60,12 +60,12 @@ export async function planCompensationReplay(
   return { report, commit: settleOnly(key, [waits], { effects: [effect], audit }) };
 }
 
-/** @returns the call and its compensation, or why there are none */
-async function loadUndoing(
+/** @returns the call and its compensation, or the reason why they are unavailable */
+async function loadCompensationTarget(
   { env, commands, prepareCharts }: OperationDependencies,
   { consumer: machineId, subject }: LetterRecord,
   { step, revision }: { readonly step: string; readonly revision: number },
-): Promise<Undoing | string> {
+): Promise<CompensationTarget | string> {
   const [call] = await commands.findCalls({ machineId, subject }, [step], revision);
   if (call?.chartId === undefined) return "the instance no longer exists";
   await prepareCharts([call.chartId]);
@@ -80,7 +80,7 @@ async function loadUndoing(
   return `step '${step}' has no compensation in version ${runtime.version}`;
 }
 
-/** What keeps a compensation from being replayed. */
+/** The findings that prevent a compensation from being replayed. */
 export function obstacles(
   { dryRun, reason = "" }: CommandRecord,
   letter: LetterRecord,
@@ -98,7 +98,7 @@ export function obstacles(
   ].filter((found) => found !== false);
 }
 
-function resultOf({ call, compensation: { step, src } }: Undoing): Finding {
+function resultOf({ call, compensation: { step, src } }: CompensationTarget): Finding {
   const what = `the call with idempotency key '${call.idempotencyKey}'`;
   const without = `so '${src}' runs without ${isItem(call) ? "a result" : `context.results.${step}`}`;
   if (call.lateOutput !== undefined) {
@@ -117,12 +117,13 @@ function resultOf({ call, compensation: { step, src } }: Undoing): Finding {
 function compensationCall(
   command: CommandRecord,
   letter: LetterRecord,
-  { runtime, call, compensation: { step, ref, src } }: Undoing,
+  { runtime, call, compensation: { step, ref, src } }: CompensationTarget,
 ): EffectWrite {
   const { machineId, subject, revision, lateOutput, causeEventId, causeDepth } = call;
   const { context, forEach, input } = call.call;
   const results = { ...(context.results as JsonObject), [step]: lateOutput ?? null };
-  // A compensation that ran before the call took effect did nothing, so the one after the late success needs another key.
+  // A compensation that ran before the call took effect was a no-op, so compensating a late success needs a different
+  // idempotency key.
   const purpose = `${ref}/${call.hasSucceededLate ? "late" : "unconfirmed"}`;
   return withQueue(runtime, subject, {
     revision: letter.revision ?? revision,

@@ -17,7 +17,7 @@ import {
 } from "./replay-report.ts";
 import { statusText } from "./status-text.ts";
 
-/** The letter of a service call that gave up, with all that had to be read for it. */
+/** A dead-lettered service call, with everything loaded to plan its replay. */
 export interface EffectReplay {
   readonly command: CommandRecord;
   readonly letter: LetterRecord;
@@ -26,8 +26,9 @@ export interface EffectReplay {
 }
 
 /**
- * Try a service call again that gave up: the instance still waits for it, the idempotency key stays, the tries start over.
- * What follows is not known before the service answers, so a dry run shows both ways, read from the chart.
+ * Retry a dead-lettered service call that the instance is still waiting for. The idempotency key is kept and the
+ * attempt count is reset. The result is unknown until the service responds, so a dry run shows both the success and the
+ * failure branch of the chart.
  */
 export function planEffectReplay(env: PlanEnvironment, replay: EffectReplay): ReplayPlan {
   const { command, letter, effect, instance } = replay;
@@ -116,7 +117,7 @@ function checksOf({ command, effect, instance }: EffectReplay): readonly ReplayC
   ];
 }
 
-/** Where the chart goes when a service answers, and when it fails again. */
+/** The chart's transitions for when the call succeeds, and for when it fails again. */
 export function branchesOf(runtime: MachineRuntime, ref: string): readonly ReplayBranch[] {
   const { graph } = runtime;
   const along = (event: string, when: ReplayBranch["when"]): readonly ReplayBranch[] =>

@@ -19,8 +19,8 @@ type Prepared =
   | { readonly kind: "refused"; readonly why: string };
 
 /**
- * Send an imported message to the consumer that failed, or put it back into its dead-letter queue. The broker confirms before the
- * commit, so a worker that dies in between sends the message twice.
+ * Send an imported message to the consumer that failed, or put it back into its dead-letter queue. The broker confirms
+ * before the commit, so the message is sent twice if the worker dies in between.
  */
 export async function planExternalReplay(
   deps: Dependencies,
@@ -107,7 +107,7 @@ function deliveryOf(
 ): ReportedDelivery {
   const { destination, consumers, message } = redelivery;
   const sent = new Set(message.rawHeaders.map(([name]) => name));
-  // A bulk job would store one more copy of every message.
+  // Omitted in a bulk job, which would otherwise store another copy of every message.
   const isShown = command.dryRun && command.parameters.jobId === undefined;
   return {
     kind: command.kind === "put-back" ? "put-back" : "replay",

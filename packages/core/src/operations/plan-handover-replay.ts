@@ -14,9 +14,9 @@ import { emptyReport, type ReplayReport } from "./replay-report.ts";
 type Found = Extract<FarSide, { readonly kind: "found" }>;
 
 /**
- * Hand the envelope of a relay's, feed's or intake's letter on again, by itself. Nobody can know beforehand what the far side says, so that a dry run
- * looks at everything but that. A real one asks the far side before it commits: if the worker dies in between, the
- * envelope goes out again under its id.
+ * Redeliver the envelope of a relay's, feed's or intake's dead letter on its own. The destination's response cannot be
+ * predicted, so a dry run checks everything else. A real replay delivers before it commits: if the worker dies in
+ * between, the envelope is sent again with the same id.
  */
 export async function planHandoverReplay(
   { env, farSides }: Pick<OperationDependencies, "env" | "farSides">,
@@ -27,7 +27,7 @@ export async function planHandoverReplay(
     return dealtWith({ env }, command, letter);
   }
   const far = await farSides.find(letter);
-  const findings = sumUp(lookAt(command, letter, far), command.force);
+  const findings = sumUp(checkRedelivery(command, letter, far), command.force);
   const base: ReplayReport = {
     ...emptyReport(letter, command.dryRun, env.clock.now()),
     ...findings,
@@ -40,7 +40,7 @@ export async function planHandoverReplay(
   try {
     await far.hand();
   } catch (error) {
-    return handoverFailed({ env, command, letter, far, base }, error);
+    return planFailedRedelivery({ env, command, letter, far, base }, error);
   }
   const done: Settlement[] = [
     { kind: "command-finished", commandId: command.id, status: "done", result: processed },
@@ -50,7 +50,7 @@ export async function planHandoverReplay(
   return { report: processed, commit };
 }
 
-/** Of many letters, one that somebody else dealt with meanwhile is not handed on once more, forced or not. */
+/** In a bulk job, a dead letter that has been resolved in the meantime is not delivered again, even with `force`. */
 export function dealtWith(
   { env }: Pick<OperationDependencies, "env">,
   command: CommandRecord,
@@ -68,17 +68,21 @@ export function dealtWith(
   return { report, commit: settle(letter, [finished], command, "duplicate", {}) };
 }
 
-function lookAt(command: CommandRecord, letter: LetterRecord, far: FarSide): readonly Finding[] {
+function checkRedelivery(
+  command: CommandRecord,
+  letter: LetterRecord,
+  destination: FarSide,
+): readonly Finding[] {
   const name = letter.source === "intake" ? "Message" : "Destination";
   const needsReason = !command.dryRun && (command.reason ?? "").trim() === "";
   return [
     ...(needsReason ? [finding("Reason", "refusal", "a reason is required")] : []),
-    far.kind === "none"
-      ? finding(name, "refusal", far.why)
+    destination.kind === "none"
+      ? finding(name, "refusal", destination.why)
       : finding(
           name,
           "fine",
-          far.detail ?? `goes to ${far.name}, which a dry run does not contact`,
+          destination.detail ?? `goes to ${destination.name}, which a dry run does not contact`,
         ),
     ...(letter.resolvedAt === undefined
       ? []
@@ -100,8 +104,14 @@ interface Failed {
   readonly base: ReplayReport;
 }
 
-/** An outage of the far side is not the envelope's fault; anything else is one more occurrence of its letter. */
-function handoverFailed({ env, command, letter, far, base }: Failed, thrown: unknown): ReplayPlan {
+/**
+ * A destination outage is not the envelope's fault, so the replay is refused. Any other error counts as another
+ * occurrence of the dead letter.
+ */
+function planFailedRedelivery(
+  { env, command, letter, far, base }: Failed,
+  thrown: unknown,
+): ReplayPlan {
   const record = toErrorRecord(thrown, {
     attempt: 1,
     at: env.clock.now(),

@@ -28,7 +28,7 @@ import { type InstancePlan, refusedPlan, type Situation } from "./situation.ts";
 import { unknownVersion } from "./unknown-version.ts";
 
 /**
- * Read what a request about an instance needs, and plan it. Nothing is written.
+ * Load the data for a command on an instance, and plan it. Nothing is written.
  *
  * @throws {StoreUnavailableError} if the store cannot be reached
  */
@@ -45,12 +45,12 @@ export async function planInstanceCommand(
   if (instance === undefined) {
     return refuse(deps, command, kind, `machine '${machineId}' has no instance '${subject}'`);
   }
-  // After the instance, so that a step in between is found out when the plan is committed.
+  // Read after the instance, so that a step between the two reads causes a revision conflict at commit.
   const work = await deps.commands.findWork(key);
   await deps.prepareCharts([instance.chartId]);
   const lookup = deps.env.machines.version(machineId, instance.chartId);
   const situation = { env: deps.env, command, instance, lookup, work };
-  // A second execution of a request whose call is under way has nothing to add.
+  // A repeated execution does nothing while the call that this command started is in flight.
   if (
     work.calls.some(({ commandId, status }) => commandId === command.id && status === "pending")
   ) {
@@ -97,7 +97,7 @@ async function planAction(
   }
 }
 
-/** @returns the action, or what is wrong with it */
+/** @returns the action, or a validation error message */
 function actionOf(command: CommandRecord, kind: InstanceActionKind): InstanceAction | string {
   try {
     const { jobId: _job, ...parameters } = command.parameters;

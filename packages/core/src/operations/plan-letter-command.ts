@@ -24,7 +24,7 @@ import { emptyReport } from "./replay-report.ts";
 import type { ReplayTarget } from "./replay-target.ts";
 
 /**
- * Read what a request about a dead letter needs, and plan it. Nothing is written.
+ * Load the data for a command on a dead letter, and plan it. Nothing is written.
  *
  * @throws {StoreUnavailableError} if the store cannot be reached
  */
@@ -59,7 +59,7 @@ function refuse(
   return { report, commit: refusedCommit(command, letter, report) };
 }
 
-/** Close a letter without a replay: somebody dealt with it another way, and says how. */
+/** Resolve a dead letter without a replay. The operator handled it another way, and the reason records how. */
 function planResolution(
   { env }: OperationDependencies,
   command: CommandRecord,
@@ -175,7 +175,7 @@ function selectsOtherInstance(
   return keyFrom !== undefined && instanceKeyOf(original.text, keyFrom) !== letter.subject;
 }
 
-/** The bytes a replay sends: the sealed original, or what is left of it. */
+/** The bytes that a replay sends: the sealed original or, failing that, the redacted form. */
 export function openOriginal(letter: LetterRecord, keys: SealKeyRing | undefined): ReplayOriginal {
   if (letter.source === "state") {
     return {
@@ -202,7 +202,10 @@ function redactedForm(letter: LetterRecord, why: string): ReplayOriginal {
   }
 }
 
-/** Back to the machine that gave it up; a type no route took goes where a route takes it by now. */
+/**
+ * A replay goes to the machine that dead-lettered the envelope. An envelope that had no route goes to the machine that
+ * its type is now routed to.
+ */
 function targetOf(letter: LetterRecord, deps: ReplayDependencies): ReplayTarget {
   const routes = deps.routes.filter(
     ({ topic, type }) => topic === letter.topic && type === letter.eventType,

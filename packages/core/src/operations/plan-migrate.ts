@@ -37,15 +37,16 @@ import { isRaise } from "./turnover.ts";
 
 /** The chart versions that an instance is moved between. */
 export interface Migration {
-  /** The chart it runs on, whether or not this worker has code for it. */
+  /** The instance's current chart, whether or not this worker has code for it. */
   readonly own: { readonly record: ChartRecord; readonly chart: Chart } | undefined;
-  /** The version to move to, compiled, or why there is none. */
+  /** The compiled target version, or the reason why it is unavailable. */
   readonly target: MachineLookup;
 }
 
 /**
- * Move a running instance to another version of its chart: its states by name or by a mapping, its context with the initial values of added fields. Calls
- * and timers that both versions have go on, those that only the old one has end, those that only the new one has begin.
+ * Move a running instance to another version of its chart. States are matched by name or by a mapping, and added
+ * context fields get their initial values. Calls and timers in both versions continue, those only in the old version
+ * are cancelled, and those only in the new version are started.
  */
 export function planMigrate(
   situation: Situation<MigrateAction>,
@@ -77,7 +78,7 @@ export function planMigrate(
     if (actors?.problems.length)
       return refusedPlan(command, { ...base, refusals: actors.problems });
     const standing = standingWorkOf(runtime.compiled, actors?.snapshot ?? moved.snapshot);
-    const turnover = turnoverOf(situation, own.chart, runtime, standing);
+    const turnover = workChangesOfMigration(situation, own.chart, runtime, standing);
     const refusals = interruptedLists(turnover);
     if (refusals.length > 0) return refusedPlan(command, { ...base, refusals });
     const restoration = {
@@ -105,7 +106,7 @@ export function planMigrate(
   }
 }
 
-/** Undefined between two JSON charts. */
+/** Migrate an XState actor tree. Returns undefined if both versions are JSON charts. */
 function movedActors(
   { instance, work }: Situation,
   chart: Chart,
@@ -138,14 +139,14 @@ function targetFinding({ instance }: Situation, target: MachineLookup): Finding 
     : finding("Version", "fine", `to version ${version}`);
 }
 
-/** A chart may change without a new name: then its number tells the two apart. */
+/** A chart can change without a new version name; the chart id then distinguishes the two. */
 function namesOf({ record }: NonNullable<Migration["own"]>, { version, chartId }: MachineRuntime) {
   return record.version === version
     ? { from: `${version} (chart ${record.id})`, to: `${version} (chart ${chartId})` }
     : { from: record.version, to: version };
 }
 
-function turnoverOf(
+function workChangesOfMigration(
   { instance, work }: Situation,
   chart: Chart,
   runtime: MachineRuntime,
@@ -166,7 +167,8 @@ function turnoverOf(
     isRaise(timer) || standing.timers.some(({ ref }) => ref === timer.ref);
   return {
     starts: standing.declared
-      // A call that the old version had as well and that is not open any more has ended before.
+      // A call that the old version also declared and that is no longer open has already finished, so it is not started
+      // again.
       .filter(({ id }) => !isKept(id) && (isOpen(id) || !before.calls.has(id)))
       .map(({ id: ref, src, input = null }) => ({
         kind: "invoke",
@@ -196,14 +198,14 @@ function interruptedLists({ ends }: Turnover): readonly string[] {
     );
 }
 
-/** What the new snapshot waits for. */
+/** The new snapshot's `children`: the calls that it waits for. */
 function childrenOf({ keeps, starts }: Turnover): JsonObject {
   const invokes = [...keeps.filter(({ kind }) => kind === "invoke"), ...starts];
   const entries = invokes.map(({ ref, src }) => [ref, { src, snapshot: { status: "active" } }]);
   return Object.fromEntries(entries);
 }
 
-/** A context function needs the input of a start, so a migration cannot take added fields from it. */
+/** A context function needs the start input, so a migration cannot use it to compute added fields. */
 function computedContextWarnings(
   compiled: CompiledMachine,
   snapshot: JsonObject,
@@ -222,7 +224,10 @@ function computedContextWarnings(
   });
 }
 
-/** The contexts of a start whose input is the instance's context, which usually holds its input. Used only to name fields. */
+/**
+ * The contexts from a trial start that uses the instance's context as input, because the context usually contains the
+ * original input. Used only to name missing fields.
+ */
 function trialContexts(
   compiled: CompiledMachine,
   { context }: JsonObject,

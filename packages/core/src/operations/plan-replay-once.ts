@@ -16,14 +16,15 @@ import { auditEntry, type ReplayPlan } from "./plan-replay.ts";
 import { destinationOf } from "./prepare-redelivery.ts";
 import { emptyReport, type ReplayReport } from "./replay-report.ts";
 
-/** The resolution of a dead letter whose message was sent by the replay of another. */
+/** The resolution of a dead letter whose message was sent by another dead letter's replay. */
 const COVERED = "covered";
-/** About five seconds in all. After that the command stays claimed, and runs again when its lease ends. */
+/** About five seconds in total. After that the command stays claimed, and runs again when its lease expires. */
 const RESERVE_DELAYS_MS = [10, 20, 40, 80, 150, 300, 600, 1_000, 1_000, 1_000, 1_000];
 
 /**
- * Replay an imported dead letter. Where a replay reaches every consumer, a message that failed in several is sent once: one command
- * at a time holds it, and that command's commit resolves all of its dead letters.
+ * Replay an imported dead letter. If a replay reaches every consumer, a message that failed in several consumers is
+ * sent only once: one command at a time reserves the message, and that command's commit resolves all of its dead
+ * letters.
  */
 export async function planReplayOnce(
   deps: OperationDependencies,
@@ -65,7 +66,7 @@ async function findMessageKey(
   const source = { name: letter.consumer, queue, keys, store };
   await ensureMessageKeys(source);
   const read = async () => (await commands.findLetter(letter.id))?.messageKey;
-  // A worker of the previous release may have imported it since.
+  // A worker of the previous release may have imported it, without a key, after `ensureMessageKeys` ran.
   return letter.messageKey ?? (await read()) ?? backfillMessageKeys(source).then(read);
 }
 
@@ -81,7 +82,10 @@ async function reserve(
   return false;
 }
 
-/** Whether both would go to the same destination on the same broker. Only equal URLs show that two sources share a broker. */
+/**
+ * Whether both dead letters would be sent to the same destination on the same broker. Two sources count as sharing a
+ * broker only if their URLs are equal.
+ */
 function isSameSend(deps: OperationDependencies, one: LetterRecord, other: LetterRecord): boolean {
   const [first, second] = [one, other].map((letter) => {
     const open = deps.findSource?.(letter.consumer);
@@ -91,13 +95,16 @@ function isSameSend(deps: OperationDependencies, one: LetterRecord, other: Lette
       const { to } = destinationOf(open, stored.message, stored.origin.failedIn);
       return `${open.source.url ?? open.source.name}\0${to}`;
     } catch {
-      return undefined; // its own replay would be refused
+      return undefined; // Its own replay would be refused.
     }
   });
   return first !== undefined && first === second;
 }
 
-/** A slow consumer's failure of the original may be imported after the replay, which that consumer receives as well. */
+/**
+ * A slow consumer's failure of the original message may be imported after the replay was sent. That consumer also
+ * receives the replay, so the message is not sent again.
+ */
 function isCoveredAlready(
   { keys }: OperationDependencies,
   command: CommandRecord,

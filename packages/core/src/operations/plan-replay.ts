@@ -11,27 +11,27 @@ import type { LetterEdit } from "./edited-original.ts";
 import { emptyReport, type ReplayOutcome, type ReplayReport } from "./replay-report.ts";
 import type { ReplayTarget } from "./replay-target.ts";
 
-/** An envelope's letter to be replayed, with all that had to be read for it. */
+/** An envelope's dead letter, with everything loaded to plan its replay. */
 export interface EnvelopeReplay {
   readonly command: CommandRecord;
   readonly letter: LetterRecord;
   readonly original: ReplayOriginal;
   /** Undefined if there is no original. */
   readonly decoded: DecodedEnvelope | undefined;
-  /** Where the envelope goes: the machine that gave it up, or the one a route names by now. */
+  /** The machine that dead-lettered the envelope, or the machine that its type is now routed to. */
   readonly target: ReplayTarget;
   readonly instance: InstanceRecord | undefined;
   readonly receipt: { readonly fingerprint: string } | undefined;
   readonly dedup: Dedup;
-  /** What was changed in the envelope before it goes. */
+  /** The edit applied to the envelope before the replay. */
   readonly edit?: LetterEdit;
 }
 
-/** What a replay says and, if it is a real one, writes. */
+/** A replay's report and, for a real replay, its commit. */
 export interface ReplayPlan {
   readonly report: ReplayReport;
   readonly commit: StepCommit | undefined;
-  /** The request was carried out before and waits for its call: there is nothing to answer yet. */
+  /** The command was already executed and is waiting for its service call, so there is no result yet. */
   readonly isUnderWay?: true;
 }
 
@@ -45,8 +45,8 @@ const OUTCOMES: Readonly<Record<Plan["outcome"], ReplayOutcome>> = {
 };
 
 /**
- * Run a letter's envelope through the pipeline that production runs, on today's chart and snapshot. A dry run is this
- * function without its commit. One try only: a replay that fails again is one more occurrence of its letter.
+ * Run a dead letter's envelope through the production planner, on the current chart and snapshot. A dry run is the same
+ * plan without its commit. There is a single attempt: a replay that fails adds an occurrence to its dead letter.
  */
 export function planEnvelopeReplay(env: PlanEnvironment, replay: EnvelopeReplay): ReplayPlan {
   const { command, letter, original, decoded, target } = replay;
@@ -86,7 +86,8 @@ export function planEnvelopeReplay(env: PlanEnvironment, replay: EnvelopeReplay)
   // A job's successful replay reports only its outcome: the step is in the instance's history, and describing it again is expensive.
   const isRoutine =
     !command.dryRun && command.parameters.jobId !== undefined && plan.outcome === "processed";
-  // Node 20 copies fields that override a spread slowly, and a bulk replay does this for every dead letter.
+  // `Object.assign` because Node 20 is slow at overriding fields after a spread, and a bulk replay does this for every
+  // dead letter.
   const report: ReplayReport = Object.assign(
     base,
     checks,
@@ -104,13 +105,13 @@ export function planEnvelopeReplay(env: PlanEnvironment, replay: EnvelopeReplay)
   return { report, commit: realCommit(replay, plan, report) };
 }
 
-/** As much of a letter as names it. */
-type LetterName = Pick<LetterRecord, "id" | "consumer" | "subject" | "envelopeId">;
+/** The fields that identify a dead letter. */
+type LetterIdentity = Pick<LetterRecord, "id" | "consumer" | "subject" | "envelopeId">;
 
-/** A refused real replay is kept in the audit too; a refused dry run only answers. */
+/** A refused real replay is audited; a refused dry run only returns its report. */
 export function refusedCommit(
   command: CommandRecord,
-  letter: LetterName,
+  letter: LetterIdentity,
   report: ReplayReport,
 ): StepCommit | undefined {
   if (command.dryRun) return undefined;
@@ -160,7 +161,10 @@ function realCommit(replay: EnvelopeReplay, plan: Plan, report: ReplayReport): S
   };
 }
 
-/** An edited envelope is an event of its own: it is recorded, on a topic that nobody takes, since one machine alone is to have it. */
+/**
+ * An edited envelope is a new event, so it is recorded. Its topic has no subscribers, because only the replay's target
+ * machine should receive it.
+ */
 function recordOf({ edit, letter }: EnvelopeReplay, report: ReplayReport): StepCommit["events"] {
   if (edit === undefined) return [];
   const revision = (report.before?.revision ?? 0) + 1;
@@ -171,10 +175,10 @@ function resolutionOf({ edit }: EnvelopeReplay): string {
   return edit === undefined ? "replayed" : "replayed edited";
 }
 
-/** What the audit keeps of how a replay ended. */
+/** The audit entry for a replay's outcome. */
 export function auditEntry(
   command: CommandRecord,
-  letter: LetterName,
+  letter: LetterIdentity,
   outcome: string,
   detail: JsonObject,
 ): StepCommit["audit"][number] {

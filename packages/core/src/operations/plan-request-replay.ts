@@ -18,7 +18,7 @@ import { auditEntry, type ReplayPlan, refusedCommit } from "./plan-replay.ts";
 import { emptyReport, type ReplayReport } from "./replay-report.ts";
 
 /** A compensating command, ready to publish. */
-interface Undoing {
+interface CompensatingCommand {
   readonly runtime: MachineRuntime;
   readonly instance: InstanceRecord;
   readonly request: ChartRequest;
@@ -44,7 +44,12 @@ export async function planRequestReplay(
 ): Promise<ReplayPlan> {
   const { env } = deps;
   const key = { machineId: letter.consumer, subject: letter.subject };
-  const undoing = await loadUndoing(deps, key, id.step, withUsableData(original, letter));
+  const undoing = await loadCompensatingCommand(
+    deps,
+    key,
+    id.step,
+    withUsableData(original, letter),
+  );
   const findings = [
     ...obstacles(command, letter, false),
     typeof undoing === "string" ? finding("Compensation", "refusal", undoing) : describe(undoing),
@@ -83,7 +88,10 @@ export async function planRequestReplay(
   return { report, commit: settleOnly(key, settlements, { events, audit }) };
 }
 
-/** Without a seal key only the masked reply is stored, which is as good as the original if its data has no mask. */
+/**
+ * Without a seal key only the masked reply is stored. It is equivalent to the original if nothing in its data was
+ * masked.
+ */
 function withUsableData(original: ReplayOriginal, { redactedPaths }: LetterRecord): ReplayOriginal {
   const isMasked = redactedPaths.some((path) => path === "" || /^\/data(\/|_base64$|$)/.test(path));
   return original.kind === "redacted" && !isMasked
@@ -91,13 +99,13 @@ function withUsableData(original: ReplayOriginal, { redactedPaths }: LetterRecor
     : original;
 }
 
-/** @returns the command, or why there is none */
-async function loadUndoing(
+/** @returns the compensating command, or the reason why it is unavailable */
+async function loadCompensatingCommand(
   { env, lanes, prepareCharts }: OperationDependencies,
   key: Pick<InstanceRecord, "machineId" | "subject">,
   step: string,
   original: ReplayOriginal,
-): Promise<Undoing | string> {
+): Promise<CompensatingCommand | string> {
   const instance = (await lanes.load([key], [])).instance(key);
   if (instance === undefined) return "the instance no longer exists";
   await prepareCharts([instance.chartId]);
@@ -109,7 +117,7 @@ async function loadUndoing(
   );
   if (request === undefined)
     return `step '${step}' has no compensation in version ${runtime.version}`;
-  // A masked reply is not a result: its masks would be sent to the service.
+  // A masked reply cannot be used as a result, because its masks would be sent to the service.
   const hasResult = original.kind === "original";
   const lost = original.kind === "redacted" ? original.why : undefined;
   const context = cloneJson((instance.snapshot as { readonly context: JsonObject }).context);
@@ -125,7 +133,7 @@ async function loadUndoing(
   }
 }
 
-/** Runs the action that sets the command's data in the saga itself. */
+/** Compute the command's data by running the same action that the saga would. */
 function dataOf(
   { compiled }: MachineRuntime,
   { dataField }: ChartRequest,
@@ -136,7 +144,7 @@ function dataOf(
   return toJsonValue(change[dataField]);
 }
 
-function describe({ request, hasResult, lost }: Undoing): Finding {
+function describe({ request, hasResult, lost }: CompensatingCommand): Finding {
   const { step, command, service, success } = request;
   if (lost !== undefined) {
     const detail = `the late result has masked fields (${lost}), so '${command}' would be sent to ${service} without context.results.${step}`;

@@ -17,13 +17,15 @@ import { causeOf, donePlan, type InstancePlan, type Situation } from "./situatio
 
 /** A call to be made in the new revision. */
 export interface StartedCall extends PlannedEffect {
-  /** The earlier call that it takes the place of: it is led to by the same envelope. */
+  /** The earlier call that this one replaces, and whose causing envelope it inherits. */
   readonly earlier?: EarlierCall;
-  /** Ask the service for the same once more, so that it can tell; otherwise it is asked anew. */
+  /**
+   * Reuse the earlier idempotency key, so that the service can detect the repeat. Otherwise the call gets a new key.
+   */
   readonly keepsKey: boolean;
 }
 
-/** Which of the calls and timers that are open end, go on, or begin. */
+/** Which calls and timers a restoration cancels, keeps or starts. */
 export interface Turnover {
   readonly starts: readonly StartedCall[];
   readonly ends: readonly OpenCall[];
@@ -33,25 +35,25 @@ export interface Turnover {
   readonly keepsTimers: readonly TimerRecord[];
 }
 
-/** A snapshot that an instance is put into, in place of a step. */
+/** A snapshot that is written to an instance directly, without a step. */
 export interface Restoration {
   readonly runtime: MachineRuntime;
   readonly snapshot: JsonValue;
   readonly standing: StandingWork;
-  /** What the timeline calls it. */
+  /** The event name shown in the timeline. */
   readonly event: string;
-  /** Where it is known; otherwise it follows from the states. */
+  /** Derived from the states if absent. */
   readonly phase?: InstancePhase;
   readonly turnover: Turnover;
-  /** Letters that this deals with, besides those of calls that end. */
+  /** Dead letters to resolve, in addition to those of cancelled calls. */
   readonly letters: readonly LetterRecord[];
-  /** How all of them are resolved. */
+  /** The resolution recorded on all of these dead letters. */
   readonly resolution: string;
 }
 
 /**
- * Put an instance into a snapshot as a new revision: history is never rewritten. No action runs, since no state is entered,
- * and nothing is published but the command of a request that is awaited again.
+ * Write a snapshot to an instance as a new revision; history is never rewritten. No state is entered, so no action
+ * runs, and nothing is published except the command of a request that is awaited again.
  */
 export function planRestoration(
   situation: Situation,
@@ -126,23 +128,29 @@ function commitOf(
     ...commit,
     ...(commit.instance === undefined ? {} : { instance: { ...commit.instance, ...known } }),
     ...(commit.history === undefined ? {} : { history: { ...commit.history, ...known } }),
-    effects: commit.effects.map((effect) => ({ ...effect, ...heritage(starts.get(effect.ref)) })),
+    effects: commit.effects.map((effect) => ({
+      ...effect,
+      ...inheritedFields(starts.get(effect.ref)),
+    })),
     deadLetters: [...commit.deadLetters, ...droppedEventLetters(situation, restoration)],
   };
 }
 
-/** The items of a `forEach` go on with their group, although the chart does not declare them. */
+/** The items of a `forEach` are kept if their group is kept, although the chart does not declare them. */
 function keepingItems(turnover: Turnover): Turnover {
   const kept = new Set<unknown>(turnover.keeps.map(({ id }) => id));
-  const goesOn = ({ call }: OpenCall) => kept.has(call.forEach?.groupId);
+  const isKeptItem = ({ call }: OpenCall) => kept.has(call.forEach?.groupId);
   return {
     ...turnover,
-    keeps: [...turnover.keeps, ...turnover.ends.filter(goesOn)],
-    ends: turnover.ends.filter((call) => !goesOn(call)),
+    keeps: [...turnover.keeps, ...turnover.ends.filter(isKeptItem)],
+    ends: turnover.ends.filter((call) => !isKeptItem(call)),
   };
 }
 
-/** Deferred events that the restored snapshot lacks. Those of an instance that has ended are dead letters already. */
+/**
+ * Dead letters for deferred events that the restored snapshot lacks. Those of a finished instance are already dead
+ * letters.
+ */
 function droppedEventLetters(
   { env, instance }: Situation,
   { runtime, snapshot }: Restoration,
@@ -156,14 +164,14 @@ function droppedEventLetters(
   return unusedEventLetters(env, runtime, positionOf(instance), dropped, why);
 }
 
-/** What a call takes over from the one in whose place it is made. */
-function heritage(call: StartedCall | undefined): Partial<StepCommit["effects"][number]> {
+/** The fields that a call inherits from the earlier call that it replaces. */
+function inheritedFields(call: StartedCall | undefined): Partial<StepCommit["effects"][number]> {
   if (call?.earlier === undefined) return {};
   const { idempotencyKey, causeEventId, causeDepth } = call.earlier;
   return { causeEventId, causeDepth, ...(call.keepsKey ? { idempotencyKey } : {}) };
 }
 
-/** The restoration as if it were a step that entered nothing. */
+/** Represent the restoration as a step that entered no state. */
 function stepOf({ snapshot, standing, turnover }: Restoration): StepResult {
   const { status, states, tags, context } = standing;
   return {

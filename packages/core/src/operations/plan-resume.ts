@@ -31,14 +31,16 @@ type Resume = Situation<ResumeAction>;
 type TargetOf<Kind> = Extract<ResumeTarget, { readonly kind: Kind }>;
 
 /**
- * Have an instance do again what it failed at, under the same idempotency key:
+ * Retry an instance's failed work with the same idempotency key:
  *
- * - A call that gave up is called again while its instance waits for it.
- * - An instance that ended up in a state tagged `dead-letter`, as a saga whose compensation failed, goes back to right before
- *   that step: its calls are made again and the letter is resolved. A compensating command that was confirmed late is not sent again.
- * - A timer whose step threw falls due again at once.
+ * - A dead-lettered call is retried, if the instance is still waiting for it.
+ * - An instance in a state tagged `dead-letter`, such as a saga whose compensation failed, returns to the revision
+ *   before
+ * that step: its calls are made again and the dead letter is resolved. A compensating command confirmed late is not
+ * sent again.
+ * - A timer whose step threw becomes due again immediately.
  *
- * @param earlier - the step to go back to, where the target is one
+ * @param earlier - the step to return to, if the target is a revision
  */
 export function planResume(
   situation: Resume,
@@ -170,7 +172,10 @@ function confirmedFinding({ service, command, success }: ChartRequest): Finding 
   return finding("Compensation", "fine", detail);
 }
 
-/** The request's timeout becomes a timer that raises its reply at once. It keeps its `ref`, so leaving the state still cancels it. */
+/**
+ * Replace the request's timeout with a timer that raises its reply immediately. The timer keeps its `ref`, so leaving
+ * the state still cancels it.
+ */
 function withReply(turnover: Turnover, request: ChartRequest | undefined): Turnover {
   if (request?.success === undefined) return turnover;
   const reply = { event: request.success, label: RAISE + request.success, delayMs: 0 };
@@ -180,7 +185,7 @@ function withReply(turnover: Turnover, request: ChartRequest | undefined): Turno
   return { ...turnover, sets };
 }
 
-/** The state that set the timer has to be active still; everything else stays as it is. */
+/** The state that set the timer must still be active. Nothing else changes. */
 function planTimerAgain(situation: Resume, { letter, ref }: TargetOf<"timer">): InstancePlan {
   const { command, instance, lookup, work } = situation;
   const base = reportOf(situation, [

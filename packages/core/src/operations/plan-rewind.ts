@@ -20,13 +20,13 @@ import { turnoverOfRewind, unknownCalls } from "./turnover.ts";
 export interface EarlierStep {
   readonly revision: RevisionRecord | undefined;
   readonly lookup: MachineLookup;
-  /** Of each call of its snapshot the one asked for last by then. */
+  /** For each call in the snapshot, the latest request as of that revision. */
   readonly calls: readonly EarlierCall[];
 }
 
 /**
- * Put an instance back to how it was after an earlier step, as a new revision. Done and cancelled instances can be put back
- * as well. What the steps since then did to the world is not undone.
+ * Restore an instance to its state after an earlier step, as a new revision. Finished and cancelled instances can be
+ * rewound too. The external effects of later steps are not undone.
  */
 export function planRewind(
   situation: Situation<RewindAction>,
@@ -72,7 +72,7 @@ export function planRewind(
   }
 }
 
-/** Whether an earlier step can be gone back to. */
+/** Whether the instance can be restored to the given revision. */
 export function revisionFinding(
   { instance }: Situation,
   wanted: number,
@@ -89,14 +89,17 @@ export function revisionFinding(
   return finding("Step", "fine", `back to revision ${wanted}, in '${record.states.join("', '")}'`);
 }
 
-/** Why an earlier step cannot be gone back to: one of its calls could not be made again. */
+/** The refusal for a revision with a call that cannot be made again. */
 export function unknownCall(ref: string): { readonly refusals: readonly string[] } {
   return {
     refusals: [`call '${ref}' was started by an action, and its input is no longer stored`],
   };
 }
 
-/** A letter of a chart state that is undone by going back; a timer's says that its state was stuck. */
+/**
+ * Whether returning to revision `to` undoes a chart state's dead letter. A timer's dead letter has the revision at
+ * which its state was stuck, so that revision counts too.
+ */
 export function isUndone({ source, workKey, revision }: LetterRecord, to: number): boolean {
   if (source !== "state" || revision === undefined) return false;
   return workKey.startsWith("timer:") ? revision >= to : revision > to;

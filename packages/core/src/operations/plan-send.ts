@@ -22,8 +22,8 @@ import {
 } from "./situation.ts";
 
 /**
- * Give an instance an event. Events of the engine are refused, since they could end another's service call, and so is one
- * that the chart takes nowhere. One that it does not take now moves nothing.
+ * Send an event to an instance. Reserved engine events are refused, because they could complete a service call, and so
+ * are events that no state of the chart handles. An event that the current state does not handle is ignored.
  */
 export function planSend(situation: Situation<SendAction>): InstancePlan {
   const { action, lookup } = situation;
