@@ -25,8 +25,8 @@ import {
 } from "./situation.ts";
 
 /**
- * Answer the service call that an instance waits for in the service's place, so that the chart goes on as if it had
- * answered. The call itself is ended; what still comes of it is kept on its row and moves nothing.
+ * Supply the result of the service call that an instance is waiting for, so that the chart continues as if the service
+ * had responded. The call is cancelled; a late result is stored on its row and does not affect the instance.
  */
 export function planSkip(situation: Situation<SkipAction>): InstancePlan {
   const { env, command, action, instance, lookup, work } = situation;
@@ -91,7 +91,10 @@ function planItemSkip(
   return donePlan(command, done, commit, { call: call.ref, output: shown });
 }
 
-/** The call that is meant, or why none can be told. Side effects are waited for by nobody. */
+/**
+ * The call to skip, or the reason why none can be chosen. Side-effect actions are excluded, because no instance waits
+ * for them.
+ */
 function chooseCall(
   { calls, timers }: InstanceWork,
   ref: string | undefined,

@@ -14,9 +14,9 @@ import type { OpenSource, OperationDependencies } from "./operation-dependencies
 /** An imported message that is ready to be sent. */
 export interface PreparedRedelivery {
   readonly redelivery: Redelivery;
-  /** As it was imported. */
+  /** The message as it was imported. */
   readonly stored: RawMessage;
-  /** Of an edited replay; masked. */
+  /** The masked changes of an edited replay. */
   readonly changes?: readonly EditChange[];
 }
 

@@ -3,30 +3,30 @@ import type { ContextChange } from "../instances/context-diff.ts";
 import type { JsonValue } from "../kernel/json.ts";
 import type { EditChange } from "./letter-edit.ts";
 
-/** What a replay came to, or in a dry run would come to. */
+/** The outcome of a replay, or its predicted outcome in a dry run. */
 export type ReplayOutcome =
   | "processed"
   | "duplicate"
   | "ignored"
-  /** A service call is being tried again; the outcome follows when it ends. */
+  /** A service call is being retried; the final outcome follows when it ends. */
   | "retrying"
   /** The compensating command of a request step is published; its reply, if it has one, resolves the dead letter. */
   | "requested"
   | "dead_lettered"
-  /** The call was ended before its service answered: its state was left, or an operator ended it. */
+  /** The call was aborted before its service responded, because its state was exited or an operator cancelled it. */
   | "cancelled"
   | "refused";
 
-/** One thing that was looked at before anything moved. */
+/** A precondition that was checked before anything was changed. */
 export interface ReplayCheck {
   readonly name: string;
   readonly ok: boolean;
   readonly detail: string;
-  /** What it refuses, or warns of when forced, is lifted by `force`. */
+  /** `force` turns this check's refusal into a warning. */
   readonly forcible?: true;
 }
 
-/** What follows if a service answers, or fails again. */
+/** What happens if a service call succeeds, or fails again. */
 export interface ReplayBranch {
   readonly when: "answers" | "fails";
   readonly states: readonly string[];
@@ -36,16 +36,16 @@ export interface ReplayBranch {
   readonly effects: readonly ReportedCall[];
 }
 
-/** A call that a step asks for. */
+/** A call that a step requests. */
 export interface ReportedCall {
   readonly kind: string;
   readonly src: string;
   readonly ref: string;
-  /** Where it matters whether the service is asked anew or for the same once more. */
+  /** Reported where it matters whether the call uses a new key or repeats an earlier one. */
   readonly idempotencyKey?: string;
 }
 
-/** What every operation tells, dry or real. Everything in it is redacted. */
+/** The fields common to every operation's report, dry run or real. All values are redacted. */
 export interface OperationReport {
   readonly dryRun: boolean;
   readonly at: string;
@@ -84,18 +84,18 @@ export interface ReportedDelivery {
   readonly message?: JsonValue;
 }
 
-/** The whole story of a replay. */
+/** The full report of a replay. */
 export interface ReplayReport extends OperationReport {
   readonly letterId: string;
   readonly outcome: ReplayOutcome;
   readonly delivery?: ReportedDelivery;
   /** Other dead letters of the same message, which this replay resolves as well. */
   readonly covers?: readonly string[];
-  /** The new envelope, and what is different in it; masked. An imported message keeps its id, if it has one. */
+  /** The new envelope's id and the masked changes. An imported message keeps its id, if it has one. */
   readonly edit?: { readonly envelopeId: string; readonly changes: readonly EditChange[] };
 }
 
-/** A report that says nothing yet: the start of every other. */
+/** The empty report that every replay report is built from. */
 export function emptyReport(
   letter: { readonly id: string; readonly subject: string },
   dryRun: boolean,

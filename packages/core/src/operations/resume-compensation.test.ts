@@ -6,7 +6,7 @@ import { everythingIn, onlyLetter, operate } from "../testing/fixtures/operation
 import { createMemoryEngine } from "../testing/kit/memory-engine.ts";
 import { simulatedClock } from "../testing/kit/simulated-clock.ts";
 
-/** Below the time limit of a call. */
+/** Shorter than the call timeout. */
 const CALL_MS = 20_000;
 
 describe("resuming a saga whose compensation failed", () => {
@@ -17,7 +17,7 @@ describe("resuming a saga whose compensation failed", () => {
       .step("ship", { invoke: "ship" });
   const on = { machineId: "fulfil" };
 
-  it("goes back into the compensation, calls its service again under the same key, and undoes the rest", async () => {
+  it("retries the compensation with the same idempotency key, then compensates the remaining steps", async () => {
     const keys: string[] = [];
     const world = { broken: true };
     const bench = sagaBench(saga(), {
@@ -64,7 +64,7 @@ describe("resuming a saga whose compensation failed", () => {
     expect((await engine.inspect.letters())[0]).toMatchObject({ resolution: "resumed" });
   });
 
-  it("leaves a letter of its own when the compensation fails again", async () => {
+  it("creates a new dead letter when the compensation fails again", async () => {
     const bench = sagaBench(saga(), {
       ship: failing("no courier"),
       refundCard: failing("bank down"),
@@ -78,7 +78,7 @@ describe("resuming a saga whose compensation failed", () => {
     expect((second.snapshot as JsonObject).value).toBe("compensationFailed");
   });
 
-  it("may be answered by the operator instead, once it is back in the compensation", async () => {
+  it("lets an operator skip the compensation once it is running again", async () => {
     const clock = simulatedClock();
     const bench = sagaBench(saga(), {
       ship: failing("no courier"),

@@ -2,19 +2,19 @@ import type { LetterRecord, OpenCall } from "../ports/records.ts";
 import type { ResumeAction } from "./instance-action.ts";
 import type { Situation } from "./situation.ts";
 
-/** What an instance is to do again. */
+/** The failed work that a resume retries. */
 export type ResumeTarget =
-  /** A service call that gave up: the instance still waits for it. */
+  /** A dead-lettered service call that the instance is still waiting for. */
   | { readonly kind: "call"; readonly call: OpenCall }
-  /** The step after this revision failed: back to right before it. */
+  /** The step after this revision failed, so the instance returns to this revision. */
   | { readonly kind: "revision"; readonly revision: number; readonly letter?: LetterRecord }
-  /** A timer's step threw: it falls due again, at once. */
+  /** A timer whose step threw. It becomes due again immediately. */
   | { readonly kind: "timer"; readonly letter: LetterRecord; readonly ref: string }
   | { readonly kind: "none"; readonly why: string };
 
 const none = (why: string): ResumeTarget => ({ kind: "none", why });
 
-/** Find what a request to resume means, from what failed and is still open. */
+/** Resolve a resume request to one of the instance's open failures. */
 export function resumeTarget(situation: Situation<ResumeAction>): ResumeTarget {
   const { action, work } = situation;
   const { letterId, call: ref, revision } = action;
@@ -32,7 +32,7 @@ export function resumeTarget(situation: Situation<ResumeAction>): ResumeTarget {
   return targetOfLetter(situation, letter);
 }
 
-/** The one thing that failed, where there is only one. */
+/** The instance's failure, if it has exactly one. */
 function onlyFailure(situation: Situation<ResumeAction>): ResumeTarget {
   const { calls, letters } = situation.work;
   const dead = calls.filter(({ status }) => status === "dead");
@@ -89,7 +89,7 @@ function targetOfLetter(
   return { kind: "revision", revision: captured - 1, letter };
 }
 
-/** The timer whose step threw: `timer:<machine>/<subject>/<ref>/<revision>`. */
+/** The ref of the timer whose step threw, parsed from the work key `timer:<machine>/<subject>/<ref>/<revision>`. */
 function failedTimerOf({ workKey, machineId, subject }: LetterRecord): string | undefined {
   const prefix = `timer:${machineId}/${subject}/`;
   if (!workKey.startsWith(prefix)) return undefined;

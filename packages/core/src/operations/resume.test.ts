@@ -13,11 +13,11 @@ import {
 import { createMemoryEngine } from "../testing/kit/memory-engine.ts";
 
 const HOUR_MS = 3_600_000;
-/** Below the time limit of a call. */
+/** Shorter than the call timeout. */
 const CALL_MS = 20_000;
 
-describe("resuming a call that gave up", () => {
-  it("calls it again under the same key, and says how it ended", async () => {
+describe("resuming a dead-lettered call", () => {
+  it("retries it with the same idempotency key, and reports the outcome", async () => {
     const { engine, shop, find } = orderBench();
     shop.services.chargeCard = () => {
       throw new Error("card service down");
@@ -48,7 +48,7 @@ describe("resuming a call that gave up", () => {
     ]);
   });
 
-  it("is refused when nothing failed, or the call is under way", async () => {
+  it("is refused when nothing has failed, or the call is in flight", async () => {
     const { engine, shop, clock } = orderBench();
     shop.services.chargeCard = () => clock.sleep(HOUR_MS).then(() => "tx");
     await engine.handle(orderEvent("PLACE"));
@@ -63,7 +63,7 @@ describe("resuming a call that gave up", () => {
     ]);
   });
 
-  it("sends operators to the replay for the letter of an envelope", async () => {
+  it("suggests a replay for an envelope's dead letter", async () => {
     const { engine } = orderBench();
     await engine.handle(orderEvent("PLACE"));
     await engine.handle(orderEvent("SHIPPED"));
@@ -75,8 +75,8 @@ describe("resuming a call that gave up", () => {
   });
 });
 
-describe("resuming a state that left a dead letter", () => {
-  it("goes back to right before it, sets its timer anew and resolves the letter", async () => {
+describe("resuming from a dead-letter state", () => {
+  it("returns to the previous revision, restarts its timer and resolves the dead letter", async () => {
     const { engine, find } = orderBench();
     await engine.handle(orderEvent("PLACE"));
     await engine.advance(HOUR_MS);
@@ -98,7 +98,7 @@ describe("resuming a state that left a dead letter", () => {
     expect(await onlyLetter(engine)).toMatchObject({ revision: 5, occurrences: 1 });
   });
 
-  it("asks for a revision when the instance moved on, and goes back to a chosen one", async () => {
+  it("requires a revision if the instance has moved on, and returns to the chosen one", async () => {
     const { engine, find, shop } = orderBench();
     await engine.handle(orderEvent("PLACE"));
     await engine.advance(HOUR_MS);
@@ -113,7 +113,7 @@ describe("resuming a state that left a dead letter", () => {
     expect(await engine.openLetters()).toEqual([]);
   });
 
-  it("leaves calls that are still under way alone", async () => {
+  it("does not restart calls that are still in flight", async () => {
     const { shop, engine, find, clock } = orderBench({
       id: "order",
       initial: "idle",
@@ -167,7 +167,7 @@ describe("resuming a state that left a dead letter", () => {
 });
 
 describe("resuming a timer whose step threw", () => {
-  it("lets it fall due again at once, while its state is active", async () => {
+  it("makes it due again immediately, if its state is still active", async () => {
     const world = { broken: true };
     const shop = fakeShop();
     const machine = orderMachine(shop, {

@@ -7,12 +7,12 @@ import {
 } from "../testing/fixtures/operation-bench.ts";
 
 const HOUR_MS = 3_600_000;
-/** Below the time limit of a call. */
+/** Shorter than the call timeout. */
 const CALL_MS = 20_000;
 const KEY = { machineId: "order", subject: "o-1" };
 
 describe("rewinding an instance", () => {
-  it("puts it back to an earlier step as a new revision, its call made anew under a key of its own", async () => {
+  it("restores an earlier step as a new revision, and repeats its call with a new idempotency key", async () => {
     const { engine, shop, find } = orderBench();
     await engine.handle(orderEvent("PLACE"));
     const [first, second] = await engine.inspect.history(KEY);
@@ -42,7 +42,7 @@ describe("rewinding an instance", () => {
     expect(await find()).toMatchObject({ revision: 4, states: ["shipping"] });
   });
 
-  it("hands the new call what the old one was given", async () => {
+  it("passes the new call the same input, event and context as the old one", async () => {
     const { engine, shop } = orderBench();
     const inputs: unknown[] = [];
     shop.services.chargeCard = ({ input, event, context }) => {
@@ -59,7 +59,7 @@ describe("rewinding an instance", () => {
     expect(inputs[1]).toEqual(inputs[0]);
   });
 
-  it("ends the call that is under way, and what still comes of it moves nothing", async () => {
+  it("cancels the in-flight call, whose late result has no effect", async () => {
     const { engine, clock, shop, find } = orderBench();
     await engine.handle(orderEvent("SHIPPED")); // revision 1: idle
     let call = 0;
@@ -80,7 +80,7 @@ describe("rewinding an instance", () => {
     ]);
   });
 
-  it("does not repeat a call that was over by then, although its state had stayed", async () => {
+  it("does not repeat a call that had finished by that revision, although its state was still active", async () => {
     const { engine, shop } = orderBench({
       id: "order",
       initial: "idle",
@@ -103,7 +103,7 @@ describe("rewinding an instance", () => {
     expect(shop.calls).toHaveLength(2);
   });
 
-  it("sets timers anew, with their whole delay", async () => {
+  it("restarts timers with their full delay", async () => {
     const { engine, clock, find } = orderBench();
     await engine.handle(orderEvent("PLACE"));
     await engine.advance(HOUR_MS - 1);
@@ -118,7 +118,7 @@ describe("rewinding an instance", () => {
     expect(await find()).toMatchObject({ states: ["late"] });
   });
 
-  it("takes back a cancellation, and the letters of states that it undoes", async () => {
+  it("undoes a cancellation, and resolves the dead letters of undone states", async () => {
     const { engine, find } = orderBench();
     await engine.handle(orderEvent("PLACE"));
     await engine.advance(HOUR_MS);

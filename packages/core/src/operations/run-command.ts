@@ -10,36 +10,36 @@ import { planInstanceCommand } from "./plan-instance-command.ts";
 import { planLetterCommand } from "./plan-letter-command.ts";
 import { emptyReport } from "./replay-report.ts";
 
-/** What carrying out a request led to besides its answer. */
+/** The results of executing a command, other than its report. */
 export interface CommandOutcome {
   /** Calls that its commit created, leased to this worker. */
   readonly effects: readonly EffectRecord[];
-  /** What it committed; absent when it only answered. */
+  /** Absent if the command only stored its report. */
   readonly commit?: StepCommit;
 }
 
-/** What a request says and, if it is a real one, writes. */
+/** A command's report and, for a real command, its commit. */
 interface CommandPlan {
   readonly report: CommandReport;
   readonly commit: StepCommit | undefined;
   readonly isUnderWay?: true;
 }
 
-const CONFLICT_TRIES_MAX = 3;
+const CONFLICT_ATTEMPTS_MAX = 3;
 const NOTHING: CommandOutcome = { effects: [] };
 
 /**
- * Plan a request on what the store holds now and, if it is a real one, commit it with its settlement and its audit. A second
- * execution of the same request changes nothing: its commit finds the request settled.
+ * Plan a command against the store's current state and, unless it is a dry run, commit it together with its settlement
+ * and audit entries. Executing a command twice is harmless: the second commit finds it already settled.
  *
- * @throws {StoreUnavailableError} if the store cannot be reached: the request stays claimed until its lease ends
+ * @throws {StoreUnavailableError} if the store cannot be reached: the command stays claimed until its lease expires
  */
 export async function runCommand(
   deps: OperationDependencies,
   command: CommandRecord,
 ): Promise<CommandOutcome> {
   if (command.kind === VERIFY_COMMAND) return answerVerify(deps, command).then(() => NOTHING);
-  for (let tries = 0; tries < CONFLICT_TRIES_MAX; tries += 1) {
+  for (let tries = 0; tries < CONFLICT_ATTEMPTS_MAX; tries += 1) {
     const plan = await planCommand(deps, command);
     if (plan.isUnderWay) return NOTHING;
     if (plan.commit === undefined) {
@@ -51,7 +51,7 @@ export async function runCommand(
     const outcome = await tryCommit(deps, plan.commit);
     if (outcome !== undefined) return outcome;
   }
-  await giveUp(deps, command);
+  await failAfterConflicts(deps, command);
   return NOTHING;
 }
 
@@ -62,7 +62,7 @@ function planCommand(deps: OperationDependencies, command: CommandRecord): Promi
     : planInstanceCommand(deps, command, kind);
 }
 
-/** @returns undefined if part of it no longer fits */
+/** @returns undefined on a commit conflict */
 async function tryCommit(
   deps: OperationDependencies,
   commit: StepCommit,
@@ -76,8 +76,14 @@ async function tryCommit(
   }
 }
 
-/** Somebody settled the request meanwhile, or the instance moves faster than we can plan: then say so. */
-async function giveUp(deps: OperationDependencies, command: CommandRecord): Promise<void> {
+/**
+ * Every attempt conflicted: either another worker has settled the command, or the instance changes faster than it can
+ * be planned. In the second case, fail the command.
+ */
+async function failAfterConflicts(
+  deps: OperationDependencies,
+  command: CommandRecord,
+): Promise<void> {
   const refusals = ["the instance changed during every attempt: try again"];
   const { machineId = "", subject = "", letterId = "" } = command.target;
   const kind = INSTANCE_ACTIONS.find((action) => action === command.kind);

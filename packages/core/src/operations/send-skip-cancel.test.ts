@@ -31,7 +31,7 @@ async function waitingOrder() {
 }
 
 describe("sending an event to an instance", () => {
-  it("moves it as an event from outside would, caused by the command and audited", async () => {
+  it("advances it like an external event, records the command as the cause, and is audited", async () => {
     const { engine, statesOf, history } = bench();
     await engine.handle(orderEvent("PLACE"));
 
@@ -56,7 +56,7 @@ describe("sending an event to an instance", () => {
     expect(await engine.inspect.timers()).toEqual([]);
   });
 
-  it("hands its payload to the chart, and starts what the chart asks for", async () => {
+  it("passes the payload to the chart, and starts the resulting calls", async () => {
     const { engine, shop } = bench();
     await engine.handle(orderEvent("SHIPPED"));
     await operate(engine, { kind: "send", event: "PLACE", payload: { total: 7 } });
@@ -64,7 +64,7 @@ describe("sending an event to an instance", () => {
     expect(shop.calls).toEqual(["chargeCard order/o-1/charge/2"]);
   });
 
-  it("refuses events of the engine, and tells events that the chart takes nowhere", async () => {
+  it("refuses reserved events, and reports events that the chart never handles", async () => {
     const { engine, statesOf } = await waitingOrder();
     for (const event of ["done.invoke.charge", "xstate.done.actor.charge", "after.60000", "*"]) {
       expect(await operate(engine, { kind: "send", event }, { dryRun: true })).toMatchObject({
@@ -86,7 +86,7 @@ describe("sending an event to an instance", () => {
     ]);
   });
 
-  it("moves nothing when the chart does not take the event now", async () => {
+  it("changes nothing when the current state does not handle the event", async () => {
     const { engine, history } = await waitingOrder();
     const report = await operate(engine, { kind: "send", event: "SHIPPED" });
     expect(report).toMatchObject({
@@ -96,7 +96,7 @@ describe("sending an event to an instance", () => {
     expect(await history()).toHaveLength(1);
   });
 
-  it("says what a step that throws says, and leaves the instance where it is", async () => {
+  it("reports the error of a step that throws, and leaves the instance unchanged", async () => {
     const { engine, statesOf } = bench();
     await engine.handle(orderEvent("PLACE"));
     const report = await operate(engine, { kind: "send", event: "BREAK" });
@@ -105,7 +105,7 @@ describe("sending an event to an instance", () => {
     expect((await engine.inspect.audit()).at(-1)).toMatchObject({ outcome: "failed" });
   });
 
-  it("is refused for instances that are done, unknown, or moved since they were looked at", async () => {
+  it("is refused for instances that are finished, unknown, or no longer at ifRevision", async () => {
     const { engine } = bench();
     await engine.handle(orderEvent("PLACE"));
     const stale = { kind: "send", event: "SHIPPED", ifRevision: 1 } as const;
@@ -122,7 +122,7 @@ describe("sending an event to an instance", () => {
 });
 
 describe("skipping a step", () => {
-  it("answers the open call with null by default, and ends the call itself", async () => {
+  it("supplies null as the default result, and aborts the call", async () => {
     const { engine, clock, statesOf, history } = await waitingOrder();
 
     const report = await operate(engine, { kind: "skip" });
@@ -141,10 +141,10 @@ describe("skipping a step", () => {
     expect(await engine.inspect.effects()).toMatchObject([{ ref: "charge", status: "cancelled" }]);
     await engine.advance(HOUR_MS - 1);
     expect(await statesOf()).toEqual(["shipping"]);
-    expect(clock.count()).toBe(0); // the call was aborted, so that it no longer sleeps
+    expect(clock.count()).toBe(0); // The call was aborted, so its sleep timer is gone.
   });
 
-  it("answers with what the operator says, also in place of a call that gave up", async () => {
+  it("supplies the operator's output, also for a dead-lettered call", async () => {
     const { engine, shop } = bench();
     shop.services.chargeCard = () => {
       throw new Error("card service down");
@@ -167,7 +167,7 @@ describe("skipping a step", () => {
     });
   });
 
-  it("is refused when nothing is waited for, or not what was named", async () => {
+  it("is refused when the instance waits for no call, or not for the named one", async () => {
     const { engine } = await waitingOrder();
     expect((await operate(engine, { kind: "skip", call: "ship" })).refusals).toEqual([
       "the instance does not wait for 'ship', but for 'charge'",
@@ -178,7 +178,7 @@ describe("skipping a step", () => {
     ]);
   });
 
-  it("is refused when several calls are waited for and none is named", async () => {
+  it("is refused when several calls are pending and none is named", async () => {
     const shop = fakeShop();
     const clock = simulatedClock();
     const sleep = () => clock.sleep(HOUR_MS).then(() => null);
@@ -212,7 +212,7 @@ describe("skipping a step", () => {
 });
 
 describe("cancelling an instance", () => {
-  it("ends it where it stands, with its call and its timer, and keeps its history", async () => {
+  it("terminates it in its current state, cancels its call and timer, and keeps its history", async () => {
     const { engine, clock, history } = await waitingOrder();
     const before = await engine.findInstance("order", "o-1");
 
@@ -243,7 +243,7 @@ describe("cancelling an instance", () => {
     ]);
   });
 
-  it("closes the letter of a call that can no longer be replayed", async () => {
+  it("resolves the dead letter of a call that can no longer be replayed", async () => {
     const { engine, shop } = bench();
     shop.services.chargeCard = () => {
       throw new Error("card service down");
@@ -253,7 +253,7 @@ describe("cancelling an instance", () => {
     expect((await engine.inspect.letters())[0]).toMatchObject({ resolution: "cancelled" });
   });
 
-  it("ends a replay of its call, and says that it was cancelled", async () => {
+  it("concludes an in-flight replay of its call as cancelled", async () => {
     const { engine, shop, clock } = bench();
     shop.services.chargeCard = () => {
       throw new Error("card service down");
@@ -292,7 +292,7 @@ describe("a dry run of an action on an instance", () => {
     expect(await everythingIn(engine)).toEqual(before);
   });
 
-  it("foretells exactly what the real one does", async () => {
+  it("predicts the real run's report exactly", async () => {
     const { engine } = await waitingOrder();
     const {
       dryRun: _dry,
@@ -311,8 +311,8 @@ describe("a dry run of an action on an instance", () => {
   });
 });
 
-describe("a command among the events of its instance", () => {
-  it("waits for its turn in the lane: no commit finds the instance moved under it", async () => {
+describe("a command that is concurrent with its instance's events", () => {
+  it("is serialized in the lane, so that no commit conflicts", async () => {
     const shop = fakeShop();
     const conflicts: unknown[] = [];
     const counter = {

@@ -13,27 +13,27 @@ import type { InstanceAction } from "./instance-action.ts";
 import { emptyInstanceReport, type InstanceReport, type WaitedFor } from "./instance-report.ts";
 import { statusText } from "./status-text.ts";
 
-/** An operator's request about an instance, with what had to be read for it. */
+/** An operator command on an instance, with everything loaded to plan it. */
 export interface Situation<Action extends InstanceAction = InstanceAction> {
   readonly env: PlanEnvironment;
   readonly command: CommandRecord;
   readonly action: Action;
   readonly instance: InstanceRecord;
-  /** The chart version that it runs on, compiled, or why this worker cannot. */
+  /** The instance's compiled chart version, or the reason why this worker cannot run it. */
   readonly lookup: MachineLookup;
   readonly work: InstanceWork;
 }
 
-/** What a request says and, if it is a real one, writes. */
+/** A command's report and, for a real command, its commit. */
 export interface InstancePlan {
   readonly report: InstanceReport;
-  /** Absent when there is nothing to write but the answer. */
+  /** Absent if only the report needs to be stored. */
   readonly commit: StepCommit | undefined;
-  /** The request was carried out before and waits for its call: there is nothing to answer yet. */
+  /** The command was already executed and is waiting for its service call, so there is no result yet. */
   readonly isUnderWay?: true;
 }
 
-/** What every action looks at first. */
+/** The checks that apply to every action. */
 export function commonFindings({ command, action, instance }: Situation): readonly Finding[] {
   const { ifRevision } = action;
   const reason = (command.reason ?? "").trim();
@@ -53,7 +53,7 @@ export function commonFindings({ command, action, instance }: Situation): readon
   ];
 }
 
-/** Whether the instance takes anything more. */
+/** Check that the instance is still active. */
 export function activeFinding({ instance }: Situation): Finding {
   const { status, states } = instance;
   return status === "active"
@@ -61,14 +61,14 @@ export function activeFinding({ instance }: Situation): Finding {
     : finding("Instance", "refusal", statusText(status));
 }
 
-/** Whether this worker has the chart version. */
+/** Check that this worker has the chart version. */
 export function versionFinding(lookup: MachineLookup): Finding {
   return lookup.kind === "found"
     ? finding("Version", "fine", `on version ${lookup.runtime.version}`)
     : finding("Version", "refusal", lookup.why);
 }
 
-/** The start of an action's report, with what was found. */
+/** An action's initial report, with the given findings. */
 export function reportOf(
   { env, command, action, instance, lookup }: Situation,
   findings: readonly Finding[],
@@ -81,23 +81,23 @@ export function reportOf(
   };
 }
 
-/** A refused real request is kept in the audit too; a refused dry run only answers. */
+/** A refused real command is audited; a refused dry run only returns its report. */
 export function refusedPlan(
   command: CommandRecord,
   report: InstanceReport,
   outcome: "refused" | "failed" = "refused",
 ): InstancePlan {
-  const told = { ...report, outcome };
-  if (command.dryRun) return { report: told, commit: undefined };
-  const detail: JsonObject = told.error === undefined ? {} : { error: told.error.message };
+  const reported = { ...report, outcome };
+  if (command.dryRun) return { report: reported, commit: undefined };
+  const detail: JsonObject = reported.error === undefined ? {} : { error: reported.error.message };
   const commit = settleOnly(laneOf(report), [
-    { kind: "command-finished", commandId: command.id, status: outcome, result: told },
+    { kind: "command-finished", commandId: command.id, status: outcome, result: reported },
   ]);
-  const audit = auditOf(command, told, { refusals: told.refusals, ...detail });
-  return { report: told, commit: { ...commit, audit: [audit] } };
+  const audit = auditOf(command, reported, { refusals: reported.refusals, ...detail });
+  return { report: reported, commit: { ...commit, audit: [audit] } };
 }
 
-/** A real request ends with its commit; of a dry run only the answer is left. */
+/** A real command is settled and audited in its commit; a dry run only returns its report. */
 export function donePlan(
   command: CommandRecord,
   report: InstanceReport,
@@ -121,7 +121,7 @@ export function donePlan(
   };
 }
 
-/** The history of a letter tells who closed it, too. */
+/** Audit each resolved dead letter too, so that its history shows who resolved it. */
 function lettersAudit(command: CommandRecord, report: InstanceReport): readonly AuditEntry[] {
   return report.resolves.map((id) => ({
     ...auditOf(command, report, {}),
@@ -130,7 +130,7 @@ function lettersAudit(command: CommandRecord, report: InstanceReport): readonly 
   }));
 }
 
-/** What the audit keeps of how a request ended. */
+/** The audit entry for a command's outcome. */
 export function auditOf(
   command: CommandRecord,
   report: InstanceReport,
@@ -181,7 +181,10 @@ export function failureOf(
   return { name: scrub(name), message: scrub(message) };
 }
 
-/** Why a step is taken that an operator asked for. What follows it is caused by the envelope the instance took last. */
+/**
+ * The cause of a step that an operator requested. Events that follow from it are attributed to the last envelope that
+ * the instance consumed.
+ */
 export function causeOf(
   { command, instance, work }: Situation,
   event: string,
@@ -198,7 +201,7 @@ export function causeOf(
     id: command.id,
     event,
     causeEventId: work.causeEventId ?? instance.correlationId,
-    causeDepth: 0, // a person began it: no machines that feed each other
+    causeDepth: 0, // Reset because an operator started this chain, so it is not a loop between machines.
     correlationId: instance.correlationId,
   };
 }

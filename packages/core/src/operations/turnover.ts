@@ -2,25 +2,28 @@ import type { StandingCall, StandingWork } from "../instances/standing-work.ts";
 import type { EarlierCall, InstanceWork, OpenCall, TimerRecord } from "../ports/records.ts";
 import type { StartedCall, Turnover } from "./plan-restoration.ts";
 
-/** The event that a call is led to by where the earlier one is not kept. */
+/** The triggering event of a restarted call whose earlier row is no longer stored. */
 const OPERATOR_EVENT = { type: "operator" };
 
-/** A snapshot of an earlier revision, to be stood in again. */
+/** The earlier revision that an instance is restored to. */
 export interface Return {
   readonly revision: number;
   readonly standing: StandingWork;
-  /** Of each call of the snapshot the one asked for last by then, as far as it is kept. */
+  /** For each call in the snapshot, the latest request as of that revision, if it is still stored. */
   readonly earlier: readonly EarlierCall[];
 }
 
-/** The calls that the snapshot waits for; XState also lists those that were over while their state stayed. */
+/**
+ * The calls that the snapshot waits for. XState also lists finished calls whose state stayed active, so those are
+ * filtered out.
+ */
 function waitedFor({ standing, earlier }: Return): readonly StandingCall[] {
   return standing.calls.filter(
     (call) => !earlier.some(({ ref, wasOver }) => ref === call.ref && wasOver),
   );
 }
 
-/** Calls that nobody knows how to make again: an action started them, and their row is gone. */
+/** Calls that cannot be made again: an action started them, and their row has been deleted. */
 export function unknownCalls({ standing, earlier }: Return): readonly StandingCall[] {
   return standing.calls.filter(
     (call) =>
@@ -30,8 +33,8 @@ export function unknownCalls({ standing, earlier }: Return): readonly StandingCa
 }
 
 /**
- * Going back for good: every call and timer of the snapshot begins anew, under keys of its own, and all that came of
- * later steps ends. Side effects that steps before it asked for go on.
+ * For a rewind, every call and timer of the snapshot restarts, with new idempotency keys, and all work from later steps
+ * is cancelled. Side effects requested up to that revision continue.
  */
 export function turnoverOfRewind(work: InstanceWork, target: Return): Turnover {
   const isSideEffectBefore = ({ kind, revision }: OpenCall) =>
@@ -48,13 +51,13 @@ export function turnoverOfRewind(work: InstanceWork, target: Return): Turnover {
 }
 
 /**
- * Going back to try again: what has been open since then goes on, what is over is asked for once more under the same key, so
- * that a service which did its work can tell. Side effects are left alone.
+ * For a resume, work that has been open since that revision continues. Finished calls are repeated with the same
+ * idempotency key, so that a service that already did the work can detect the repeat. Side effects are not touched.
  */
 export function turnoverOfResume(work: InstanceWork, target: Return): Turnover {
   const { standing, revision } = target;
   const waited = waitedFor(target);
-  const goesOn = (call: OpenCall) =>
+  const continues = (call: OpenCall) =>
     call.kind === "action" ||
     (call.status === "pending" &&
       call.revision <= revision &&
@@ -62,12 +65,12 @@ export function turnoverOfResume(work: InstanceWork, target: Return): Turnover {
   const isWanted = (timer: TimerRecord) =>
     timer.revision <= revision &&
     (isRaise(timer) || standing.timers.some(({ ref }) => ref === timer.ref));
-  const keeps = work.calls.filter(goesOn);
+  const keeps = work.calls.filter(continues);
   const keepsTimers = work.timers.filter(isWanted);
   const isKept = (ref: string) => keeps.some((call) => call.kind === "invoke" && call.ref === ref);
   return {
     starts: waited.filter(({ ref }) => !isKept(ref)).map((call) => startedCall(target, call, true)),
-    ends: work.calls.filter((call) => !goesOn(call)),
+    ends: work.calls.filter((call) => !continues(call)),
     keeps,
     sets: standing.timers.filter(({ ref }) => !keepsTimers.some((timer) => timer.ref === ref)),
     endsTimers: work.timers.filter((timer) => !isWanted(timer)),

@@ -4,7 +4,9 @@ import { unrecordedMarker } from "../../kernel/redaction/errors.ts";
 import type { Redactor } from "../../kernel/redaction/redactor.ts";
 import { outlineJson, type StepOutline } from "./step-outline.ts";
 
-/** What differs, most significant first. `values` is only what the instance stores, such as its context. */
+/**
+ * The kinds of difference, most significant first. `values` means that only stored data differs, such as the context.
+ */
 export const DIFFERENCE_KINDS = [
   "failure",
   "states",
@@ -18,14 +20,14 @@ export type DifferenceKind = (typeof DIFFERENCE_KINDS)[number];
 /** How a planned step differs from the recorded one. Everything in it is redacted. */
 export interface Difference {
   readonly kind: DifferenceKind;
-  /** Completes "The instance …". It names no value, so that it can identify a group. */
+  /** Completes the sentence "The instance …". It contains no values, so that it can identify a group. */
   readonly title: string;
   /** `before` is the recorded value, and `after` the new one. */
   readonly changes: readonly ContextChange[];
   readonly error?: string;
 }
 
-/** See `sessionIdOf`. It differs between instances, which would put each in a group of its own. */
+/** See `sessionIdOf`. The id differs between instances, so keeping it would put each instance in its own group. */
 const SPAWNED_ID = /x:[\da-f]{24}:(\d+)/g;
 const MASKED = "***";
 const CHANGES_MAX = 10;
@@ -33,9 +35,9 @@ const NAMES_MAX = 3;
 const VALUE_CHARACTERS_MAX = 200;
 
 /**
- * Compare two outlines. Values are compared as they are, and shown redacted.
+ * Compare two outlines. Raw values are compared, and redacted for display.
  *
- * @param snapshots - of both steps; they hold the masks of kept errors
+ * @param snapshots - the snapshots of both steps, which hold the masks for stored errors
  * @param known - other data with secrets that a value may quote
  */
 export function describeDifference(
@@ -146,7 +148,7 @@ function titleOf(
   );
 }
 
-/** Leaves out the parallel regions on which both agree. */
+/** Omits parallel regions that are the same in both outlines. */
 function statesTitle(
   { states: was }: StepOutline,
   { states: now }: StepOutline,

@@ -4,13 +4,16 @@ import type { Difference } from "./describe-difference.ts";
 import type { DifferenceGroup } from "./history-report.ts";
 import type { RecordedStep, StoredVersion } from "./preview-source.ts";
 
-/** Titles name context paths, whose keys may be data. Further differences share one group per version and kind. */
+/**
+ * Bounded because titles name context paths, whose keys may be data. Further differences share one group per version
+ * and kind.
+ */
 const GROUPS_MAX = 200;
 const EXAMPLES_MAX = 5;
 /** Bounds the memory for the members of all groups together. */
 const MEMBERS_MAX = 10 * SELECTED_INSTANCES_MAX;
 
-/** A group, and as many of its instances as one selection holds if they were asked for. */
+/** A group and, if members were requested, up to one selection's worth of its instances. */
 export interface FoundGroup {
   readonly group: DifferenceGroup;
   readonly members: readonly InstanceTarget[];

@@ -16,17 +16,17 @@ import { errorFrom, readsUnrecorded } from "./recorded-error.ts";
 import { type NewVersion, type Repeated, repeatStep } from "./repeat-step.ts";
 import { type AfterTimers, differingDelays, itemsOf, outlineOf } from "./step-outline.ts";
 
-/** A timer is due a moment before or after the commit that `atMs` records. */
+/** A timer's delay starts slightly before or after the commit time that `atMs` records. */
 const FIRED_TOLERANCE_MS = 1_000;
 
-/** A machine's new version, and what comparing its steps needs. */
+/** A machine's new version, with the data needed to compare its steps. */
 export interface Comparison extends NewVersion {
   readonly redactor: Redactor;
   readonly states: ReadonlySet<string>;
   readonly afters: AfterTimers;
-  /** By the id of a stored version. */
+  /** Keyed by the id of the stored version. */
   readonly recorded: ReadonlyMap<number, RecordedVersion>;
-  /** Its topic stores events under another key than the subject, so a step's events cannot be found. */
+  /** The machine's topic stores events under a key other than the subject, so a step's events cannot be looked up. */
   readonly hasKeyedTopic: boolean;
 }
 
@@ -36,7 +36,9 @@ export interface RecordedVersion {
   readonly addedFields: JsonObject;
 }
 
-/** What the new version did in an instance's earlier steps, and the recorded predecessor cannot know. */
+/**
+ * State that the new version produced in an instance's earlier steps, and that the recorded previous snapshot lacks.
+ */
 export interface Carried {
   addedFields: JsonObject;
   /** By timer ref. */
@@ -82,7 +84,7 @@ function obstacleOf(
   return before?.states.some((state) => !states.has(state)) ? "state_removed" : undefined;
 }
 
-/** A computed delay is not recorded, but a timer that fired shows that it was no longer than the time until then. */
+/** A computed delay is not recorded, but for a timer that fired, the elapsed time is an upper bound on it. */
 function earlyTimerOf(step: RecordedStep, { timers }: Carried): Difference | undefined {
   const timer = step.causeKind === "timer" ? timers.get(step.causeId) : undefined;
   if (timer === undefined) return undefined;
@@ -139,7 +141,10 @@ export function fieldsMissingIn(context: JsonObject, other: JsonObject): JsonObj
   return Object.fromEntries(Object.entries(other).filter(([key]) => !Object.hasOwn(context, key)));
 }
 
-/** Only the name, message and code of an error are recorded. A difference that the rest could explain is not reported. */
+/**
+ * Only an error's name, message and code are recorded. Differences that its unrecorded fields could explain are not
+ * reported.
+ */
 function evaluateFailure(
   comparison: Comparison,
   recorded: RecordedStep,
@@ -190,7 +195,7 @@ function compare(
   }
   const { history } = commit;
   const published = comparison.hasKeyedTopic ? undefined : recorded.published;
-  // A state's publication is the context, so its data would only repeat a difference in that.
+  // A state's publication carries the context, so comparing its data would only repeat a context difference.
   const isMirror = (at: number): boolean =>
     step.publications[at]?.source === "state" &&
     JSON.stringify(contextOf(recorded.snapshot)) !== JSON.stringify(step.context);

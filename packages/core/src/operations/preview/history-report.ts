@@ -29,7 +29,7 @@ export interface DifferenceGroup extends Difference {
   readonly machineId: string;
   /** The version that recorded the steps. */
   readonly version: string;
-  /** That version was replaced before, so the difference may come from an earlier deploy. */
+  /** That version has already been replaced, so the difference may come from an earlier deploy. */
   readonly isReplaced: boolean;
   readonly event: string;
   /** False if an earlier step of these instances differed only in stored values, or went to a state that no longer exists. */
@@ -43,7 +43,7 @@ export interface DifferenceGroup extends Difference {
 export interface HistoryReport {
   readonly from: string;
   readonly before: string;
-  /** Those with a step in the period. */
+  /** The number of instances with a step in the period. */
   readonly instances: number;
   readonly affected: number;
   readonly steps: {

@@ -8,26 +8,26 @@ import type { Project } from "../../projects/define-project.ts";
 import { createDisplayRedaction, redactionRulesOf } from "../../projects/redaction-rules.ts";
 import type { PreviewSource, StoredVersion } from "./preview-source.ts";
 
-/** A project that is not deployed, compiled as its workers would compile it, and the database to try it on. */
+/** An undeployed project, compiled as its workers would compile it, and the database to preview it against. */
 export interface Preview {
   readonly project: Project;
   readonly source: PreviewSource;
   readonly env: PlanEnvironment & { readonly machines: LearningCatalog };
   readonly versions: readonly StoredVersion[];
-  /** Later steps and dead letters are left out, so that a preview of a busy database ends. */
+  /** Later steps and dead letters are excluded, so that a preview of a busy database terminates. */
   readonly startedAt: Date;
   /** Masks what any rule masks, whether the project declares it or the database stores it. */
   readonly redactor: Redactor;
 }
 
-/** @throws {InvalidChartError} if a chart does not fit its logic */
+/** @throws {InvalidChartError} if a chart does not match its logic */
 export async function preparePreview(project: Project, source: PreviewSource): Promise<Preview> {
   const startedAt = await source.now();
   const versions = await source.listVersions();
   const charts = project.machines.map(({ chart }, index) => {
     const version = chartVersionOf(chart);
     const stored = versions.find(({ contentHash }) => contentHash === version.contentHash);
-    // A version that is not registered yet gets an id that no stored one has.
+    // An unregistered version gets a negative id, which cannot collide with a stored one.
     return { ...version, id: stored?.id ?? -1 - index };
   });
   const env = createPlanEnvironment({ project, charts, keys: undefined }, source.charts);

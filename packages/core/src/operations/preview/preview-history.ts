@@ -21,7 +21,7 @@ export interface HistoryPreviewOptions {
   readonly periodMs: number;
   /** Also collect the instances of each group, to save them. */
   readonly keepsMembers?: boolean;
-  /** Called after each page. What it throws ends the preview. */
+  /** Called after each page. If it throws, the preview is aborted. */
   readonly onProgress?: (progress: {
     readonly machineId: string;
     readonly steps: number;
@@ -49,8 +49,9 @@ interface Scan extends Carried {
 }
 
 /**
- * Run each step of a period again on the project's current versions, from its recorded predecessor, and group the instances by their
- * first difference. Versions under `previous` are not used: the question is what the new version would do with this history.
+ * Rerun each step of a period on the project's current versions, from its recorded predecessor, and group the instances
+ * by their first difference. Versions under `previous` are not used, because the preview shows what the new version
+ * would do with this history.
  */
 export async function previewHistory(
   preview: Preview,
@@ -123,11 +124,11 @@ function readChart(stored: unknown): Chart | undefined {
   try {
     return parseChart(stored);
   } catch {
-    return undefined; // a newer release registered it
+    return undefined; // A newer release registered this chart.
   }
 }
 
-/** @returns how the step counts, or why it was not evaluated */
+/** @returns the counter that the step belongs to, or the reason why it was not evaluated */
 function visit(
   totals: Totals,
   comparison: Comparison,
@@ -138,7 +139,7 @@ function visit(
   if (scan.found === "major") return "afterDifference";
   const evaluation = evaluateStep(comparison, step, scan);
   if ("skipped" in evaluation) {
-    scan.timers.clear(); // the step may have set them again
+    scan.timers.clear(); // The skipped step may have reset the timers.
     return evaluation.skipped;
   }
   const { difference } = evaluation;

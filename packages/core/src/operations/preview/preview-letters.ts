@@ -52,9 +52,9 @@ export interface CausePreview extends Counts {
 
 /** What a replay of each open dead letter would do after the deploy. */
 export interface LettersReport extends Counts {
-  /** Of those that would succeed: their chart has changed, so the replay must be forced. */
+  /** How many of `wouldSucceed` need `force`, because their chart has changed. */
   needForce: number;
-  /** Of those that would succeed: the event was processed before, or takes no transition. */
+  /** How many of `wouldSucceed` have no effect, because the event was already processed or takes no transition. */
   withoutEffect: number;
   readonly unpredictableBy: Partial<Record<Unpredictable, number>>;
   /** Largest first. */
@@ -69,10 +69,10 @@ interface Replayed {
 }
 
 /**
- * Plan the replay of every open dead letter as a worker of this project would: on the version that its instance runs, and after
- * the earlier dead letters of its subject that would succeed.
+ * Plan the replay of every open dead letter as a worker of this project would: on the version that its instance runs,
+ * and after the earlier dead letters of its subject that would succeed.
  *
- * @param onProgress - called after each page; what it throws ends the preview
+ * @param onProgress - called after each page; if it throws, the preview is aborted
  */
 export async function previewLetters(
   preview: Preview,
@@ -133,13 +133,13 @@ export async function previewLetters(
   return { ...totals, causes: [...causes.values()].sort((one, other) => other.open - one.open) };
 }
 
-/** A forced replay would send "***" in place of the masked fields, which says nothing about the real one. */
+/** A forced replay would send "***" in place of the masked fields, so it cannot predict a replay of the original. */
 function isMasked(letter: OpenLetter, keys: SealKeyRing | undefined): boolean {
   if (letter.redactedPaths.length === 0) return false;
   return openOriginal(letter, keys).kind !== "original";
 }
 
-/** Plans a real replay, because only that has the commit from which the subject's next dead letter starts. */
+/** Plans a real replay, because only a real plan has the commit that the subject's next dead letter builds on. */
 async function planOne(
   { project, env }: Preview,
   keys: SealKeyRing | undefined,

@@ -36,7 +36,7 @@ export interface RecordedStep
   readonly effect: (EffectRecord & { readonly output: JsonValue }) | undefined;
   /** Envelopes whose events it handled together with a call's result; undefined if one has expired. */
   readonly sent: readonly RecordedEnvelope[] | undefined;
-  /** A `forEach` that has started has the number of its items. */
+  /** `itemCount` is set for a `forEach` that has started. */
   readonly calls: readonly (EffectRecord & { readonly itemCount: number | null })[];
   /** The calls for the first 100 items of each `forEach`. */
   readonly items: readonly EffectRecord[];
@@ -64,7 +64,7 @@ export interface StepPage {
 /** A stored chart version of the project. */
 export interface StoredVersion extends ChartRecord {
   readonly contentHash: string;
-  /** New instances start on it now. */
+  /** Whether new instances currently start on this version. */
   readonly isDeployed: boolean;
 }
 
@@ -79,12 +79,15 @@ export interface LetterCount extends Pick<OpenLetter, "fingerprint" | "causeTitl
   readonly letters: number;
 }
 
-/** Open dead letters in the order of a bulk replay within each subject, and what planning their replay reads. */
+/**
+ * Open dead letters, in bulk replay order within each subject, with the `load` function that planning their replay
+ * needs.
+ */
 export interface LetterPage extends Pick<LaneStore, "load"> {
   readonly letters: readonly OpenLetter[];
 }
 
-/** What a preview reads. Nothing in it writes, and each page is a short transaction of its own. */
+/** The read-only data source of a preview. Each page is read in its own short transaction. */
 export interface PreviewSource {
   readonly charts: ChartStore;
   /** The database's time. */

@@ -9,7 +9,7 @@ const RECORDED_FIELDS: readonly PropertyKey[] = [
 ];
 const MASK = "***";
 
-/** An error with what was recorded of the one that a service threw. Its class and its other fields are lost. */
+/** Rebuild the error that a service threw from its record. Its class and unrecorded fields are lost. */
 export function errorFrom({
   name,
   message,
@@ -28,7 +28,7 @@ export function errorFrom({
     : Object.assign(error, { code: isNumber ? Number(code) : code });
 }
 
-/** Whether code that is given this error reads a part of it that was not recorded, or was masked. */
+/** Whether `use` reads a part of this error that was not recorded, or was masked. */
 export function readsUnrecorded(record: ErrorRecord, use: (error: unknown) => unknown): boolean {
   let hasRead = false;
   const note = <Value>(isLost: boolean, value: Value): Value => {
@@ -46,7 +46,7 @@ export function readsUnrecorded(record: ErrorRecord, use: (error: unknown) => un
   try {
     use(watched);
   } catch {
-    // What was read before it threw still counts.
+    // Reads made before `use` threw still count.
   }
   return hasRead;
 }

@@ -17,17 +17,17 @@ import type { RecordedEnvelope, RecordedStep } from "./preview-source.ts";
 
 /** The new current version of a machine. */
 export interface NewVersion {
-  /** Its catalog gives every instance this version. */
+  /** An environment whose catalog resolves every instance to this version. */
   readonly env: PlanEnvironment;
   readonly runtime: MachineRuntime;
   readonly routes: readonly Route[];
 }
 
-/** What the planner decides, or why the recorded cause would never reach it. */
+/** The planner's decision, or the reason why the recorded cause would never reach the planner. */
 export type Repeated = Plan | { readonly outcome: "unreachable"; readonly why: string };
 
 const NO_SETTLEMENTS = { done: [], retry: () => [] };
-/** Ends the topic on which an edited replay is recorded. */
+/** The suffix of the topic on which an edited replay is recorded. */
 const EDITED = /\.edited$/;
 
 /**

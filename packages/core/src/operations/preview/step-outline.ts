@@ -15,14 +15,14 @@ import type { RecordedStep } from "./preview-source.ts";
 /** A pending timer's delay is the difference between two readings of the database's clock. */
 const PENDING_TOLERANCE_MS = 100;
 
-/** In a ref: the id of an actor that was spawned or invoked without one. */
+/** Matches the part of a ref that XState generates for an actor spawned or invoked without an id. */
 const GENERATED_ID = /(^|\/)(x:|\d+\.)/;
 
 /** The results of a step in one shape, whether it was recorded or planned. Leaves out the engine's own bookkeeping. */
 export interface StepOutline {
   readonly states: readonly string[];
   readonly calls: Readonly<Record<string, { readonly service: string }>>;
-  /** By the ref of a `forEach`: the number of its items, and the first of them by index. */
+  /** Keyed by the ref of a `forEach`: its item count, and its first items by index. */
   readonly items?: JsonValue;
   /** By state: the labels of the `after` timers that the step set. */
   readonly timers: Readonly<Record<string, readonly string[]>>;
@@ -33,7 +33,7 @@ export interface StepOutline {
   readonly context?: JsonValue;
   readonly output?: JsonValue;
   readonly deferred: readonly MachineEvent[];
-  /** Only of XState machines: child actors, and delayed events with their delays. */
+  /** XState machines only: child actors, and delayed events with their delays. */
   readonly children?: JsonValue;
   readonly delayed?: JsonValue;
 }
@@ -75,7 +75,7 @@ export function outlineOf(
   };
 }
 
-/** By ref, or by service where XState generated the ref. */
+/** Calls keyed by ref, or by service if XState generated the ref. */
 function callsOf(
   calls: readonly Pick<EffectWrite, "ref" | "src" | "call">[],
 ): StepOutline["calls"] {
@@ -144,7 +144,7 @@ export function itemsOf(
   return Object.keys(was).length === 0 ? undefined : [was, now];
 }
 
-/** An outline as plain JSON, with the errors that either snapshot keeps masked if `snapshots` are given. */
+/** An outline as plain JSON. If `snapshots` are given, the errors stored in them are masked. */
 export function outlineJson(outline: StepOutline, ...snapshots: readonly JsonValue[]): JsonValue {
   const json: JsonValue = JSON.parse(JSON.stringify(outline));
   return snapshots.reduce((left, snapshot) => maskKeptErrors(left, snapshot), json);
