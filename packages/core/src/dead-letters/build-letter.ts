@@ -5,10 +5,10 @@ import { parseTagged } from "../kernel/json-text.ts";
 import type { LetterCapture, Redacted } from "./capture.ts";
 import type { DeadLetterReason, DeadLetterSource, ErrorRecord, NewDeadLetter } from "./letter.ts";
 
-/** The newest errors of a chain say what is wrong; older ones say the same. */
+/** Only the newest errors are kept; older ones usually repeat them. */
 export const LETTER_ERRORS_MAX = 20;
 
-/** What is known of work that is given up. */
+/** The facts about work that is being dead-lettered. */
 export interface LetterFacts {
   readonly project: string;
   readonly consumer: string;
@@ -27,7 +27,7 @@ export interface LetterFacts {
   readonly snapshot?: JsonValue;
   readonly topic?: string;
   readonly eventType: string;
-  /** The envelope behind the work: decoded where it could be, and its original text. */
+  /** The envelope that caused the work: its original text, and its decoded form if it could be decoded. */
   readonly envelope?: {
     readonly decoded?: Envelope;
     readonly wire?: JsonValue;
@@ -40,12 +40,12 @@ export interface LetterFacts {
   readonly errors: readonly ErrorRecord[];
 }
 
-/** A letter: redacted for people, sealed for replay, filed under its cause. */
+/** Build a dead letter: redacted for display, sealed for replay, and grouped by cause. */
 export function buildLetter(facts: LetterFacts, id: string, capture: LetterCapture): NewDeadLetter {
   const { machine, envelope } = facts;
   const machineId = machine?.machineId;
   const shown =
-    envelope?.wire === undefined ? undefined : shownOf(envelope.wire, machineId, capture);
+    envelope?.wire === undefined ? undefined : redactEnvelope(envelope.wire, machineId, capture);
   const snapshot =
     facts.snapshot === undefined || capture.omitsSnapshot?.(machineId)
       ? undefined
@@ -88,7 +88,7 @@ export function buildLetter(facts: LetterFacts, id: string, capture: LetterCaptu
   };
 }
 
-/** The wire object for display, where the text is JSON at all; a letter of unreadable bytes shows none. */
+/** Parse an envelope's text for display; undefined if it is not JSON. */
 export function wireOf(text: string): JsonValue | undefined {
   try {
     return parseTagged(text);
@@ -97,14 +97,23 @@ export function wireOf(text: string): JsonValue | undefined {
   }
 }
 
-/** What names an envelope: short texts, shown even when the rest cannot be walked. */
-const NAMING = ["id", "type", "source", "subject"] as const;
+/**
+ * An envelope's identifying attributes. They are short strings, so they are shown even if the rest cannot be redacted.
+ */
+const IDENTIFYING_ATTRIBUTES = ["id", "type", "source", "subject"] as const;
 
-/** The redacted envelope; of one that cannot be walked only what names it, and a marker where its data was. */
-function shownOf(wire: JsonValue, machineId: string | undefined, capture: LetterCapture): Redacted {
+/**
+ * The redacted envelope. If it cannot be traversed, only its identifying attributes are kept, with a marker in place of
+ * its data.
+ */
+function redactEnvelope(
+  wire: JsonValue,
+  machineId: string | undefined,
+  capture: LetterCapture,
+): Redacted {
   const whole = capture.redact(wire, machineId);
   if (!whole.paths.includes("") || !isJsonObject(wire)) return whole;
-  const names = NAMING.flatMap((name) => {
+  const names = IDENTIFYING_ATTRIBUTES.flatMap((name) => {
     const value = wire[name];
     return typeof value === "string" ? [[name, value] as const] : [];
   });

@@ -14,7 +14,7 @@ const thrownAt = (frames: readonly string[]) => {
 };
 
 describe("toErrorRecord", () => {
-  it("keeps name, scrubbed message, try and time", () => {
+  it("records the name, scrubbed message, attempt and time", () => {
     expect(toErrorRecord(thrownAt([]), { ...context, source: "chargeCard" })).toEqual({
       name: "RangeError",
       message: "card *** is too short",
@@ -24,7 +24,7 @@ describe("toErrorRecord", () => {
     });
   });
 
-  it("keeps the frames of the user's code only: no packages, no Node, none of the engine", () => {
+  it("keeps only stack frames of user code, not of packages, Node or the engine", () => {
     const { stack } = toErrorRecord(
       thrownAt([
         "    at check (/shop/machines/payment.ts:12:3)",
@@ -37,7 +37,7 @@ describe("toErrorRecord", () => {
     expect(stack).toBe("at check (/shop/machines/payment.ts:12:3)");
   });
 
-  it("says why a step failed, not that it did", () => {
+  it("unwraps a step failure to record its cause", () => {
     const cause = new TypeError("no such currency");
     const failed = Object.assign(new Error("step failed", { cause }), { code: "STEP_FAILED" });
     expect(toErrorRecord(failed, context)).toMatchObject({
@@ -46,7 +46,7 @@ describe("toErrorRecord", () => {
     });
   });
 
-  it("takes whatever was thrown, and bounds it [SEC-10]", () => {
+  it("accepts any thrown value, and truncates long messages [SEC-10]", () => {
     expect(toErrorRecord("boom", context)).toMatchObject({ name: "Error", message: "boom" });
     const long = toErrorRecord(new Error("x".repeat(5_000)), context);
     expect(long.message).toHaveLength(1_000);

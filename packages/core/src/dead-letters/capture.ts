@@ -5,27 +5,30 @@ import type { CauseFacts } from "../projects/cause-rule.ts";
 import type { Cause } from "./cause.ts";
 import type { ErrorRecord } from "./letter.ts";
 
-/** What may be shown of a value, and where it was masked. */
+/** A redacted value, and the paths that were masked. */
 export interface Redacted {
   readonly value: JsonValue;
-  /** JSON Pointers of what was masked. */
+  /** JSON Pointers to the masked values. */
   readonly paths: readonly string[];
 }
 
-/** How letters are made safe to show and safe to replay. */
+/** Redacts dead letters for display, and seals their originals for replay. */
 export interface LetterCapture {
-  /** Mask secrets and personal data by the rules of a machine. Never throws: what cannot be walked becomes a marker. */
+  /**
+   * Mask secrets and personal data using a machine's rules. Never throws: a value that cannot be traversed is replaced
+   * by a marker.
+   */
   redact(value: JsonValue, machineId: string | undefined): Redacted;
   /**
-   * Mask secrets in an error's text: what is secret by its form, and every value that stands under a secret name in what is
-   * known of the work.
+   * Mask secrets in an error's text: anything that looks like a secret, and every value stored under a secret key in
+   * `known`.
    */
   scrub(text: string, machineId?: string, known?: unknown): string;
   /** Whether a machine leaves its snapshot out of dead letters. */
   omitsSnapshot?(machineId: string | undefined): boolean;
-  /** The group a letter belongs to. */
+  /** The group that a dead letter belongs to. */
   cause(facts: CauseFacts): Cause;
-  /** Undefined when there is no key: such a letter cannot be replayed with what was masked. */
+  /** Returns undefined if there is no seal key. The masked values are then lost, and cannot be replayed. */
   seal(original: Uint8Array, letterId: string): { sealed: Uint8Array; keyId: string } | undefined;
 }
 
@@ -35,7 +38,9 @@ const NAME_CHARACTERS_MAX = 200;
 const STACK_FRAMES_MAX = 6;
 const CAUSES_MAX = 5;
 
-/** An error as a letter and a timeline keep it: scrubbed, bounded, with the first frames of the user's own code. */
+/**
+ * An error as stored in a dead letter or timeline: scrubbed, truncated, and with the first stack frames of user code.
+ */
 export function toErrorRecord(
   error: unknown,
   context: {
@@ -54,7 +59,7 @@ export function toErrorRecord(
   const thrown = describeThrown(root);
   const causes = causesOf(root, thrown).map(masked);
   const frames = userFramesOf(thrown.stack);
-  // A message of many lines reaches into the stack, and may look like a frame.
+  // A multi-line message is part of the stack and may look like a frame, so the frames are scrubbed too.
   const stack = frames === undefined ? undefined : storable(context.scrub(frames));
   return {
     ...masked(thrown),
@@ -74,7 +79,7 @@ function storable(text: string, charactersMax?: number): string {
     .replace(/\p{Cs}/gu, "\uFFFD");
 }
 
-/** Our own wrapper says that a step failed; the error inside says why. */
+/** Unwrap the engine's `STEP_FAILED` error, because only its cause explains the failure. */
 function rootOf(error: unknown): unknown {
   const isWrapper = isError(error) && "code" in error && error.code === "STEP_FAILED";
   return isWrapper && error.cause !== undefined ? rootOf(error.cause) : error;
@@ -116,7 +121,7 @@ function userFramesOf(stack: string | undefined): string | undefined {
   return frames.length === 0 ? undefined : frames.join("\n");
 }
 
-/** Where this package's own code stands: its frames say nothing about the user's. */
+/** This package's source directory. Its frames are irrelevant to user code. */
 const OWN_CODE = new URL("../", import.meta.url).pathname;
 
 function isForeignFrame(line: string): boolean {

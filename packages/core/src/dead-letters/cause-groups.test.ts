@@ -6,14 +6,14 @@ import { causeOf } from "./cause.ts";
 
 const LETTERS = sized(5_000, 100_000);
 
-/** Share of the letters that stand in a group where their own cause is the most frequent. */
+/** The share of dead letters whose true cause is the most frequent one in their group. */
 function purityOf(groups: ReadonlyMap<string, ReadonlyMap<number, number>>): number {
   const most = [...groups.values()].map((causes) => Math.max(...causes.values()));
   return most.reduce((sum, count) => sum + count, 0) / LETTERS;
 }
 
-describe("groups of causes", () => {
-  it("thousands of dead letters of 50 causes in eight languages fall into 50 to 60 groups, purely", () => {
+describe("grouping by cause", () => {
+  it("sorts thousands of dead letters with 50 causes in eight languages into 50 to 60 groups, at least 98% pure", () => {
     const random = seededRandom(42);
     const noise = textNoise(random);
     const groups = new Map<string, Map<number, number>>();
@@ -36,7 +36,7 @@ describe("groups of causes", () => {
   });
 });
 
-describe("a project's own rule", () => {
+describe("a project's custom cause rule", () => {
   const letter = {
     reason: "max_attempts",
     consumer: "mail",
@@ -44,14 +44,14 @@ describe("a project's own rule", () => {
     error: { name: "SmtpError", message: "550 5.1.1 no such user" },
   };
 
-  it("names the cause, whatever the text", () => {
+  it("determines the cause regardless of the error text", () => {
     const rule = () => ({ key: "smtp 550", title: "The mailbox is gone" });
     const other = { ...letter, error: { name: "SmtpError", message: "550 unknown" } };
     expect(causeOf(letter, rule)).toEqual(causeOf(other, rule));
     expect(causeOf(letter, rule).title).toBe("The mailbox is gone");
   });
 
-  it("leaves the rest to the text, and never keeps a letter from being written", () => {
+  it("falls back to the error text if it returns nothing or throws", () => {
     const threw = () => {
       throw new Error("a rule of mine");
     };

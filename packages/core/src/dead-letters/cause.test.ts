@@ -14,11 +14,11 @@ describe("normaliseMessage", () => {
     ["GET https://card.example/v1/charge?x=1 failed", "GET <url> failed"],
     ["no row 0198c6f1-2a72-7c11-b2a0-5d0000000000", "no row <id>"],
     ["first line\n    at frame (file.ts:1:2)", "first line"],
-  ])("masks what varies in %j", (message, masked) => {
+  ])("masks the variable parts of %j", (message, masked) => {
     expect(normaliseMessage(message)).toBe(masked);
   });
 
-  it("keeps words apart that only look alike", () => {
+  it("distinguishes messages that differ in a word", () => {
     expect(normaliseMessage("card declined")).not.toBe(normaliseMessage("card expired"));
   });
 });
@@ -31,7 +31,7 @@ describe("causeOf", () => {
     error: { name: "TemplateNotFound", message: 'no template "a"' },
   };
 
-  it("is one for letters that differ only in values, and another for another consumer", () => {
+  it("is the same for dead letters that differ only in values, and differs between consumers", () => {
     const other = { ...letter, error: { name: "TemplateNotFound", message: 'no template "b"' } };
     expect(causeOf(other).fingerprint).toBe(causeOf(letter).fingerprint);
     expect(causeOf({ ...letter, consumer: "sms" }).fingerprint).not.toBe(
@@ -120,7 +120,7 @@ describe("causeOf", () => {
     expect(of("card answered 503 after 120 ms")).not.toBe(of("card answered 429 after 120 ms"));
   });
 
-  it("separates event types, unless a relay fails them all alike", () => {
+  it("separates event types, unless a relay fails all of them with the same error", () => {
     expect(of("no route", { eventType: "a.b" })).not.toBe(of("no route", { eventType: "a.c" }));
     const relay = (eventType: string, message: string) =>
       of(message, { source: "relay", eventType });
@@ -179,14 +179,14 @@ describe("an error's cause chain", () => {
     ]);
   });
 
-  it("looks inside an AggregateError, as fetch throws for a host with several addresses", () => {
+  it("follows an AggregateError, which fetch throws for a host with several addresses", () => {
     const cause = new AggregateError([new Error("connect ECONNREFUSED")], "");
     expect(causesOf(new TypeError("fetch failed", { cause }))).toEqual([
       { name: "Error", message: "connect ECONNREFUSED" },
     ]);
   });
 
-  it("ends at a cycle or a getter that throws", () => {
+  it("stops at a cycle or a getter that throws", () => {
     const loop = new Error("loop");
     loop.cause = loop;
     expect(causesOf(loop)).toBeUndefined();

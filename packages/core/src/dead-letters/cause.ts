@@ -21,10 +21,12 @@ export interface Cause {
 }
 
 /**
- * The cause of a letter: its reason, error name and message with ids, times, addresses, quoted values and numbers
- * masked, so that a thousand letters of one fault are one group. Status codes and event types are kept apart.
+ * Compute a dead letter's cause from its reason, error name and message. Ids, times, addresses, quoted values and
+ * numbers are masked, so that all dead letters from one fault form one group. Different status codes and event types
+ * form separate groups.
  *
- * @param rule - a project's own, asked first; one that throws is passed over, since a letter must be written
+ * @param rule - the project's custom rule, tried first; if it throws it is ignored, because the dead letter must still
+ *   be written
  */
 export function causeOf(
   letter: CauseFacts & { readonly source?: string },
@@ -32,21 +34,21 @@ export function causeOf(
 ): Cause {
   const error = letter.error && inFormerWording(letter.error);
   const ruled =
-    ask(rule, { ...letter, error }) ??
-    (error?.message === letter.error?.message ? undefined : ask(rule, letter));
+    applyRule(rule, { ...letter, error }) ??
+    (error?.message === letter.error?.message ? undefined : applyRule(rule, letter));
   if (ruled !== undefined) {
     return {
       fingerprint: fingerprintOf(["rule", ruled.key]),
-      title: cut(ruled.title ?? ruled.key),
+      title: truncateTitle(ruled.title ?? ruled.key),
     };
   }
   const pattern = error
     ? `${error.name}: ${normaliseMessage(error.message)}`
     : `${letter.reason} ${letter.eventType}`;
   const family = fingerprintOf([letter.consumer, letter.reason, pattern]);
-  if (error === undefined) return { fingerprint: family, title: cut(pattern) };
+  if (error === undefined) return { fingerprint: family, title: truncateTitle(pattern) };
   const root = error.causes?.at(-1);
-  // A destination that is down fails every event type alike, which is one cause.
+  // A destination that is down fails every event type in the same way, which counts as one cause.
   const isOutbound = letter.source === "relay" || letter.source === "feed";
   const variant = [
     ...(isOutbound && !error.message.includes(letter.eventType) ? [] : [letter.eventType]),
@@ -60,7 +62,7 @@ export function causeOf(
       variant.length === 0
         ? family
         : `${family}.${fingerprintOf(variant).slice(0, VARIANT_DIGITS)}`,
-    title: cut([error.name, ...lines].filter((part) => part !== "").join(": ")),
+    title: truncateTitle([error.name, ...lines].filter((part) => part !== "").join(": ")),
   };
 }
 
@@ -72,7 +74,7 @@ function inFormerWording(error: NonNullable<CauseFacts["error"]>): typeof error 
   return { ...error, message: formerWording(error.message), ...(causes && { causes }) };
 }
 
-function ask(rule: CauseRule | undefined, letter: CauseFacts): ReturnType<CauseRule> {
+function applyRule(rule: CauseRule | undefined, letter: CauseFacts): ReturnType<CauseRule> {
   try {
     const ruled = rule?.(letter);
     return typeof ruled?.key === "string" ? ruled : undefined;
@@ -88,6 +90,6 @@ function fingerprintOf(parts: readonly string[]): string {
     .slice(0, FINGERPRINT_DIGITS);
 }
 
-function cut(title: string): string {
+function truncateTitle(title: string): string {
   return title.slice(0, TITLE_CHARACTERS_MAX).replace(/\p{Cs}$/u, "");
 }

@@ -3,7 +3,7 @@ import { gunzipSync } from "node:zlib";
 /** A few kilobytes of gzip can expand to gigabytes. A body that is larger than this stays opaque. */
 export const EXPANDED_BYTES_MAX = 4 * 1_024 * 1_024;
 
-/** By its first bytes, because frameworks name the encoding in different headers, or not at all. */
+/** Detected by magic bytes, because frameworks declare the encoding in different headers, or not at all. */
 export function isGzip(body: Uint8Array): boolean {
   return body[0] === 0x1f && body[1] === 0x8b;
 }

@@ -29,7 +29,7 @@ export function fieldsOf(message: RawMessage): MessageFields {
   };
 }
 
-/** The failure with the error, id and origin that the source's settings find, in place of the broker's. */
+/** Override the broker's error, id and origin with those that the source's settings extract. */
 export function configuredFailure(
   failed: FailedMessage,
   source: DeadLetterSourceDefinition,
@@ -45,7 +45,7 @@ export function configuredFailure(
   };
 }
 
-/** One line, or a stack trace: Python's names the error in its last line, all others in their first. */
+/** Parse one line or a stack trace. A Python trace names the error in its last line, all others in their first. */
 function parseError(text: string): Failure["error"] {
   const lines = text.trim().split(/\r?\n/);
   const line = (text.startsWith("Traceback (") ? lines.at(-1) : lines[0]) ?? "";

@@ -4,19 +4,19 @@ const PYTHON_TRACEBACK = "Traceback (most recent call last)";
 const CAUSED_BY = /^\s*(?:\[cause\]|Caused by):\s*(.+)$/gm;
 /** A .NET error chain, innermost last. */
 const INNER_EXCEPTION = /--->\s*([^\n]+)/g;
-/** Rust says where on one line and what on the next. */
+/** A Rust panic has the location on one line and the message on the next. */
 const RUST_PANIC = /^thread '[^'\n]*' (?:\(\d+\) )?panicked at [^\n]*:\d+:\d+:\n([^\n]+)/;
-/** Ruby and PHP put the place in front of, or behind, what happened. */
-const RUBY_PLACE = /^\s*\S+\.rb:\d+:in\s+[`'][^'\n]*':\s*/;
-const PHP_PLACE = /\s+in\s+\S+\.php(?::\d+|\son line \d+).*$/;
+/** Ruby puts the source location before the message, and PHP after it. */
+const RUBY_LOCATION = /^\s*\S+\.rb:\d+:in\s+[`'][^'\n]*':\s*/;
+const PHP_LOCATION = /\s+in\s+\S+\.php(?::\d+|\son line \d+).*$/;
 
 /**
- * The one line of an error text that says what went wrong. A text may be the whole stack trace of a service in any
- * language: then the innermost error of its chain, without its frames.
+ * The line of an error text that describes the failure. If the text is a stack trace, in any language, this is the
+ * innermost error of its chain, without frames.
  */
 export function errorLineOf(text: string): string {
   const line = innermost(text) ?? text.split("\n").find((each) => each.trim() !== "") ?? "";
-  return line.replace(RUBY_PLACE, "").replace(PHP_PLACE, "").trim();
+  return line.replace(RUBY_LOCATION, "").replace(PHP_LOCATION, "").trim();
 }
 
 function innermost(text: string): string | undefined {

@@ -13,7 +13,7 @@ it.each([
   expect(sharedTitle(titles)).toBe(expected);
 });
 
-it("adds to a title only what distinguishes it from the same title of another cause", () => {
+it("extends a title only with what distinguishes it from another cause with the same title", () => {
   const causes = [
     { title: "down", consumer: "payment", eventType: "capture" },
     { title: "down", consumer: "payment", eventType: "refund" },

@@ -38,7 +38,7 @@ function imported(
   );
 }
 
-it("a marker joins only the body and destination that it was made for", () => {
+it("a marker links to its dead letter only with the body and destination that it was created for", () => {
   const first = imported("a");
   const marked = { [MARKER_HEADER]: markerOf({ ...first, occurrences: 1 }) };
   expect(imported("a", marked).workKey).toBe(first.workKey);
@@ -47,7 +47,7 @@ it("a marker joins only the body and destination that it was made for", () => {
   expect(new Set([first, ...others].map(({ workKey }) => workKey)).size).toBe(4);
 });
 
-it("shows no secret of the body, a header or an edit that an exception or the broker quotes", async () => {
+it("masks secrets from the body, a header or an edit when an exception or the broker quotes them", async () => {
   const text = "rejected Zq-body and Zq-header";
   const letter = imported(
     '{"password":"Zq-body"}',
@@ -119,7 +119,7 @@ it.each([
   expect(unpackMessage(unseal(keys, sealed, shown.id)).message.body).toEqual(Buffer.from(body));
 });
 
-it("finds the subject and correlation id where the settings say, or in a CloudEvent", () => {
+it("reads the subject and correlation id from the configured fields, or from a CloudEvent", () => {
   const settings = {
     subjectFrom: "/id",
     correlationIdFrom: { header: "X-Trace" },
@@ -137,7 +137,7 @@ it("finds the subject and correlation id where the settings say, or in a CloudEv
   });
 });
 
-it("a marker joins the edited body and the configured destination that were sent, and no others", () => {
+it("a marker links to its dead letter only with the edited body and configured destination that were sent", () => {
   const first = imported("a", {}, { origin: undefined });
   const sent = { body: Buffer.from("b"), destination: "billing" };
   const marked = { [MARKER_HEADER]: markerOf({ ...first, occurrences: 1 }, sent) };
@@ -174,7 +174,7 @@ it.each([
   ["is too large to show", gzipSync(`{"id":42${" ".repeat(300_000)}}`), "42"],
   ["expands beyond the cap", gzipSync(`{"id":42${" ".repeat(EXPANDED_BYTES_MAX)}}`), ""],
   ["is cut off", gzipSync('{"id":42}').subarray(0, 14), ""],
-])("imports a gzip body that %s, masked whole", (_, body, subject) => {
+])("imports a gzip body that %s, fully masked", (_, body, subject) => {
   expect(imported(body, {}, {}, { subjectFrom: "/id" })).toMatchObject({
     subject,
     envelope: { body: "***" },
@@ -192,7 +192,7 @@ it.each([
     "Traceback (most recent call last):\n  File \"a.py\", line 1\nKeyError: 'sku'\n",
     { name: "KeyError", message: "'sku'" },
   ],
-])("reads the error %j where errorFrom says", (text, error) => {
+])("reads the error %j from the errorFrom field", (text, error) => {
   const letter = imported("{}", { "x-why": text }, {}, { errorFrom: { header: "x-why" } });
   expect(letter.errors).toMatchObject([error]);
 });

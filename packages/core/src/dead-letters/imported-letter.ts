@@ -14,7 +14,7 @@ import { maskedMessageView, storable } from "./message-view.ts";
 import { digest, importWorkKey, markedWorkKey } from "./replay-marker.ts";
 import { type MessageOrigin, packMessage } from "./stored-message.ts";
 
-/** At up to three bytes each, this fits an index entry. */
+/** At up to three bytes per character, this fits in an index entry. */
 const NAME_CHARACTERS_MAX = 500;
 const STACK_CHARACTERS_MAX = 4_000;
 const ATTEMPTS_MAX = 1_000_000_000;

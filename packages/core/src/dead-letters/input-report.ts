@@ -1,4 +1,7 @@
-/** What one worker knows about an input: a dead-letter source or an intake. Ages count back from the report, so clocks need not agree. */
+/**
+ * One worker's report on an input: a dead-letter source or an intake. Times are relative to the report, so clocks need
+ * not agree.
+ */
 export interface InputReport {
   readonly kind: "source" | "intake";
   readonly name: string;
@@ -11,14 +14,14 @@ export interface InputReport {
   readonly isOptional?: boolean;
   /** Whether `depth` includes messages that are already imported. */
   readonly countsImported?: boolean;
-  /** Since the broker last delivered messages, or answered while the reader was working. */
+  /** Time since the broker last delivered messages, or responded while the reader was working. */
   readonly readAgoMs?: number;
-  /** Since there was last nothing left to import. */
+  /** Time since the reader last had nothing left to import. */
   readonly caughtUpAgoMs?: number;
   /** How long it has been failing or missing. */
   readonly failingMs?: number;
   /** The last error, with secrets masked. It is kept after recovery. */
   readonly error?: { readonly message: string; readonly agoMs: number };
-  /** Messages in the queue. Absent if the broker does not say, or did not answer. */
+  /** Messages in the queue. Absent if the broker does not report it, or did not respond. */
   readonly depth?: number;
 }

@@ -11,13 +11,16 @@ export interface InputStatus extends Pick<InputReport, "kind" | "name" | "isOpti
   readonly lastSuccessAt: Date | null;
   /** Kept after recovery. */
   readonly lastError: { readonly message: string; readonly at: Date } | null;
-  /** For how long no worker has been able to read it; null unless it is `failing` or `missing`, and for an optional queue that has never existed. */
+  /**
+   * How long no worker has been able to read it. Null unless it is `failing` or `missing`; also null for an optional
+   * queue that has never existed.
+   */
   readonly failingMs: number | null;
-  /** Messages in the queue; null if that is not known now. */
+  /** Messages in the queue; null if currently unknown. */
   readonly depth: number | null;
-  /** The depth, where it counts messages that should have been imported. */
+  /** The depth, if it counts only messages that are still to be imported. */
   readonly backlog: number | null;
-  /** Live workers that read it, and that cannot. */
+  /** The numbers of live workers that can and cannot read it. */
   readonly workers: { readonly reading: number; readonly failing: number };
 }
 
@@ -42,11 +45,15 @@ export interface DeclaredSource {
 type Identity = Pick<InputStatus, "project" | "kind" | "name">;
 type Seen = InputReport & Omit<WorkerInputs, "inputs">;
 
-/** One worker that reads is enough, and a worker that should read outweighs one that is paused. */
+/**
+ * The first state that any worker reports wins: one reading worker is enough, and a worker that should be reading
+ * outranks a paused one.
+ */
 const PRECEDENCE = ["reading", "missing", "failing", "unknown", "paused"] as const;
 
 /**
- * The declared sources, what live workers report, and the intakes of a stopped project's last worker.
+ * The statuses of the declared sources, the inputs that live workers report, and the intakes of a stopped project's
+ * last worker.
  *
  * @param workers - newest report first
  */

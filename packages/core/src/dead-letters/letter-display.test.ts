@@ -19,7 +19,7 @@ const LETTER = {
 };
 
 describe("maskLetter", () => {
-  it("masks by rules that came after the letter, and counts each place once", () => {
+  it("applies rules added after the capture, and lists each masked path once", () => {
     const masked = maskLetter(LETTER, createRedactor({ extraKeys: ["lot"], emails: true }));
     expect(masked).toEqual({
       ...LETTER,
@@ -31,7 +31,7 @@ describe("maskLetter", () => {
     expect(LETTER.snapshot.context.lot).toBe("L-1");
   });
 
-  it("shows nothing of what cannot be masked to its end", () => {
+  it("replaces a value that is too deep to redact with a marker", () => {
     let deep: unknown = "secret";
     for (let n = 0; n < 10_000; n += 1) deep = [deep];
     const masked = maskLetter({ ...LETTER, envelope: deep as never }, createRedactor());

@@ -3,10 +3,10 @@ import { unrecordedMarker } from "../kernel/redaction/errors.ts";
 import type { Redactor } from "../kernel/redaction/redactor.ts";
 import type { ErrorRecord } from "./letter.ts";
 
-/** What of a letter people see besides its columns. */
+/** The parts of a dead letter that may contain sensitive data. */
 export interface LetterContents {
   readonly envelope: JsonValue;
-  /** Where the envelope was masked. */
+  /** The masked paths in the envelope. */
   readonly redactedPaths: readonly string[];
   readonly snapshot: JsonValue;
   readonly errors: readonly ErrorRecord[];
@@ -14,8 +14,8 @@ export interface LetterContents {
 }
 
 /**
- * Mask once more what was masked when the letter was captured: rules that came later hold for letters from before them, too. The
- * stored letter stays as it is.
+ * Mask a dead letter again for display, so that rules added since its capture also apply. The stored dead letter is not
+ * changed.
  */
 export function maskLetter<Contents extends LetterContents>(
   letter: Contents,
@@ -34,7 +34,7 @@ export function maskLetter<Contents extends LetterContents>(
   };
 }
 
-/** One error of a letter's chain, masked once more. */
+/** Mask one of a dead letter's errors again for display. */
 export function maskError<
   One extends Pick<ErrorRecord, "name" | "message" | "code" | "stack" | "causes">,
 >(error: One, redactor: Redactor): One {

@@ -35,13 +35,13 @@ const dataOf = (changes: Partial<NewDeadLetter>) =>
   letterEnvelope({ ...letter, ...changes }).data as JsonObject;
 
 describe("letterTopic", () => {
-  it("is the topic's own with .dlq behind it [DLQ-11]", () => {
+  it("appends .dlq to the topic [DLQ-11]", () => {
     expect(letterTopic("orders")).toBe("orders.dlq");
   });
 });
 
 describe("letterEnvelope", () => {
-  it("says what was given up, redacted, under its subject and linked to its cause", () => {
+  it("describes the dead letter, redacted, with its subject and causation id", () => {
     const announced = letterEnvelope(letter);
 
     expect(announced).toMatchObject({
@@ -62,11 +62,11 @@ describe("letterEnvelope", () => {
     expect(dataOf({})).not.toHaveProperty("sealKeyId");
   });
 
-  it("goes under the machine where there is no subject", () => {
+  it("uses the machine id as the subject if there is none", () => {
     expect(letterEnvelope({ ...letter, subject: "" }).subject).toBe("order");
   });
 
-  it("says so where a part cannot travel, and still travels itself", () => {
+  it("replaces a part that is too deep or too large with a marker, and stays encodable", () => {
     let deep: JsonObject = { x: 1 };
     for (let level = 0; level < 63; level += 1) deep = { a: deep };
     const large = { blob: "x".repeat(1_000_000) };

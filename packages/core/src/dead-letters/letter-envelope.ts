@@ -7,13 +7,13 @@ import type { NewDeadLetter } from "./letter.ts";
 /** Type of the envelope that announces a dead letter. */
 export const LETTER_TYPE = "xsm.deadletter";
 
-/** Room for everything in an announcement but the letter's own envelope and snapshot. */
+/** The size reserved for everything in the announcement except the dead letter's envelope and snapshot. */
 const FRAME_BYTES = 64 * 1_024;
 
 /**
- * The envelope that tells others of a dead letter: as redacted as the letter itself, without the sealed original, under the
- * subject of what was given up and linked to the envelope that it came of. A part that is too deep or too large to travel says
- * so in its place.
+ * The envelope that announces a dead letter. It is redacted like the dead letter, omits the sealed original, has the
+ * same subject, and names the failed envelope as its cause. A part that is too deep or too large to send is replaced by
+ * a marker.
  */
 export function letterEnvelope(letter: NewDeadLetter, sources: EnvelopeSources = {}): Envelope {
   const { sealed: _sealed, sealKeyId: _sealKeyId, envelope, snapshot, ...facts } = letter;
@@ -36,7 +36,7 @@ function partsOf(parts: Readonly<Record<string, JsonValue | undefined>>): JsonOb
   let roomBytes = DEFAULT_MAX_BYTES - FRAME_BYTES;
   const fitting = Object.entries(parts).flatMap(([name, part]): [string, JsonValue][] => {
     if (part === undefined) return [];
-    // The part lies at level 1 of the announcement's data.
+    // The part is nested one level deep in the announcement's data.
     if (jsonDepthExceeds(part, MAX_DATA_DEPTH - 1)) return [[name, unsent("nested too deeply")]];
     const bytes = utf8Bytes(JSON.stringify(part));
     if (bytes > roomBytes) return [[name, unsent("too large")]];

@@ -1,7 +1,7 @@
 import type { JsonValue } from "../kernel/json.ts";
 import type { Twin } from "./twin.ts";
 
-/** Why work was given up. */
+/** Why work was dead-lettered. */
 export type DeadLetterReason =
   | "max_attempts"
   | "unknown_event"
@@ -18,7 +18,11 @@ export type DeadLetterReason =
   | "unused_event"
   | "imported";
 
-/** What kind of work it was: an envelope, a service call, a chart that entered a dead-letter state, a relay's publish, a feed's, a broker's message that an intake could not record, or a message imported from another service's dead-letter queue. */
+/**
+ * The kind of work that failed: an envelope, a service call, a chart that entered a dead-letter state, a relay's or
+ * feed's delivery, a broker message that an intake could not store, or a message imported from another service's
+ * dead-letter queue.
+ */
 export type DeadLetterSource =
   | "envelope"
   | "effect"
@@ -28,7 +32,7 @@ export type DeadLetterSource =
   | "intake"
   | "external";
 
-/** One error of a chain, oldest first. */
+/** The error of one attempt. Lists of these are ordered oldest first. */
 export interface ErrorRecord {
   readonly name: string;
   readonly message: string;
@@ -36,9 +40,9 @@ export interface ErrorRecord {
   readonly code?: string;
   readonly at: string;
   readonly attempt: number;
-  /** The service or action that failed, when one did. */
+  /** The service or action that failed, if any. */
   readonly source?: string;
-  /** First frames of the user's own code. */
+  /** The first stack frames of user code. */
   readonly stack?: string;
   /** The `error.cause` chain, outermost first; absent if there is none. */
   readonly causes?: readonly Pick<ErrorRecord, "name" | "message" | "code">[];
@@ -48,13 +52,13 @@ export interface ErrorRecord {
   readonly retryAfterMs?: number;
 }
 
-/** A dead letter as it is captured: redacted for people, sealed for replay. */
+/** A dead letter as captured: redacted for display, sealed for replay. */
 export interface NewDeadLetter {
   readonly id: string;
   readonly project: string;
-  /** The machine or relay that gave up. */
+  /** The machine or relay that stopped retrying. */
   readonly consumer: string;
-  /** Unique per consumer: the same work given up again is one more occurrence of this letter. */
+  /** Unique per consumer. If the same work is dead-lettered again, it adds an occurrence to this dead letter. */
   readonly workKey: string;
   readonly source: DeadLetterSource;
   readonly reason: DeadLetterReason;
@@ -81,8 +85,11 @@ export interface NewDeadLetter {
   readonly sealKeyId?: string;
   /** Shared by the imported dead letters of one message. A further occurrence does not change it. */
   readonly messageKey?: string;
-  /** Of an imported message. A delivery that the dead letter already lists changes nothing, unless it is known to be a first one. */
+  /**
+   * Imported messages only. A delivery that the dead letter already lists is ignored, unless it is known to be a first
+   * delivery.
+   */
   readonly delivery?: { readonly id: string; readonly isFirst: boolean };
-  /** Of an imported message that can arrive both as a copy and as the original. */
+  /** Set for an imported message that can arrive both as a copy and as the original. */
   readonly twin?: Twin;
 }

@@ -12,14 +12,16 @@ const SHOWN_BYTES_MAX = 256 * 1_024;
 const SHOWN_DEPTH_MAX = 32;
 const MASK = "***";
 
-/** A broker's message as people read it, unmasked. JSON in gzip is expanded. Other bytes that are not text appear as `{ base64 }`. */
+/**
+ * A broker message in readable form, unmasked. Gzipped JSON is decompressed. Other binary data appears as `{ base64 }`.
+ */
 export interface MessageView extends JsonObject {
   readonly body: JsonValue;
   readonly headers: JsonObject;
   readonly properties: JsonObject;
 }
 
-/** See {@link MessageView}. */
+/** Convert a broker message to a {@link MessageView}. */
 export function messageView(message: RawMessage): MessageView {
   const properties = Object.entries(message.properties).flatMap(([name, value]) =>
     value === undefined ? [] : [[name, value] as const],
@@ -32,8 +34,8 @@ export function messageView(message: RawMessage): MessageView {
 }
 
 /**
- * The view with its secrets masked, safe to store. Redaction rules work on key names, so a body that is not a JSON object or array
- * is masked whole.
+ * The view with its secrets masked, safe to store. Redaction rules work on key names, so a body that is not a JSON
+ * object or array is masked entirely.
  */
 export function maskedMessageView(message: RawMessage, capture: LetterCapture): Redacted {
   const { headers, properties } = messageView({ ...message, body: new Uint8Array() });

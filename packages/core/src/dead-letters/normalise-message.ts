@@ -5,7 +5,7 @@ const CLOCK =
   "\\d{1,2}:\\d\\d(?::\\d\\d(?:[.,]\\d+)?)?(?:\\s?[AP]M)?(?:\\s?(?:Z|GMT|UTC|[+-]\\d\\d:?\\d\\d))?";
 const WEEKDAY = "(?:(?:Mon|Tue|Wed|Thu|Fri|Sat|Sun)[a-z]*,?\\s)?";
 
-/** Parts of an error text that differ from letter to letter, most specific first. Each pattern is linear in the text. */
+/** The parts of an error text that vary between dead letters, most specific first. Each pattern runs in linear time. */
 const VARYING: readonly (readonly [RegExp, string])[] = [
   [/"(?:[^"\\]|\\.)*"|`[^`]*`|‘[^’]*’|“[^”]*”|„[^“”]*[“”]|«[^»]*»|(?<!\w)'[^']*'(?!\w)/gu, '"…"'],
   [/(?<!\w)[0-9a-f]{8}-(?:[0-9a-f]{4}-){3}[0-9a-f]{12}(?!\w)/gi, "<id>"],
@@ -38,12 +38,12 @@ const VARYING: readonly (readonly [RegExp, string])[] = [
   [/(?<![A-Za-z0-9])\d+(?=[\p{L}_-])/gu, "<n>"],
 ];
 
-/** How many of a kind stood in a list varies, too. */
+/** Collapses repeated placeholders, because the length of a list varies too. */
 const REPEATED = /("…"|<[a-z]+>)(?:\s?[,;|]\s?\1)+/g;
 
 /**
- * What an error text says, with everything masked that varies from one occurrence to the next: ids, numbers, times, places,
- * quoted values. Of a stack trace only the innermost error counts.
+ * Mask everything in an error text that varies between occurrences: ids, numbers, times, addresses, paths and quoted
+ * values. For a stack trace, only the innermost error is used.
  */
 export function normaliseMessage(message: string): string {
   const masked = VARYING.reduce(

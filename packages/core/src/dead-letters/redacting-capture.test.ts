@@ -22,7 +22,7 @@ describe("createLetterCapture", () => {
     expect(scrub("rejected hunter22", undefined, known)).toBe("rejected ***");
   });
 
-  it("masks by the machine's own settings, else by the project's, else by the common ones [RED-05]", () => {
+  it("uses the machine's redaction settings, then the project's, then the defaults [RED-05]", () => {
     const capture = captureOf(
       { redaction: { emails: true } },
       machine("own", { redaction: { keys: ["lot"] } }),
@@ -36,7 +36,7 @@ describe("createLetterCapture", () => {
     expect(shown()).toEqual(shown("plain"));
   });
 
-  it("masks as older systems do where a machine asks for it: by parts of keys, and values not at all [RED-04]", () => {
+  it("matches key substrings and ignores value patterns in substring mode [RED-04]", () => {
     const capture = captureOf({}, machine("old", { redaction: { mode: "substrings" } }));
     const data = { ...DATA, note: "card 4111 1111 1111 1111" };
     expect(capture.redact(data, "old").value).toEqual({ ...data, pin: "***", shipping: "***" });
@@ -46,7 +46,7 @@ describe("createLetterCapture", () => {
     });
   });
 
-  it("masks in error texts what stands under secret names, however deep [RED-03]", () => {
+  it("masks values of secret keys in error texts, at any depth [RED-03]", () => {
     const capture = captureOf({}, machine("own", { redaction: { extraKeys: ["lot"] } }));
     const known = [{ data: { auth: { pass: "open sesame" }, lot: "L-1234" } }];
     const told = "refused 'open sesame' for L-1234";
@@ -64,7 +64,7 @@ describe("createLetterCapture", () => {
       { machines: [machine("m", { redaction: { emails: "yes" as never } })] },
       "machines[0].redaction.emails",
     ],
-  ])("is refused settings that nobody could mean: %j", (change, field) => {
+  ])("rejects invalid redaction settings: %j", (change, field) => {
     const definition = { name: "p", machines: [], topics: [], routes: [], ...change };
     expect(() => defineProject(definition as ProjectDefinition)).toThrow(
       expect.objectContaining({ code: "INVALID_PROJECT", field }),
@@ -72,7 +72,7 @@ describe("createLetterCapture", () => {
   });
 });
 
-it("leaves the snapshot out for a machine that asks for it [DLQ-06]", () => {
+it("omits the snapshot for a machine with includeSnapshot: false [DLQ-06]", () => {
   const capture = captureOf({}, machine("private", { includeSnapshot: false }), machine("plain"));
   const snapshotOf = (machineId: string) =>
     buildLetter(

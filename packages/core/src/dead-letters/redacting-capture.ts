@@ -10,9 +10,10 @@ import type { LetterCapture } from "./capture.ts";
 import { causeOf } from "./cause.ts";
 
 /**
- * Capture with each machine's own redaction rules, sealing originals with the ring's current key.
+ * Create a capture that applies each machine's redaction rules, and seals originals with the key ring's current key.
  *
- * @param keys - undefined: originals are not kept, and a letter that lost something to redaction cannot be replayed as it was
+ * @param keys - if undefined, originals are not stored, so a dead letter with masked fields cannot be replayed
+ *   unchanged
  */
 export function createLetterCapture(
   project: Pick<ProjectDefinition, "machines" | "redaction" | "cause">,

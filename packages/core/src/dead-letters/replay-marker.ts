@@ -5,17 +5,17 @@ import { newId } from "../kernel/ids.ts";
 const KEY_PREFIX = "import:";
 const DIGEST = "([0-9a-f]{24})";
 /**
- * The dead letter's work key (digests of the first failure, the body and the destination) and the number of the occurrence. The
- * digests of the body and destination that were sent follow if they differ from those.
+ * A marker holds the dead letter's work key (digests of the first failure, the body and the destination) and the
+ * occurrence number. If the replay sent a different body or destination, their digests follow.
  */
 const MARKER = new RegExp(
   `^${DIGEST}\\.${DIGEST}\\.${DIGEST}\\.\\d+(?:\\.${DIGEST}\\.${DIGEST})?$`,
 );
 
 /**
- * The header value by which a replayed message finds its dead letter if it fails again.
+ * The header value that links a replayed message to its dead letter if it fails again.
  *
- * @param sent - of a replay, whose body may be edited and whose destination may be a setting's
+ * @param sent - what a replay sends; its body may be edited, and its destination may come from a setting
  */
 export function markerOf(
   letter: { readonly workKey: string; readonly occurrences: number },
@@ -27,9 +27,10 @@ export function markerOf(
 }
 
 /**
- * Services copy headers to the messages that they publish, so a marker counts only with the body and destination it was made for.
+ * Services copy headers to the messages that they publish, so a marker is honoured only with the body and destination
+ * that it was created for.
  *
- * @param destination - where a replay of this message would go, without the source's fallback
+ * @param destination - where a replay of this message would go, ignoring the source's fallback
  */
 export function importWorkKey(
   { message, key, id }: FailedMessage,
@@ -73,7 +74,7 @@ export function markedOccurrence(marker = ""): number | undefined {
   return MARKER.test(marker) ? Number(marker.split(".")[3]) : undefined;
 }
 
-/** A short digest, as work keys and delivery ids hold it. */
+/** The short digest used in work keys and delivery ids. */
 export function digest(content: string | Uint8Array): string {
   return createHash("sha256").update(content).digest("hex").slice(0, 24);
 }

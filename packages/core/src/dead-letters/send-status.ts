@@ -1,11 +1,11 @@
 import type { InputStatus } from "./input-status.ts";
 
-/** How long a failure is given to come back, unless a job sets another time. */
+/** How long to watch for a replayed message to fail again, unless a job overrides it. */
 export const DEFAULT_RETURN_WAIT_MS = 30_000;
 /** A source that has not been drained for this long is behind. */
 const CAUGHT_UP_VALID_MS = 60_000;
 
-/** Whether a source would show a failure that came back. */
+/** The state of a source, which determines whether a repeated failure would be detected. */
 export interface SourceWatch {
   readonly name: string;
   /** Absent if the project no longer declares it. */
@@ -14,20 +14,23 @@ export interface SourceWatch {
   readonly caughtUpAt: Date | null;
 }
 
-/** What is known of an imported message's replay. The broker confirmed it; only the dead-letter queue shows what happened next. */
+/**
+ * The known status of an imported message's replay. The broker confirmed the send; only the dead-letter queue shows
+ * what happened next.
+ */
 export interface SendStatus {
   readonly state: "sent" | "failed-again" | "not-seen-again";
   readonly sentAt: Date;
-  /** For how long after it was sent the dead-letter queue has been read to its end. */
+  /** The time from the send until the dead-letter queue was last fully read. */
   readonly watchedMs: number;
-  /** Why a failure would not be seen now; null if it would. */
+  /** Why a failure would currently go undetected; null if it would be detected. */
   readonly unwatched: string | null;
   /** Such as `Not seen again in 5 min`. */
   readonly label: string;
   readonly detail: string;
 }
 
-/** One replay, or a job's last, and the sources in which a failure would show. */
+/** A single replay or a job's last one, and the sources in which a failure would appear. */
 export interface SendFacts {
   readonly sentAt: Date;
   readonly hasFailedAgain: boolean;

@@ -1,9 +1,9 @@
 import { errorLineOf } from "./error-line.ts";
 
-/** What may follow a status code. Any other lowercase word makes the number a quantity: `returned 500 rows`. */
+/** What may follow a status code. Any other lowercase word makes the number a quantity, as in `returned 500 rows`. */
 const END = String.raw`(?![\w%]|[.,:-]\d| (?!(?:from|for|after|on|in|at|to|when|while|and|with)\b)[a-z])`;
 
-/** Where a number is a status code. Each pattern captures it and is linear in the text. */
+/** Contexts in which a number is a status code. Each pattern captures the code and runs in linear time. */
 const STATUS_CODES: readonly RegExp[] = [
   /\b(?:status(?:[ _]?code)?|(?:error|exit|response)[ _]?code|errno|http(?:\/[\d.]{1,3}| ?error)?)\W{1,4}(\d{1,5})(?![\w-]|[.,]\d)/gi,
   new RegExp(

@@ -8,7 +8,7 @@ export interface MessageOrigin {
   readonly broker: string;
   /** The topic or queue. */
   readonly from: string;
-  /** Of an imported dead letter: the queue, topic or subject where it failed. */
+  /** For an imported dead letter, the queue, topic or subject where it failed. */
   readonly failedIn?: string;
 }
 
@@ -27,7 +27,7 @@ type StoredValue =
 
 type StoredEntries = readonly (readonly [string, StoredValue])[];
 
-/** What a dead letter seals of a broker's message. It is JSON, so that its parts can be unsealed by JSON Pointer. */
+/** The sealed form of a broker message. It is JSON, so that its parts can be unsealed by JSON Pointer. */
 interface StoredMessage extends MessageOrigin {
   readonly version: 1;
   readonly body: StoredBytes;
