@@ -1,12 +1,12 @@
 import type { PoolClient } from "pg";
 import { hasSharedSession } from "./connections/configured-client.ts";
 
-/** A new connection's plans are made again this soon, and then after twice as long each time, up to the longest. */
+/** A new connection's plans are first discarded after this long. The interval then doubles, up to `LONGEST_MS`. */
 const FIRST_MS = 250;
 const LONGEST_MS = 60_000;
 /**
- * Planning a step's statements takes about as long as running them ten times. A plan that has become slow shows as time in use, so a
- * session that was used for less than this keeps its plans.
+ * Planning a step's statements takes about as long as running them ten times. A plan that has become slow shows up as
+ * busy time, so a session that was busy for less than this keeps its plans.
  */
 const BUSY_MIN_MS = 200;
 
@@ -19,8 +19,8 @@ interface Age {
 const ages = new WeakMap<PoolClient, Age>();
 
 /**
- * Let a session forget its plans from time to time. One that was made while a table was nearly empty reads all of it, which is fine
- * until the table has grown; the server itself notices when the table is next analysed, a minute later at best.
+ * Discard a session's cached plans periodically. A plan made while a table was nearly empty scans all of it, which
+ * becomes slow as the table grows. The server replans only when the table is next analysed, at best a minute later.
  */
 export async function keepPlansFresh(client: PoolClient, nowMs = performance.now()): Promise<void> {
   if (hasSharedSession(client.connection)) return;

@@ -35,7 +35,7 @@ beforeEach(async () => {
              sagascope.feed_position, sagascope.event`);
 });
 
-/** What holds a topic up, but for what goes on in other databases of the server. */
+/** The transactions that block a topic, excluding those in the server's other databases. */
 const ownHolders = async () => {
   const { rows } = await database.pool.query("SELECT current_database() AS name");
   return (await listFeedHolders(sql())).filter((holder) => holder.database === rows[0].name);
@@ -57,13 +57,13 @@ const toSeen = ({
   n: (JSON.parse(envelope) as { readonly data: { readonly n: number } }).data.n,
 });
 
-/** Whether anything waits to be numbered: other databases of the server have transactions, too. */
+/** Whether any event is still unnumbered. Transactions in the server's other databases can delay numbering too. */
 async function isPending(): Promise<boolean> {
   const { rows } = await database.pool.query("SELECT 1 FROM sagascope.feed_pending LIMIT 1");
   return rows.length > 0;
 }
 
-/** Read until the producers are done and nothing new has come since. */
+/** Read until the producers have finished and a further read returns nothing. */
 async function readWhile(
   producers: Promise<unknown>,
   readMore: () => Promise<readonly Seen[]>,
@@ -81,7 +81,7 @@ async function readWhile(
   }
 }
 
-/** Number until nothing is left to be. */
+/** Advance the stream until no event is pending. */
 async function untilNumbered(source: ReturnType<typeof postgresFeedSource>): Promise<void> {
   await eventually("all events to be numbered", async () => {
     await source.advance("events");
@@ -95,7 +95,7 @@ const register = (...names: readonly string[]) =>
 const publish = (client: pg.Pool | pg.PoolClient, ...envelopes: ReturnType<typeof numbered>[]) =>
   publishEvents(fromPg(client), { topic: "events", envelopes, direction: "received" });
 
-describe("a cursor over the serial number, as everybody writes it first", () => {
+describe("a naive cursor over the serial number", () => {
   const naiveReader = () => {
     let cursor = "0";
     return async (): Promise<readonly Seen[]> => {
@@ -108,7 +108,7 @@ describe("a cursor over the serial number, as everybody writes it first", () => 
     };
   };
 
-  it("passes an event that commits after one that was written later, and never comes back to it", async () => {
+  it("permanently skips an event that commits after a later one", async () => {
     const read = naiveReader();
     const client = await producing.connect();
     const ids: string[] = [];
@@ -125,7 +125,7 @@ describe("a cursor over the serial number, as everybody writes it first", () => 
     expect(ids).toEqual(["b-1"]);
   });
 
-  it("loses events in the race that the sequencer is put to below", async () => {
+  it("loses events in the same race that the sequencer is tested with", async () => {
     const producers = raceProducers({ ...RACE, pool: producing, topic: "events" });
     const seen = await readWhile(producers, naiveReader());
 
@@ -134,7 +134,7 @@ describe("a cursor over the serial number, as everybody writes it first", () => 
 });
 
 describe("the sequencer", () => {
-  /** A reader that numbers and reads, as a feed's leader does; several may run at once. */
+  /** Numbers and reads events like a feed's leader. Several may run at once. */
   const reader = () => {
     const source = unblocked(postgresFeedSource(sql(), PATIENT));
     let after = 0n;
@@ -151,7 +151,7 @@ describe("the sequencer", () => {
     };
   };
 
-  it("loses nothing, doubles nothing and keeps every subject's order, for several readers of slow producers that roll back [ORD-13][OBX-46][LIM-22]", async () => {
+  it("delivers every event once and in subject order to several readers, with slow producers that roll back [ORD-13] [OBX-46] [LIM-22]", async () => {
     await register("all");
     const producers = raceProducers({ ...RACE, pool: producing, topic: "events" });
     const readers = [reader(), reader(), reader()];
@@ -173,7 +173,7 @@ describe("the sequencer", () => {
     expect(rows).toEqual([{ low: 1, high: committed, count: committed }]);
   });
 
-  it("loses nothing where the first feed is registered in the middle of it", async () => {
+  it("loses no events when the first feed is registered while producers are running", async () => {
     const producers = raceProducers({ ...RACE, pool: producing, topic: "events" });
     await register("all");
     const seen = await readWhile(producers, reader());
@@ -187,11 +187,11 @@ describe("the sequencer", () => {
     });
   });
 
-  it("waits, when a topic gets its first feed, for a transaction that may not have seen it, and then has what that published", async () => {
+  it("waits for a transaction that may not have seen a topic's first feed, then includes its events", async () => {
     const client = await producing.connect();
     try {
       await client.query("BEGIN ISOLATION LEVEL REPEATABLE READ");
-      await client.query("SELECT count(*) FROM sagascope.event"); // its view of the world is fixed, without a transaction id
+      await client.query("SELECT count(*) FROM sagascope.event"); // takes a snapshot without assigning a transaction id
       const { rows } = await client.query("SELECT pg_backend_pid() AS pid");
       await register("all");
       const source = postgresFeedSource(sql());
@@ -208,7 +208,7 @@ describe("the sequencer", () => {
       await publish(client, numbered("a", 1));
       await publish(producing, numbered("a", 2));
       const pending = await database.pool.query("SELECT 1 FROM sagascope.feed_pending");
-      expect(pending.rowCount).toBe(1); // the first went unnoticed, indeed
+      expect(pending.rowCount).toBe(1); // confirms that the first event was not recorded as pending
       await client.query("COMMIT");
 
       expect(await source.advance("events")).toMatchObject({ state: "open" });
@@ -221,7 +221,7 @@ describe("the sequencer", () => {
     }
   });
 
-  describe("while a transaction is open that began earlier", () => {
+  describe("while an earlier transaction is open", () => {
     const numberOf = async () => {
       const { rows } = await database.pool.query(
         "SELECT count(*)::int AS count FROM sagascope.feed_position",
@@ -229,7 +229,7 @@ describe("the sequencer", () => {
       return rows[0].count as number;
     };
 
-    it("holds back what was published since, and says who is to blame", async () => {
+    it("holds back later events and reports the blocking transaction", async () => {
       await register("all");
       const source = unblocked(postgresFeedSource(sql(), PATIENT));
       await source.advance("events");
@@ -261,7 +261,7 @@ describe("the sequencer", () => {
       }
     });
 
-    it("keeps the order of a subject whose writers did not wait for each other", async () => {
+    it("keeps a subject's order when its writers are not serialized", async () => {
       await register("all");
       const source = unblocked(postgresFeedSource(sql(), PATIENT));
       await source.advance("events");
@@ -281,7 +281,7 @@ describe("the sequencer", () => {
       expect((await source.readPage(page)).records.map(({ id }) => id)).toEqual(["a-1", "a-2"]);
     });
 
-    it("waits no longer than its patience, and still loses nothing: what commits late comes late", async () => {
+    it("waits at most `patienceMs`, and delivers a late commit at a later position", async () => {
       await register("all");
       const source = unblocked(postgresFeedSource(sql(), { patienceMs: 0 }));
       await source.advance("events");
@@ -303,7 +303,7 @@ describe("the sequencer", () => {
       ]);
     });
 
-    it("without patience keeps every subject's order all the same, where writers wait for each other", async () => {
+    it("keeps every subject's order with `patienceMs: 0` if writers are serialized", async () => {
       await register("all");
       const source = unblocked(postgresFeedSource(sql(), { patienceMs: 0 }));
       const producers = raceProducers({ ...RACE, pool: producing, topic: "events" });
@@ -327,7 +327,7 @@ describe("the sequencer", () => {
     });
   });
 
-  it("opens a topic with more history than one transaction numbers", async () => {
+  it("opens a topic whose history needs more than one transaction to number", async () => {
     const many = 10_500;
     await database.pool.query(
       `INSERT INTO sagascope.event (id, source, type, subject, topic, correlation_id, direction, envelope)
@@ -351,7 +351,7 @@ describe("publishing", () => {
     return rows.length;
   };
 
-  it("writes nothing for feeds on a topic that none reads", async () => {
+  it("records no pending event on a topic without feeds", async () => {
     await publish(producing, numbered("a", 1));
     expect(await pending()).toBe(0);
     await register("all");
@@ -365,7 +365,7 @@ describe("publishing", () => {
     expect(await pending()).toBe(1);
   });
 
-  it("leaves nothing for feeds when it is rolled back", async () => {
+  it("leaves no pending event when rolled back", async () => {
     await register("all");
     const client = await producing.connect();
     try {

@@ -1,6 +1,6 @@
 import type { FeedPartition } from "../../../feeds/feed-stores.ts";
 
-/** Picks one partition's cursor `c` of feed `f`; its parameters are those of {@link cursorKey}. */
+/** Selects one partition's cursor `c` of feed `f`. Its parameters come from {@link cursorKey}. */
 export const THIS_CURSOR =
   "f.project = $1 AND f.name = $2 AND c.feed_id = f.id AND c.partition = $3";
 

@@ -52,7 +52,7 @@ async function write(from: number, to: number, snapshotAt: (revision: number) =>
   }
 }
 
-/** The same in one commit. */
+/** Like `write`, but in one commit. */
 const writeTogether = (from: number, to: number, snapshotAt: (revision: number) => JsonValue) =>
   commit(
     Array.from({ length: to - from + 1 }, (_, at) =>
@@ -60,7 +60,7 @@ const writeTogether = (from: number, to: number, snapshotAt: (revision: number) 
     ),
   );
 
-/** As the released version writes a step. */
+/** Write a step in the released version's format. */
 const writeAsReleased = (subject: string, revision: number, snapshot: JsonValue) =>
   run(
     `INSERT INTO sagascope.history (machine_id, subject, revision, chart_id, cause_kind, cause_id, event, transitions, entered,
@@ -160,7 +160,7 @@ describe("history of large snapshots", () => {
     expect(await depths()).toEqual([null, 1, 2, 3, null, 1]);
   });
 
-  it("stores a whole snapshot when the chain has its greatest length", async () => {
+  it("stores a whole snapshot when the chain reaches its maximum length", async () => {
     await write(1, 2, counted);
     await run("UPDATE sagascope.history SET patch_depth = $1 WHERE revision = 2", [
       PATCH_DEPTH_MAX - 1,
@@ -174,13 +174,13 @@ describe("history of large snapshots", () => {
     const snapshotAt = (n: number) => (n === 12 ? { small: n } : replacing(n));
     await writeTogether(1, 2, snapshotAt); // no row before it
     await writeTogether(3, 4, snapshotAt); // continues the chain
-    await writeTogether(5, 14, snapshotAt); // outweighs it
+    await writeTogether(5, 14, snapshotAt); // the patches outweigh the snapshot
     const _ = null;
     expect(await depths()).toEqual([_, 1, 2, 3, _, 1, 2, 3, _, 1, 2, _, _, 1]);
     expect(await snapshots()).toEqual(Array.from({ length: 14 }, (_, n) => snapshotAt(n + 1)));
   });
 
-  it("begins a commit's steps with a whole snapshot if the last would exceed the greatest length", async () => {
+  it("starts a commit's steps with a whole snapshot if the last would exceed the maximum chain length", async () => {
     await write(1, 2, counted);
     await run("UPDATE sagascope.history SET patch_depth = $1 WHERE revision = 2", [
       PATCH_DEPTH_MAX - 2,

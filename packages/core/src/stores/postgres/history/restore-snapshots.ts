@@ -4,7 +4,7 @@ import type { Sql } from "../sql.ts";
 import { hashSnapshot, isSnapshotPatch, type SnapshotPatch } from "./snapshot-patch.ts";
 import { applyPatch } from "./text-patch.ts";
 
-/** From the whole snapshot before the first of the revisions $3 to the last of them, $4. */
+/** Reads from the last whole snapshot before the first revision in $3 up to the last revision, $4. */
 const READ_CHAIN = `
   SELECT revision, snapshot_hash AS hash, patch_depth IS NOT NULL AS "isPatch", snapshot::text AS text
   FROM sagascope.history
@@ -50,7 +50,7 @@ export async function restoreSnapshots<
   });
 }
 
-/** Each row with its whole text. A revision occurs twice if a subject was used again, so bases are found by hash. */
+/** Yields each row with its full text. A revision occurs twice if a subject was reused, so bases are found by hash. */
 function* replay(chain: readonly ChainRow[]): Generator<ChainRow> {
   let previous = new Map<string, string>();
   let current = new Map<string, string>();

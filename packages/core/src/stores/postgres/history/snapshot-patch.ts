@@ -5,8 +5,8 @@ import { diffText, type TextPatch } from "./text-patch.ts";
 export const LARGE_SNAPSHOT_LENGTH = 2_048;
 
 /**
- * Takes the place of the state value. No chart has such a state, so a version of Sagascope that does not know patches fails a rewind
- * to this step with these words, and changes nothing.
+ * Stored in place of the state value. No chart has such a state, so a Sagascope version without patch support fails a
+ * rewind to this step with this text, and changes nothing.
  */
 const MARKER = "(upgrade Sagascope to read this snapshot)";
 const HASH_BYTES = 12;

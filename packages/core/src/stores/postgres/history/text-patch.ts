@@ -53,7 +53,7 @@ export function diffText(base: string, text: string): TextPatch {
   return parts;
 }
 
-/** The text that `patch` was made for, given the same base. */
+/** Rebuild the text from `patch` and the base it was made against. */
 export function applyPatch(base: string, patch: TextPatch): string {
   return patch
     .map((part) => (typeof part === "string" ? part : base.slice(part[0], part[0] + part[1])))
@@ -69,8 +69,9 @@ interface Match {
 }
 
 /**
- * Long matches between two others, in order. Most steps change a few places, and what is between them is found by native search and
- * comparison, several times faster than by the rolling hash. Each takes a quarter of its gap or more, which bounds the time.
+ * Long matches between the `left` and `right` matches, in order. Most steps change only a few places, and native search
+ * and comparison find the unchanged ranges several times faster than the rolling hash. Each match covers at least a
+ * quarter of its gap, which bounds the running time.
  */
 function anchorsBetween(base: string, text: string, left: Match, right: Match): readonly Match[] {
   const [start, baseStart] = [left.at + left.length, left.from + left.length];

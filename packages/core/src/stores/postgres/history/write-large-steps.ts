@@ -32,7 +32,7 @@ const insertLargeSteps = overRows(
     hash: "text",
     patch: "json",
     place: "int", // in the segment, from 0
-    bytes: "int", // of the segment's patches behind the first step, up to this one
+    bytes: "int", // total size of the segment's patches after its first step, up to this one
     base: "text", // this and the following are the same for a whole segment
     first_bytes: "int",
     depth_max: "int",
@@ -66,7 +66,7 @@ export interface LargeStep {
   /** Its snapshot as JSON. */
   readonly text: string;
   readonly previousSnapshot: JsonValue | undefined;
-  /** It continues the step before it in the list. */
+  /** Whether it directly follows the previous step in the list. */
   readonly isNext: boolean;
 }
 
@@ -74,7 +74,7 @@ interface Member extends HashedText {
   readonly row: Row;
   /** Undefined if the step has no base, or its patch would save too little. */
   readonly patch: { readonly base: string; readonly json: string } | undefined;
-  /** Of the patches behind the segment's first step, up to this one. */
+  /** Total size of the segment's patches after its first step, up to this one. */
   readonly bytes: number;
 }
 
@@ -92,7 +92,8 @@ export function writeLargeSteps(workerId: string, steps: readonly LargeStep[]): 
     if (last && patch && bytes <= text.length && segment.length <= PATCH_DEPTH_MAX) {
       segment.push({ row, patch, bytes, ...own });
     } else {
-      // The server does not see the rows that it is inserting, so a later segment of a run begins whole.
+      // A statement cannot see the rows that it inserts, so a later segment of the same run starts with a whole
+      // snapshot.
       segments.push([{ row, patch: last ? undefined : patch, bytes: 0, ...own }]);
     }
   }

@@ -21,7 +21,7 @@ interface Traits {
 const CACHED_MAX = 5_000;
 const traitsByHash = new Map<string, Traits>();
 
-/** What `displayStatusSql` needs to know about charts, as JSON text. */
+/** The chart traits that `displayStatusSql` needs, as JSON text. */
 export async function readChartTraits(sql: Sql): Promise<string> {
   const versions = await sql.query<{ id: number; hash: string }>(
     "list charts in use",

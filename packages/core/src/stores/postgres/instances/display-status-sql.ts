@@ -6,7 +6,7 @@ const OWN = (row: string): string =>
   `${row}.machine_id = i.machine_id AND ${row}.subject = i.subject`;
 const LATE = `statement_timestamp() - ${LATE_MS} * interval '1 ms'`;
 
-/** The first test spares the lookup of each instance's worker while no version is missing. */
+/** The first condition skips the per-instance worker lookup when no version is missing. */
 const IS_HELD = `
   i.chart_id IN (SELECT json_object_keys(w.missing_versions)::int FROM sagascope.worker w WHERE w.stopped_at IS NULL)
   AND ${heldBecause("i")} IS NOT NULL`;

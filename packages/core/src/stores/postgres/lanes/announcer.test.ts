@@ -8,8 +8,8 @@ const stepOf = (subject: string) => commitOf(subject, [], { instance: instanceWr
 function listen() {
   const said: { woken: unknown; changed: unknown }[] = [];
   const { announce } = createAnnouncer({
-    async query(_operation, _text, [woken, hint] = []) {
-      said.push({ woken, changed: JSON.parse(String(hint)).i });
+    async query(_operation, _text, [woken, payload] = []) {
+      said.push({ woken, changed: JSON.parse(String(payload)).i });
       return [];
     },
   });
@@ -19,8 +19,8 @@ function listen() {
 beforeEach(() => void vi.useFakeTimers());
 afterEach(() => void vi.useRealTimers());
 
-describe("the announcer", () => {
-  it("tells screens of steps in a row together", async () => {
+describe("createAnnouncer", () => {
+  it("batches consecutive steps into one change notification", async () => {
     const { said, announce } = listen();
     announce([stepOf("o-1")], [], []);
     await vi.advanceTimersByTimeAsync(QUIET_MS - 1);
@@ -29,7 +29,7 @@ describe("the announcer", () => {
     expect(said).toEqual([{ woken: [], changed: ["order/o-1", "order/o-2"] }]);
   });
 
-  it("wakes workers at once, and the next ones when the quiet is over", async () => {
+  it("wakes workers immediately, then batches wake-ups until the quiet period ends", async () => {
     const { said, announce } = listen();
     announce([stepOf("o-1")], [], []);
     announce([stepOf("o-2")], ["shop"], []);

@@ -2,9 +2,12 @@ import type { StepCommit } from "../../../ports/step-commit.ts";
 import { createChangeHint } from "../commit/change-hint.ts";
 import type { Sql } from "../sql.ts";
 
-/** Between two announcements: often enough for people and for other workers, seldom enough to cost nothing. */
+/**
+ * Minimum interval between announcements. Short enough for users and other workers, long enough that the cost is
+ * negligible.
+ */
 const QUIET_MS = 20;
-/** The same, when an instance has ended: a caller of `client.result` may be waiting for it. */
+/** The interval after an instance has ended, because a caller of `client.result` may be waiting. */
 const RESULT_QUIET_MS = 2;
 
 const ANNOUNCE = `
@@ -13,22 +16,21 @@ const ANNOUNCE = `
          (SELECT count(pg_notify('sagascope_feed', t)) FROM unnest($3::text[]) t) AS fed`;
 
 /**
- * Tells screens and other workers what was committed, after the fact and many commits at a time: a notification inside the
- * commit would make commits wait for each other, since the server orders them. Announcements are hints; polling stays behind
- * them.
+ * Notifies consoles and other workers of commits, afterwards and in batches. NOTIFY inside a commit would make commits
+ * wait for each other, because the server serializes them. Announcements are best effort; polling is the fallback.
  */
 export interface Announcer {
-  /** @param topics - that feeds read */
+  /** @param topics - topics with new events that feeds read */
   announce(
     commits: readonly StepCommit[],
     projects: readonly string[],
     topics: readonly string[],
   ): void;
-  /** Settles when everything has been said. */
+  /** Resolves when all pending announcements have been sent. */
   flush(): Promise<void>;
 }
 
-/** @param relaxed - announcements need not wait for the disk */
+/** @param relaxed - connections with asynchronous commit, because announcements need not be durable */
 export function createAnnouncer(relaxed: Sql): Announcer {
   let changed = createChangeHint();
   const projects = new Set<string>();
@@ -40,32 +42,37 @@ export function createAnnouncer(relaxed: Sql): Announcer {
   let pendingSinceMs = 0;
   let hasResult = false;
 
-  const isSilent = () => changed.isEmpty() && projects.size + topics.size === 0;
+  const isEmpty = () => changed.isEmpty() && projects.size + topics.size === 0;
 
   const send = async (): Promise<void> => {
-    if (isSilent()) return;
-    const hint = changed.isEmpty() ? null : changed.text();
+    if (isEmpty()) return;
+    const payload = changed.isEmpty() ? null : changed.text();
     const woken = [...projects];
     const fed = [...topics];
     changed = createChangeHint();
     projects.clear();
     topics.clear();
     hasResult = false;
-    // Nobody is told again: whoever needs to know looks by itself before long.
-    const values = [woken, hint, fed];
+    // A failed notification is not retried, because every listener also polls.
+    const values = [woken, payload, fed];
     await relaxed.query("announce changes", ANNOUNCE, values).catch(() => undefined);
   };
 
-  /** Screens can wait for the steps that follow at once; workers, feeds and clients wait only for the quiet period to end. */
+  /**
+   * Console-only changes are delayed to batch the steps that follow. Workers, feeds and clients wait only for the quiet
+   * period to end.
+   */
   const findDueAtMs = (): number => {
     if (hasResult) return sentAtMs + RESULT_QUIET_MS;
     const isAwaited = projects.size + topics.size > 0;
     return (isAwaited ? sentAtMs : Math.max(sentAtMs, pendingSinceMs)) + QUIET_MS;
   };
 
-  /** Send what is due, or set the timer for it. While an announcement is in flight, its end does this. */
+  /**
+   * Send the announcement if it is due, or set a timer for it. If one is in flight, its completion calls this again.
+   */
   const schedule = (): void => {
-    if (sending !== undefined || isSilent()) return;
+    if (sending !== undefined || isEmpty()) return;
     const dueAtMs = findDueAtMs();
     if (dueAtMs <= performance.now()) run();
     else if (timer === undefined || dueAtMs < timerAtMs) {
@@ -78,7 +85,7 @@ export function createAnnouncer(relaxed: Sql): Announcer {
   const run = (): void => {
     clearTimeout(timer);
     timer = undefined;
-    if (isSilent()) return;
+    if (isEmpty()) return;
     sending = send().finally(() => {
       sending = undefined;
       sentAtMs = performance.now();
@@ -88,7 +95,7 @@ export function createAnnouncer(relaxed: Sql): Announcer {
 
   return {
     announce(done, woken, fed) {
-      if (isSilent()) pendingSinceMs = performance.now();
+      if (isEmpty()) pendingSinceMs = performance.now();
       for (const commit of done) changed.add(commit);
       for (const project of woken) projects.add(project);
       for (const topic of fed) topics.add(topic);

@@ -8,13 +8,13 @@ const view = (xmin: number, nextXid: number, lastId: number, lowestId?: number):
   ...(lowestId === undefined ? {} : { lowestId: String(lowestId) }),
 });
 
-describe("the floor of the deliveries", () => {
-  it("rises to the lowest delivery that is left once every transaction of then has ended", () => {
+describe("the delivery floor", () => {
+  it("rises to the lowest remaining delivery once all earlier transactions have ended", () => {
     const floor = createDeliveryFloor();
     floor.learn(view(100, 100, 50, 1));
-    floor.learn(view(103, 104, 60, 20)); // whoever drew up to 50 is below 104
+    floor.learn(view(103, 104, 60, 20)); // every transaction that took an id up to 50 has an xid below 104
     expect(floor.id).toBe("0");
-    floor.learn(view(103, 110, 70, 30)); // 103 is still under way
+    floor.learn(view(103, 110, 70, 30)); // transaction 103 is still running
     expect(floor.id).toBe("0");
     floor.learn(view(105, 112, 80, 40));
     expect(floor.id).toBe("40");
@@ -23,10 +23,10 @@ describe("the floor of the deliveries", () => {
   it("stays below what an open transaction may still commit", () => {
     const floor = createDeliveryFloor();
     floor.learn(view(100, 100, 50));
-    for (let look = 0; look < 10; look += 1) floor.learn(view(101, 200 + look, 60 + look));
+    for (let poll = 0; poll < 10; poll += 1) floor.learn(view(101, 200 + poll, 60 + poll));
     expect(floor.id).toBe("0");
     floor.learn(view(200, 300, 70));
-    expect(floor.id).toBe("50"); // nothing is left, but 51 and more were drawn later
+    expect(floor.id).toBe("50"); // no delivery remains, but ids from 51 were assigned later
   });
 
   it("never falls", () => {

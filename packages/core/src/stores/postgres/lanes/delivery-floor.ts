@@ -1,38 +1,39 @@
 import { createShardFloors, type ShardFloors } from "./shard-floors.ts";
 
-/** What one read says about the queue, besides its deliveries: all of them whole numbers in text. */
+/** What a read reports about the queue besides its deliveries. All values are integers as text. */
 export interface QueueView {
-  /** Oldest transaction that was under way when the read began, and the first that had not begun. */
+  /** The oldest transaction running when the read began, and the first that had not yet begun. */
   readonly xmin: string;
   readonly nextXid: string;
-  /** Highest id that was handed out so far, looked at after that. */
+  /** The highest delivery id assigned so far, read after the snapshot was taken. */
   readonly lastId: string;
-  /** Lowest id that the read saw, of whatever project; undefined if it saw none. */
+  /** The lowest id that the read saw, in any project; undefined if it saw none. */
   readonly lowestId?: string;
 }
 
 /**
- * The id below which no delivery can appear any more, so that reads need not pass over what was done long ago: its index entries
- * stay until they are vacuumed.
+ * The id below which no delivery can appear any more. Reads start there to skip the index entries of finished
+ * deliveries, which remain until vacuum.
  *
- * A transaction draws the id of a delivery after it has written the delivery's event, and so has a number of its own by then: whoever
- * draws an id up to one that was seen handed out is among the transactions that had begun before the next look. When all
- * of those have ended, everything that will ever have such an id is to be seen.
+ * A transaction takes a delivery id after writing the delivery's event, so it already has a transaction id. If one read
+ * sees that id N has been assigned, every transaction holding an id up to N therefore began before the next read. Once
+ * all those transactions have ended, every delivery that will ever have such an id is visible.
  *
- * The floor is only an optimisation, and reads verify it: a failover, a restore or a reset sequence breaks the reasoning above.
+ * The floor is only an optimisation, and reads verify it: a failover, a restore or a sequence reset invalidates this
+ * reasoning.
  */
 export interface DeliveryFloor {
-  /** The lowest id that is worth looking at. */
+  /** The lowest id that reads need to scan. */
   readonly id: string;
   /** No delivery can appear at or below this id, although some may be pending there. */
   readonly settledId: string;
-  /** Floors per shard for reads that leave lanes out. They are reset and audited with this one. */
+  /** Per-shard floors for reads that exclude lanes. They are reset and audited together with this floor. */
   readonly shardFloors: ShardFloors;
-  /** Learn from a read that began at the floor. */
+  /** Update the floor from a read that started at it. */
   learn(view: QueueView): void;
-  /** A delivery was found below the floor: start again from zero. */
+  /** Start again from zero, after a delivery was found below the floor. */
   reset(): void;
-  /** True once per interval: the next read ignores the floor. */
+  /** True once per interval, when the next read must ignore the floor. */
   isAuditDue(): boolean;
 }
 
@@ -44,7 +45,7 @@ export function createDeliveryFloor(auditMs = AUDIT_MS): DeliveryFloor {
   let floor = 0n;
   let settled = 0n;
   const shardFloors = createShardFloors();
-  let last: bigint | undefined; // handed out at the look before this one
+  let last: bigint | undefined; // the highest assigned id at the previous read
   let awaited: { readonly id: bigint; readonly nextXid: bigint } | undefined;
 
   return {

@@ -3,7 +3,10 @@ import type { TextRow } from "../statement.ts";
 import { waitsForTimer } from "../timers/timer-order.ts";
 import { toInstanceRecord } from "./load-work.ts";
 
-/** Of a delivery `d` and its event `e`. What is as a rule nothing is NULL: each other value is a string to be made in the worker. */
+/**
+ * Columns of a delivery `d` and its event `e`. Values that are usually zero or empty are returned as NULL, because
+ * every other value costs the worker a string allocation.
+ */
 export const DELIVERY_COLUMNS = `
   d.id, d.shard, d.kind = 'relay', d.sink, d.subject, d.topic, e.envelope,
   CASE WHEN d.kind <> 'relay' THEN (
@@ -12,11 +15,11 @@ export const DELIVERY_COLUMNS = `
   CASE WHEN d.due_at > clock_timestamp() THEN date_part('epoch', d.due_at - clock_timestamp()) * 1000 END,
   ${waitsForTimer("d")}, d.event_seq`;
 
-/** Of its instance `i`, behind those. */
+/** Columns of its instance `i`, which follow {@link DELIVERY_COLUMNS}. */
 export const INSTANCE_COLUMNS =
   "i.chart_id, i.revision, i.status, i.phase, array_to_json(i.states), i.snapshot, i.correlation_id";
 
-/** Where the columns stand; the first of a row is the read's own. */
+/** Column positions. Column 0 holds the read's metadata. */
 const AT = {
   id: 1,
   shard: 2,
@@ -35,15 +38,15 @@ const AT = {
   instance: 15,
 } as const;
 
-/** Whether there is a delivery in the row. */
+/** False for a row that carries only the read's metadata. */
 export function isDeliveryRow(row: TextRow): boolean {
   return row[AT.id] !== null;
 }
 
 /**
- * The delivery of a row, with its instance if the read brought those.
+ * The delivery in a row, with its instance if the read included instances.
  *
- * @param tokens - by shard, as the read found them to hold
+ * @param tokens - the fencing tokens that the read verified, by shard
  */
 export function toDeliveryRecord(row: TextRow, tokens: readonly (string | null)[]): DeliveryRecord {
   const shard = Number(row[AT.shard]);

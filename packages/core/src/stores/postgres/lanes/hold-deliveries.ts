@@ -7,7 +7,10 @@ const HOLD_DELIVERIES = `
   ON CONFLICT (worker_id) DO UPDATE
     SET delivery_ids = excluded.delivery_ids, alone = excluded.alone, claimed_at = clock_timestamp()`;
 
-/** One row a worker says what a crash of it may have touched; see docs/explanation/engine.md, "Poison messages". */
+/**
+ * One row per worker records the deliveries that its crash may have affected; see docs/explanation/engine.md, "Poison
+ * messages".
+ */
 export async function holdDeliveries(
   sql: Sql,
   owner: { readonly project: string; readonly workerId: string },

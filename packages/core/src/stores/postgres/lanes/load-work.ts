@@ -10,7 +10,7 @@ const LOAD_INSTANCES = `
   FROM unnest($1::text[], $2::text[]) AS k (machine_id, subject)
   JOIN sagascope.instance i ON i.machine_id = k.machine_id AND i.subject = k.subject`;
 
-/** An expired receipt proves nothing any more. */
+/** Expired receipts no longer deduplicate. */
 const LOAD_RECEIPTS = `
   SELECT i.scope, i.key, i.fingerprint
   FROM unnest($1::text[], $2::text[]) AS k (scope, key)
@@ -20,7 +20,7 @@ const LOAD_RECEIPTS = `
   SELECT k.scope, k.key, '${ERASED_FINGERPRINT}' FROM unnest($1::text[], $2::text[]) AS k (scope, key)
   WHERE EXISTS (SELECT FROM sagascope.erased_message) AND sagascope.is_erased('receipt', k.scope, k.key)`;
 
-/** What planning a batch needs to know: one statement for instances, one for receipts, sent together. */
+/** Load the instances and receipts needed to plan a batch, in one round trip. */
 export async function loadWork(
   sql: SqlSession,
   instances: readonly InstanceKey[],
@@ -53,7 +53,7 @@ function loadReceipts(keys: readonly ReceiptKey[]): readonly Statement[] {
   return [{ operation: "load receipts", text: LOAD_RECEIPTS, values }];
 }
 
-/** Keys hold no NUL: envelopes refuse control characters. */
+/** Keys cannot contain NUL, because envelopes reject control characters. */
 function joinKey(first: string, second: string): string {
   return `${first}\0${second}`;
 }

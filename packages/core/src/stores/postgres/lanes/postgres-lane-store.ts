@@ -11,9 +11,9 @@ import { loadWork } from "./load-work.ts";
 import { readDeliveries } from "./read-deliveries.ts";
 
 /**
- * {@link LaneStore} of one worker over Postgres.
+ * {@link LaneStore} for one worker, on PostgreSQL.
  *
- * @param relaxed - for claims, which need not wait for the disk
+ * @param relaxed - connections with asynchronous commit, used for claims
  */
 export function postgresLaneStore(
   sql: SqlPool,

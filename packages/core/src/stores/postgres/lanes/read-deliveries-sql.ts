@@ -1,15 +1,15 @@
 /** The statements of `readDeliveries`. $1: the project; $2: the tokens by shard; $4: the limit. */
 import { DELIVERY_COLUMNS, INSTANCE_COLUMNS } from "./delivery-row.ts";
 
-/** $5 and $6: lanes left out. */
+/** $5 and $6: the excluded lanes. */
 const IS_LANE_WANTED =
   "(w.sink, w.subject) NOT IN (SELECT sink, subject FROM unnest($5::text[], $6::text[]) n (sink, subject))";
-/** $3: ids held. */
+/** $3: the ids that the worker already holds. */
 const IS_WANTED = `w.id NOT IN (SELECT unnest($3::bigint[])) AND ${IS_LANE_WANTED}`;
 
 /**
- * Tokens are arrays by shard (null: not held). Compared once with those of the store, so that a row costs no more than a look into
- * an array.
+ * Tokens are arrays indexed by shard (null if not held). They are compared with the stored tokens once, so each row
+ * costs only an array lookup.
  */
 const HELD = `
   held AS MATERIALIZED (
@@ -17,17 +17,18 @@ const HELD = `
     FROM sagascope.lane_shard f WHERE f.project = $1
   )`;
 
-/** $8: the floor; $7: how many rows to look at. */
+/** $8: the floor; $7: the scan limit. */
 const HEAD = "(SELECT * FROM sagascope.delivery WHERE id >= $8::bigint ORDER BY id LIMIT $7)";
 
 /**
- * The first transaction number that is not given out yet, or the statement's own: `age` counts up to it, and uses none up. A
- * snapshot's `xmax` alone follows the newest transaction that has ended, and may be lower than some that are in progress.
+ * The next unassigned transaction id, or the statement's own. `age` measures up to it without consuming one. A
+ * snapshot's `xmax` alone is not enough: it follows the newest finished transaction, and may be lower than some that
+ * are still running.
  */
 const NEXT_XID = `
   pg_snapshot_xmax(pg_current_snapshot())::text::bigint + age(pg_snapshot_xmax(pg_current_snapshot())::xid)`;
 
-/** Replaces the view of a read whose floor was wrong. */
+/** Returned instead of the view when a read's floor was wrong. */
 export const SKIPPED = "skipped";
 
 /**
@@ -41,8 +42,8 @@ const skipped = (rows: string, floor: string) => `
    LIMIT 1)`;
 
 /**
- * A `QueueView` as one text; the sequence is looked at after the statement has its view. Before it: whether rows lie behind the
- * head, which is asked only where the head had too few.
+ * A `QueueView` as one string. The sequence is read after the statement has taken its snapshot. An extra first field
+ * reports whether more rows follow the head; it is computed only if the head yielded too few.
  */
 const VIEW = `
   SELECT format('%s,%s,%s,%s,%s',
@@ -53,8 +54,8 @@ const VIEW = `
     (SELECT last_value FROM sagascope.delivery_id_seq)) AS view, min(id) AS first_id
   FROM mine`;
 
-/** The view stands in the first row, which is there even if no delivery is. */
-const answerOf = (columns: string, joined = "") => `
+/** The view is returned in the first row, which exists even when there are no deliveries. */
+const selectWithView = (columns: string, joined = "") => `
   SELECT CASE WHEN found.id IS NOT DISTINCT FROM n.first_id THEN coalesce(${skipped("mine", "$8")}, n.view) END, found.*
   FROM (${VIEW}) n
   LEFT JOIN (
@@ -65,19 +66,20 @@ const answerOf = (columns: string, joined = "") => `
   ORDER BY found.id`;
 
 /**
- * The first rows of all, whoever they are for: one walk along the primary key. Enough as long as the worker's own are among
- * them; the view tells. Read from the start, since a row may commit after one with a higher id; see the port.
+ * Reads the head of the table, for all workers, with one primary key scan. That is enough while this worker's
+ * deliveries are in the head, which the view reports. Always reads from the start, because a row may commit after one
+ * with a higher id; see the port.
  */
 export const READ_HEAD = `
   WITH ${HELD}, mine AS MATERIALIZED (
     SELECT w.* FROM ${HEAD} w
     WHERE w.project = $1 AND (SELECT tokens FROM held)[w.shard + 1] IS NOT NULL AND ${IS_WANTED}
     ORDER BY w.id LIMIT $4
-  ) ${answerOf(DELIVERY_COLUMNS)}`;
+  ) ${selectWithView(DELIVERY_COLUMNS)}`;
 
 /**
- * The same for few, who are claimed with it ($9: the worker, $10: what it handles already) and come with their instances. Nothing
- * is written when nothing is found, and only the tokens of their shards are compared.
+ * Like `READ_HEAD`, for a few deliveries, but also claims them ($9: the worker, $10: the ids it already holds) and
+ * returns their instances. Writes nothing if none is found, and compares only the tokens of their shards.
  */
 const readAndClaim = (isWanted: string) => `
   WITH mine AS MATERIALIZED (
@@ -90,25 +92,27 @@ const readAndClaim = (isWanted: string) => `
     SELECT $9, $1, $10::bigint[] || ARRAY (SELECT id FROM mine), false WHERE EXISTS (SELECT FROM mine)
     ON CONFLICT (worker_id) DO UPDATE
       SET delivery_ids = excluded.delivery_ids, alone = excluded.alone, claimed_at = clock_timestamp()
-  ) ${answerOf(`${DELIVERY_COLUMNS}, ${INSTANCE_COLUMNS}`, "LEFT JOIN sagascope.instance i ON i.machine_id = d.sink AND i.subject = d.subject AND d.kind <> 'relay'")}`;
+  ) ${selectWithView(`${DELIVERY_COLUMNS}, ${INSTANCE_COLUMNS}`, "LEFT JOIN sagascope.instance i ON i.machine_id = d.sink AND i.subject = d.subject AND d.kind <> 'relay'")}`;
 
 export const READ_AND_CLAIM = readAndClaim(IS_WANTED);
-/** An idle worker leaves nothing out. The planner drops the condition, which is there to give its parameters their types. */
+/**
+ * An idle worker excludes nothing. The condition is there only to give its parameters types; the planner removes it.
+ */
 export const READ_AND_CLAIM_ANY = readAndClaim(`true OR ${IS_WANTED}`);
 
-/** From a table of ids to deliveries. */
+/** Joins the ids in `first` to their deliveries and events. */
 const FOUND = `
   FROM first f
   CROSS JOIN LATERAL (SELECT w.* FROM sagascope.delivery w WHERE w.id = f.id) d
   JOIN sagascope.event e ON e.seq = d.event_seq AND e.recorded_at = d.event_at`;
 
 /**
- * A range of one shard, to be ordered by shard and id. With an equality the planner would walk the primary key instead whenever one
- * subject dominates the statistics.
+ * Selects one shard as a range, to be ordered by shard and id. With an equality, the planner would scan the primary key
+ * instead whenever one subject dominates the statistics.
  */
 const inShard = (shard: string) => `w.project = $1 AND w.shard BETWEEN ${shard} AND ${shard}`;
 
-/** Each shard's floor ($8), raised past the lanes left out, up to the settled id ($9). */
+/** Each shard's floor ($8), raised past the excluded lanes, up to the settled id ($9). */
 const SHARD_FLOORS = `
   floors AS MATERIALIZED (
     SELECT s.place, s.token, CASE WHEN s.token IS NULL OR known.id >= $9::bigint THEN known.id ELSE least((
@@ -131,8 +135,8 @@ const SKIPPED_IN_SHARD = `
    LIMIT 1)`;
 
 /**
- * Each shard's index from its floor, past what is held: the cost grows neither with what others have waiting nor with the lanes left
- * out. The first column of the first row holds the new floors.
+ * Scans each shard's index from its floor, skipping held ids. The cost grows neither with other workers' backlogs nor
+ * with the excluded lanes. The first column of the first row holds the new floors.
  */
 export const READ_SHARDS = `
   WITH ${HELD}, ${SHARD_FLOORS}, first AS (
@@ -153,7 +157,7 @@ export const READ_SHARDS = `
   LEFT JOIN (SELECT ${DELIVERY_COLUMNS} ${FOUND} OFFSET 0) found ON true
   ORDER BY found.id`;
 
-/** Only some lanes ($5 and $6), each from its start in its shard's index. */
+/** Reads only the given lanes ($5 and $6), each from its start in its shard's index. */
 export const READ_LANES = `
   WITH ${HELD}, first AS (
     SELECT w.id, n.subject

@@ -11,9 +11,9 @@ import { postgresWorkerStore } from "../workers/postgres-worker-store.ts";
 import { createDeliveryFloor } from "./delivery-floor.ts";
 import { type Reader, readDeliveries } from "./read-deliveries.ts";
 
-/** More than the floor needs to rise. */
-const LOOKS = 4;
-/** A transaction that ends anywhere on the server hides the fault for a round. */
+/** More reads than the floor needs in order to rise. */
+const POLLS = 4;
+/** Any transaction that ends elsewhere on the server hides the bug for that round. */
 const ROUNDS = 20;
 
 let database: TestDatabase;
@@ -46,13 +46,13 @@ describe.each<[string, Partial<DeliveryRequest>]>([
     return found.map(({ subject }) => subject);
   };
 
-  it("finds all that the server's newest transaction published, however long that stayed open", async () => {
+  it("finds everything that the server's newest transaction published, however long it stayed open", async () => {
     const client = await database.pool.connect();
     try {
       for (let round = 0; round < ROUNDS; round += 1) {
         await client.query("BEGIN");
         await publish(fromPg(client), ["o-1", "o-2", "o-3"]);
-        for (let look = 0; look < LOOKS; look += 1) expect(await read()).toEqual([]);
+        for (let poll = 0; poll < POLLS; poll += 1) expect(await read()).toEqual([]);
         await client.query("COMMIT");
 
         expect(await read()).toEqual(["o-1", "o-2", "o-3"]);
@@ -63,17 +63,17 @@ describe.each<[string, Partial<DeliveryRequest>]>([
     }
   });
 
-  it("raises no floor by a read whose first delivery has lost its event", async () => {
+  it("does not raise the floor when the first delivery's event is missing", async () => {
     await publish(reader.sql, ["o-1", "o-2"]);
     await read();
     await database.pool.query("DELETE FROM sagascope.event WHERE subject = 'o-1'");
 
-    for (let look = 0; look < LOOKS; look += 1) expect(await read()).toEqual(["o-2"]);
+    for (let poll = 0; poll < POLLS; poll += 1) expect(await read()).toEqual(["o-2"]);
     expect(reader.floor.id).toBe("0");
   });
 
   const raiseFloorWrongly = (id: string) => {
-    for (let look = 0; look < LOOKS; look += 1)
+    for (let poll = 0; poll < POLLS; poll += 1)
       reader.floor.learn({ xmin: "1", nextXid: "1", lastId: id });
     expect(reader.floor.id).toBe(id);
   };
@@ -115,7 +115,7 @@ describe.each<[string, Partial<DeliveryRequest>]>([
       return Number(row?.read);
     };
 
-    /** Delivery 1 is of `o-1`, and the backlog follows it. */
+    /** Delivery 1 belongs to `o-1`, and the backlog follows it. */
     beforeEach(async () => {
       const pool = database.openPool(1);
       await pool.query("SET enable_seqscan = off; SET jit = off");
@@ -124,10 +124,10 @@ describe.each<[string, Partial<DeliveryRequest>]>([
       await publish(sql, ["o-1", ...Array<string>(BACKLOG).fill("hot")]);
       await pool.query("ANALYZE sagascope.delivery");
       const settled = { xmin: "1", nextXid: "1", lastId: String(BACKLOG + 1), lowestId: "1" };
-      for (let look = 0; look < LOOKS; look += 1) reader.floor.learn(settled);
+      for (let poll = 0; poll < POLLS; poll += 1) reader.floor.learn(settled);
     });
 
-    it("passes over its backlog once, and finds it when it is wanted again", async () => {
+    it("skips its backlog once, and finds it again when the lane is no longer excluded", async () => {
       expect(await readIds()).toEqual([1]);
       await publish(reader.sql, ["o-2"]);
       const before = await rowsRead();
@@ -160,11 +160,11 @@ describe.each<[string, Partial<DeliveryRequest>]>([
     expect(await read()).toEqual(["o-1", "o-2"]);
   });
 
-  it("comes to begin behind what is done", async () => {
+  it("eventually starts after the finished deliveries", async () => {
     await publish(reader.sql, ["o-1", "o-2", "o-3"]);
     await database.pool.query("DELETE FROM sagascope.delivery WHERE subject <> 'o-3'");
 
-    // Transactions of other tests on this server are waited for, too.
+    // The floor also waits for other tests' transactions on this server.
     await expect.poll(() => read().then(() => reader.floor.id), { timeout: 170_000 }).toBe("3");
     expect(await read()).toEqual(["o-3"]);
   });
