@@ -29,7 +29,7 @@ async function listen(options: Partial<ListenOptions>): Promise<readonly number[
   return pids;
 }
 
-it("a connection that breaks is replaced once, however often it says so", async () => {
+it("a broken connection is replaced once, even if it reports several errors", async () => {
   let losses = 0;
   const pids = await listen({
     onLost: () => {
@@ -53,7 +53,7 @@ it("a connection whose packets are dropped is replaced", async () => {
   expect(await eventually("a new connection", async () => pids[1])).not.toBe(pids[0]);
 });
 
-it("a connection that cannot listen is ended", async () => {
+it("a connection that cannot listen is closed", async () => {
   await expect(listen({ channels: ["not a name"] })).rejects.toThrow("syntax error");
   await eventually(
     "its session to end",

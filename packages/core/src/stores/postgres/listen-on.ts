@@ -3,13 +3,13 @@ import { canListen } from "./connections/can-listen.ts";
 import { ConfiguredClient } from "./connections/configured-client.ts";
 
 const RECONNECT_MS = 500;
-/** A listening connection sends nothing by itself, so it would never notice that its packets are dropped. */
+/** A listening connection sends nothing, so without pings it would never detect dropped packets. */
 const PING_MS = 10_000;
 
-/** A connection that does nothing but listen, and comes back by itself. */
+/** Options for a dedicated LISTEN connection that reconnects automatically. */
 export interface ListenOptions {
   readonly connectionString: string;
-  /** Names that need no quoting, or are quoted. */
+  /** Must be valid unquoted identifiers, or already quoted. */
   readonly channels: readonly string[];
   onNotification(notification: { readonly channel: string; readonly payload?: string }): void;
   /** Called after each (re)connection; earlier notifications are lost. `pid` is 0 behind a pooler. */
@@ -21,7 +21,7 @@ export interface ListenOptions {
   /** The `application_name`. */
   readonly name?: string;
   onLost?(): void;
-  /** The URL leads to a pooler in transaction mode: no notification will ever arrive. */
+  /** Called if the URL points to a pooler in transaction mode, where notifications never arrive. */
   onUnsupported?(): void;
 }
 
@@ -39,13 +39,13 @@ export async function listenOn(options: ListenOptions): Promise<{ close(): Promi
   let client: ConfiguredClient | undefined;
   let timer: NodeJS.Timeout | undefined;
 
-  const again = () => {
+  const scheduleReconnect = () => {
     if (closed) return;
     clearTimeout(timer);
     timer = setTimeout(() => {
       open().catch((error: unknown) => {
         logger.warn("cannot listen for notifications", { error });
-        again();
+        scheduleReconnect();
       });
     }, reconnectMs);
     timer.unref();
@@ -57,7 +57,7 @@ export async function listenOn(options: ListenOptions): Promise<{ close(): Promi
     void lost.end();
     logger.warn("lost the notification connection", { error });
     options.onLost?.();
-    again();
+    scheduleReconnect();
   };
 
   const pingLater = (current: ConfiguredClient) => {

@@ -1,5 +1,5 @@
 /**
- * The time, read once a statement. `clock_timestamp()` by itself is another one for each row, so that no index can be searched by
- * it: what is due would be found by looking at everything that waits.
+ * The current time, evaluated once per statement. A bare `clock_timestamp()` is volatile and cannot be used in an index
+ * condition, so finding due work would scan the whole backlog.
  */
 export const NOW = "(SELECT clock_timestamp())";

@@ -16,29 +16,32 @@ import {
   SKIPPED,
 } from "./read-deliveries-sql.ts";
 
-/** Rows of others and of lanes left out that are looked at for nothing before shards are read one by one. */
-const PASSED_OVER_MAX = 1_000;
+/** How many rows of other workers or excluded lanes are scanned before falling back to per-shard reads. */
+const SKIPPED_ROWS_MAX = 1_000;
 
-/** The worker that reads, and where. */
+/** The reading worker and its connections. */
 export interface Reader {
   readonly sql: SqlSession;
-  /** For reads that claim, which need not wait for the disk. */
+  /** Asynchronous commit, for reads that also claim. */
   readonly relaxed: SqlSession;
   readonly floor: DeliveryFloor;
   readonly project: string;
   readonly workerId: string;
 }
 
-/** Deliveries of the shards held, in id order, with the envelopes as they were sent; of a shard that was lost, none. */
+/**
+ * The deliveries of the held shards in id order, with their envelopes as sent. Returns none for a shard whose lease was
+ * lost.
+ */
 export async function readDeliveries(
   reader: Reader,
   request: DeliveryRequest,
 ): Promise<readonly DeliveryRecord[]> {
   const { limit, exceptIds, claimWith, lanes } = request;
   if (lanes?.kind === "only") return readBeyond(reader, request, readLanes);
-  // With floors per shard, the head is known to be a backlog that is left out.
-  const isHeadLeftOut = reader.floor.shardFloors.find(lanes?.names ?? []) !== undefined;
-  const scannedMax = limit + exceptIds.length + (isHeadLeftOut ? 0 : PASSED_OVER_MAX);
+  // If per-shard floors exist, the head is known to be an excluded lane's backlog.
+  const isHeadExcluded = reader.floor.shardFloors.find(lanes?.names ?? []) !== undefined;
+  const scannedMax = limit + exceptIds.length + (isHeadExcluded ? 0 : SKIPPED_ROWS_MAX);
   const from = reader.floor.isAuditDue() ? "0" : reader.floor.id;
   const values = [...valuesOf(reader, request), scannedMax, from];
   const wantsAll = exceptIds.length + (lanes?.names.length ?? 0) === 0;
@@ -46,11 +49,11 @@ export async function readDeliveries(
   const rows = await (claimWith === undefined
     ? send(reader.sql, READ_HEAD, values)
     : send(reader.relaxed, claiming, [...values, reader.workerId, claimWith]));
-  const told = rows[0]?.[0];
-  if (told === SKIPPED) return readFromStart(reader, request);
-  // Only if the first delivery has lost its event: the floor must learn nothing that was not seen.
-  if (!told) return readBeyond(reader, request, readShards);
-  const view = viewOf(told);
+  const viewText = rows[0]?.[0];
+  if (viewText === SKIPPED) return readFromStart(reader, request);
+  // Happens only if the first delivery's event is missing. The floor must not be updated without a view.
+  if (!viewText) return readBeyond(reader, request, readShards);
+  const view = viewOf(viewText);
   if (view.lowestId !== undefined && BigInt(view.lowestId) < BigInt(reader.floor.id)) {
     reader.floor.reset();
   }
@@ -66,7 +69,7 @@ function readFromStart(
   return readDeliveries(reader, request);
 }
 
-/** What lies behind too much that is not wanted: shard by shard, or lane by lane. */
+/** Read past a head full of unwanted rows, shard by shard or lane by lane. */
 async function readBeyond(
   reader: Reader,
   request: DeliveryRequest,
@@ -92,8 +95,8 @@ async function readShards(reader: Reader, request: DeliveryRequest): Promise<rea
   const leftOut = request.lanes?.names ?? [];
   const floors = [id, shardFloors.find(leftOut) ?? "{}", leftOut.length === 0 ? "0" : settledId];
   const rows = await send(reader.sql, READ_SHARDS, [...valuesOf(reader, request), ...floors]);
-  const told = rows[0]?.[0];
-  if (told && told !== SKIPPED) shardFloors.keep(leftOut, told);
+  const viewText = rows[0]?.[0];
+  if (viewText && viewText !== SKIPPED) shardFloors.keep(leftOut, viewText);
   return rows;
 }
 

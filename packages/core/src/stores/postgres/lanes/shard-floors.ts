@@ -1,13 +1,16 @@
 import type { InstanceKey } from "../../../ports/engine-store.ts";
 
 /**
- * For each shard, the id below which it holds only deliveries of lanes that reads leave out. A hot subject's backlog is then passed
- * over once, and not by every read of other subjects.
+ * For each shard, the id below which it holds only deliveries of excluded lanes. A hot subject's backlog is then
+ * skipped once, instead of on every read of other subjects.
  */
 export interface ShardFloors {
-  /** An array literal by shard. None if a lane that was left out is wanted again, because its deliveries may lie below the floors. */
+  /**
+   * The floors as an array literal indexed by shard. Undefined if a previously excluded lane is wanted again, because
+   * its deliveries may be below the floors.
+   */
   find(leftOut: readonly InstanceKey[]): string | undefined;
-  /** Keep the floors found by a read that left out these lanes. */
+  /** Store the floors found by a read that excluded these lanes. */
   keep(leftOut: readonly InstanceKey[], floors: string): void;
   reset(): void;
 }

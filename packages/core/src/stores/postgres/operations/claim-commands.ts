@@ -2,12 +2,12 @@ import type { JsonObject } from "../../../kernel/json.ts";
 import type { CommandRecord } from "../../../ports/records.ts";
 import type { Sql } from "../sql.ts";
 
-/** Long enough for any dry run; a worker that dies holds a command no longer. */
+/** Long enough for any dry run. A crashed worker holds a command for at most this long. */
 export const COMMAND_LEASE_MS = 15_000;
 
 /**
- * A command whose worker died is claimed again once its lease runs out; what it does is safe to begin twice. The ids are an array
- * because the planner may run an `IN` subquery once for each row, and each run would claim `$5` more.
+ * If a worker dies, its command is claimed again when the lease expires; commands are safe to start twice. The ids are
+ * an array because the planner may run an `IN` subquery once per row, and each run would claim `$5` more.
  */
 const CLAIM_COMMANDS = `
   WITH claimed AS (
@@ -34,7 +34,7 @@ interface Row {
   readonly actor: string;
 }
 
-/** Take operators' requests nobody works on, about subjects of these shards, oldest first. */
+/** Claim unclaimed operator commands for subjects in these shards, oldest first. */
 export async function claimCommands(
   sql: Sql,
   owner: { readonly project: string; readonly workerId: string; readonly leaseMs: number },

@@ -8,11 +8,14 @@ import type { Sql } from "../sql.ts";
 /** A row of {@link pastCallsSql}. */
 export interface PastCallRow extends Omit<PastCall, "stepIdempotencyKey" | "hasSucceededLate"> {
   readonly late: JsonObject | null;
-  /** Only of a compensation. */
+  /** Set only for a compensation. */
   readonly call: { readonly stepIdempotencyKey?: string } | null;
 }
 
-/** A query for all service calls of the instance with these two SQL expressions as its key. A replayed compensation is an action. */
+/**
+ * A query for all service calls of the instance whose key is these two SQL expressions. A replayed compensation is
+ * stored as an action.
+ */
 export const pastCallsSql = (machineId: string, subject: string): string => `
   SELECT e.ref, e.status, e.idempotency_key AS "idempotencyKey", e.deaths, e.errors, e.late,
          CASE WHEN starts_with(e.ref, 'compensate_') THEN e.call END AS call
@@ -20,7 +23,7 @@ export const pastCallsSql = (machineId: string, subject: string): string => `
     AND (e.kind = 'invoke' OR starts_with(e.ref, 'compensate_'))
   ORDER BY e.revision, e.id`;
 
-/** A saga that compensates or has failed ignores a cancellation, so only the event is left of it. */
+/** A compensating or failed saga ignores a cancellation, so the event is its only record. */
 const FIND_CANCELLATION = `
   SELECT FROM sagascope.event WHERE subject = $1 AND (type = '${CANCEL_EVENT}' OR type LIKE 'xsm.%.${CANCEL_EVENT}') LIMIT 1`;
 

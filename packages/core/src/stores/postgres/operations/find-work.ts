@@ -15,7 +15,10 @@ const LAST_CAUSE = `
   SELECT cause_id FROM sagascope.history
   WHERE machine_id = $1 AND subject = $2 AND cause_kind = 'event' ORDER BY revision DESC LIMIT 1`;
 
-/** The step that a call's answer or failure led to says that it was over; an operator's answer counts as well. */
+/**
+ * A call had ended if the history has a step caused by its result or failure. A result supplied by an operator counts
+ * too.
+ */
 const EARLIER_CALLS = `
   SELECT e.*, EXISTS (
     SELECT 1 FROM sagascope.history h
@@ -34,7 +37,7 @@ interface EarlierRow extends EffectRow {
   readonly late: readonly JsonObject[];
 }
 
-/** Everything that an instance waits for, and what is open about it. */
+/** An instance's open service calls, timers and dead letters. */
 export async function findWork(sql: Sql, project: string, key: InstanceKey): Promise<InstanceWork> {
   const names = [key.machineId, key.subject];
   const [calls, timers, letters, [cause]] = await Promise.all([
@@ -51,7 +54,7 @@ export async function findWork(sql: Sql, project: string, key: InstanceKey): Pro
   };
 }
 
-/** Of each of these service calls the one asked for last up to a revision, and whether it was over by then. */
+/** For each ref, the last service call requested up to a revision, and whether it had ended by then. */
 export async function findCalls(
   sql: Sql,
   { machineId, subject }: InstanceKey,

@@ -21,7 +21,7 @@ const FINISH_COMMAND = `
       parameters = CASE WHEN parameters -> 'edit' IS NULL THEN parameters ELSE '{}'::json END
   WHERE id = $1 AND status = 'running'`;
 
-/** {@link CommandStore} of one worker over Postgres. */
+/** {@link CommandStore} for one worker, on PostgreSQL. */
 export function postgresCommandStore(
   sql: SqlPool,
   owner: { readonly project: string; readonly workerId: string },
@@ -53,8 +53,8 @@ export function postgresCommandStore(
         status,
         JSON.stringify(result),
       ]);
-      const hint = JSON.stringify({ c: [commandId] });
-      await sql.query("hint at changes", "SELECT pg_notify('sagascope_change', $1)", [hint]);
+      const payload = JSON.stringify({ c: [commandId] });
+      await sql.query("hint at changes", "SELECT pg_notify('sagascope_change', $1)", [payload]);
     },
   };
 }

@@ -3,8 +3,8 @@ import type { Sql } from "../sql.ts";
 import { COMMANDS_CHANNEL } from "../workers/channels.ts";
 
 /**
- * The findings depend on the workers' code, which a chart's hash does not cover. A command's id is therefore derived from the running
- * workers: all viewers share one answer, and a deploy makes it obsolete.
+ * The findings depend on the workers' code, which a chart's hash does not cover. The command's id is therefore derived
+ * from the running workers: all viewers share one result, and a deploy invalidates it.
  */
 const CURRENT = `
   SELECT m.project, 'verify-' || md5(m.machine_id || string_agg(w.id || extract(epoch FROM w.started_at), ',' ORDER BY w.id)) AS id
@@ -22,7 +22,7 @@ const REQUEST = `
     ON CONFLICT (id) DO NOTHING RETURNING project)
   SELECT pg_notify('${COMMANDS_CHANNEL}', project) FROM inserted`;
 
-/** How far the running workers are with verifying a machine. */
+/** The progress of a machine's verification by the running workers. */
 export type VerificationStatus =
   | { readonly status: "no_worker" }
   | { readonly status: "not_requested" }
@@ -38,7 +38,7 @@ interface Row {
   } | null;
 }
 
-/** The answer of the running workers about a machine. */
+/** The running workers' verification result for a machine. */
 export async function findVerification(sql: Sql, machineId: string): Promise<VerificationStatus> {
   const [row] = await sql.query<Row>("find verification", FIND, [machineId]);
   if (row === undefined) return { status: "no_worker" };

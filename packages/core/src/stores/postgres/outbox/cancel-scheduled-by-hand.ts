@@ -7,7 +7,7 @@ export interface ScheduledCancellation {
   readonly topic: string;
   readonly key: string;
   readonly actor: string;
-  /** Kept in the audit. */
+  /** Recorded in the audit log. */
   readonly reason: string | undefined;
 }
 

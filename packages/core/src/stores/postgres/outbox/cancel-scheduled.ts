@@ -1,7 +1,7 @@
 import type { Sql } from "../sql.ts";
 import { type Transaction, toSql } from "../transactions/transaction.ts";
 
-/** In one order, so that two callers never wait for each other. */
+/** Locks rows in key order, so that two callers cannot deadlock. */
 const CANCEL = `
   WITH waiting AS (
     SELECT topic, key FROM sagascope.scheduled_event WHERE topic = $1 AND key = ANY ($2::text[]) ORDER BY key FOR UPDATE
@@ -11,7 +11,7 @@ const CANCEL = `
 /**
  * Cancel scheduled events by key, in the caller's transaction.
  *
- * @returns the keys of those that will not be published; one that is missing was published already, or never set
+ * @returns the cancelled keys; a missing key was already published or never scheduled
  * @throws {StoreUnavailableError} if the store cannot be reached
  */
 export async function cancelScheduled(

@@ -1,7 +1,7 @@
 // SQL conditions that relate a row to an event. Senders choose ids, so an id alone identifies nothing: two sources may use the
 // same one, and clients reuse theirs across machines and instances. Each function takes table aliases or SQL expressions.
 
-/** Whether two rows with one id are the same event, which its sender repeated. */
+/** Whether two rows with the same id are one event that its sender sent twice. */
 function isRepeat(one: string, other: string): string {
   const columns = (event: string) =>
     `(${event}.source, ${event}.topic, ${event}.type, ${event}.subject)`;
@@ -9,8 +9,8 @@ function isRepeat(one: string, other: string): string {
 }
 
 /**
- * Whether `event` is the only one that its id can have meant for `subject` at the time `at`. False where that is ambiguous. Events of
- * other subjects are candidates only if `event` is one of them, as with a keyed route.
+ * Whether `event` is the only event that its id can refer to for `subject` at time `at`. False if that is ambiguous.
+ * Events of other subjects are candidates only if `event` is one of them, as with a keyed route.
  */
 export function isOnlyCandidate(event: string, subject: string, at: string): string {
   const rivals = `SELECT FROM sagascope.event rival
@@ -37,7 +37,7 @@ export function isDeliveredAs(event: string, letter: string): string {
     AND (${letter}.subject = ${event}.subject OR NOT starts_with(${event}.topic, '@')))`;
 }
 
-/** Whether the dead letter `letter` is of `event` itself, or of a call, timer or state that it led to. */
+/** Whether the dead letter `letter` belongs to `event` itself, or to a call, timer or state that the event caused. */
 export function isEventOfLetter(event: string, letter: string): string {
   return `(${letter}.envelope_id = ${event}.id AND (${isDeliveredAs(event, letter)}
     OR (${letter}.source <> 'envelope' AND EXISTS (

@@ -21,9 +21,9 @@ const DELIVERY_KEY =
   "CASE WHEN s.key_from IS NULL THEN e.subject ELSE coalesce(sagascope.event_key(e.envelope, s.key_from), '') END";
 
 /**
- * A query for the consumers of events: project, shard, sink, kind and subject, then `columns` of the event `e`. A type that some
- * route of a project takes goes to that route's machine; any other goes to the project's `*` subscription, if it has one. Relays on
- * `*` get everything. A machine gets everything on its `directTopicOf`.
+ * A query for the consumers of events: project, shard, sink, kind and subject, then `columns` of the event `e`. A type
+ * that matches one of a project's routes goes to that route's machine; any other type goes to the project's `*`
+ * subscription, if it has one. Relays on `*` get everything. A machine gets everything on its `directTopicOf`.
  */
 export function consumersOf(events: string, columns: string): string {
   return `
@@ -41,10 +41,10 @@ export function consumersOf(events: string, columns: string): string {
 }
 
 /**
- * Table expressions that store envelopes (`arrived`), what subscribers have to do with them (`waiting`), and what is to be
- * numbered for feeds on their topics (`fed`), of which there may be none.
+ * Common table expressions that store envelopes (`arrived`), create their deliveries (`waiting`), and queue them for
+ * numbering if feeds read their topics (`fed` lists those topics, and may be empty).
  *
- * @param source - where the envelopes come from and in which order, as `a`
+ * @param source - the source of the envelopes and their order, aliased as `a`
  * @param scheduledFor - when the stored event `e` became due, if it was scheduled
  */
 export function arrivalOf(source: string, scheduledFor = "NULL::timestamptz"): string {
@@ -95,9 +95,9 @@ export function storingEvents(operation: string, rest: string): RowsStatement {
 }
 
 /**
- * Events as {@link storingEvents} takes them.
+ * Convert events to rows for {@link storingEvents}.
  *
- * @throws {EnvelopeTooLargeError} if an envelope is longer than may be sent
+ * @throws {EnvelopeTooLargeError} if an envelope exceeds the size limit
  */
 export function eventRows(events: readonly OutgoingEvent[], direction: Direction): readonly Row[] {
   return events.map(({ envelope, topic, revision, text }) => [

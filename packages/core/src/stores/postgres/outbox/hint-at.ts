@@ -2,21 +2,24 @@ import type { Direction } from "./direction.ts";
 import type { OutgoingEvent } from "./event-rows.ts";
 
 /** A NOTIFY payload holds 8,000 bytes; a correlation id is at most 1,024 characters long. */
-const HINTED_MAX = 20;
-const HINT_BYTES_MAX = 7_000;
+const IDS_MAX = 20;
+const PAYLOAD_BYTES_MAX = 7_000;
 
-/** What arrived from outside shows in its conversation at once; what a step publishes is hinted at by its commit. */
+/**
+ * The change notification for received events, so that their conversations update immediately. Null for published
+ * events: a step's commit announces those.
+ */
 export function hintOf(events: readonly OutgoingEvent[], direction: Direction): string | null {
   if (direction !== "received") return null;
   return hintAt(events.map(({ envelope }) => envelope.correlationid || envelope.id));
 }
 
-/** What tells screens that conversations have grown. */
+/** The payload that notifies the console of new events in these conversations. */
 export function hintAt(correlationIds: readonly string[]): string {
   const ids = new Set(correlationIds);
-  const hint = JSON.stringify({
-    e: [...ids].slice(0, HINTED_MAX),
-    ...(ids.size > HINTED_MAX ? { more: 1 } : {}),
+  const payload = JSON.stringify({
+    e: [...ids].slice(0, IDS_MAX),
+    ...(ids.size > IDS_MAX ? { more: 1 } : {}),
   });
-  return Buffer.byteLength(hint) <= HINT_BYTES_MAX ? hint : JSON.stringify({ more: 1 });
+  return Buffer.byteLength(payload) <= PAYLOAD_BYTES_MAX ? payload : JSON.stringify({ more: 1 });
 }

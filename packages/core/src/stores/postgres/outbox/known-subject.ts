@@ -2,9 +2,9 @@ import { START_EVENT } from "../../../envelope/event-names.ts";
 import type { InstanceKey } from "../../../ports/engine-store.ts";
 
 /**
- * SQL for whether an instance exists or its start is pending, as text. It is one expression, so it cannot miss a start that a worker
- * turns into an instance meanwhile. Without `OFFSET 0`, the estimated cost of reading events is high enough for the server to compile
- * the statement at each call.
+ * SQL for whether an instance exists or its start is pending, as text. It is one expression, so it cannot miss a start
+ * that a worker concurrently turns into an instance. Without `OFFSET 0`, the estimated cost of reading events is high
+ * enough to trigger JIT compilation on every call.
  */
 export function isKnownSubject(machineId: string, subject: string): string {
   return `coalesce(
@@ -17,7 +17,10 @@ export function isKnownSubject(machineId: string, subject: string): string {
     false)::text`;
 }
 
-/** {@link isKnownSubject} for {@link keyColumns} in the parameters from `$first` on, as an array in their order. */
+/**
+ * {@link isKnownSubject} for several keys, as an array in key order. Expects {@link keyColumns} in the parameters
+ * starting at `$first`.
+ */
 export function areKnownSubjects(first: number): string {
   return `ARRAY(
     SELECT ${isKnownSubject("k.machine_id", "k.subject")}

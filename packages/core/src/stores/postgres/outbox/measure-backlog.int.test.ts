@@ -4,24 +4,24 @@ import { fromPg, type Sql } from "../sql.ts";
 import { measureBacklog } from "./measure-backlog.ts";
 
 const LETTERS = 2_000;
-/** Of two consumers and two topics, or of none; some dealt with, some of these put out of sight. */
+/** Dead letters of two consumers, on two topics or none. Some are resolved, and some of those archived. */
 const WRITE_LETTERS = `
   INSERT INTO sagascope.dead_letter (id, project, consumer, work_key, source, reason, subject, event_type, topic, attempts, errors,
     fingerprint, cause_title, captured_at, last_seen_at)
   SELECT 'l-' || n, 'shop', 'machine-' || n % 2, 'w-' || n, 'envelope', 'max_attempts', 'order-' || n, 'type-' || n % 7,
     (ARRAY['commands', 'events', NULL])[1 + n % 3], 5, '[]', 'cause-' || n % 5, 'Error: cause ' || n % 5, at, at
   FROM (SELECT n, clock_timestamp() - n * interval '5 minutes' AS at FROM generate_series(1, ${LETTERS}) n) letters`;
-const COUNTED_ANEW = `
+const COUNT_DIRECTLY = `
   SELECT topic, consumer AS sink, count(*)::int AS dead FROM sagascope.dead_letter WHERE resolved_at IS NULL
   GROUP BY 1, 2 ORDER BY 1, 2`;
-/** More than are looked at. */
+/** More than the scan limit. */
 const SCHEDULED = 100_001;
 const SCHEDULE = `
   INSERT INTO sagascope.scheduled_event (topic, key, due_at, id, source, type, subject, correlation_id, direction, envelope)
   SELECT 'events', 'k-' || n, clock_timestamp() + n * interval '1 minute', 'e-' || n, '/shop', 'paid', 'order-' || n, 'c', 'published', '{}'
   FROM generate_series(1, $1::int) n`;
 
-describe("what is measured of the outbox", () => {
+describe("measureBacklog", () => {
   let database: TestDatabase;
   let recorded: { readonly text: string; readonly values: readonly unknown[] }[] = [];
   let sql: Sql;
@@ -38,11 +38,11 @@ describe("what is measured of the outbox", () => {
   });
   afterAll(() => database.drop());
 
-  it("is every open letter by topic and consumer, whatever became of them and whoever adds them up", async () => {
+  it("counts open dead letters by topic and consumer, through state changes and tally folds", async () => {
     const { pool } = database;
     const agrees = async (letters: number) => {
       const measured = (await measureBacklog(sql)).letters;
-      expect(measured).toEqual((await pool.query(COUNTED_ANEW)).rows);
+      expect(measured).toEqual((await pool.query(COUNT_DIRECTLY)).rows);
       expect(measured.reduce((sum, { dead }) => sum + dead, 0)).toBe(letters);
     };
     await agrees(0);
@@ -63,7 +63,7 @@ describe("what is measured of the outbox", () => {
     ]);
   });
 
-  it("costs no look at a letter", async () => {
+  it("does not read the dead-letter table", async () => {
     recorded = [];
     await measureBacklog(sql);
     const plans = await Promise.all(
@@ -73,7 +73,7 @@ describe("what is measured of the outbox", () => {
     expect(plans.map(({ rows }) => JSON.stringify(rows)).join()).not.toContain("dead_letter");
   });
 
-  it("says that more is scheduled than it looked at, and what is due first in any case", async () => {
+  it("reports when scheduled events exceed the scan limit, and still finds the next due time", async () => {
     await database.pool.query(SCHEDULE, [3]);
     expect((await measureBacklog(sql)).scheduled).toMatchObject({ waiting: 3, isCut: false });
     await database.pool.query("TRUNCATE sagascope.scheduled_event");

@@ -1,7 +1,7 @@
 import type { Sql } from "../sql.ts";
 
-/** The oldest ones are looked at, along an index: the cost is bounded however many wait. */
-const LOOKED_AT_MAX = 100_000;
+/** Only the oldest rows are read, by index scan, so the cost is bounded regardless of the backlog. */
+const SCAN_MAX = 100_000;
 
 const MEASURE = `
   SELECT w.topic, w.project, w.sink, w.kind, count(*)::int AS waiting,
@@ -12,7 +12,7 @@ const MEASURE = `
   ) w
   GROUP BY w.topic, w.project, w.sink, w.kind ORDER BY w.topic, w.project, w.sink`;
 
-/** As they were tallied when they were written, and what changed since, in one view: no letter is looked at. */
+/** Reads the folded tallies and the changes since in one snapshot, without touching the dead letters. */
 const LETTERS = `
   SELECT nullif(topic, '') AS topic, consumer AS sink, sum(letters)::int AS dead FROM (
     SELECT topic, consumer, letters FROM sagascope.letter_tally WHERE state = 'open'
@@ -51,13 +51,13 @@ export interface Backlog {
   }[];
   readonly scheduled: {
     readonly waiting: number;
-    /** Of those, due: more than a moment of that means that no worker runs. */
+    /** How many are already due. If this stays above zero, no worker is running. */
     readonly due: number;
-    /** More wait than were looked at: the counts are of the hundred thousand that are due first. */
+    /** The scan limit was reached: the counts cover the 100,000 events that are due first. */
     readonly isCut: boolean;
     readonly nextDueAt: Date | null;
   };
-  /** The database's time, which ages are measured by. */
+  /** The database's time, for computing ages. */
   readonly now: Date;
 }
 
@@ -65,7 +65,7 @@ interface MeasuredRow extends BacklogRow {
   readonly looked_at: number;
 }
 
-/** What an aggregate never answers; the type of a read allows for it. */
+/** Never used at runtime, because an aggregate always returns a row. It only satisfies the result type. */
 const NOTHING_SCHEDULED = {
   waiting: 0,
   due: 0,
@@ -84,25 +84,25 @@ export async function measureBacklog(sql: Sql): Promise<Backlog> {
   const [scheduled] = await sql.query<Backlog["scheduled"] & { readonly now: Date }>(
     "measure scheduled events",
     SCHEDULED,
-    [LOOKED_AT_MAX],
+    [SCAN_MAX],
   );
   const { now, ...later } = scheduled ?? NOTHING_SCHEDULED;
   return {
     rows: measured.map(rowOf),
-    isCut: (measured[0]?.looked_at ?? 0) >= LOOKED_AT_MAX,
+    isCut: (measured[0]?.looked_at ?? 0) >= SCAN_MAX,
     letters,
     scheduled: later,
     now,
   };
 }
 
-/** What waits in the outbox, and nothing besides. */
+/** Measure only the pending deliveries. */
 export async function measureWaiting(sql: Sql): Promise<readonly BacklogRow[]> {
   return (await measureRows(sql)).map(rowOf);
 }
 
 function measureRows(sql: Sql): Promise<readonly MeasuredRow[]> {
-  return sql.query<MeasuredRow>("measure backlog", MEASURE, [LOOKED_AT_MAX]);
+  return sql.query<MeasuredRow>("measure backlog", MEASURE, [SCAN_MAX]);
 }
 
 function rowOf({ looked_at: _counted, ...row }: MeasuredRow): BacklogRow {

@@ -9,7 +9,10 @@ const NEXT_DUE = `
   SELECT greatest(0, extract(epoch FROM due_at - clock_timestamp()) * 1000)::double precision AS due_in_ms
   FROM sagascope.scheduled_event ORDER BY due_at, seq LIMIT 1`;
 
-/** One promoter at a time, by a statement of its own: the next one has a view of what this one committed. */
+/**
+ * Allows one promoter at a time. A separate statement, so that the next statement's snapshot includes the previous
+ * promoter's commit.
+ */
 const LEAD = "SELECT pg_try_advisory_xact_lock(727075, 1) AS leads";
 
 /** An insert cannot return columns of its source, so events are matched by position; `width_bucket` is a binary search. */
@@ -18,8 +21,9 @@ const SCHEDULED_FOR = `
     [width_bucket(e.seq, (SELECT array_agg(seq ORDER BY seq) FROM arrived))]`;
 
 /**
- * What somebody is replacing or cancelling is skipped, not waited for, and with it whatever is behind it of the same subject.
- * So is what was replaced since the statement began: what was set just before that replacement is not in its view.
+ * Skips events that are locked for replacement or cancellation, along with later events of the same subject. Also skips
+ * events replaced since the statement began, because an event scheduled just before that replacement is not in the
+ * statement's snapshot.
  */
 const PROMOTE = `
   WITH due AS MATERIALIZED (
@@ -54,7 +58,7 @@ interface Promoted {
   readonly conversations: readonly string[] | null;
 }
 
-/** {@link ScheduleStore} over Postgres. One statement while nothing is due. */
+/** {@link ScheduleStore} on PostgreSQL. Costs one statement when nothing is due. */
 export function postgresScheduleStore(sql: SqlPool): ScheduleStore {
   return {
     async promoteDue(limit) {
@@ -64,7 +68,7 @@ export function postgresScheduleStore(sql: SqlPool): ScheduleStore {
       }
       const done = await sql.transaction("promote scheduled events", (tx) => promote(tx, limit));
       if (done === undefined) return { promoted: 0, held: 0, nextDueInMs: undefined };
-      tell(sql, done);
+      notifyListeners(sql, done);
       return toPromotion(done, limit, await findNextDue(sql));
     },
   };
@@ -75,7 +79,7 @@ async function findNextDue(sql: Sql): Promise<number | undefined> {
   return row?.due_in_ms;
 }
 
-/** @returns undefined if somebody else is at it */
+/** @returns undefined if another worker holds the promotion lock */
 async function promote(tx: Sql, limit: number): Promise<Promoted | undefined> {
   const [lead] = await tx.query<{ leads: boolean }>("lead promotion", LEAD);
   if (lead?.leads !== true) return undefined;
@@ -83,7 +87,7 @@ async function promote(tx: Sql, limit: number): Promise<Promoted | undefined> {
   return done;
 }
 
-/** What is held is due, and yet nothing to come back for at once. */
+/** Held events are due, but must not trigger an immediate retry. */
 function toPromotion(done: Promoted, limit: number, nextDueInMs: number | undefined): Promotion {
   const held = done.lookedAt - done.promoted;
   const isStuck = held > 0 && (done.promoted === 0 || done.lookedAt < limit);
@@ -94,7 +98,10 @@ function toPromotion(done: Promoted, limit: number, nextDueInMs: number | undefi
   };
 }
 
-function tell({ notifier }: SqlPool, { projects, topics, conversations }: Promoted): void {
+function notifyListeners(
+  { notifier }: SqlPool,
+  { projects, topics, conversations }: Promoted,
+): void {
   const notify = notifier?.notify;
   for (const project of projects ?? []) notify?.(WORK_CHANNEL, project);
   for (const topic of topics ?? []) notify?.(FEED_CHANNEL, topic);

@@ -7,7 +7,10 @@ import { type OutgoingEvent, storingEvents } from "./event-rows.ts";
 import { hintOf } from "./hint-at.ts";
 import { isKnownSubject } from "./known-subject.ts";
 
-/** The server sends equal notifications of a transaction once. `pg_notify` answers with nothing, which is not NULL, and so is counted. */
+/**
+ * The server deduplicates identical notifications within a transaction. `pg_notify` returns void, which is not NULL, so
+ * `count` includes it.
+ */
 const WAKE = `
   SELECT count(pg_notify('${WORK_CHANNEL}', project))::int AS deliveries,
          (SELECT count(pg_notify('${FEED_CHANNEL}', topic)) FROM fed)::int AS fed,
@@ -29,7 +32,7 @@ export interface Publication {
   readonly sql: Sql;
   readonly direction: Direction;
   readonly events: readonly OutgoingEvent[];
-  /** Of the events. */
+  /** The events as rows. */
   readonly rows: readonly Row[];
   /** An instance to look up in the same statement, whose snapshot does not include the events that it writes. */
   readonly lookUp?: InstanceKey | undefined;
@@ -41,7 +44,7 @@ export interface Published extends PublishedCounts {
   readonly wasKnown?: boolean;
 }
 
-/** Publish in one statement, whose transaction wakes workers, feeds and screens as it commits. */
+/** Publish in one statement, whose commit notifies workers, feeds and consoles. */
 export async function publishAndWake({
   sql,
   direction,
@@ -49,11 +52,11 @@ export async function publishAndWake({
   rows,
   lookUp,
 }: Publication): Promise<Published> {
-  const hint = hintOf(events, direction);
+  const notification = hintOf(events, direction);
   const { operation, text, values } =
     lookUp === undefined
-      ? publish(rows, hint)
-      : publishStart(rows, hint, lookUp.machineId, lookUp.subject);
+      ? publish(rows, notification)
+      : publishStart(rows, notification, lookUp.machineId, lookUp.subject);
   const [row] = await sql.query<{ deliveries: unknown; known?: string }>(operation, text, values);
   // The application's connection may parse integers as something else.
   const counts = { events: events.length, deliveries: Number(row?.deliveries ?? 0) };

@@ -67,7 +67,7 @@ describe("publishEvents", () => {
     expect(rows[0].n).toBe(0);
   });
 
-  it("is one statement of the caller's transaction, which stays open, on a pool that stays the caller's [OBX-29][OBX-33]", async () => {
+  it("sends one statement, and leaves the caller's transaction and pool open [OBX-29] [OBX-33]", async () => {
     const client = await database.pool.connect();
     const sent: string[] = [];
     const sql = fromPg(client);
@@ -81,7 +81,7 @@ describe("publishEvents", () => {
     try {
       await client.query("BEGIN");
       await publishEvents(counted, { ...publication, envelopes: [envelope("order.place")] });
-      await client.query("SAVEPOINT ours"); // an error outside of a transaction
+      await client.query("SAVEPOINT ours"); // would fail outside a transaction
       expect(sent).toEqual(["publish events"]);
       await client.query("ROLLBACK");
     } finally {
@@ -96,7 +96,7 @@ describe("publishEvents", () => {
     expect(await sinks("commands")).toEqual([]);
   });
 
-  it("tells a project once a transaction, when it commits, and not of what is scheduled, untaken or rolled back [OBX-36]", async () => {
+  it("notifies a project once per transaction, on commit, but not for scheduled, unconsumed or rolled-back events [OBX-36]", async () => {
     const listener = await database.pool.connect();
     const client = await database.pool.connect();
     const heard: string[] = [];
@@ -110,7 +110,7 @@ describe("publishEvents", () => {
       });
     const commit = async () => {
       await client.query("COMMIT");
-      await listener.query("SELECT 1"); // brings whatever was said before
+      await listener.query("SELECT 1"); // a round trip flushes earlier notifications
       return heard.splice(0);
     };
     try {
@@ -154,7 +154,7 @@ describe("publishEvents", () => {
     expect(await sinks("events")).toEqual(["audit", "copy", "order"]);
   });
 
-  it("hands a type that no route takes to the project, or only records it where the topic is shared", async () => {
+  it("delivers an unrouted type to the project, or only records it if the topic is shared", async () => {
     await publishEvents(fromPg(database.pool), {
       topic: "commands",
       envelopes: [envelope("never.heard.of")],
@@ -169,7 +169,7 @@ describe("publishEvents", () => {
     expect(await sinks("events")).toEqual(["copy"]);
   });
 
-  it("is one statement, whatever the number of envelopes [OBX-30]", async () => {
+  it("sends one statement regardless of the number of envelopes [OBX-30]", async () => {
     let statements = 0;
     const sql = {
       query: (...args: Parameters<ReturnType<typeof fromPg>["query"]>) => {
@@ -192,8 +192,8 @@ describe("publishEvents", () => {
   });
 });
 
-describe("a publisher by itself on a pool", () => {
-  const EXCHANGE = ["publish events"];
+describe("a single publisher on a pool", () => {
+  const ROUND_TRIP = ["publish events"];
   const publish = (pool: pg.Pool, topic: string, type: string) =>
     publishEvents(fromPg(pool), {
       topic,
@@ -201,22 +201,22 @@ describe("a publisher by itself on a pool", () => {
       envelopes: [envelope(type, "alone")],
     });
 
-  /** What is heard of a publication, and of nothing that other tests did. */
-  const heardOf = async (run: () => Promise<unknown>) => {
+  /** The notifications sent during `run`, excluding those from other tests. */
+  const notificationsDuring = async (run: () => Promise<unknown>) => {
     const listener = await database.pool.connect();
     const heard: string[] = [];
     try {
       await listener.query("LISTEN sagascope_work; LISTEN sagascope_change");
       listener.on("notification", ({ payload }) => void heard.push(payload ?? ""));
       await run();
-      await listener.query("SELECT 1"); // brings whatever was said before
+      await listener.query("SELECT 1"); // a round trip flushes earlier notifications
       return heard;
     } finally {
       listener.release(true);
     }
   };
 
-  it("wakes whoever takes it by its own commit, and nobody else", async () => {
+  it("notifies only the consuming projects, within its own commit", async () => {
     const listener = await database.pool.connect();
     const heard: string[] = [];
     listener.on("notification", ({ payload }) => void heard.push(payload ?? ""));
@@ -227,10 +227,10 @@ describe("a publisher by itself on a pool", () => {
         direction: "published",
         envelopes: [envelope(type, "woken")],
       });
-      await listener.query("SELECT 1"); // brings whatever was said before
+      await listener.query("SELECT 1"); // a round trip flushes earlier notifications
       return { exchanges: counting.take(), heard: heard.splice(0) };
     };
-    const exchanges = [EXCHANGE];
+    const exchanges = [ROUND_TRIP];
     try {
       await listener.query("LISTEN sagascope_work");
       expect(await publish("commands", "order.place")).toEqual({ exchanges, heard: ["shop"] });
@@ -244,9 +244,9 @@ describe("a publisher by itself on a pool", () => {
     await sinks("events");
   });
 
-  it("shows screens what arrived from outside", async () => {
+  it("notifies the console of received events", async () => {
     const one = envelope("order.place");
-    const heard = await heardOf(() =>
+    const heard = await notificationsDuring(() =>
       publishEvents(fromPg(makeCountingPool(database.pool).pool), {
         topic: "nobody-listens",
         direction: "received",
@@ -256,26 +256,26 @@ describe("a publisher by itself on a pool", () => {
     expect(heard).toEqual([JSON.stringify({ e: [one.id] })]);
   });
 
-  it("is told why its envelope is refused, and wakes nobody", async () => {
+  it("gets the server's error for a rejected envelope, and sends no notification", async () => {
     const { pool, take } = makeCountingPool(database.pool);
-    const heard = await heardOf(async () => {
+    const heard = await notificationsDuring(async () => {
       const refused = publish(pool, "no\u0000topic", "order.place");
       await expect(refused).rejects.toMatchObject({ code: "22021" });
     });
     expect({ heard, exchanges: take() }).toEqual({
       heard: [],
-      exchanges: [EXCHANGE],
+      exchanges: [ROUND_TRIP],
     });
   });
 
-  it("knows that it may have published where the answer is lost", async () => {
+  it("reports the store as unavailable when the response is lost", async () => {
     const faulty = makeFaultyPools();
     faulty.begin({ n: 1, fault: "answer lost" });
     const unknown = publish(faulty.wrap(database.pool), "commands", "order.place");
     await expect(unknown).rejects.toMatchObject({ name: "StoreUnavailableError" });
   });
 
-  it("notifies after its commit while another's notifies by itself: such commits wait for each other", async () => {
+  it("notifies after commit while another publisher notifies inline, because such commits are serialized", async () => {
     const faulty = makeFaultyPools();
     const pool = faulty.wrap(database.pool);
     await Promise.all([
@@ -291,7 +291,7 @@ describe("a publisher by itself on a pool", () => {
   });
 });
 
-describe("publishers side by side", () => {
+describe("concurrent publishers", () => {
   const ordersOf = async (subjects: readonly string[]) => {
     const { rows } = await database.pool.query<{ subject: string; id: string }>(
       "SELECT subject, id FROM sagascope.event WHERE subject = ANY ($1) ORDER BY seq",
@@ -300,7 +300,7 @@ describe("publishers side by side", () => {
     return rows;
   };
 
-  it("share a transaction, and each is told what came of its own", async () => {
+  it("share a transaction, and each gets its own result", async () => {
     const counting = makeCountingPool(database.pool);
     const publish = (topic: string, ...types: readonly string[]) =>
       publishEvents(fromPg(counting.pool), {
@@ -324,7 +324,7 @@ describe("publishers side by side", () => {
     expect(await ordersOf(["beside"])).toHaveLength(7);
   });
 
-  it("keep the order in which they were asked, envelope by envelope", async () => {
+  it("store envelopes in call order", async () => {
     const sql = fromPg(database.pool);
     const envelopes = Array.from({ length: 60 }, () => envelope("order.place", "ordered"));
     await Promise.all(
@@ -336,7 +336,7 @@ describe("publishers side by side", () => {
     expect(stored).toEqual(envelopes.map(({ id }) => id));
   });
 
-  it("do not pay for one whose envelope the server refuses", async () => {
+  it("succeed when the server rejects another publisher's envelope", async () => {
     const publish = (subject: string, topic = "commands") =>
       publishEvents(fromPg(database.pool), {
         topic,
@@ -353,7 +353,7 @@ describe("publishers side by side", () => {
     expect(stored.map(({ subject }) => subject)).toEqual(["good-1", "good-2"]);
   });
 
-  it("are all told of an outage", async () => {
+  it("all fail during an outage", async () => {
     const gone = new pg.Pool({ connectionString: "postgresql://nobody@127.0.0.1:1/none" });
     const publish = () =>
       publishEvents(fromPg(gone), {

@@ -51,7 +51,7 @@ export async function lookUpAndInsert(
   if (events.length === 0) return { events: 0, deliveries: 0 };
   requireDirection(direction);
   for (const { envelope } of events) checkIndexable(envelope);
-  const rows = eventRows(events, direction); // of an envelope that is too large only its publisher is told
+  const rows = eventRows(events, direction); // encoded here, so that an oversized envelope fails only its own publisher
   const publication = { sql, direction, events, rows, lookUp };
   return sql.notifier === undefined
     ? publishAndWake(publication)
