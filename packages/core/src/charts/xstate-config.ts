@@ -8,13 +8,15 @@ import { PUBLISH_TAG } from "./publish-declaration.ts";
 import { findTarget, type IndexedState, type StateIndex } from "./state-index.ts";
 import { type TransitionGroup, transitionGroupsOf } from "./state-transitions.ts";
 
-/** A macrostep longer than this is an endless loop of always or raised events. */
+/**
+ * A macrostep with more iterations than this is treated as an infinite loop of `always` transitions or raised events.
+ */
 const ITERATIONS_MAX = 1_000;
-/** Prefix of every event that XState makes for itself. */
+/** The prefix of XState's internal events. */
 const ENGINE_EVENT = "xstate.";
 const ACTOR_DONE = "xstate.done.actor.";
 
-/** Write a chart as the config object XState compiles, with a marker on each state and transition. */
+/** Convert a chart to an XState machine config, with a marker action on each state and transition. */
 export function xstateConfig(
   chart: Chart,
   index: StateIndex,
@@ -29,7 +31,7 @@ export function xstateConfig(
   };
 }
 
-/** A fresh copy for each instance. Input lands in `context.input` when the chart has such a field. */
+/** Returns a fresh copy for each instance. The input is stored in `context.input` if the context has that field. */
 export function initialContext(
   chart: Chart,
   logic: MachineLogic,
@@ -73,8 +75,8 @@ function stateConfig(
 }
 
 /**
- * A history state of a parallel state leads to all regions at first. Left to XState it leads to the parallel state itself,
- * and a transition to it from inside leaves that state without entering it again.
+ * Default a parallel state's history to all of its regions. XState would default it to the parallel state itself, so
+ * that a transition to the history from inside would exit that state without re-entering it.
  */
 function defaultRegions({ kind, parent }: IndexedState): string[] | undefined {
   if (kind !== "history" || parent?.kind !== "parallel") return undefined;
@@ -134,27 +136,27 @@ function transitionConfig(
   });
   return {
     target: targetsOf(chart, index, source, transition.target),
-    guard: group.event === "*" ? outsideOnly(index, transition.guard) : transition.guard,
+    guard: group.event === "*" ? externalEventGuard(index, transition.guard) : transition.guard,
     reenter: transition.reenter,
     actions: [marker, ...(transition.actions ?? [])],
   };
 }
 
 /**
- * `*` is for events from outside. XState also matches it against its own, so that a late result of a service, or its
- * failure, would count as any event at all. Only the result of a `spawnChild` is let through, since it has no `onDone`.
+ * Restrict `*` to external events. XState also matches it against internal ones, so a service's late result or failure
+ * would trigger it. The exception is the result of a `spawnChild`, which has no `onDone`.
  */
-function outsideOnly(index: StateIndex, guard: ChartGuard | undefined) {
+function externalEventGuard(index: StateIndex, guard: ChartGuard | undefined) {
   const invoked = new Set(
     index.all.flatMap(({ state }) => state.invoke ?? []).map(({ id }) => ACTOR_DONE + id),
   );
-  const isOutside = ({ event: { type } }: { event: { type: string } }) =>
+  const isExternal = ({ event: { type } }: { event: { type: string } }) =>
     !type.startsWith(ENGINE_EVENT) || (type.startsWith(ACTOR_DONE) && !invoked.has(type));
-  if (guard === undefined) return isOutside;
-  return and([isOutside, guard as never]);
+  if (guard === undefined) return isExternal;
+  return and([isExternal, guard as never]);
 }
 
-/** Targets by full path from the root, escaped, so that XState resolves them exactly as this package did. */
+/** Rewrite targets as escaped absolute paths, so that XState resolves them exactly as `findTarget` did. */
 function targetsOf(
   chart: Chart,
   index: StateIndex,

@@ -3,10 +3,10 @@ import type { AnyActorLogic } from "xstate";
 /** The event with which XState resolves a promise actor. */
 export const PROMISE_RESOLVE = "xstate.promise.resolve";
 
-/** What a piece of actor logic was made with. */
+/** The kind of creator function that produced some actor logic. */
 export type ActorKind = "machine" | "promise" | "callback" | "reducer" | "observable" | "custom";
 
-/** XState does not label its logic, so this goes by behaviour. It does not call the function that the logic was made from. */
+/** XState does not label its logic, so the kind is inferred from behaviour. The user's function is never called. */
 export function actorKindOf(logic: AnyActorLogic): ActorKind {
   if ("__xstatenode" in logic) return "machine";
   if (logic.start === undefined) return "reducer";
@@ -19,7 +19,7 @@ export function actorKindOf(logic: AnyActorLogic): ActorKind {
     const { status } = logic.transition(initial, { type: PROMISE_RESOLVE }, scope);
     return status === "done" ? "promise" : "callback";
   } catch {
-    return "callback"; // it looks for the receivers of an actor that was never started
+    return "callback"; // callback logic throws when it looks up the receivers of an actor that was never started
   }
 }
 

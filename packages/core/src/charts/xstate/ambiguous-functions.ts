@@ -3,7 +3,9 @@ import { derivedFactsOf } from "./derived-facts.ts";
 import { compareFingerprints, type Fingerprints, fingerprintOf } from "./fingerprint.ts";
 import { type LoadedMachine, machinesOf } from "./loaded-machine.ts";
 
-/** The inline actors and side-effect actions that could have swapped places since a chart was stored, without any sign of it. */
+/**
+ * The inline actors and side-effect actions that could have swapped positions undetectably since a chart was stored.
+ */
 export function ambiguousFunctionsOf(
   stored: Chart,
   tree: LoadedMachine,
@@ -12,7 +14,7 @@ export function ambiguousFunctionsOf(
   return [...ambiguousActors(stored, tree, fingerprints), ...ambiguousActions(tree)];
 }
 
-/** An actor is recognised if its hash or its fingerprint is unchanged, and no other function has the same. */
+/** An actor is identified if its hash or fingerprint is unchanged and unique. */
 function ambiguousActors(stored: Chart, tree: LoadedMachine, fingerprints: Fingerprints) {
   const { inlineSources: before = {}, actors: names = [] } = derivedFactsOf(stored) ?? {};
   const now = derivedFactsOf(tree.chart)?.inlineSources ?? {};
@@ -33,7 +35,7 @@ function ambiguousActors(stored: Chart, tree: LoadedMachine, fingerprints: Finge
   return new Set(unknown.map(({ run }) => run)).size > 1 ? unknown.map(({ name }) => name) : [];
 }
 
-/** A pending action is found by its hash among the others of its list. */
+/** A pending action is looked up by hash within its action list, so two functions with the same hash are ambiguous. */
 function ambiguousActions(tree: LoadedMachine): readonly string[] {
   const actions = machinesOf(tree).flatMap((machine) => [...machine.actions]);
   return actions

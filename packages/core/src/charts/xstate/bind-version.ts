@@ -10,10 +10,11 @@ import { type LoadedMachine, machinesOf } from "./loaded-machine.ts";
 import { mapReferences } from "./map-references.ts";
 
 /**
- * The machine that may run a stored chart. Inline code is known only by its place, so it runs only a chart with the same version
- * and shape. A chart whose code all has names is rebuilt, and runs on the current implementations as a JSON chart does.
+ * Select the machine that runs a stored chart. Inline code is identified only by its position, so it may run only a
+ * chart with the same version and shape. A chart that uses only named code is rebuilt, and runs on the current
+ * implementations as a JSON chart does.
  *
- * @param isCompatible - the code is declared to run this chart's version
+ * @param isCompatible - whether the code is declared compatible with this chart's version
  * @throws {InvalidChartError} if this code could bind an instance of that chart to a different function
  */
 export function bindVersion(
@@ -91,7 +92,7 @@ function changeText(stored: Chart, current: LoadedMachine): string {
     : "'version' has changed";
 }
 
-/** What each state does itself, by path. */
+/** Each state's own definition, without its children, as canonical JSON by path. */
 function outlinesOf(state: ChartState, path = ""): ReadonlyMap<string, string> {
   const { type, initial, on, after, always, entry, exit, invoke, states = {} } = state;
   const below = Object.entries(states).flatMap(([key, child]) => [
@@ -110,7 +111,10 @@ function refuseMissingActors(stored: Chart, current: Chart): void {
   if (missing !== undefined) throw refusal(stored, `its actor '${missing}' has no implementation`);
 }
 
-/** Reordering inline actors leaves the structure as it was, yet a pending call would run the function that took its place. */
+/**
+ * Reordering inline actors does not change the structure, but a pending call would run whichever function now has its
+ * position.
+ */
 function refuseMovedActors(stored: Chart, current: Chart): void {
   const before = derivedFactsOf(stored)?.inlineSources ?? {};
   const now = derivedFactsOf(current)?.inlineSources ?? {};

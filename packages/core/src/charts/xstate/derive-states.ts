@@ -14,7 +14,7 @@ import {
   missing,
 } from "./describe-code.ts";
 
-/** What deriving the states of one machine works with, and finds. */
+/** The inputs and accumulated results of deriving one machine's states. */
 export interface Derivation {
   readonly code: CodeCollector;
   readonly chartId: string;
@@ -30,8 +30,9 @@ interface Site {
 }
 
 /**
- * Describe a state node and those below it as chart data. It reads the nodes rather than the config, because XState has
- * normalised every spelling there. Inline actions in the nodes are replaced by named ones, so they must belong to a copy.
+ * Convert a state node and its descendants to chart data. Reads the nodes rather than the config, because XState has
+ * already normalised all shorthand there. Replaces inline actions in the nodes with named ones, so the nodes must
+ * belong to a copy of the machine.
  */
 export function deriveState(derivation: Derivation, node: AnyStateNode, place = ""): ChartState {
   const { code } = derivation;
@@ -59,7 +60,7 @@ export function deriveState(derivation: Derivation, node: AnyStateNode, place = 
   } as ChartState);
 }
 
-/** Default ids start with the machine's id, so they are written out where the chart's id is another. */
+/** Default ids start with the machine's id, so they are made explicit when the chart's id differs. */
 function idOf({ chartId }: Derivation, node: AnyStateNode): string | undefined {
   const isDefault = node.id === [chartId, ...node.path].join(".");
   return node.parent === undefined || isDefault ? undefined : node.id;
@@ -119,7 +120,7 @@ function deriveTransitions(derivation: Derivation, site: Site): Partial<ChartSta
   };
 }
 
-/** Event types whose transitions the chart writes elsewhere than under `on`. */
+/** Event types whose transitions the chart stores under `after`, `onDone` or `invoke` rather than `on`. */
 function claimedEvents(node: AnyStateNode): ReadonlySet<string> {
   return new Set([
     `xstate.done.state.${node.id}`,
@@ -187,7 +188,7 @@ function deriveGroup(
   });
 }
 
-/** `meta` only describes, so what JSON cannot hold is left out of the chart. The machine keeps all of it. */
+/** `meta` is only descriptive, so non-JSON values are omitted from the chart. The machine keeps them. */
 function metaOf(meta: unknown): JsonObject | undefined {
   if (!isRecord(meta)) return undefined;
   const fields = Object.entries(meta).flatMap(([key, value]) => {
@@ -200,7 +201,7 @@ function metaOf(meta: unknown): JsonObject | undefined {
   return Object.fromEntries(fields);
 }
 
-/** The path of a node as charts write it. */
+/** A node's dotted path, as used in charts. */
 export function pathOf({ path }: AnyStateNode): string {
   return path.join(".");
 }

@@ -3,20 +3,20 @@ import type { Chart } from "../chart.ts";
 /** An event that a machine publishes with `emit`. */
 export interface DerivedEmit {
   readonly type: string;
-  /** Path of the state; empty where it is not known. */
+  /** The state's path; empty if unknown. */
   readonly state: string;
-  /** The chart's name of the event that leads to it; null on entry or exit, or where it is not known. */
+  /** The triggering event's label; null for entry and exit actions, or if unknown. */
   readonly event: string | null;
 }
 
-/** What `fromXState` records in `meta.xstate` of the chart that it derives. */
+/** The metadata that `fromXState` records in a derived chart's `meta.xstate`. */
 export interface DerivedFacts {
-  /** Some of its code has no name, so the chart alone does not say what runs. */
+  /** Whether the machine has unnamed inline code, in which case the chart alone does not determine what runs. */
   readonly hasInlineCode: boolean;
   readonly emits: readonly DerivedEmit[];
   /** Only in the root machine: the chart of every child machine, by actor name (`oven`, `oven/tray`). */
   readonly children: Readonly<Record<string, Chart>>;
-  /** Only in the root machine: the name of all actor logic. The chart does not show what `spawn` starts. */
+  /** Only in the root machine: the names of all actor logic, since the chart does not show what `spawn` starts. */
   readonly actors: readonly string[];
   /** Only in the root machine: the hash (see `identitiesOf`) of each inline promise and callback, by actor name, if there are several. */
   readonly inlineSources: Readonly<Record<string, string>>;

@@ -8,7 +8,7 @@ import type { DerivedEmit } from "./derived-facts.ts";
 import { identitiesOf } from "./function-identity.ts";
 import { INLINE, type InlineFunction, type PlainAction, qualified } from "./loaded-machine.ts";
 
-/** Collects what the code of one machine needs while its chart is derived. */
+/** Collects one machine's actions, guards, actors and emits while its chart is derived. */
 export interface CodeCollector {
   readonly machineName: string;
   readonly implementations: AnyStateMachine["implementations"];
@@ -21,7 +21,7 @@ export interface CodeCollector {
   hasInlineCode: boolean;
 }
 
-/** Where a list of actions stands. */
+/** The location of an action list in the chart. */
 export interface ActionSite extends Omit<DerivedEmit, "type"> {
   /** For example `states.open.on.PAY[0].actions`. */
   readonly place: string;
@@ -48,9 +48,9 @@ export function inlineNameOf(exec: unknown): string | undefined {
 }
 
 /**
- * Describe a list of actions as chart data, and give each inline function a name by its place.
+ * Convert a list of actions to chart data, naming each inline function after its position.
  *
- * @returns the description, and the list to run in place of the user's
+ * @returns the chart data, and the list to run instead of the user's
  */
 export function describeActions(
   code: CodeCollector,
@@ -91,7 +91,7 @@ export function describeGuard(code: CodeCollector, guard: unknown, place: string
   const found: unknown = code.implementations.guards[reference.type];
   if (found === undefined) code.problems.add(place, missing("guard", reference.type));
   else if (typeof found === "function") {
-    // Only checked: the functions inside a named guard are not inline code of the chart.
+    // Validate only: functions inside a named guard are not collected as the chart's inline code.
     const named = { ...code, inline: new Map() };
     inlineGuardLabel(named, found, place);
     code.hasInlineCode = named.hasInlineCode;
@@ -99,7 +99,7 @@ export function describeGuard(code: CodeCollector, guard: unknown, place: string
   return reference;
 }
 
-/** A value of the machine's config as chart data; a function is code, and is left out. */
+/** Convert a config value to chart data. A function counts as inline code and is omitted. */
 export function describeValue(code: CodeCollector, value: unknown): JsonValue | undefined {
   if (value === undefined) return undefined;
   try {
@@ -121,12 +121,12 @@ export function checkDelay(code: CodeCollector, delay: unknown, place: string): 
   }
 }
 
-/** The name of inline code at a place of the chart. */
+/** The generated name of the inline code at a chart path. */
 export function inlineName(place: string): string {
   return INLINE + place.replace(/(^|\.)states(\.|(?=\[))/g, "$1");
 }
 
-/** The problem of a name without an implementation. */
+/** The error text for a name without an implementation. */
 export function missing(kind: "action" | "actor" | "delay" | "guard", name: string): string {
   return `${kind} ${shown(name)} has no implementation; add it to setup({ ${kind}s }) or provide()`;
 }
@@ -182,7 +182,10 @@ function inlineGuardLabel(code: CodeCollector, guard: object, place: string): st
   return `${combinatorOf(guard)}(${parts.join(", ")})`;
 }
 
-/** By truth table, because minifiers rename functions and the chart must not depend on the build. */
+/**
+ * Identifies the combinator by its truth table, because minifiers rename functions and the chart must not depend on the
+ * build.
+ */
 function combinatorOf(guard: object): "and" | "or" | "not" {
   const { check } = guard as { check(snapshot: object, args: object, params: object): boolean };
   const passes = (...answers: readonly boolean[]) =>

@@ -1,16 +1,18 @@
 import { createHash } from "node:crypto";
 
-/** What a function's source keeps when it is minified. All text is hashed, because a literal may be a secret. */
+/**
+ * The features of a function's source that survive minification. All text is hashed, because a literal may be a secret.
+ */
 export interface Fingerprint {
   /** Its property names, literals and order comparisons, sorted. */
   readonly words: readonly string[];
   /** Its boolean operators. Absent if it branches, because minifiers rewrite branches with these. */
   readonly logic?: string;
-  /** It calls a function by name, which a minifier may inline. */
+  /** Set if it calls a function by name, which a minifier may inline. */
   readonly calls?: true;
 }
 
-/** The fingerprints of a machine's inline functions by place; several for `and`, `or` and `not`. */
+/** The fingerprints of a machine's inline functions, by chart path. `and`, `or` and `not` guards may have several. */
 export type Fingerprints = Readonly<Record<string, readonly Fingerprint[]>>;
 
 const COMMENT = /\/\*[\s\S]*?\*\/|\/\/.*/;
@@ -40,13 +42,16 @@ export function fingerprintOf(run: unknown): Fingerprint {
   };
 }
 
-/** A fingerprint of only the keys of the objects that a function writes. */
+/** A fingerprint that covers only the keys of a function's object literals. */
 export function keysFingerprintOf(run: unknown): Fingerprint {
   const body = splitSource(run).code.replace(/^[^(=]*\([^)]*\)/, "");
   return { words: hashed(keysIn(body)) };
 }
 
-/** `unsure` if one only has more words than the other, as after inlining or the removal of dead code. */
+/**
+ * Returns `unsure` if one fingerprint's words are a superset of the other's, as after inlining or dead code
+ * elimination.
+ */
 export function compareFingerprints(
   one: Fingerprint,
   other: Fingerprint,
@@ -60,7 +65,10 @@ export function compareFingerprints(
   return isLogicOther && !one.calls && !other.calls ? "different" : "unsure";
 }
 
-/** The code without comments and strings and with the minifiers' spellings undone, and the words of its strings. */
+/**
+ * Split source into code, with comments and strings removed and minifier idioms normalised, and the words of its
+ * strings.
+ */
 function splitSource(run: unknown): { readonly code: string; readonly strings: readonly string[] } {
   const strings: string[] = [];
   const code = String(run)

@@ -2,14 +2,15 @@ import { createHash } from "node:crypto";
 import type { Runtime, Session } from "node:inspector";
 import { runInThisContext } from "node:vm";
 
-/** How many wrappers and objects are looked through. */
+/** Maximum depth of wrappers and objects to inspect. */
 const DEPTH_MAX = 4;
 const PARTS_MAX = 50;
 const HANDOVER = "sagascope.closure";
 
 /**
- * Identify functions across processes: by their source text and, where one wrapper made several, by the captured values in which they
- * differ. Without Node's inspector, such functions get the same hash.
+ * Hash functions so that they can be identified across processes. The hash covers the source text and, for closures
+ * from the same wrapper, the captured values that differ between them. Without Node's inspector, such closures get the
+ * same hash.
  */
 export function identitiesOf(functions: readonly unknown[]): readonly string[] {
   const sources = functions.map(String);
@@ -21,7 +22,10 @@ export function identitiesOf(functions: readonly unknown[]): readonly string[] {
   );
 }
 
-/** A text for each value that says no more than is needed to tell it from the others, so that start-up values rarely enter it. */
+/**
+ * Describe each value with just enough detail to distinguish it from the others, so that values that change per process
+ * are rarely included.
+ */
 function distinguish(values: readonly unknown[], depth: number): readonly string[] {
   if (new Set(values).size === 1) return values.map(() => "");
   const heads = values.map((value) => (isObject(value) ? "object" : String(value)));
@@ -42,7 +46,7 @@ function distinguish(values: readonly unknown[], depth: number): readonly string
   return texts;
 }
 
-/** Functions first, since they are the same in every process. */
+/** Captured functions sort first, since they are the same in every process. */
 function namesOf(parts: readonly ReadonlyMap<string, unknown>[]): readonly string[] {
   const names = [...new Set(parts.flatMap((part) => [...part.keys()]))].slice(0, PARTS_MAX);
   const rankOf = (name: string) =>
@@ -54,7 +58,7 @@ function isObject(value: unknown): value is object {
   return typeof value === "object" && value !== null;
 }
 
-/** The fields of plain data, or the variables that a function captured and mentions. No getter is called. */
+/** The fields of plain data, or the captured variables that a function references. Getters are not called. */
 function partsOf(value: unknown): ReadonlyMap<string, unknown> {
   const fieldsOf = (object: object) =>
     Object.entries(Object.getOwnPropertyDescriptors(object)).map(
@@ -78,7 +82,10 @@ interface Internals {
   readonly "[[Scopes]]"?: ArrayLike<{ readonly description: string; readonly object: object }>;
 }
 
-/** JavaScript cannot read a closure, but an inspector session can. It stays within this thread, opens no port and answers at once. */
+/**
+ * JavaScript cannot read a closure, but an inspector session can. The session is in-thread and synchronous, and opens
+ * no port.
+ */
 function internalsOf(run: unknown): Internals {
   const main = runInThisContext("globalThis") as typeof globalThis & Record<symbol, unknown>;
   const key = Symbol.for(HANDOVER);

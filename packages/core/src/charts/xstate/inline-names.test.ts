@@ -48,15 +48,18 @@ async function storedByRelease() {
 }
 
 describe("minifying", () => {
-  it.each([false, true])("and back continues instances (first minified: %s)", async (minify) => {
-    const first = await started(build(minify));
-    expect(objections(build(!minify), first)).toEqual({});
-    const next = deploy(build(!minify), first);
-    expect(await sent(next, "SIGN", { signed: true })).toMatchObject({ value: "signed" });
-    expect(await next.inspect.effects()).toMatchObject(Array(4).fill({ status: "done" }));
-  });
+  it.each([false, true])(
+    "and un-minifying keep instances running (initially minified: %s)",
+    async (minify) => {
+      const first = await started(build(minify));
+      expect(objections(build(!minify), first)).toEqual({});
+      const next = deploy(build(!minify), first);
+      expect(await sent(next, "SIGN", { signed: true })).toMatchObject({ value: "signed" });
+      expect(await next.inspect.effects()).toMatchObject(Array(4).fill({ status: "done" }));
+    },
+  );
 
-  it("continues instances that a release stored, and warns that it could not compare the functions", async () => {
+  it("continues instances stored without fingerprints, and warns that it could not compare the functions", async () => {
     const first = await storedByRelease();
     expect(objections(build(true), first)).toEqual({
       warning: expect.stringContaining("'isSigned'"),
@@ -66,7 +69,7 @@ describe("minifying", () => {
     expect(await sent(next, "SIGN", { signed: true })).toMatchObject({ value: "signed" });
   });
 
-  it("continues instances of a build that had inlined a function, unless it was another", async () => {
+  it("continues instances of a build that inlined a function, unless the function differs", async () => {
     const inlined = (field: string) =>
       SOURCE.replace("PAY: { guard: isPaid", `PAY: { guard: ({ event }) => event.${field} >= 100`);
     expect(objections(build(false), await started(build(true, inlined("amount"))))).toEqual({});
@@ -80,7 +83,7 @@ describe("minifying", () => {
     expect(objections(build(false, source), await started(build(true, source)))).toEqual({});
   });
 
-  it("can compare them once the plain build has run on this release", async () => {
+  it("can compare functions once the unminified build has stored fingerprints", async () => {
     expect(objections(build(true), deploy(build(false), await storedByRelease()))).toEqual({});
   });
 
@@ -109,9 +112,12 @@ describe("minifying", () => {
     [false, SOURCE.replace("PAY: { guard: isPaid", "PAY: { guard: isLate")],
     [false, SOURCE.replace("PAY: { guard: isPaid", "PAY: { guard: () => false")],
     [true, SOURCE.replace('"named"])', "isPaid])")],
-  ])("is no excuse for a replaced guard in a release's chart (%#)", async (minify, source) => {
-    expect(objections(build(minify, source), await storedByRelease())).toHaveProperty("problem");
-  });
+  ])(
+    "does not hide a replaced guard in a chart stored without fingerprints (%#)",
+    async (minify, source) => {
+      expect(objections(build(minify, source), await storedByRelease())).toHaveProperty("problem");
+    },
+  );
 });
 
 it.each([

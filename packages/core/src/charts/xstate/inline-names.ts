@@ -15,17 +15,17 @@ const SHORT_NAME = /^(?:bound )?[\w$]{1,3}$/;
 const SEPARATOR = /([(),] ?)/;
 const BUILTIN = /^(?:assign|raise|sendTo|enqueueActions|log|emit|cancel|spawnChild|stopChild)$/;
 
-/** An inline function that a stored chart knows under another name. */
+/** An inline function that has a different name in a stored chart. */
 interface Rename {
   readonly place: string;
   readonly from: string;
   readonly to: string;
 }
 
-/** What {@link fingerprintsOf} calls the function that computes a machine's context. */
+/** The key under which {@link fingerprintsOf} stores a machine's context function. */
 const CONTEXT = "context";
 
-/** What is stored beside a chart, to recognise its inline functions in another build. */
+/** The fingerprints that are stored with a chart, to recognise its inline functions in another build. */
 export function fingerprintsOf(tree: LoadedMachine): Fingerprints {
   const entries = machinesOf(tree).flatMap(({ name, inline, actors, original }) => [
     ...[...inline].map(([place, functions]) => [
@@ -55,9 +55,9 @@ export function hasNewContextKey(
 }
 
 /**
- * A stored chart with the names that this build gives to its inline functions, wherever minifying explains the difference.
+ * Rename a stored chart's inline functions to this build's names, wherever minification explains the difference.
  *
- * @param machine - the one that would run it, which is not always the root
+ * @param machine - the machine that would run the chart, which may be a child
  */
 export function withCurrentNames(
   stored: Chart,
@@ -88,10 +88,11 @@ export function withCurrentNames(
 }
 
 /**
- * Whether the inline functions of a stored chart are still in their places, in a build that has changed their names or text.
+ * Check that a stored chart's inline functions are still at the same positions, in a build that has changed their names
+ * or source.
  *
  * @param stored - undefined if no worker since 0.3 has registered the chart
- * @returns what has changed, or else the functions of which that cannot be told
+ * @returns the change that was found, if any, and the functions that could not be verified
  */
 export function compareInlineCode(
   chart: Chart,
@@ -126,7 +127,7 @@ export function compareInlineCode(
   };
 }
 
-/** The order of entry and exit actions is no part of a chart's structure. */
+/** The order of entry and exit actions is not part of a chart's structure. */
 function isReordered(stored: Chart, current: Chart): boolean {
   const [before, after] = [stored, current].map((chart) =>
     [...labelsOf(chart)]
@@ -137,7 +138,10 @@ function isReordered(stored: Chart, current: Chart): boolean {
   return before === after;
 }
 
-/** A minifier gives a function one name, and leaves its old name nowhere. */
+/**
+ * Whether minification cannot explain a rename: a minifier renames a function consistently, and its old name
+ * disappears.
+ */
 function contradicts({ from, to }: Rename, all: readonly Rename[], labels: readonly string[]) {
   if (from === "inline") return !SHORT_NAME.test(to);
   const isKept = labels.some((label) => label.split(SEPARATOR).includes(from));
@@ -153,7 +157,7 @@ function movedActor(chart: Chart, stored: Fingerprints, now: Fingerprints): stri
   return undefined;
 }
 
-/** The place that the function at `place` has left, if it is not the one that was there. */
+/** If the function now at `place` has moved there, its previous position. */
 function originOf(
   place: string,
   places: readonly string[],

@@ -26,7 +26,10 @@ import {
 } from "./loaded-machine.ts";
 import { afterTimersOf, markMachine, nodesOf } from "./mark-machine.ts";
 
-/** A macrostep longer than this is an endless loop, unless the machine sets `options.maxIterations`. */
+/**
+ * A macrostep with more iterations than this is treated as an infinite loop, unless the machine sets
+ * `options.maxIterations`.
+ */
 const ITERATIONS_MAX = 10_000;
 
 const WARNINGS_MAX = 100;
@@ -36,7 +39,7 @@ const UNSUPPORTED = {
   custom: "custom actor logic with start() cannot be resumed; use fromPromise() or fromCallback()",
 };
 
-/** What a machine object does not say itself. */
+/** Settings that cannot be read from the machine object. */
 export interface LoadOptions {
   readonly id: string;
   /** Types of emitted events that cannot be read from the machine. */
@@ -44,7 +47,7 @@ export interface LoadOptions {
   readonly classes?: KnownClasses;
 }
 
-/** What all machines of a tree share. */
+/** State shared by all machines of a tree. */
 type Shared = Pick<LoadedMachine, "classes" | "warn">;
 
 /**
@@ -83,7 +86,10 @@ export function loadMachine(original: AnyStateMachine, options: LoadOptions): Lo
   return Object.assign(root, { chart });
 }
 
-/** A single inline actor cannot change places with another, so its chart stays independent of its source. */
+/**
+ * A single inline actor cannot be swapped with another, so no hash is stored and the chart stays independent of its
+ * source.
+ */
 function inlineSourcesOf(actors: readonly ActorSource[]): Partial<DerivedFacts> {
   const inline = actors.filter(
     ({ isInline, logic }) => isInline && typeof logic.config === "function",
@@ -119,7 +125,7 @@ function loadOne(
     inlineActors: new Map(),
     emits: [],
     inline: new Map(),
-    // The timers of the root are named after the id, which the chart does not keep.
+    // The root's timer events contain the machine's original id, which the chart does not keep.
     hasInlineCode: original.id !== chartId && original.config.after !== undefined,
   };
   const derivation: Derivation = {
@@ -169,8 +175,9 @@ function loadOne(
 }
 
 /**
- * Delayed actions of XState 5.0 call an actor method that no longer exists. A machine does not state its version, but 5.1 was the first to
- * bind `getPersistedSnapshot`. Release 0.2 ran the other machines of 5.0, so they get a warning.
+ * Delayed actions of XState 5.0 call an actor method that no longer exists. A machine does not expose its XState
+ * version, but 5.1 was the first to bind `getPersistedSnapshot`. Release 0.2 accepted 5.0 machines without delayed
+ * actions, so those only get a warning.
  */
 function checkVersion(machine: AnyStateMachine, name: string, warn: Shared["warn"]): void {
   const { getPersistedSnapshot } = machine;
@@ -184,7 +191,7 @@ function checkVersion(machine: AnyStateMachine, name: string, warn: Shared["warn
   warn(problem);
 }
 
-/** A context that is written as a value is copied for each instance, so that none can change another's. */
+/** A static context is copied for each instance, so that instances cannot mutate each other's. */
 function copyOf(
   original: AnyStateMachine,
   problems: ChartProblems,
@@ -258,7 +265,7 @@ function errorKeysOf(machine: AnyStateMachine): readonly string[] {
     .filter((key) => key.startsWith(prefix) || matchesEvent(`${prefix}x`, key));
 }
 
-/** @param line - the machine that starts it, after its ancestors */
+/** @param line - the actor's ancestor machines, from the root down to its parent */
 function loadActor(
   given: { readonly key: string; readonly name: string; readonly logic: unknown },
   line: readonly LoadedMachine[],

@@ -16,7 +16,7 @@ export interface LoadedMachine {
   readonly actors: ReadonlyMap<string, ActorSource>;
   /** Its side-effect actions, by their name in `logic.actions`. */
   readonly actions: ReadonlyMap<string, PlainAction>;
-  /** Its inline guards and side-effect actions, by their place in the chart. */
+  /** Its inline guards and side-effect actions, by chart path. */
   readonly inline: ReadonlyMap<string, readonly InlineFunction[]>;
   /** Its `after` timers, by XState event type. */
   readonly timers: ReadonlyMap<string, TimerDeclaration>;
@@ -24,7 +24,7 @@ export interface LoadedMachine {
   readonly errorKeys: readonly string[];
   /** Shared by the whole tree. */
   readonly classes: KnownClasses;
-  /** Prints a difference from XState that cannot fail a step, once per text. */
+  /** Logs a difference from XState's behaviour that does not fail a step. Each distinct message is logged once. */
   readonly warn: (problem: string) => void;
 }
 
@@ -34,7 +34,7 @@ export type ActorSource = {
   readonly key: string;
   /** Its name in service calls, policies and the console. */
   readonly name: string;
-  /** It has no name of its own, so it means something only in this version of the chart. */
+  /** Whether it is unnamed, and so is identifiable only within this version of the chart. */
   readonly isInline: boolean;
   readonly logic: AnyActorLogic;
 } & (
@@ -45,28 +45,28 @@ export type ActorSource = {
 /** A user's function that runs after the commit. */
 export interface PlainAction {
   readonly run: (args: object, params: unknown) => unknown;
-  /** For an inline function: its hash from `identitiesOf`, and the other functions of its list by theirs. */
+  /** For an inline function: its hash from `identitiesOf`, and the functions of its action list by hash. */
   readonly inline?: {
     readonly hash: string;
     readonly list: ReadonlyMap<string, PlainAction["run"]>;
   };
 }
 
-/** A function that is written in a machine's config, and what the chart calls it. */
+/** A function written inline in a machine's config, with its label in the chart. */
 export interface InlineFunction {
   readonly label: string;
   readonly run: unknown;
 }
 
-/** Starts the name of everything that is written inline. */
+/** The name prefix of all inline code. */
 export const INLINE = "inline@";
 
-/** A name of a child machine's actor or action, as the whole tree knows it. */
+/** Prefix an actor or action name with its machine's name, to make it unique within the tree. */
 export function qualified(machineName: string, name: string): string {
   return machineName === "" ? name : `${machineName}/${name}`;
 }
 
-/** A machine and all machines below it, each once. */
+/** A machine and all its descendants, without duplicates. */
 export function machinesOf(root: LoadedMachine): readonly LoadedMachine[] {
   const found = new Set([root]);
   for (const { actors } of found) {

@@ -1,7 +1,7 @@
 import type { Chart, ChartAction, ChartState, ChartTransition } from "../chart.ts";
 import { joinPath } from "../chart-problems.ts";
 
-/** Replaces an action or guard. `place` is the one that `deriveState` gives it. */
+/** Replaces an action or guard. `place` is its chart path, as `deriveState` assigns it. */
 type Mapper = (reference: ChartAction, place: string) => ChartAction;
 
 /** A copy of a chart with each of its actions and guards mapped. */

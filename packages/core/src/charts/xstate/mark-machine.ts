@@ -7,7 +7,7 @@ import type { TimerDeclaration } from "../state-transitions.ts";
 import { afterType, delayKey, pathOf } from "./derive-states.ts";
 import { qualified } from "./loaded-machine.ts";
 
-/** A state node and all nodes below it. */
+/** A state node and all its descendants. */
 export function nodesOf(node: AnyStateNode): readonly AnyStateNode[] {
   return [node, ...Object.values(node.states).flatMap(nodesOf)];
 }
@@ -53,7 +53,7 @@ export function afterTimersOf(machine: AnyStateMachine): ReadonlyMap<string, Tim
   );
 }
 
-/** A child's transitions carry its name, so that none is mistaken for one of the root chart. */
+/** Prefix a child's transitions with its name, to distinguish them from the root chart's. */
 function inMachine(name: string, taken: TakenTransition): TakenTransition {
   if (name === "") return taken;
   const { id, from, to } = taken;
