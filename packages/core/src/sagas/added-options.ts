@@ -1,7 +1,10 @@
 import type { Chart } from "../charts/chart.ts";
 import { mapReferences } from "../charts/xstate/map-references.ts";
 
-/** The step options that a saga's chart has and a stored one lacks. They are part of the chart, so they do not reach its instances. */
+/**
+ * The step options in a saga's chart that a stored chart lacks. They are compiled into the chart, so they do not apply
+ * to instances of the stored one.
+ */
 export function addedOptionsOf(stored: Chart, chart: Chart): readonly string[] {
   if (!("results" in chart.context && "compensated" in chart.context)) return [];
   const before = optionsOf(stored);

@@ -9,9 +9,9 @@ import type { SagaOutline } from "./saga-outline.ts";
 const variants = new WeakMap<CompiledMachine, CompiledMachine>();
 
 /**
- * The machine that steps a saga once its cancellation is requested. It has the same states, but whatever would start a step or an
- * attempt leads to compensation instead. The stored chart has no such transitions, so that it keeps its structure hash and sagas
- * that are already running can be cancelled.
+ * The machine that steps a saga after its cancellation is requested. It has the same states, but every transition that
+ * would start a step or an attempt goes to compensation instead. These transitions are kept out of the stored chart, so
+ * that its structure hash is unchanged and sagas that are already running can be cancelled.
  */
 export function cancellingMachineOf(machine: CompiledMachine, saga: SagaOutline): CompiledMachine {
   const known = variants.get(machine);
@@ -54,7 +54,7 @@ function cancellingChart(chart: Chart, saga: SagaOutline): Chart {
   ];
   const steps = [...saga.steps.values()];
   const requests = requestsOf(chart).filter(({ isCompensation }) => !isCompensation);
-  /** A guard does not see the result that its own transition records. */
+  /** A guard runs before its transition records the step's result, so `undoLatest` alone would miss this step. */
   const undoAfter = (step: string, succeeded: ChartTransition | undefined) => {
     const isCompensable = saga.compensations.some((one) => one.step === step);
     const targets = isCompensable ? [{ target: undo(step) }] : undoLatest;
@@ -70,7 +70,7 @@ function cancellingChart(chart: Chart, saga: SagaOutline): Chart {
       return { ...state, always: choices.slice(-1) };
     }
     if (path === "idle") return { ...state, always: undoLatest };
-    // Like a call, a command is waited for: its compensation could otherwise overtake it.
+    // Wait for a command's reply, as for a call's result. Otherwise its compensation could overtake it.
     const { step, success } = requests.find(({ waiting }) => waiting === path) ?? {};
     if (step !== undefined && success !== undefined)
       return {

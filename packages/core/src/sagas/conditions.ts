@@ -20,14 +20,14 @@ export function checkFromContext(step: string, option: string, value: unknown): 
   throw new InvalidSagaError(`${option} of step '${step}' must be a synchronous function`);
 }
 
-/** Name of the state that decides whether a stage runs. */
+/** The name of the choice state that decides whether a stage runs. */
 export function choiceState(stage: string): string {
   return `${stage}If`;
 }
 
 /**
- * A state that evaluates a condition once and is left at once. On the step's own state, the guard would be evaluated again after
- * every transition, and could abandon a call in flight.
+ * A transient state that evaluates a condition exactly once. On the step's own state, the guard would be re-evaluated
+ * after every transition, and could abandon a call in flight.
  */
 export function choice(saga: string, step: string, run: string, skip: string): JsonObject {
   return {
@@ -42,17 +42,17 @@ export function choice(saga: string, step: string, run: string, skip: string): J
   };
 }
 
-/** The transition past the compensation of a step that was skipped. */
+/** The transition that bypasses the compensation of a skipped step. */
 export function pastSkipped(step: string, target: string): JsonObject {
   return { guard: { type: "sagaWasSkipped", params: { step } }, target };
 }
 
-/** Whether a step's condition did not hold. */
+/** Whether a step was skipped because its condition was false. */
 export function wasSkipped({ context }: Pick<LogicArgs, "context">, step: string): boolean {
   return context.skipped?.includes(step) === true;
 }
 
-/** The guards and actions behind the names in {@link choice} and {@link pastSkipped}. */
+/** The guards and actions that {@link choice} and {@link pastSkipped} refer to. */
 export function conditionLogic(conditions: Conditions): MachineLogic {
   if (conditions.size === 0) return {};
   const skip = ({ context }: LogicArgs, { step }: { readonly step: string }) => ({

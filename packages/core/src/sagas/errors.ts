@@ -1,12 +1,12 @@
 import { SagascopeError } from "../kernel/errors.ts";
 
-/** A declaration of a saga was refused. */
+/** A saga's definition is invalid. */
 export class InvalidSagaError extends SagascopeError {
   readonly code = "INVALID_SAGA";
   readonly fault = "caller";
 }
 
-/** A retry policy was given settings it cannot work with, or its source of chance misbehaved. */
+/** A retry policy has invalid settings, or its random number generator returned an invalid value. */
 export class InvalidRetryPolicyError extends SagascopeError {
   readonly code = "INVALID_RETRY_POLICY";
   readonly fault = "caller";

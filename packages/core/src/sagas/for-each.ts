@@ -15,15 +15,18 @@ const OPTIONS = [
 /** The arguments of an item's call. All items share one frozen `context`. */
 export interface ItemCall<Input, Results, Item> extends SagaCall<Input, Results> {
   readonly item: Stored<Item>;
-  /** The item's position in the list, from 0. */
+  /** The item's zero-based index. */
   readonly index: number;
 }
 
 interface CommonOptions<Input, Results, Item, Result>
   extends Pick<SagaStepOptions, "timeoutMs" | "retry" | "compensateRetry" | "compensateTimeoutMs"> {
-  /** Selects the items when the step begins. Synchronous: load them in an earlier step. */
+  /** Selects the items when the step begins. Must be synchronous; load the items in an earlier step. */
   readonly items: (args: { readonly context: SagaContext<Input, Results> }) => readonly Item[];
-  /** Items of one instance that are in flight or waiting for a retry, 1 to 1,000; default 1. It also applies to compensation. */
+  /**
+   * Maximum number of items per instance that are in flight or waiting for a retry, 1 to 1,000; default 1. Also applies
+   * to compensation.
+   */
   readonly concurrency?: number;
   /** Called for each item, as the service named after the step. */
   readonly invoke: (call: ItemCall<Input, Results, Item>) => Promise<Result>;
@@ -62,14 +65,14 @@ const GROUP_PREFIX = "forEach_";
 
 export type AnyForEachOptions = ForEachOptions<unknown, unknown, unknown, unknown>;
 
-/** What the engine needs to run the items of a saga's `forEach` steps. */
+/** The logic that the engine needs to run the items of a saga's `forEach` steps. */
 export type ForEachLogic = Required<
   Pick<MachineLogic, "services" | "retries" | "timeouts" | "itemGroups">
 >;
 
 /**
- * A `forEach` as an ordinary step, whose one call stands for all items. That step is compensated even when it fails, because
- * some of its items may have succeeded.
+ * Declare a `forEach` as an ordinary step whose single call represents all items. The step is compensated even when it
+ * fails, because some of its items may have succeeded.
  *
  * @throws {InvalidSagaError} if an option is invalid
  */
@@ -106,7 +109,7 @@ export function declareForEach(name: string, options: AnyForEachOptions) {
   return {
     step: { ...step, compensate: undoAll, compensateOnFailure: true as const },
     logic: mergeForEachLogic(logic, {
-      // The items of a compensation come from the stored calls of the step, so the engine never asks for them.
+      // A compensation's items come from the step's stored calls, so the engine never calls the `undoAll` service.
       services: { [undo]: compensate as unknown as Service, [undoAll]: async () => [] },
       retries: compensateRetry === undefined ? {} : { [undo]: compensateRetry },
       timeouts: compensateTimeoutMs === undefined ? {} : { [undo]: compensateTimeoutMs },
@@ -158,7 +161,7 @@ function selectItems(step: string, items: AnyForEachOptions["items"]): Service {
 function kindOf(value: unknown): string {
   if (value === null || value === undefined) return String(value);
   if (!isPromise(value)) return typeof value === "object" ? "an object" : `a ${typeof value}`;
-  value.catch(() => undefined); // An unhandled rejection would end the worker.
+  value.catch(() => undefined); // An unhandled rejection would crash the worker.
   return "a promise; load the items in an earlier step";
 }
 

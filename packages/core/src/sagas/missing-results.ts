@@ -8,8 +8,8 @@ export interface MissingResult {
 }
 
 /**
- * The first step that a saga's chart runs after a result which none of the earlier charts has by then: a step was added before it, or
- * moved there. Undefined for other charts.
+ * Find the first step that is preceded by a result that no earlier chart had produced by that point, because a step was
+ * added or moved before it. Undefined if there is none, or if the chart is not a saga.
  */
 export function findMissingResult(
   earlier: readonly Chart[],
@@ -24,7 +24,9 @@ export function findMissingResult(
   return undefined;
 }
 
-/** For each step that runs code of the user, the results that exist by then. The builder writes its stages in order. */
+/**
+ * For each step that runs user code, the results available to it. Relies on the builder writing its stages in order.
+ */
 function resultsBeforeSteps({ states, context }: Chart): ReadonlyMap<string, readonly string[]> {
   const before = new Map<string, readonly string[]>();
   if (!("results" in context && "compensated" in context)) return before;

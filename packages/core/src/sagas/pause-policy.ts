@@ -2,7 +2,10 @@ import type { MachineLogic } from "../charts/logic.ts";
 import { isProgrammingError } from "../kernel/unknown-outcome.ts";
 import { InvalidSagaError } from "./errors.ts";
 
-/** A saga's option `pauseOn` as logic. It is not part of the chart, so it also applies to instances that are already running. */
+/**
+ * Convert a saga's `pauseOn` option to logic. It is not part of the chart, so it also applies to instances that are
+ * already running.
+ */
 export function pauseLogic(
   pauseOn: "programming-error" | MachineLogic["pauseOn"],
 ): Pick<MachineLogic, "pauseOn"> {

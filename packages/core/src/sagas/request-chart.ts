@@ -4,7 +4,7 @@ import type { JsonObject } from "../kernel/json.ts";
 import { isPromise } from "../kernel/realm.ts";
 import { type Request, type RequestStage, requestsOfStage } from "./request-stage.ts";
 
-/** Where a request leads. */
+/** The transition targets of a request. */
 interface Targets {
   readonly succeeded: string;
   readonly failed: string;
@@ -35,7 +35,7 @@ export function requestState(
 /**
  * The state that compensates a request step.
  *
- * @param passes - transitions past it, for a step that has nothing to undo
+ * @param passes - transitions that bypass it when the step has nothing to compensate
  */
 export function undoRequestState(
   saga: string,
@@ -55,7 +55,7 @@ export function undoRequestState(
   return sendingState(request, passes, { waiting: waitingState(request, success, fail, fail) });
 }
 
-/** @param next - the one state that follows the command */
+/** @param next - the single state that follows sending the command */
 function sendingState(
   request: Request,
   passes: readonly JsonObject[],
@@ -95,7 +95,7 @@ function failAction(step: string, { service, command }: Request, reason: string)
   return { type: "sagaFailRequest", params: { step, reason, service, command } };
 }
 
-/** The logic behind the names that only requests use. */
+/** The logic that only request steps use. */
 export function requestLogic(stage: RequestStage): MachineLogic {
   const setters = requestsOfStage(stage).map(({ dataField, data }) => [
     dataField,

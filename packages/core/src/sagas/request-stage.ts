@@ -110,7 +110,7 @@ function declareRequest(
   };
 }
 
-/** The command of a stage, and that of its compensation. */
+/** A stage's request, followed by its compensation's request if there is one. */
 export function requestsOfStage({ request, compensation }: RequestStage): readonly Request[] {
   return compensation.request === undefined ? [request] : [request, compensation.request];
 }

@@ -6,7 +6,7 @@ interface CommandOptions<Input, Results> {
   readonly command: string;
   /** The command's data; default `{}`. */
   readonly data?: OfContext<Input, Results, object>;
-  /** The type of the reply which says that the command had no effect. */
+  /** The type of the reply that reports that the command had no effect. */
   readonly failure?: string;
 }
 
@@ -14,7 +14,7 @@ interface CommandOptions<Input, Results> {
 interface CompensatingCommand<Input, Results> extends CommandOptions<Input, Results> {
   /** The type of the reply that confirms it. Without one, the step counts as compensated once the command is published. */
   readonly success?: string;
-  /** Default: that of the step. */
+  /** Defaults to the step's `timeoutMs`. */
   readonly timeoutMs?: number;
 }
 
@@ -25,7 +25,7 @@ export interface RequestOptions<Input, Results, Name extends string, Success ext
   readonly service: string;
   /** The type of the reply that completes the step; its data is the result. */
   readonly success: Success;
-  /** Without a reply by then, the step fails with an unknown outcome. */
+  /** If no reply arrives within this time, the step fails with an unknown outcome. */
   readonly timeoutMs: number;
   /** The step's own result is absent if its reply never came. */
   readonly compensate?: CompensatingCommand<

@@ -37,7 +37,7 @@ function steps(options: RetryPolicyOptions, events: readonly string[]) {
 }
 
 describe("retryLogic", () => {
-  it("counts failures, allows the tries left, then gives up [RTY-03]", () => {
+  it("counts failures and retries until the attempts are exhausted [RTY-03]", () => {
     const results = steps({ maxAttempts: 2, jitter: "none" }, ["FAIL", "TIMER", "FAIL", "TIMER"]);
 
     expect(results.map(({ states }) => states[0])).toEqual([
@@ -53,11 +53,11 @@ describe("retryLogic", () => {
     expect(results.at(-1)?.context.tries).toBe(2);
   });
 
-  it("forgets the count and the error on a reset [RTY-03]", () => {
+  it("clears the count and the error on a reset [RTY-03]", () => {
     expect(steps({}, ["FAIL", "OK"]).at(-1)?.context).toMatchObject({ tries: 0, error: null });
   });
 
-  it("remembers the previous delay in the context for decorrelated jitter [RTY-03]", () => {
+  it("stores the previous delay in the context for decorrelated jitter [RTY-03]", () => {
     const options = { jitter: "decorrelated", maxMs: 3_000, rng: () => 0.5 } as const;
 
     const results = steps(options, ["FAIL", "FAIL", "FAIL"]);
@@ -68,7 +68,7 @@ describe("retryLogic", () => {
     expect(results.at(-1)?.context.tries_delay_ms).toBe(1150);
   });
 
-  it("draws the same delay for the same context, and another for another", () => {
+  it("derives the jitter deterministically from the context", () => {
     const delayOf = (who: string) => {
       const chart = parseChart({ ...CHART, context: { ...CHART.context, who } });
       const machine = compileChart(

@@ -4,7 +4,7 @@ import { vouchPure } from "../charts/pure-logic.ts";
 import type { RetryPolicy } from "./retry-policy.ts";
 import { seededDraw } from "./seeded-draw.ts";
 
-/** Where a policy keeps its count, and what its names in the chart start with. */
+/** The names that a retry policy uses in a chart. */
 export interface RetryNames {
   /** `reserveRetry` gives `reserveRetryBump`, `…Reset`, `…CanRetry` and `…Delay`. */
   readonly prefix: string;
@@ -13,14 +13,14 @@ export interface RetryNames {
 }
 
 /**
- * A retry policy as the logic of a chart: `<prefix>Bump` counts a failure, `<prefix>CanRetry` asks for another try,
- * `<prefix>Delay` is the wait before it, `<prefix>Reset` forgets the count and the error after a success. A policy
- * with `decorrelated` jitter also keeps its previous delay, in the context field `<counter>_delay_ms`.
- * A non-retryable error sets
- * `<counter>_final`, which ends the retries without a wait. An error with `retryAfterMs` sets the delay before the next attempt.
+ * Express a retry policy as chart logic. `<prefix>Bump` counts a failure, `<prefix>CanRetry` checks whether an attempt
+ * is left, `<prefix>Delay` is the backoff before it, and `<prefix>Reset` clears the count and the error after a
+ * success. With `decorrelated` jitter, the previous delay is kept in the context field `<counter>_delay_ms`. A
+ * non-retryable error sets `<counter>_final`, which ends the retries without a delay. An error with `retryAfterMs` sets
+ * the delay before the next attempt.
  *
- * Unless the policy has a source of chance of its own, the draw follows from the context: the step stays pure, a dry run
- * shows the delay that will really be waited, and instances still spread.
+ * Unless the policy has its own `rng`, the jitter is derived from the context. This keeps the step pure and lets a dry
+ * run show the real delay, while still spreading out instances.
  */
 export function retryLogic(policy: RetryPolicy, { prefix, counter }: RetryNames): MachineLogic {
   const delayField = `${counter}_delay_ms`;

@@ -47,24 +47,27 @@ describe("RetryPolicy", () => {
     );
   });
 
-  it.each(traces)("delays as $policy.jitter with draw $rng [RTY-01]", ({ policy, rng, ...row }) => {
-    const retry = new RetryPolicy(optionsOf(policy, rng));
-    let previousMs: number | undefined;
+  it.each(traces)(
+    "computes delays for $policy.jitter jitter with random value $rng [RTY-01]",
+    ({ policy, rng, ...row }) => {
+      const retry = new RetryPolicy(optionsOf(policy, rng));
+      let previousMs: number | undefined;
 
-    const delays = [1, 2, 3, 4, 5, 6, 7].map((attempt) => {
-      previousMs = retry.delayMs(attempt, { previousMs });
-      return previousMs;
-    });
+      const delays = [1, 2, 3, 4, 5, 6, 7].map((attempt) => {
+        previousMs = retry.delayMs(attempt, { previousMs });
+        return previousMs;
+      });
 
-    for (const [at, expected] of (row.delay_after_failed_attempt_1_to_7 ?? []).entries()) {
-      expect(delays[at]).toBeCloseTo(expected, 6);
-    }
-    expect([0, 1, 2, 3, 4, 5, 6, 7].map((failures) => retry.canRetry(failures))).toEqual(
-      row.can_retry_by_counter_0_to_7,
-    );
-  });
+      for (const [at, expected] of (row.delay_after_failed_attempt_1_to_7 ?? []).entries()) {
+        expect(delays[at]).toBeCloseTo(expected, 6);
+      }
+      expect([0, 1, 2, 3, 4, 5, 6, 7].map((failures) => retry.canRetry(failures))).toEqual(
+        row.can_retry_by_counter_0_to_7,
+      );
+    },
+  );
 
-  it("takes an overflow for the cap [RTY-02]", () => {
+  it("caps the delay at maxMs when it overflows [RTY-02]", () => {
     const row = golden.cases.find(({ attempt }) => attempt !== undefined);
     const retry = new RetryPolicy(optionsOf(row?.policy ?? {}));
 
@@ -72,7 +75,7 @@ describe("RetryPolicy", () => {
     expect(new RetryPolicy({ jitter: "none" }).delayMs(5_000)).toBe(30_000);
   });
 
-  it.each(golden.errors)("refuses $args [RTY-02]", ({ args }) => {
+  it.each(golden.errors)("rejects $args [RTY-02]", ({ args }) => {
     const number = (value: unknown) =>
       value === undefined ? undefined : value === "inf" ? Number.POSITIVE_INFINITY : Number(value);
     const act = () =>
@@ -88,7 +91,7 @@ describe("RetryPolicy", () => {
     expect(act).toThrow(InvalidRetryPolicyError);
   });
 
-  it("refuses a number of attempts that is no integer [RTY-02]", () => {
+  it("rejects a non-integer maxAttempts [RTY-02]", () => {
     expect(() => new RetryPolicy({ maxAttempts: 1.5 })).toThrow(
       "maxAttempts must be an integer of at least 1, got 1.5",
     );

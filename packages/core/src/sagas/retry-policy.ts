@@ -29,9 +29,9 @@ export interface RetryPolicyOptions {
   readonly rng?: () => number;
 }
 
-/** What a delay depends on besides the attempt. */
+/** Inputs to a delay other than the attempt number. */
 export interface DelayCircumstances {
-  /** The delay before this one, for `decorrelated`. Default: the base. */
+  /** The previous delay, for `decorrelated` jitter. Defaults to `baseMs`. */
   readonly previousMs?: number;
   /** Used if the policy has no `rng` of its own. */
   readonly rng?: () => number;
@@ -97,7 +97,7 @@ export class RetryPolicy {
         this.jitter === "decorrelated"
           ? Math.min(this.maxMs, before * 3)
           : exponentialDelayMs(this, attempt);
-      // It has stopped growing: however many tries are left, they wait the same.
+      // The delay has stopped growing, so all remaining attempts use the same one.
       if (longest === before) return sum + longest * (this.maxAttempts - attempt + 1);
       sum += longest;
     }

@@ -28,14 +28,14 @@ describe("sagaBuilder", () => {
     },
   );
 
-  it.each(CASES)("builds $name so that it publishes and consumes what it should", (golden) => {
+  it.each(CASES)("builds $name with the expected published and consumed events", (golden) => {
     const chart = parseChart(declareSaga(golden.declaration).build());
 
     expect(publicationsOf(chart)).toEqual(golden.publish_specs);
     expect(consumedEventsOf(chart)).toEqual(golden.consumed_events);
   });
 
-  it.each(CASES)("names the logic of $name after the chart [SAG-21]", (golden) => {
+  it.each(CASES)("provides logic for the names in the chart of $name [SAG-21]", (golden) => {
     const logic = declareSaga(golden.declaration).logic();
 
     expect(Object.keys(logic.actions ?? {})).toEqual(golden.logic_names.actions);
@@ -43,7 +43,7 @@ describe("sagaBuilder", () => {
     expect(Object.keys(logic.delays ?? {})).toEqual(golden.logic_names.delays);
   });
 
-  it("gives a new chart each time, and frozen copies of its steps [SAG-01]", () => {
+  it("returns a new chart on each build, and frozen copies of its steps [SAG-01]", () => {
     const saga = sagaBuilder("s").step("a", { invoke: "A" });
     const [first, second] = [saga.build(), saga.build()];
     const { steps } = saga;
@@ -56,7 +56,7 @@ describe("sagaBuilder", () => {
     expect(Object.isFrozen(steps) && Object.isFrozen(steps[0])).toBe(true);
   });
 
-  it.each(CASES)("leaves the chart of $name as it is when its undoing is retried", (golden) => {
+  it.each(CASES)("leaves the chart of $name unchanged when compensateRetry is set", (golden) => {
     const { steps, ...rest } = golden.declaration;
     const compensateRetry = new RetryPolicy({ maxAttempts: 3 });
     const plain = declareSaga(golden.declaration);
@@ -72,7 +72,7 @@ describe("sagaBuilder", () => {
     expect(steps).toHaveLength(plain.steps.length);
   });
 
-  it("changes the structure hash with each step it is given", () => {
+  it("changes the structure hash when a step is added", () => {
     const hash = (saga: SagaBuilder) => structureHashOf(parseChart(saga.build()));
     const one = () => sagaBuilder("s").step("a", { invoke: "A" });
 
@@ -107,13 +107,13 @@ function step(name: string, options: object): SagaBuilder {
   return sagaBuilder("s").step(name, { invoke: "A", ...options });
 }
 
-describe("a refused saga", () => {
+describe("an invalid saga", () => {
   const { cases } = readGolden<{ cases: { name: string; error: string | null }[] }>(
     "saga_builder_errors",
   );
 
   it.each(cases)(
-    "answers $name with $error [SAG-02, SAG-03, SAG-04, ERR-02, TRB-22, TRB-23]",
+    "case $name results in $error [SAG-02, SAG-03, SAG-04, ERR-02, TRB-22, TRB-23]",
     (row) => {
       const startEvent = /^start_'(.*)'$/.exec(row.name)?.[1];
       const act =
@@ -135,14 +135,14 @@ describe("a refused saga", () => {
     expect(() => saga.step("a", { invoke: "A", retry: new RetryPolicy() })).toThrow("collides");
   });
 
-  it("has two steps whose retries would share their names", () => {
+  it("has two steps whose retry logic would have the same names", () => {
     const retry = new RetryPolicy();
     const saga = sagaBuilder("s").step("a_b", { invoke: "A", retry });
 
     expect(() => saga.step("aB", { invoke: "A", retry })).toThrow("both retry as 'aBRetry'");
   });
 
-  it("has retries for an undoing that there is not, or two for one service", () => {
+  it("has a compensateRetry without a compensation, or conflicting ones for the same service", () => {
     const compensateRetry = new RetryPolicy();
     expect(() => step("a", { compensateRetry })).toThrow(
       "has a compensateRetry, but no compensate",
@@ -156,7 +156,7 @@ describe("a refused saga", () => {
     );
   });
 
-  it("has a retry that is no policy, or a blank failure action [SAG-03]", () => {
+  it("has a retry that is not a RetryPolicy, or a blank failure action [SAG-03]", () => {
     expect(() => step("a", { retry: { maxAttempts: 3 } as never })).toThrow(
       "must be a RetryPolicy",
     );

@@ -48,13 +48,20 @@ import { unknownOptionsOf } from "./unknown-options.ts";
 
 /** Settings of a saga as a whole. */
 export interface SagaOptions {
-  /** The event that starts it; its payload becomes `context.input`. Without one the first step starts at once. */
+  /**
+   * The event that starts the saga; its payload becomes `context.input`. Without one, the first step starts
+   * immediately.
+   */
   readonly startEvent?: string;
-  /** The chart's version, which migrations and filters refer to. Raise it with every change of the steps. Default: `0.0.0`. */
+  /**
+   * The chart's version, which migrations and filters refer to. Increase it whenever the steps change. Default:
+   * `0.0.0`.
+   */
   readonly version?: string;
   /**
-   * Errors for which a step that has no attempt left waits with a dead letter, instead of failing the saga. `programming-error`
-   * matches a `TypeError`, `ReferenceError`, `RangeError` or `SyntaxError` that is not a network failure. Default: none.
+   * Errors that pause the saga with a dead letter, instead of failing it, once a step's attempts are exhausted.
+   * `programming-error` matches a `TypeError`, `ReferenceError`, `RangeError` or `SyntaxError` that is not a network
+   * failure. Default: none.
    */
   readonly pauseOn?: "programming-error" | ((error: unknown) => boolean);
 }
@@ -103,8 +110,8 @@ export interface SagaBuilder<
     } & { readonly [Name in keyof Holds]: Conditional<Input, Results, Holds[Name]> },
   ): SagaBuilder<Input, Event, Merged<Results & BranchResults<Branches, ConditionalNames<Holds>>>>;
   /**
-   * Add a step that calls a service for each item of a list. Its result is their results, in item order. After a failure or a
-   * cancellation no further item starts, and exactly those that succeeded are compensated.
+   * Add a step that calls a service for each item of a list. The step's result is the list of item results, in order.
+   * After a failure or a cancellation no more items start, and exactly those that succeeded are compensated.
    *
    * @throws {InvalidSagaError} as `step` does
    */
@@ -296,7 +303,9 @@ export function sagaBuilder<Input = unknown, Event extends SagaEvent = AnyEvent>
   return builder;
 }
 
-/** The name of a service: as given, or the one that a function is registered under in `services`. */
+/**
+ * Return a service name unchanged, or register a function in `services` and return the name it was registered under.
+ */
 function nameOf<Code>(
   code: Code,
   service: string,

@@ -5,7 +5,7 @@ import { type Compensable, compensationsOf, type SagaStage } from "./saga-stage.
 import { attemptField, retryingState, retryPrefix, type SagaStep } from "./saga-step.ts";
 import { sleepState } from "./sleep-stage.ts";
 
-/** All that a saga declares. */
+/** A saga's complete definition. */
 export interface SagaDeclaration {
   readonly name: string;
   readonly version: string | undefined;
@@ -15,7 +15,7 @@ export interface SagaDeclaration {
   readonly onFailure: readonly string[];
 }
 
-/** Write a saga as a chart: plain JSON, a new one each time. */
+/** Build a saga's chart as plain JSON. Returns a new object on each call. */
 export function buildSagaChart(saga: SagaDeclaration): JsonObject {
   const compensable = compensationsOf(saga.stages).reverse();
   const awaited = saga.stages.flatMap((stage) =>
@@ -71,11 +71,11 @@ function idleState({ startEvent }: SagaDeclaration): JsonObject {
   return { idle: { on: { [startEvent]: { target: "steps", actions: ["sagaStart"] } } } };
 }
 
-/** Where a step leads, and what its states are called. */
+/** A step's state names and transition targets. */
 interface StepPlace {
   readonly state: string;
   readonly retryState: string;
-  /** Target of the parent of both, with a dot at its end. */
+  /** The target prefix of the parent of `state` and `retryState`, ending in a dot. */
   readonly within: string;
   readonly succeeded: string;
   readonly failed: string;
@@ -94,7 +94,7 @@ function stepStates(saga: SagaDeclaration): JsonObject {
   return Object.assign({}, ...states);
 }
 
-/** The state that a stage begins with. */
+/** A stage's first state. */
 function entryOf({ conditions }: SagaDeclaration, stage: string): string {
   return conditions.has(stage) ? choiceState(stage) : stage;
 }
@@ -149,7 +149,10 @@ function waitState(
   };
 }
 
-/** A failed step does not end the others: a call that is cut off may still take effect, and could then not be compensated. */
+/**
+ * A failed step does not abort its siblings: an aborted call might still take effect, and then could not be
+ * compensated.
+ */
 function parallelState(
   saga: SagaDeclaration,
   { name, steps }: SagaStage,
@@ -240,7 +243,7 @@ function retryState(step: SagaStep, { state, failed }: StepPlace): JsonObject {
   };
 }
 
-/** Compensation starts at the latest step of the stages before `at` that can be undone. */
+/** Compensation starts at the last compensable step in the stages before `at`. */
 function giveUpTarget(saga: SagaDeclaration, at: number): string {
   const latest = compensationsOf(saga.stages.slice(0, at)).at(-1);
   return `#${saga.name}.${latest === undefined ? "failed" : `compensating.${latest.name}`}`;

@@ -10,8 +10,8 @@ import type { SagaFailure } from "./saga-types.ts";
 import { sleepLogic } from "./sleep-stage.ts";
 
 /**
- * How much longer than its step a call may take: the step's own limit is to end it, as a timeout, and not the call's, as an
- * error. Timers may be late by a moment.
+ * Added to a step's timeout to get its call's timeout, so that the step's timer fires first and the failure is reported
+ * as a timeout rather than an error. The margin allows for late timers.
  */
 const CALL_MARGIN_MS = 30_000;
 
@@ -27,7 +27,7 @@ interface GroupParams {
   readonly steps: readonly string[];
 }
 
-/** The pure logic behind the names that a saga's chart uses; services and `onFailure` actions are the user's. */
+/** The pure logic that a saga's chart refers to. The user supplies the services and `onFailure` actions. */
 export function sagaLogic(stages: readonly SagaStage[], conditions: Conditions): MachineLogic {
   const steps: SagaStep[] = stages.flatMap((stage) => stage.steps);
   const has = (kind: SagaStage["kind"]) => stages.some((stage) => stage.kind === kind);
@@ -87,7 +87,7 @@ export function sagaLogic(stages: readonly SagaStage[], conditions: Conditions):
   };
 }
 
-/** By service: the limit of its most patient step, and some more. */
+/** Call timeouts by service: the longest timeout among the steps that use it, plus `CALL_MARGIN_MS`. */
 function timeoutsOf(
   steps: readonly SagaStep[],
   compensations: readonly Compensable[],
@@ -103,7 +103,7 @@ function timeoutsOf(
   return timeouts;
 }
 
-/** A service that returns nothing leaves null, so that the step still counts as done. */
+/** A service that returns nothing is recorded as null, so that the step still counts as completed. */
 function recordResult({ context, event }: LogicArgs, { step }: StepParams) {
   const results = [...Object.entries(context.results ?? {}), [step, event.output ?? null]];
   return { results: Object.fromEntries(results) };
@@ -122,7 +122,7 @@ function recordEvent({ context, event }: LogicArgs, params: StepParams) {
   return recordResult({ context, event: { output: event.payload } }, params);
 }
 
-/** Parallel steps keep their failures apart, so that the retry of one does not clear the failure of another. */
+/** Parallel steps record their failures separately, so that retrying one does not clear another's failure. */
 function recordBranchFailure(args: LogicArgs, params: FailParams) {
   return {
     failures: { ...args.context.failures, [params.step]: recordFailure(args, params).error },

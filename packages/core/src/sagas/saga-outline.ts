@@ -21,7 +21,7 @@ export interface OutlineCompensation {
   /** The id of its call. */
   readonly ref: string;
   readonly src: string;
-  /** It also runs when its own step has failed. */
+  /** Whether it also runs when its own step has failed. */
   readonly isOnFailure: boolean;
 }
 

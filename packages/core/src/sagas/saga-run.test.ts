@@ -37,7 +37,7 @@ function compileSaga(saga: SagaBuilder, actions: readonly string[] = []): Compil
   });
 }
 
-/** What a service answers: `true` succeeds, `false` fails, `"late"` does not answer before its timeout. */
+/** A fake service's outcome: `true` succeeds, `false` fails, and `"late"` times out. */
 type Answer = (effect: PlannedEffect, call: number) => boolean | "late";
 
 interface Run {
@@ -48,7 +48,7 @@ interface Run {
   readonly delaysMs: number[];
 }
 
-/** Run an instance to its end, its services answered in memory, one at a time, in the order asked for. */
+/** Run an instance to completion, resolving its service calls in memory, one at a time and in order. */
 function runSaga(
   machine: CompiledMachine,
   startEvent: string | undefined,
@@ -111,12 +111,17 @@ describe("a saga", () => {
     },
   );
 
-  it.each(CASES)("ends $name where it should, with its results [SAG-07, SAG-16]", (golden) => {
-    const { result } = runCase(golden);
+  it.each(CASES)(
+    "ends $name in the expected state, with its results [SAG-07, SAG-16]",
+    (golden) => {
+      const { result } = runCase(golden);
 
-    expect(result.states.map((path) => `${golden.saga.name}.${path}`)).toEqual(golden.final_states);
-    expect(result.context).toEqual(golden.context);
-  });
+      expect(result.states.map((path) => `${golden.saga.name}.${path}`)).toEqual(
+        golden.final_states,
+      );
+      expect(result.context).toEqual(golden.context);
+    },
+  );
 
   it.each(CASES)("publishes each event of $name once [SAG-22]", (golden) => {
     expect(runCase(golden).published).toEqual(golden.published);
@@ -126,7 +131,7 @@ describe("a saga", () => {
     expect(runCase(golden).actions).toEqual(golden.on_failure_actions);
   });
 
-  it("does nothing on a second START, nor on one after the end [SAG-18]", () => {
+  it("ignores a second START, both while running and after finishing [SAG-18]", () => {
     const saga = sagaBuilder("s", { startEvent: "START" })
       .step("a", { invoke: "A", compensate: "C" })
       .step("b", { invoke: "B" });
@@ -145,7 +150,7 @@ describe("a saga", () => {
     }
   });
 
-  it("tries a step as often as its policy says, then compensates [SAG-20]", () => {
+  it("attempts a step up to maxAttempts times, then compensates [SAG-20]", () => {
     const retry = new RetryPolicy({ maxAttempts: 3, jitter: "none" });
     const machine = compileSaga(
       sagaBuilder("s")
@@ -160,7 +165,7 @@ describe("a saga", () => {
     expect(run.result).toMatchObject({ states: ["failed"], context: { attempt_b: 3 } });
   });
 
-  it("starts counting anew once a step has succeeded [SAG-20]", () => {
+  it("resets the attempt count once a step succeeds [SAG-20]", () => {
     const retry = new RetryPolicy({ maxAttempts: 3 });
     const machine = compileSaga(sagaBuilder("s").step("a", { invoke: "A", retry }));
 
@@ -172,7 +177,7 @@ describe("a saga", () => {
     });
   });
 
-  it("counts a timeout as a failed attempt, and lets a late success go [SAG-19]", () => {
+  it("counts a timeout as a failed attempt, and ignores a late success [SAG-19]", () => {
     const retry = new RetryPolicy({ maxAttempts: 1 });
     const machine = compileSaga(sagaBuilder("s").step("a", { invoke: "A", timeoutMs: 50, retry }));
     const start = startInstance(machine);
@@ -193,7 +198,7 @@ describe("a saga", () => {
     expect(runSaga(machine, undefined, null, () => "late").result.states).toEqual(["failed"]);
   });
 
-  it("keeps its input in the context, since a later service is led to by another event [TRB-27]", () => {
+  it("keeps its input in the context, since later services are triggered by other events [TRB-27]", () => {
     const saga = sagaBuilder("s", { startEvent: "START" })
       .step("a", { invoke: "A" })
       .step("b", { invoke: "B" });
@@ -223,7 +228,7 @@ describe("a saga", () => {
     expect(result.context.results).toEqual({ a: null });
   });
 
-  it("enters only states that were called reachable from every state before", () => {
+  it("enters only states that every earlier state reported as reachable", () => {
     for (const golden of CASES) {
       const machine = compileSaga(declareSaga(golden), golden.on_failure);
       const hoped: string[][] = [];

@@ -14,13 +14,16 @@ import {
 } from "./saga-step.ts";
 import type { SleepStage } from "./sleep-stage.ts";
 
-/** What a saga waits for. */
+/** The options of a `waitFor` step. */
 export interface SagaWaitOptions<Event extends string = string, Rejection extends string = string> {
-  /** Completes the step; its data becomes the step's result. If it arrives early, it is kept until the saga gets here. */
+  /**
+   * The event that completes the step; its data becomes the step's result. If it arrives early, it is deferred until
+   * the saga reaches this step.
+   */
   readonly event: Event;
-  /** Fails the step, so that the steps before it are compensated. */
+  /** The event that fails the step, so that the earlier steps are compensated. */
   readonly rejectEvent?: Rejection;
-  /** The step fails after this. Default: it waits forever. */
+  /** The step fails after this many milliseconds. By default it waits indefinitely. */
   readonly timeoutMs?: number;
 }
 
@@ -37,7 +40,7 @@ export type SagaStage =
       readonly compensation: Compensation;
     } & SagaWaitOptions);
 
-/** @throws {InvalidSagaError} if an option is refused */
+/** @throws {InvalidSagaError} if an option is invalid */
 export function waitStage(
   name: string,
   { event, rejectEvent, timeoutMs, ...options }: SagaWaitOptions & CompensationOptions,
@@ -88,7 +91,10 @@ function namesOf({ kind, name, steps }: SagaStage): readonly string[] {
   return [name, ...steps.filter(({ retry }) => retry !== undefined).map(retryingState)];
 }
 
-/** @throws {InvalidSagaError} if a reply, which counts only with the id of its request, also starts the saga or ends a wait */
+/**
+ * @throws {InvalidSagaError} if a reply type is also the start event or a `waitFor` event, since replies are accepted
+ *   only with their request's id
+ */
 export function checkReplyTypes(
   stages: readonly SagaStage[],
   startEvent: string | undefined,

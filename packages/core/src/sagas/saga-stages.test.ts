@@ -38,7 +38,7 @@ describe("a step that waits for an event", () => {
       confirm: "desk",
     });
     expectTypeOf(results.reserve.at).toEqualTypeOf<string>();
-    // @ts-expect-error the input lacks its room
+    // @ts-expect-error the input lacks the required `room` field
     void (() => client.start(saga, "b", {}));
     // @ts-expect-error the saga has no such event
     void (() => client.send(saga, "b", { type: "APROVE", by: "desk" }));
@@ -72,7 +72,7 @@ describe("parallel steps", () => {
     undoes: fc.boolean(),
   });
 
-  it("compensate exactly those that succeeded, after all have ended, and then the steps before", async () => {
+  it("compensate exactly those that succeeded once all have finished, and then the earlier steps", async () => {
     const property = fc.asyncProperty(
       fc.array(branch, { minLength: 1, maxLength: 4 }),
       fc.boolean(),
@@ -134,7 +134,7 @@ describe("parallel steps", () => {
     await fc.assert(property, { numRuns: sized(40, 1_000) });
   });
 
-  it("share one set of names with all other steps", () => {
+  it("share a namespace with all other steps", () => {
     const saga = () => sagaBuilder("s").step("a", { invoke: "A" });
     expect(() => saga().parallel("p", { a: { invoke: "A" } })).toThrow("duplicate step 'a'");
     expect(() => saga().waitFor("a", { event: "GO" })).toThrow("duplicate step 'a'");
@@ -143,7 +143,7 @@ describe("parallel steps", () => {
   });
 });
 
-it("a non-retryable error skips a step's retries and their wait", async () => {
+it("a non-retryable error skips a step's retries and backoff", async () => {
   let calls = 0;
   const invoke = () => Promise.reject(new NonRetryableError(`void ${++calls}`));
   const saga = sagaBuilder("s")

@@ -9,8 +9,8 @@ export interface SagaStepOptions {
   /** Name of the service that compensates this step when a later step fails permanently. */
   readonly compensate?: string | null;
   /**
-   * The attempt fails after this, with an unknown outcome. The call gets at least as long, unless the machine's `services` set
-   * a shorter timeout.
+   * An attempt fails with an unknown outcome after this many milliseconds. The call may run at least this long, unless
+   * the machine's `services` set a shorter timeout.
    */
   readonly timeoutMs?: number;
   /** Retry policy for the step before the saga compensates. The attempts share one idempotency key, and each is visible in the chart. */
@@ -22,7 +22,10 @@ export interface SagaStepOptions {
    * the chart, and resets the attempts whenever the instance is resumed. The machine's `services` setting takes precedence.
    */
   readonly compensateRetry?: RetryPolicy;
-  /** An attempt of the compensation fails after this; default 30,000. The machine's `services` setting takes precedence. */
+  /**
+   * The timeout of each compensation attempt in milliseconds; default 30,000. The machine's `services` setting takes
+   * precedence.
+   */
   readonly compensateTimeoutMs?: number;
 }
 
@@ -52,21 +55,24 @@ export type CompensationOptions = Pick<
 
 const IDENTIFIER = /^[\p{ID_Start}_][\p{ID_Continue}]*$/u;
 
-/** @throws {InvalidSagaError} if a name cannot stand in state names, context fields and event types alike */
+/**
+ * @throws {InvalidSagaError} unless the name is an identifier, which is valid in state names, context fields and event
+ *   types
+ */
 export function checkIdentifier(kind: string, name: unknown): void {
   if (typeof name !== "string" || !IDENTIFIER.test(name)) {
     throw new InvalidSagaError(`${kind} name ${quoted(name)} must be an identifier`);
   }
 }
 
-/** @throws {InvalidSagaError} if the text is blank or none at all */
+/** @throws {InvalidSagaError} if the value is blank or not a string */
 export function checkText(kind: string, text: unknown): void {
   if (typeof text !== "string" || text.trim() === "") {
     throw new InvalidSagaError(`${kind} must be a non-empty string, got ${quoted(text)}`);
   }
 }
 
-/** @throws {InvalidSagaError} if the event could not be sent from outside by exactly this name */
+/** @throws {InvalidSagaError} if the name is blank or reserved, or contains whitespace or a wildcard */
 export function checkEventName(option: string, name: unknown): void {
   checkText(option, name);
   const text = String(name);
@@ -79,9 +85,9 @@ export function checkEventName(option: string, name: unknown): void {
 }
 
 /**
- * Check one declaration against those before it.
+ * Validate a step, including conflicts with earlier steps.
  *
- * @throws {InvalidSagaError} saying what is wrong with which option
+ * @throws {InvalidSagaError} naming the invalid option
  */
 export function declareStep(
   name: string,
@@ -154,7 +160,7 @@ function checkPolicy(option: string, policy: unknown): void {
   throw new InvalidSagaError(`${option} must be a RetryPolicy, got ${quoted(policy)}`);
 }
 
-/** Each step takes a state name, a retry also a second one and a prefix for its logic. */
+/** Each step uses a state name. A step with `retry` also uses a second state name and a prefix for its logic. */
 function checkCollisions(step: SagaStep, before: readonly SagaStep[]): void {
   for (const other of before) {
     if (other.name === step.name) throw new InvalidSagaError(`duplicate step '${step.name}'`);
@@ -177,12 +183,12 @@ function checkCollisions(step: SagaStep, before: readonly SagaStep[]): void {
   }
 }
 
-/** Name of the state that waits between two tries of a step. */
+/** The name of a step's backoff state. */
 export function retryingState({ name }: SagaStep): string {
   return `${name}Retrying`;
 }
 
-/** What the names of a step's retry logic start with: `reserve_stock` gives `reserveStockRetry`. */
+/** The name prefix of a step's retry logic: `reserve_stock` gives `reserveStockRetry`. */
 export function retryPrefix({ name }: Pick<SagaStep, "name">): string {
   const [first = "", ...rest] = name.split("_");
   const words = rest.map((word) => word.charAt(0).toUpperCase() + word.slice(1));

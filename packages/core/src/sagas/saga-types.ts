@@ -25,7 +25,7 @@ export interface SagaContext<Input, Results> {
   /** By step name. */
   readonly results: Results;
   readonly compensated: readonly string[];
-  /** The steps whose `when` did not hold; absent until there is one. */
+  /** The steps whose `when` was false; absent until a step is skipped. */
   readonly skipped?: readonly string[];
   readonly error: SagaFailure | null;
   /** Set once the saga has accepted a cancellation, with the step that it was at. */
@@ -93,7 +93,7 @@ export type StepOptions<Input, Results, Name extends string, Result> =
   | TypedStepOptions<Input, Results, Name, Result>
   | AlwaysCompensatedStepOptions<Input, Results, Name, Result>;
 
-/** A wait, and how to undo what its event stands for, such as a payment. */
+/** The options of `waitFor`, including how to compensate what its event represents, such as a payment. */
 export interface TypedWaitOptions<Input, Results, Type extends string, Rejection extends string>
   extends SagaWaitOptions<Type, Rejection>,
     Pick<SagaStepOptions, "compensateRetry" | "compensateTimeoutMs"> {
@@ -112,7 +112,7 @@ export interface Conditional<Input, Results, Holds> {
   readonly when?: OfContext<Input, Results, Holds>;
 }
 
-/** The results after a step; that of a conditional step may be absent. */
+/** The results after a step. A conditional step's result is optional. */
 export type WithResult<Results, Name extends string, Result, Holds> = Merged<
   Results &
     ([Holds] extends [never]
@@ -134,7 +134,7 @@ export type BranchResults<Branches, Optional> = {
   readonly [Name in keyof Branches as Exclude<Name, Optional>]: Stored<Branches[Name]>;
 } & { readonly [Name in keyof Branches as Extract<Name, Optional>]?: Stored<Branches[Name]> };
 
-/** How long a saga sleeps. A value that is no duration or date fails the step. */
+/** How long a saga sleeps. An invalid duration or date fails the step. */
 export type SleepOptions<Input, Results> = Conditional<Input, Results, boolean> &
   (
     | { readonly durationMs: number | OfContext<Input, Results, number>; readonly until?: never }
@@ -145,10 +145,10 @@ export type SleepOptions<Input, Results> = Conditional<Input, Results, boolean> 
       }
   );
 
-/** Makes an intersection read as one object. */
+/** Flattens an intersection into a single object type. */
 export type Merged<Value> = { readonly [Key in keyof Value]: Value[Key] } & {};
 
-/** The data of the event of one type. */
+/** The data of the event with the given type. */
 export type DataOf<Event extends SagaEvent, Type> = string extends Event["type"]
   ? Readonly<Record<string, JsonValue>>
   : Merged<Omit<Extract<Event, { readonly type: Type }>, "type">>;

@@ -11,7 +11,7 @@ const rental = (options?: SagaOptions, step = "bill") =>
     .step(step, { invoke: async () => 1 })
     .machine();
 
-it("a saga's version is registered, and is all that it adds to the chart", () => {
+it("a saga's version is registered, and changes nothing else in the chart", () => {
   const { chart } = rental({ version: "2" });
   const { version: _version, ...rest } = chart;
 
@@ -26,7 +26,7 @@ it.each([undefined, { version: undefined }])("a saga with options %o has no vers
   expect(chartVersionOf(chart).version).toBe("0.0.0");
 });
 
-it.each([2, "", " ", {}])("the version %o is refused", (version) => {
+it.each([2, "", " ", {}])("the version %o is rejected", (version) => {
   const declare = () => sagaBuilder("rental", { version: version as string });
 
   expect(declare).toThrow(InvalidSagaError);

@@ -3,8 +3,9 @@ const FNV_PRIME = 0x01000193;
 const UINT32_COUNT = 2 ** 32;
 
 /**
- * A number from 0 to below 1 that follows from its seeds alone: chance enough to spread retries, without making a pure
- * step depend on anything. FNV-1a over the JSON text, with a final avalanche (murmur3), since FNV's high bits mix badly.
+ * A deterministic pseudo-random number in [0, 1), derived from the seeds. It is random enough for retry jitter, and
+ * keeps the step pure. Uses FNV-1a over the JSON text, followed by murmur3's finalizer, because FNV's high bits mix
+ * poorly.
  */
 export function seededDraw(...seeds: readonly unknown[]): number {
   const text = JSON.stringify(seeds);

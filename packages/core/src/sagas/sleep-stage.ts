@@ -22,7 +22,7 @@ export interface SleepDeclaration {
   readonly until?: FromContext;
 }
 
-/** @throws {InvalidSagaError} unless exactly one valid option says how long it sleeps */
+/** @throws {InvalidSagaError} unless exactly one of `durationMs` and `until` is given, and is valid */
 export function sleepStage(name: string, options: SleepDeclaration): SleepStage {
   refuseUnknownOptions(`step '${name}'`, options, ["durationMs", "until", "when"]);
   return { kind: "sleep", name, steps: [], end: endOf(name, options) };
@@ -63,7 +63,7 @@ export function sleepState(
   };
 }
 
-/** The logic behind the names in {@link sleepState}. */
+/** The logic that {@link sleepState} refers to. */
 export function sleepLogic({ name, end }: SleepStage): MachineLogic {
   if (typeof end === "number") return {};
   const setWakeTime = ({ context }: LogicArgs) => {

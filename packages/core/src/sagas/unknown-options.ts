@@ -14,7 +14,7 @@ const OPTIONS = {
   wait: ["event", "rejectEvent", "timeoutMs", ...COMPENSATION, "when"],
 };
 
-/** A warning for each option that a step does not have. The types refuse these, but earlier releases accepted them at run time. */
+/** A warning for each unknown step option. The types reject these, but earlier releases accepted them at run time. */
 export function unknownOptionsOf(
   saga: string,
   kind: keyof typeof OPTIONS,
@@ -30,7 +30,7 @@ export function unknownOptionsOf(
     );
 }
 
-/** @throws {InvalidSagaError} if there is an option that is not known */
+/** @throws {InvalidSagaError} if an option is unknown */
 export function refuseUnknownOptions(
   owner: string,
   options: object,

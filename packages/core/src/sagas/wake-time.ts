@@ -1,14 +1,17 @@
-/** The limit of any timer. */
+/** The maximum delay of any timer: 100 years. */
 export const SLEEP_MAX_MS = 100 * 365 * 24 * 60 * 60 * 1_000;
-/** As milliseconds these are dates before 1974, and as seconds dates since 1973. */
+/**
+ * Timestamps in this range are probably in seconds: as milliseconds they would be before 1974, and as seconds they are
+ * 1973 or later.
+ */
 const SECONDS = { min: 1e8, max: 1e11 };
 const ISO_DATE =
   /^(\d{4}-\d\d-\d\d)(?:[T ](\d\d:\d\d(?::\d\d(?:\.\d+)?)?) ?(Z|[+-]\d\d(?::?\d\d)?)?)?$/i;
 
-/** The end of a sleep in milliseconds since 1970, or what is wrong with the value that should give it. */
+/** The end of a sleep in milliseconds since 1970, or the reason why it could not be computed. */
 export type WakeTime = number | { readonly problem: string };
 
-/** The end of a sleep of this duration. A negative one has passed. */
+/** The end of a sleep of this duration. A negative duration has already elapsed. */
 export function wakeTimeAfter(durationMs: unknown, nowMs: number): WakeTime {
   if (typeof durationMs === "number" && Number.isFinite(durationMs))
     return bounded(nowMs + Math.max(0, Math.ceil(durationMs)), nowMs);
@@ -24,7 +27,7 @@ export function wakeTimeAt(date: unknown, nowMs: number): WakeTime {
   return bounded(time, nowMs);
 }
 
-/** @returns the time, or a clause that says why there is none */
+/** @returns the time, or a clause that explains why the value is invalid */
 function timeOf(date: unknown): number | string {
   if (typeof date === "string") return timeOfText(date);
   if (typeof date === "number" && date >= SECONDS.min && date < SECONDS.max)

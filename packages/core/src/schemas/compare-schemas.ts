@@ -3,14 +3,14 @@ import type { JsonObject, JsonValue } from "../kernel/json.ts";
 import { flattened, listOf, partOf, resolved } from "./resolve-schema.ts";
 
 /**
- * What a change does to the values that fit: `narrower` refuses some that fitted before, `wider` lets in some that did not,
- * `added` and `removed` are fields that readers may or may not know.
+ * How a change affects the set of valid values: `narrower` rejects some that were valid, and `wider` accepts some that
+ * were not. `added` and `removed` are fields that consumers may or may not use.
  */
 export type SchemaEffect = "narrower" | "wider" | "added" | "removed" | "same" | "unclear";
 
 /** One difference between two schemas. */
 export interface SchemaChange {
-  /** As in `data.lines[].price`; empty for the whole. */
+  /** For example `data.lines[].price`; empty for the root. */
   readonly path: string;
   readonly effect: SchemaEffect;
   readonly what: string;
@@ -18,7 +18,7 @@ export interface SchemaChange {
   readonly after: JsonValue | undefined;
 }
 
-/** A schema with the document that its references lead into. */
+/** A schema, with the root document against which its references resolve. */
 export interface RootedSchema {
   readonly root: JsonValue;
   readonly schema: JsonValue | undefined;
@@ -28,8 +28,8 @@ const DEPTH_MAX = 24;
 const PLACES_MAX = 20_000;
 const LOWER_BOUNDS = ["minimum", "exclusiveMinimum", "minLength", "minItems", "minProperties"];
 const UPPER_BOUNDS = ["maximum", "exclusiveMaximum", "maxLength", "maxItems", "maxProperties"];
-/** Words whose change cannot be judged by looking. */
-const OPAQUE = [
+/** Keywords for which a change cannot be classified as narrower or wider. */
+const OPAQUE_KEYWORDS = [
   "pattern",
   "format",
   "oneOf",
@@ -45,10 +45,12 @@ const OPAQUE = [
   "contains",
   "uniqueItems",
 ];
-/** Words that are for people. */
-const WORDS = ["title", "description", "examples", "default", "deprecated"];
+/** Annotation keywords, which do not affect validation. */
+const ANNOTATION_KEYWORDS = ["title", "description", "examples", "default", "deprecated"];
 
-/** Every difference between two schemas, each with its place. Pure; hostile schemas cost no more than their size. */
+/**
+ * List every difference between two schemas, with its path. Pure, and the cost is bounded even for malicious schemas.
+ */
 export function compareSchemas(before: RootedSchema, after: RootedSchema): SchemaChange[] {
   return [
     ...compare(before, after, "", {
@@ -104,7 +106,7 @@ function* compare(
   }
 }
 
-/** How far is looked: schemas may refer to themselves, and may be made to grow when they are followed. */
+/** Bounds the traversal: schemas may be recursive, or crafted to expand exponentially when references are followed. */
 interface Limits {
   readonly left: number;
   readonly seen: WeakMap<object, WeakSet<object>>;
@@ -115,7 +117,7 @@ function deeper(limits: Limits): Limits {
   return { ...limits, left: limits.left - 1 };
 }
 
-/** A pair of schemas is compared where it is met first. */
+/** Each pair of schemas is compared only once, where it is first encountered. */
 function isKnownPair(before: RootedSchema, after: RootedSchema, { seen }: Limits): boolean {
   const one = resolved(before.root, before.schema);
   const other = resolved(after.root, after.schema);
@@ -175,7 +177,7 @@ function* compareBounds(one: JsonObject, other: JsonObject, path: string): Gener
 }
 
 function* compareOpaque(one: JsonObject, other: JsonObject, path: string): Generator<SchemaChange> {
-  for (const word of OPAQUE) {
+  for (const word of OPAQUE_KEYWORDS) {
     if (isSame(one[word], other[word])) continue;
     const [before, after] = [one[word], other[word]];
     if (after === undefined) yield change(path, "wider", `no longer has '${word}'`, before, after);
@@ -183,7 +185,7 @@ function* compareOpaque(one: JsonObject, other: JsonObject, path: string): Gener
       yield change(path, "narrower", `now has '${word}'`, before, after);
     else yield change(path, "unclear", `has a different '${word}'`, before, after);
   }
-  for (const word of WORDS) {
+  for (const word of ANNOTATION_KEYWORDS) {
     if (!isSame(one[word], other[word])) {
       yield change(path, "same", `changed its '${word}'`, one[word], other[word]);
     }

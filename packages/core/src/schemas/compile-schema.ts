@@ -3,24 +3,24 @@ import addFormats from "ajv-formats";
 import type { JsonObject, JsonValue } from "../kernel/json.ts";
 import { InvalidSchemaError } from "./errors.ts";
 
-/** What is wrong with data, and where: the first thing found. Never a value, which may be secret. */
+/** The first validation error in some data. Never includes a value from the data, which may be secret. */
 export interface SchemaMismatch {
   /** As in `data.lines[0].price`. */
   readonly field: string;
   readonly problem: string;
 }
 
-/** Tells what is wrong with data; undefined where nothing is. */
+/** Validates data. Returns undefined if it is valid. */
 export type SchemaCheck = (data: JsonValue) => SchemaMismatch | undefined;
 
 /**
- * Compile a JSON Schema. One mismatch is enough to refuse data, so that a hostile envelope costs no more than finding it.
+ * Compile a JSON Schema. Validation stops at the first mismatch, which bounds the cost of a malicious envelope.
  *
- * @throws {InvalidSchemaError} if it is not a JSON Schema of draft 07
+ * @throws {InvalidSchemaError} if it is not a valid draft 07 JSON Schema
  */
 export function compileSchema(schema: JsonObject): SchemaCheck {
   const ajv = new Ajv({ strict: false, ownProperties: true, validateFormats: true, logger: false });
-  // The package is CommonJS: what its types call the default export is the module itself at run time, or has it inside.
+  // The package is CommonJS, so its declared default export does not match the callable module at run time.
   (addFormats as unknown as (ajv: Ajv) => void)(ajv);
   const { $id: _id, $schema: _dialect, ...own } = schema;
   const validate = compile(ajv, own);
@@ -40,7 +40,7 @@ function compile(ajv: Ajv, schema: JsonObject) {
   }
 }
 
-/** Names in the path are the schema's own or the sender's; a sender's are shortened. */
+/** Property names in the path may come from the producer, so they are truncated. */
 function mismatchOf({ instancePath, keyword, params, message }: ErrorObject): SchemaMismatch {
   const field = `data${pathOf(instancePath)}`;
   if (keyword === "required") {
@@ -63,7 +63,7 @@ function mismatchOf({ instancePath, keyword, params, message }: ErrorObject): Sc
 
 const NAME_CHARS_MAX = 100;
 
-/** A JSON pointer as people write it: `/lines/0/price` is `.lines[0].price`. */
+/** Convert a JSON Pointer to property access syntax: `/lines/0/price` becomes `.lines[0].price`. */
 function pathOf(pointer: string): string {
   return pointer
     .split("/")

@@ -5,7 +5,7 @@ import { toJsonSchema } from "./data-schema.ts";
 import { InvalidSchemaError } from "./errors.ts";
 
 describe("toJsonSchema", () => {
-  it("converts a schema of zod", () => {
+  it("converts a zod schema", () => {
     const schema = toJsonSchema(
       z.object({
         total: z.int().min(0),
@@ -35,15 +35,15 @@ describe("toJsonSchema", () => {
       "schema: properties.a.$ref must refer to a part of the same schema",
     ],
     ["what zod cannot say", z.bigint(), "schema cannot be expressed as JSON Schema"],
-    ["a circle", circle(), "schema is not JSON"],
-  ])("refuses %s", (_name, source, problem) => {
+    ["a circle", cyclicSchema(), "schema is not JSON"],
+  ])("rejects %s", (_name, source, problem) => {
     expect(() => toJsonSchema(source)).toThrow(InvalidSchemaError);
     expect(() => toJsonSchema(source)).toThrow(problem);
   });
 });
 
 describe("compileSchema", () => {
-  it("names where the first mismatch stands, and no value", () => {
+  it("reports the path of the first mismatch, without its value", () => {
     const check = compileSchema({
       type: "object",
       required: ["card"],
@@ -75,12 +75,12 @@ describe("compileSchema", () => {
     expect(check([])).toEqual({ field: "data", problem: "must be object" });
   });
 
-  it("refuses what is no schema", () => {
+  it("rejects an invalid schema", () => {
     expect(() => compileSchema({ type: "text" })).toThrow(InvalidSchemaError);
   });
 });
 
-function circle(): object {
+function cyclicSchema(): object {
   const schema: { self?: object } = {};
   schema.self = schema;
   return schema;
