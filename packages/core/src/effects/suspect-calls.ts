@@ -5,33 +5,36 @@ import type { EffectRecord } from "../ports/records.ts";
 import { whenAvailable } from "./when-available.ts";
 
 /**
- * Deaths from which on a call is tried by itself. One says little: a machine that goes away takes every call with it that it ran,
- * and to run hundreds of them one after the other would cost more than to let a killer kill once more.
+ * The number of crashes from which a call runs in isolation. One crash proves little: a lost host interrupts every call
+ * on it, and running hundreds of them serially would cost more than letting a poison call crash a worker once more.
  */
 const SUSPECT_DEATHS = 2;
 /**
- * How long a suspect has the worker to itself, doubled with every further death: what kills does so soon after it began, as a
- * rule, and a slow call is not to keep everything else waiting until it ends.
+ * How long a suspect runs in isolation, doubled with each further crash. A poison call usually crashes soon after it
+ * starts, and a slow call must not block all other work until it ends.
  */
-const ALONE_MS = 5_000;
-/** How long a suspect waits for others to end before they go on as long; doubled each time, so that its turn comes. */
-const QUIET_WAIT_MS = 5_000;
-const NOBODY_STOPS = new AbortController().signal;
+const ISOLATION_MS = 5_000;
+/**
+ * How long a suspect waits for running calls to end. If they do not, normal work resumes for the same time. It doubles
+ * each round, so that the suspect eventually runs.
+ */
+const DRAIN_WAIT_MS = 5_000;
+const NEVER_ABORTED = new AbortController().signal;
 
-/** Whether a call may be what its workers died of. */
+/** Whether a call is suspected of crashing its workers. */
 export function isSuspectCall({ deaths }: Pick<EffectRecord, "deaths">): boolean {
   return deaths >= SUSPECT_DEATHS;
 }
 
-/** Calls that may have ended their workers, each tried while nothing else is done, so that a death counts against nothing else. */
+/** Suspected poison calls. Each runs in isolation, so that a crash counts against it alone. */
 export interface SuspectCalls {
   add(effects: readonly EffectRecord[]): void;
-  /** Forget what waits and is meant. */
-  remove(isMeant: (effect: EffectRecord) => boolean): readonly EffectRecord[];
+  /** Remove and return the matching calls that are still waiting. */
+  remove(matches: (effect: EffectRecord) => boolean): readonly EffectRecord[];
   heldIds(): readonly string[];
-  /** One is tried, or about to be: nothing else may begin. */
+  /** Whether a suspect is running or about to run, in which case no other work may start. */
   isAlone(): boolean;
-  /** Tries the next one, if one waits and may be tried now; settles when others may begin again. */
+  /** Returns a function that runs the next suspect, if one may run now, and resolves when other work may resume. */
   next(): (() => Promise<void>) | undefined;
 }
 
@@ -40,12 +43,12 @@ export interface SuspectCallsDependencies {
   readonly timers: Timers;
   readonly logger: Logger;
   readonly timeoutMsOf: (effect: EffectRecord) => number;
-  /** Settles when every call has ended that runs now. */
+  /** Settles when all currently running calls have ended. */
   readonly othersEnd: () => Promise<unknown>;
   readonly isQuiet: () => boolean;
-  /** Make the call; settles when it has ended. */
+  /** Make the call. Settles when it has ended. */
   readonly launch: (effect: EffectRecord) => Promise<void>;
-  /** Others may begin, or a suspect may be tried. */
+  /** Called when other work may resume or a suspect may run. */
   readonly onChange: () => void;
 }
 
@@ -53,8 +56,8 @@ export function createSuspectCalls(deps: SuspectCallsDependencies): SuspectCalls
   const { store, timers, logger } = deps;
   const waiting = new Map<string, EffectRecord>();
   let isAlone = false;
-  let isPutOff = false;
-  let waitMs = QUIET_WAIT_MS;
+  let isPostponed = false;
+  let waitMs = DRAIN_WAIT_MS;
 
   const settlesWithin = async (ms: number, task: Promise<unknown>): Promise<void> => {
     let cancel = () => {};
@@ -65,19 +68,19 @@ export function createSuspectCalls(deps: SuspectCallsDependencies): SuspectCalls
     cancel();
   };
 
-  const putOff = (): void => {
-    isPutOff = true;
+  const postpone = (): void => {
+    isPostponed = true;
     timers.after(waitMs, () => {
-      isPutOff = false;
+      isPostponed = false;
       deps.onChange();
     });
     waitMs *= 2;
   };
 
-  const runAlone = async (effect: EffectRecord): Promise<void> => {
+  const runIsolated = async (effect: EffectRecord): Promise<void> => {
     try {
       const isHeld = await store.markAlone(effect.id, true);
-      // Its state may have been left meanwhile, or the worker may be about to stop.
+      // Meanwhile its state may have been exited, or the worker may have begun to stop.
       if (!waiting.delete(effect.id) || !isHeld) return;
       const { src, machineId, subject, deaths, attempts } = effect;
       const facts = { service: src, machineId, subject, deaths, attempts };
@@ -85,10 +88,13 @@ export function createSuspectCalls(deps: SuspectCallsDependencies): SuspectCalls
         "retrying a service call in isolation because workers crashed while running it",
         facts,
       );
-      await settlesWithin(aloneMs(effect, deps.timeoutMsOf(effect)), deps.launch(effect));
+      await settlesWithin(isolationMs(effect, deps.timeoutMsOf(effect)), deps.launch(effect));
     } finally {
-      // Not before the store knows may anything else begin: it would be on this call's account.
-      await whenAvailable(NOBODY_STOPS, async () => void (await store.markAlone(effect.id, false)));
+      // Nothing else may start until the mark is cleared in the store, or a crash would be blamed on this call.
+      await whenAvailable(
+        NEVER_ABORTED,
+        async () => void (await store.markAlone(effect.id, false)),
+      );
     }
   };
 
@@ -96,16 +102,16 @@ export function createSuspectCalls(deps: SuspectCallsDependencies): SuspectCalls
     isAlone = true;
     try {
       await settlesWithin(waitMs, deps.othersEnd());
-      if (!waiting.has(effect.id)) return; // given back, or its state was left
-      if (!deps.isQuiet()) return putOff();
-      waitMs = QUIET_WAIT_MS;
-      await runAlone(effect);
+      if (!waiting.has(effect.id)) return; // released, or its state was exited
+      if (!deps.isQuiet()) return postpone();
+      waitMs = DRAIN_WAIT_MS;
+      await runIsolated(effect);
     } catch (error) {
       logger.warn("a service call could not be retried in isolation", {
         effectId: effect.id,
         error,
       });
-      putOff();
+      postpone();
     } finally {
       isAlone = false;
       deps.onChange();
@@ -117,21 +123,21 @@ export function createSuspectCalls(deps: SuspectCallsDependencies): SuspectCalls
       for (const effect of effects) waiting.set(effect.id, effect);
       if (effects.length > 0) deps.onChange();
     },
-    remove(isMeant) {
-      const removed = [...waiting.values()].filter(isMeant);
+    remove(matches) {
+      const removed = [...waiting.values()].filter(matches);
       for (const { id } of removed) waiting.delete(id);
       return removed;
     },
     heldIds: () => [...waiting.keys()],
     isAlone: () => isAlone,
     next() {
-      const [effect] = isAlone || isPutOff ? [] : waiting.values();
+      const [effect] = isAlone || isPostponed ? [] : waiting.values();
       return effect === undefined ? undefined : () => tryAlone(effect);
     },
   };
 }
 
-/** A call ends at its time limit in any case. */
-function aloneMs({ deaths }: EffectRecord, timeoutMs: number): number {
-  return Math.min(timeoutMs, ALONE_MS * 2 ** (deaths - SUSPECT_DEATHS));
+/** Capped at the call's timeout, when it ends anyway. */
+function isolationMs({ deaths }: EffectRecord, timeoutMs: number): number {
+  return Math.min(timeoutMs, ISOLATION_MS * 2 ** (deaths - SUSPECT_DEATHS));
 }

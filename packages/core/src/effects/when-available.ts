@@ -2,10 +2,13 @@ import { StoreClosedError, StoreUnavailableError } from "../kernel/errors.ts";
 import { WorkerStoppingError } from "./errors.ts";
 import { sleep } from "./sleep.ts";
 
-/** Wait before what is known about a call is written again after an outage. */
+/** Delay between retries while the store is unavailable. */
 const OUTAGE_WAIT_MS = 500;
 
-/** Do it again and again while the store is unavailable: the lease is kept meanwhile. Not once the worker stops. */
+/**
+ * Retry `task` while the store is unavailable, keeping the call's lease meanwhile. Stops retrying when the worker
+ * stops.
+ */
 export async function whenAvailable<Result>(
   signal: AbortSignal,
   task: () => Promise<Result>,

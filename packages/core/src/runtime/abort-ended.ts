@@ -1,7 +1,7 @@
 import type { EffectCalls } from "../dispatcher/planning/effect-calls.ts";
 import type { CommandOutcome } from "../operations/run-command.ts";
 
-/** Abort the calls that a command's commit ended, before those that it created are started. */
+/** Abort the calls that a command's commit ended. This runs before the calls that it created are started. */
 export function abortEnded(
   effects: Pick<EffectCalls, "cancel" | "abort">,
   outcome: CommandOutcome,

@@ -2,30 +2,33 @@ import { EVALUATE_MS } from "../alerts/raised-within.ts";
 import { type AlertWatchOptions, beginLook } from "../alerts/watch-alerts.ts";
 import { every } from "../kernel/every.ts";
 
-/** A process that watches. */
+/** A running alert evaluation loop. */
 export interface AlertWatch {
-  /** Look no more, wait until what is being told is told, and let another process look at once. May be repeated. */
+  /**
+   * Stop evaluating, wait for notifications in flight, and release the lease so that another process can take over
+   * immediately. Idempotent.
+   */
   stop(): Promise<void>;
 }
 
 /**
- * Look at alerts every few seconds, together with all other processes that do: one of them leads at a time. What fails is logged
- * and done again at the next look, which waits for no channel.
+ * Evaluate alerts every few seconds. Of all the processes that do so, one leads at a time. Failures are logged and
+ * retried at the next evaluation, which does not wait for notification channels.
  */
 export function startAlertWatch(options: AlertWatchOptions): AlertWatch {
   const { logger, store, owner } = options;
-  const telling = new Set<Promise<void>>();
-  const look = async () => {
+  const notifying = new Set<Promise<void>>();
+  const evaluate = async () => {
     const { told } = await beginLook(options);
-    telling.add(told);
-    void told.finally(() => telling.delete(told));
+    notifying.add(told);
+    void told.finally(() => notifying.delete(told));
   };
-  const looks = every(EVALUATE_MS, look, logger, "alerts could not be evaluated");
-  looks.start();
+  const evaluations = every(EVALUATE_MS, evaluate, logger, "alerts could not be evaluated");
+  evaluations.start();
   return {
     async stop() {
-      await looks.stop();
-      await Promise.all(telling);
+      await evaluations.stop();
+      await Promise.all(notifying);
       await store.resign(owner).catch((error: unknown) => {
         logger.warn(
           "could not release the alerts lease; another process takes over when it expires",

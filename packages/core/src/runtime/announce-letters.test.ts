@@ -6,7 +6,7 @@ import { createFakeBroker } from "../testing/kit/fake-broker.ts";
 import { createMemoryEngine } from "../testing/kit/memory-engine.ts";
 
 describe("dead letters on a topic", () => {
-  it("are announced on <topic>.dlq where a project asks for it, redacted, and go to a broker from there", async () => {
+  it("are announced, masked, on <topic>.dlq if the project asks for it, and can be relayed to a broker", async () => {
     const broker = createFakeBroker();
     const project = defineProject({
       name: "shop",
@@ -30,7 +30,7 @@ describe("dead letters on a topic", () => {
     expect(await engine.openLetters()).toHaveLength(2);
   });
 
-  it("need their topic among the project's", () => {
+  it("require <topic>.dlq to be one of the project's topics", () => {
     const settings = { name: "shop", machines: [], routes: [], announceLetters: ["orders"] };
     expect(() => defineProject({ ...settings, topics: ["orders"] })).toThrow(
       /announceLetters\[0\] 'orders.dlq' is not among the topics/,
@@ -48,7 +48,7 @@ describe("a relay to a broker", () => {
       relays: [{ name: "out", topic: "events", publish: toBroker(broker, "shop.events") }],
     });
 
-  it("publishes what was sent, byte by byte, in order [BRK-11][RLY-01]", async () => {
+  it("publishes envelopes byte for byte and in order [BRK-11] [RLY-01]", async () => {
     const broker = createFakeBroker();
     const engine = createMemoryEngine(projectOf(broker));
     const envelopes = [1, 2, 3].map((n) =>
@@ -67,7 +67,7 @@ describe("a relay to a broker", () => {
   it("counts no attempt against an envelope while the broker is down [RLY-05][BRK-10]", async () => {
     const broker = createFakeBroker();
     const engine = createMemoryEngine(projectOf(broker));
-    const outages = 20; // more than any envelope has attempts
+    const outages = 20; // more than an envelope's attempts
     broker.failNextPublish(undefined, outages);
     await engine.publish("events", createEnvelope({ type: "t", subject: "o-1" }));
     for (let tries = 0; tries <= outages; tries += 1) {

@@ -5,7 +5,10 @@ import type { EventWrite, StepCommit } from "../ports/step-commit.ts";
 import type { Project } from "../projects/define-project.ts";
 import { letterTopic } from "../projects/letter-topic.ts";
 
-/** The stores, but what is given up on some topics is announced on `<topic>.dlq`, in the commit that gives it up. */
+/**
+ * Wrap the stores so that dead letters of the configured topics are announced on `<topic>.dlq`, in the commit that
+ * writes them.
+ */
 export function announceLetters(
   { announceLetters: topics = [] }: Pick<Project, "announceLetters">,
   stores: EngineStores,

@@ -116,7 +116,7 @@ describe.skipIf(await isServerMissing(url))("a BullMQ source", () => {
     expect((await ops.act(ship.id)).refusals).toEqual([expect.stringContaining("were removed")]);
   });
 
-  it("resolves what another tool retried or removed while no worker ran, once, and nothing else", async (context) => {
+  it("resolves, once, only the jobs that another tool retried or removed while no worker ran", async (context) => {
     const { ops, source, queue, state, fail } = startService(context);
     const retried = [await fail("kept"), await fail("deleted", { removeOnComplete: true })];
     const removed = [await fail("removed"), await fail("replaced", { jobId: "order-1" })];
@@ -192,7 +192,7 @@ describe.skipIf(await isServerMissing(url))("a BullMQ source", () => {
     expect(await ops.rows()).toMatchObject([{ resolution: "replayed" }]);
   });
 
-  it("keeps one dead letter with the current data through updateData, also one of release 0.2.0", async (context) => {
+  it("keeps one dead letter with the current data across updateData, including one from release 0.2.0", async (context) => {
     const { ops, source, state, fail } = startService(context, (job) =>
       job.updateData({ ...job.data, page: job.data.page + 1 }),
     );

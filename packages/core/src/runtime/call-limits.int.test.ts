@@ -37,7 +37,7 @@ const waitsFor = (subject: string, limit: string) =>
     );
   });
 
-it("keeps to its limits across workers, retries and a restart, and says what each call waits for", async () => {
+it("enforces limits across workers, retries and a restart, and reports what each call is waiting for", async () => {
   const requests: string[] = [];
   let answer = (): void => undefined;
   const answered = new Promise<void>((resolve) => {

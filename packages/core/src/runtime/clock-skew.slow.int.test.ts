@@ -11,18 +11,18 @@ import { eventually, publish, startTestEngine } from "../testing/fixtures/test-e
 import type { Engine } from "./engine.ts";
 
 const HOUR_MS = 3_600_000;
-/** Longer than a busy machine keeps a worker waiting, and far shorter than the clocks are wrong. */
+/** Longer than any stall on a busy machine, and far shorter than the clock skew. */
 const LEASE_MS = 60_000;
 const SAGAS = 24;
 const SHARDS = 64;
 const RETRY_MS = 400;
-/** Far apart from the time it takes to start a worker. */
+/** Well above the time that a worker takes to start. */
 const WAIT_MS = 3_000;
 
 const calls: string[] = [];
 const failed = new Set<string>();
 
-/** Each charge fails once; the chart waits and tries again. */
+/** Each charge fails once, and the chart retries it after a delay. */
 const saga = sagaBuilder("fulfil", { startEvent: "START" })
   .step("reserve", { invoke: "reserve", timeoutMs: HOUR_MS / 2 })
   .step("charge", {
@@ -94,7 +94,7 @@ afterEach(async () => {
   await database.drop();
 });
 
-/** A worker whose clock is wrong by this much. */
+/** Start a worker whose clock is off by `skewMs`. */
 async function startSkewed(skewMs: number): Promise<Engine> {
   const engine = await startTestEngine(database, project, {
     clock: { now: () => new Date(Date.now() + skewMs) },
@@ -107,7 +107,7 @@ async function startSkewed(skewMs: number): Promise<Engine> {
 
 const rows = async <Row>(text: string): Promise<Row[]> => (await database.pool.query(text)).rows;
 
-/** What a timer took beyond its delay, from the step that set it to the step it caused, by the database's clock. */
+/** How late each timer fired, measured by the database's clock from the step that set it to the step that it caused. */
 const LATENESS = `
   SELECT fired.subject, extract(epoch FROM fired.at - before.at)::double precision * 1000 - $1 AS late
   FROM sagascope.history fired JOIN sagascope.history before
@@ -119,8 +119,8 @@ async function latenessMs(delayMs: number): Promise<readonly number[]> {
   return found.rows.map(({ late }) => late);
 }
 
-describe("workers whose clocks are an hour before and an hour behind", () => {
-  it("share the work as others do: no lease ends early, no call is made twice, no wait is cut or drawn out", async () => {
+describe("workers whose clocks are an hour fast and an hour slow", () => {
+  it("share work normally: no lease expires early, no call is repeated, and no delay is shortened or extended", async () => {
     const fast = await startSkewed(HOUR_MS);
     const slow = await startSkewed(-HOUR_MS);
     await eventually("the shards to be shared", async () =>
@@ -164,7 +164,7 @@ describe("workers whose clocks are an hour before and an hour behind", () => {
     expect(await rows(skewedSteps)).toEqual([]);
   });
 
-  it("hand timers on with their times as they are: due by the database's clock, whoever set them and whoever fires them", async () => {
+  it("fire timers by the database's clock, whichever worker set them", async () => {
     const DUE = "SELECT subject, due_at FROM sagascope.timer ORDER BY subject";
     const setter = await startSkewed(HOUR_MS);
     const envelopes = Array.from({ length: SAGAS }, (_timer, at) =>

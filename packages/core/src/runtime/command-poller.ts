@@ -10,19 +10,22 @@ const COMMANDS_MAX = 100;
 
 export interface CommandPollerDependencies extends OperationDependencies {
   readonly logger: Logger;
-  /** The shards whose lanes are this worker's. */
+  /** The shards that this worker leases. */
   readonly heldShards: () => readonly number[];
   readonly dispatcher: { add(work: Extract<Work, { readonly kind: "command" }>): void };
-  /** A call may be waiting to be claimed. */
+  /** Called when a service call may be ready to claim. */
   readonly onEffects: () => void;
   /** Called after a command that did not need a lane has run. */
   readonly onAnswered?: (command: CommandRecord) => void;
 }
 
-/** Takes operators' requests: dry runs are answered at once, real ones go through the lane of their subject. */
+/**
+ * Claims and runs operator commands. Dry runs are answered immediately, and real commands go through their subject's
+ * lane.
+ */
 export interface CommandPoller {
   poll(): Promise<void>;
-  /** Poll now; a poll under way is followed by another. */
+  /** Poll now. If a poll is in flight, another follows it. */
   wake(): void;
   /** Run commands that are already claimed for this worker. */
   run(claimed: readonly CommandRecord[]): void;
@@ -90,12 +93,12 @@ async function perform(deps: CommandPollerDependencies, command: CommandRecord):
     deps.dispatcher.add({ kind: "command", command, lane });
     deps.onEffects();
   } catch (error) {
-    // Left claimed: it is taken again when its lease ends, by a worker that can reach the store.
+    // The command stays claimed. When its lease expires, a worker that can reach the store claims it again.
     deps.logger.warn("a command could not be performed", { commandId: command.id, error });
   }
 }
 
-/** Whose order it is; undefined when it moves no instance. */
+/** The lane that orders a command, or undefined if it needs none. */
 async function laneOf(
   { commands }: CommandPollerDependencies,
   { kind, target, lane }: CommandRecord,
@@ -104,7 +107,7 @@ async function laneOf(
   if (machineId !== undefined && subject !== undefined) return { machineId, subject };
   if (kind === "resolve" || letterId === undefined) return undefined;
   const found = lane ?? (await findLane(commands, letterId));
-  // Dead letters without a subject have no order, so each gets a lane of its own.
+  // Dead letters without a subject are unordered, so each gets its own lane.
   return found?.subject === "" ? { ...found, subject: letterId } : found;
 }
 

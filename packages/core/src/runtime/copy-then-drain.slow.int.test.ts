@@ -29,7 +29,7 @@ async function scene(context: TestContext, dlqType = "classic") {
       rabbit.channel.sendToQueue(work, bodyOf(id), options);
       await reject();
     },
-    /** As a service that dead-letters by itself does. */
+    /** Simulates a service that publishes to its dead-letter queue itself. */
     async park(id: string, options?: Options.Publish) {
       rabbit.channel.publish(exchange, "", bodyOf(id), options);
       await rabbit.channel.waitForConfirms();
@@ -79,7 +79,7 @@ describe.skipIf(await isServerMissing(url))("a RabbitMQ source that changes its 
       const copying = await copy();
       await fail("with id", { messageId: "m-1" });
       await fail("again");
-      // Equal in every byte, whichever second they fail in.
+      // Byte-identical, regardless of the second in which they fail.
       const time = { "!": "timestamp", value: 1_700_000_000 };
       const headers = { "x-death": [{ queue: "gone", reason: "expired", count: 1, time }] };
       for (let count = 0; count < 3; count += 1) await park("equal", { headers });

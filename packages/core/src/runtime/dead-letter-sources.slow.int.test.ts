@@ -112,7 +112,7 @@ it.for([
 );
 
 describe.skipIf(isRabbitMissing)("on RabbitMQ", () => {
-  it("refuses to start without a seal key or without the queue, and takes nothing", async (context) => {
+  it("refuses to start without a seal key or without the queue, and consumes nothing", async (context) => {
     const { channel, dlq } = await closing(context, startRabbitService());
     const ops = opsProject(database, context);
     const url = TEST_RABBITMQ_URL;
@@ -187,7 +187,7 @@ describe.skipIf(isRabbitMissing)("on RabbitMQ", () => {
     context.expect((await service.channel.checkQueue(service.origin)).messageCount).toBe(3);
   });
 
-  it("keeps header types and properties, and sends to the failed queue alone", async (context) => {
+  it("keeps header types and properties, and sends only to the queue where the message failed", async (context) => {
     const { expect } = context;
     const service = await closing(context, startRabbitService());
     const { channel, origin, dlq } = service;
@@ -218,7 +218,7 @@ describe.skipIf(isRabbitMissing)("on RabbitMQ", () => {
     });
     await engine.stop();
 
-    // amqplib would round the headers, so the adapter's reader looks at what arrived.
+    // amqplib would round the headers, so the adapter's reader inspects the message.
     const queue = rabbitMqDeadLetters({ url: TEST_RABBITMQ_URL, queue: origin })("test");
     context.onTestFinished(() => queue.close());
     const reader = await queue.open();
@@ -234,7 +234,7 @@ describe.skipIf(isRabbitMissing)("on RabbitMQ", () => {
     expect((await channel.checkQueue(bystander)).messageCount).toBe(1);
   });
 
-  it("refuses a destination that is not allowed, missing or unknown, and a bulk replay passes them", async (context) => {
+  it("refuses a destination that is not allowed, missing or unknown, and a bulk replay continues past them", async (context) => {
     const { expect } = context;
     const service = await closing(context, startRabbitService());
     const { channel, origin, dlq, adapter } = service;

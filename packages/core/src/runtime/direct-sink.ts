@@ -4,15 +4,15 @@ import { redactErrorText } from "../kernel/redaction/redactor.ts";
 import { describeThrown } from "../kernel/thrown.ts";
 import type { DirectEvent, DirectSinkDefinition } from "../projects/direct-sink.ts";
 
-/** Tells a function what machines publish, right after their commits. */
+/** Passes the events that machines publish to a function, right after they are committed. */
 export interface DirectSink {
-  /** The hook of that name of an engine or runner. */
+  /** Pass this as the `onResult` hook of an engine or runner. */
   readonly onResult: (result: BatchResult) => void;
-  /** Settles when the function has ended for all that it was told so far. */
+  /** Resolves when the function has finished with all events queued so far. */
   settled(): Promise<void>;
 }
 
-/** Its name is for the log. */
+/** Options of a direct sink. `name` is used only in logs. */
 export interface DirectSinkOptions extends Omit<DirectSinkDefinition, "name"> {
   readonly name?: string;
   readonly logger?: Logger;
@@ -21,20 +21,21 @@ export interface DirectSinkOptions extends Omit<DirectSinkDefinition, "name"> {
 const DEFAULT_WAITING_MAX = 1_000;
 
 /**
- * A sink without an outbox: for tests, and for notices that may be missed. A state that is rolled back is never announced, since
- * nothing is told before the commit. But each event is told at most once: a worker that dies between commit and call, a
- * function that throws, and a far side that is slower than the machines lose it. What must arrive takes a relay.
+ * A sink without an outbox, for tests and for notifications that may be missed. Events are delivered only after their
+ * commit, so a rolled-back state is never announced. Delivery is at most once: an event is lost if the worker crashes
+ * between the commit and the call, if the function throws, or if the function is too slow for `waitingMax`. Use a relay
+ * for events that must arrive.
  *
- * It hears the machines of its own worker alone, and neither what comes from outside nor what an operator's action publishes.
+ * It receives only the events of its own worker's machines, not external events or those published by operator actions.
  */
 export function createDirectSink(options: DirectSinkOptions): DirectSink {
   const { name, publish, waitingMax = DEFAULT_WAITING_MAX, logger = silentLogger } = options;
   const sink = name === undefined ? {} : { sink: name };
   const topics = options.topics === undefined ? undefined : new Set(options.topics);
-  const lastOf = new Map<string, Promise<void>>();
+  const lastBySubject = new Map<string, Promise<void>>();
   let waiting = 0;
 
-  const lose = ({ topic, envelope }: DirectEvent, why: string, error?: unknown): void =>
+  const logLost = ({ topic, envelope }: DirectEvent, why: string, error?: unknown): void =>
     logger.warn("an event was not delivered to a direct sink", {
       ...sink,
       topic,
@@ -43,11 +44,11 @@ export function createDirectSink(options: DirectSinkOptions): DirectSink {
       error: error === undefined ? undefined : maskedError(error, envelope),
     });
 
-  const tell = async (event: DirectEvent): Promise<void> => {
+  const deliver = async (event: DirectEvent): Promise<void> => {
     try {
       await publish(event);
     } catch (error) {
-      lose(event, "the function threw", error);
+      logLost(event, "the function threw", error);
     } finally {
       waiting -= 1;
     }
@@ -56,15 +57,15 @@ export function createDirectSink(options: DirectSinkOptions): DirectSink {
   const enqueue = (event: DirectEvent): void => {
     if (topics?.has(event.topic) === false) return;
     if (waiting >= waitingMax) {
-      lose(event, `${waitingMax} events are already pending`);
+      logLost(event, `${waitingMax} events are already pending`);
       return;
     }
     waiting += 1;
     const subject = event.envelope.subject ?? "";
-    const turn = (lastOf.get(subject) ?? Promise.resolve()).then(() => tell(event));
-    lastOf.set(subject, turn);
+    const turn = (lastBySubject.get(subject) ?? Promise.resolve()).then(() => deliver(event));
+    lastBySubject.set(subject, turn);
     void turn.then(() => {
-      if (lastOf.get(subject) === turn) lastOf.delete(subject);
+      if (lastBySubject.get(subject) === turn) lastBySubject.delete(subject);
     });
   };
 
@@ -74,7 +75,7 @@ export function createDirectSink(options: DirectSinkOptions): DirectSink {
       for (const event of result.plan.commit?.events ?? []) enqueue(event);
     },
     async settled() {
-      await Promise.all(lastOf.values());
+      await Promise.all(lastBySubject.values());
     },
   };
 }

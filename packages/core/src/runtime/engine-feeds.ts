@@ -6,10 +6,10 @@ import type { Logger } from "../kernel/logger.ts";
 import type { SealKeyRing } from "../kernel/seal/seal-key-ring.ts";
 import type { Project } from "../projects/define-project.ts";
 
-/** The feeds of an engine, hinted at through the engine's own connection for wake-ups. */
+/** An engine's feeds, which are notified through the engine's own wake-up connection. */
 export interface EngineFeeds {
   start(): Promise<void>;
-  /** Something was published on a topic, or perhaps on any. */
+  /** Notify the feeds of a publication on `topic`, or on any topic if it is omitted. */
   hint(topic?: string): void;
   stop(deadlineMs: number): Promise<void>;
 }

@@ -22,7 +22,7 @@ const FIRST_REPORT_MS = 1_500;
 /** The intakes and dead-letter imports of an engine. */
 export interface EngineIntakes {
   start(): void;
-  /** Takes nothing more; what is being recorded is acknowledged. May be repeated. */
+  /** Stop consuming. Messages that are being stored are still acknowledged. Idempotent. */
   stop(): Promise<void>;
   /** The status of each, as this worker sees it. */
   reports(): readonly InputReport[];
@@ -99,7 +99,7 @@ function watchSource({ source, queue }: OpenSource, capture: LetterCapture): Inp
   });
 }
 
-/** As written and decoded, since a client may quote either. */
+/** Both the raw and the URL-decoded password, since a client's error may quote either. */
 function passwordsOf(url: string | undefined): readonly string[] {
   const [, written] = /^[^/]*\/\/[^:/]*:([^/]*)@/.exec(url ?? "") ?? [];
   return written === undefined ? [] : [written, querystring.unescape(written)];

@@ -16,19 +16,19 @@ import { createFarSides } from "./far-sides.ts";
 import { createProjectSources, type ProjectSources } from "./project-sources.ts";
 import { runSchedules } from "./run-schedules.ts";
 
-/** What an engine is made of, whoever drives it. */
+/** Options shared by the worker's engine and the single-run runner. */
 export interface EnginePartsOptions {
   readonly project: Project;
   /** The registered current versions of the project's charts. */
   readonly charts: readonly ChartRecord[];
   readonly stores: EngineStores;
-  /** For letters of feeds. */
+  /** Needed to replay the dead letters of feeds. */
   readonly feeds?: FeedStores;
-  /** Limits calls of far sides in time. */
+  /** Used for the timeouts of calls to replay destinations. */
   readonly timers?: Timers;
-  /** Undefined: originals of dead letters are not kept. */
+  /** If undefined, the originals of dead letters are not kept. */
   readonly keys: SealKeyRing | undefined;
-  /** Told of machines that feed each other without end, as their charts stand. */
+  /** Receives warnings about the charts, such as machines that trigger each other in an endless cycle. */
   readonly logger: Logger;
   /** `policy.receipts` is the deduplication window of machines without `receiptTtlMs`. */
   readonly retention?: { readonly policy: RetentionPolicy };
@@ -36,32 +36,32 @@ export interface EnginePartsOptions {
   readonly newId?: () => string;
   /** Called once for each stored version that has work and that this project has no code for. */
   readonly onMissingVersion?: (chartId: number, why: string) => void;
-  /** Chance within [0, 1), for the waits between tries. */
+  /** Returns a number in [0, 1), for backoff jitter. */
   readonly random?: () => number;
 }
 
-/** How work is planned and where it comes from: the same for the worker's loop and for a run by hand. */
+/** The planning environment and work sources, shared by the worker's loop and single runs. */
 export interface EngineParts {
   readonly env: PlanEnvironment;
   readonly prepareCharts: (chartIds: readonly number[]) => Promise<void>;
   readonly operations: OperationDependencies;
   readonly relays: ReadonlyMap<string, RelayDefinition>;
-  /** Whoever drives the engine closes them. */
+  /** The caller must close them. */
   readonly sources: ProjectSources;
   /** Start the due occurrences of recurring schedules. @returns how long until the next one, if that is known */
   readonly runSchedules: () => Promise<number | undefined>;
 }
 
 /**
- * Compile a project's machines and say how its work is planned.
+ * Compile a project's machines and assemble its {@link EngineParts}.
  *
- * @throws {InvalidChartError} if a chart does not fit its logic
+ * @throws {InvalidChartError} if a chart does not match its logic
  */
 export function createEngineParts(options: EnginePartsOptions): EngineParts {
   const { project, stores, keys, logger } = options;
   const env = createPlanEnvironment(options, stores.charts);
   const relays = new Map((project.relays ?? []).map((relay) => [relay.name, relay]));
-  warnOfCircles(project, logger);
+  warnOfCycles(project, logger);
   for (const problem of projectWarningsOf(project)) {
     logger.warn("a machine may be misconfigured", { problem });
   }
@@ -91,8 +91,8 @@ export function createEngineParts(options: EnginePartsOptions): EngineParts {
   };
 }
 
-/** A warning only: guards may end what the charts do not, and the limit on causation depth ends the rest. */
-function warnOfCircles(project: Project, logger: Logger): void {
+/** Only a warning: guards may break a cycle in the charts, and the causation depth limit stops any other. */
+function warnOfCycles(project: Project, logger: Logger): void {
   for (const { links } of choreographyOfProject(project).cycles.filter(
     (cycle) => cycle.isEndless,
   )) {

@@ -12,7 +12,7 @@ import { createTestDatabase, type TestDatabase } from "../testing/fixtures/test-
 import { eventually, publish, startTestEngine } from "../testing/fixtures/test-engine.ts";
 import type { Engine } from "./engine.ts";
 
-/** What the services of the test's shop were asked to do, and whether they can. */
+/** The calls that the test's services received, and switches that make them fail. */
 const shop = {
   calls: [] as string[],
   cardIsDown: false,
@@ -159,7 +159,7 @@ const run = async (letterId: string, real: boolean, reason?: string) => {
 };
 
 describe("the engine over Postgres", () => {
-  it("walks a saga to its end, with one history row a step", async () => {
+  it("runs a saga to completion, with one history row per step", async () => {
     await publish(database.pool, "commands", "xsm.fulfil.START", "o-1", { sku: "a" });
 
     const done = await instanceIn("fulfil", "o-1", ["completed"]);
@@ -175,7 +175,7 @@ describe("the engine over Postgres", () => {
     ]);
   });
 
-  it("undoes finished steps in reverse when a later one fails [SAG-15]", async () => {
+  it("compensates finished steps in reverse when a later one fails [SAG-15]", async () => {
     shop.shipFails = true;
     await publish(database.pool, "commands", "xsm.fulfil.START", "o-2");
 
@@ -191,7 +191,7 @@ describe("the engine over Postgres", () => {
     ]);
   });
 
-  it("answers a redelivery without running anything again [INB-01]", async () => {
+  it("ignores a redelivery without rerunning anything [INB-01]", async () => {
     const first = await publish(database.pool, "commands", "xsm.fulfil.START", "o-3");
     await instanceIn("fulfil", "o-3", ["completed"]);
     await publish(database.pool, "commands", "xsm.fulfil.START", "o-3", {}, { id: first.id });
@@ -202,7 +202,7 @@ describe("the engine over Postgres", () => {
     expect(await letters("o-3")).toEqual([]);
   });
 
-  it("leaves letters for unknown types, reused ids, finished instances and forged engine events [DSP-13][DSP-15][DSP-16][SAG-28]", async () => {
+  it("dead-letters unknown types, reused ids, events for finished instances and forged engine events [DSP-13] [DSP-15] [DSP-16] [SAG-28]", async () => {
     const first = await publish(database.pool, "commands", "pay", "o-4", { total: 1 });
     await instanceIn("payment", "o-4", ["captured"]);
     await publish(database.pool, "commands", "pay", "o-4", { total: 2 }, { id: first.id });
@@ -217,7 +217,7 @@ describe("the engine over Postgres", () => {
     );
   });
 
-  it("hands a published event to the machine that a route names, with its causation", async () => {
+  it("delivers a published event to the routed machine, with its causation", async () => {
     const command = await publish(database.pool, "commands", "pay", "o-5", { total: 7 });
     const ledger = await eventually("the ledger of o-5", async () =>
       findInstance(fromPg(database.pool), "ledger", "o-5"),
@@ -230,7 +230,7 @@ describe("the engine over Postgres", () => {
     expect(rows).toMatchObject([{ causation_id: command.id, envelope: { data: { total: 7 } } }]);
   });
 
-  it("tries a throwing step again, then leaves one letter, and a replay of it fails again [DSP-11][RPL-05]", async () => {
+  it("retries a throwing step, then writes one dead letter, whose replay fails again [DSP-11] [RPL-05]", async () => {
     await publish(database.pool, "commands", "spoil", "o-6");
 
     const letter = await letterOf("o-6");
@@ -242,7 +242,7 @@ describe("the engine over Postgres", () => {
     expect(await letterOf("o-6")).toMatchObject({ id: letter.id, occurrences: 2, attempts: 1 });
   });
 
-  it("replays a service call that gave up, once it is back, to the end of the story", async () => {
+  it("replays a dead-lettered service call after the service recovers, and the instance completes", async () => {
     shop.cardIsDown = true;
     await publish(database.pool, "commands", "pay", "o-7", {
       total: 5,
@@ -282,7 +282,7 @@ describe("the engine over Postgres", () => {
   });
 });
 
-describe("machines that feed each other in a circle", () => {
+describe("machines that trigger each other in a cycle", () => {
   const echo = (id: string, says: string) => ({
     chart: {
       id,
@@ -292,8 +292,8 @@ describe("machines that feed each other in a circle", () => {
     logic: {},
   });
 
-  it("are stopped by a letter once the chain is too long", async () => {
-    const circle = defineProject({
+  it("are stopped by a dead letter once the causation chain is too long", async () => {
+    const cycle = defineProject({
       name: "circle",
       topics: ["echoes", { name: "events", onUnknown: "ignore" }],
       causationDepthMax: 12,
@@ -306,7 +306,7 @@ describe("machines that feed each other in a circle", () => {
         { topic: "echoes", type: "ping.said", machine: "pong", event: "HEARD" },
       ],
     });
-    const other = await startTestEngine(database, circle);
+    const other = await startTestEngine(database, cycle);
     try {
       await publish(database.pool, "echoes", "ping.said", "c-1");
       expect(await letterOf("c-1")).toMatchObject({
@@ -319,7 +319,7 @@ describe("machines that feed each other in a circle", () => {
   });
 });
 
-/** Until no delivery waits and no call is open. */
+/** Wait until no delivery or call is pending. */
 const drained = () =>
   eventually("the queue to be empty", async () => {
     const { rows } = await database.pool.query(

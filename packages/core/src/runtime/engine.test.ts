@@ -33,8 +33,8 @@ const project = defineProject({
   routes: [{ topic: "commands", type: "xsm.fulfil.START", machine: "fulfil" }],
 });
 
-describe("the worker's loop over stores in memory", () => {
-  it("leaves, and runs nothing, if it cannot be started", async () => {
+describe("the worker's loop over in-memory stores", () => {
+  it("deregisters and runs nothing if it fails to start", async () => {
     const db = createMemoryDatabase();
     const charts = registerProject(db, project);
     const worker = { project: "shop", workerId: "w", leaseMs: 10_000, effectLeaseMs: 15_000 };
@@ -68,15 +68,15 @@ describe("the worker's loop over stores in memory", () => {
     expect(hasLeft).toBe(true);
   });
 
-  it("leaves only once it takes no shards any more", async () => {
+  it("deregisters only after it has stopped acquiring shards", async () => {
     const db = createMemoryDatabase();
     const charts = registerProject(db, project);
     const worker = { project: "shop", workerId: "w", leaseMs: 10_000, effectLeaseMs: 15_000 };
     const stores = memoryEngineStores(db, worker);
-    let looks = 0;
-    let look: () => void = () => undefined;
+    let balances = 0;
+    let onBalance: () => void = () => undefined;
     const looking = new Promise<void>((resolve) => {
-      look = resolve;
+      onBalance = resolve;
     });
     let go: () => void = () => undefined;
     const mayGo = new Promise<void>((resolve) => {
@@ -90,9 +90,9 @@ describe("the worker's loop over stores in memory", () => {
         workers: {
           ...stores.workers,
           async balance(request) {
-            looks += 1;
-            if (looks > 1) {
-              look();
+            balances += 1;
+            if (balances > 1) {
+              onBalance();
               await mayGo;
             }
             return stores.workers.balance(request);
@@ -115,7 +115,7 @@ describe("the worker's loop over stores in memory", () => {
     expect(db.shards.rows().filter(({ owner }) => owner !== undefined)).toEqual([]);
   });
 
-  it("does not look for new work after a step that publishes for nobody here", async () => {
+  it("does not read again after a step whose events have no consumer", async () => {
     const db = createMemoryDatabase();
     const charts = registerProject(db, project);
     const worker = { project: "shop", workerId: "w", leaseMs: 10_000, effectLeaseMs: 15_000 };
@@ -158,7 +158,7 @@ describe("the worker's loop over stores in memory", () => {
     await engine.stop();
   });
 
-  it("is woken by what is published, runs sagas to their end, and leaves nothing behind", async () => {
+  it("is woken by publications, runs sagas to completion, and leaves no pending work or leases", async () => {
     const db = createMemoryDatabase();
     const charts = registerProject(db, project);
     const worker = { project: "shop", workerId: "w", leaseMs: 10_000, effectLeaseMs: 15_000 };

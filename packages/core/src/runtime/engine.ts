@@ -35,7 +35,7 @@ import { watchStore } from "./store-watch.ts";
 import { upkeepTasks } from "./upkeep.ts";
 import { createRegistration } from "./worker-registration.ts";
 
-/** How often the engine looks after itself. */
+/** The intervals of the engine's periodic tasks, and the lease duration of service calls. */
 export interface EngineTimings {
   readonly balanceMs: number;
   readonly effectLeaseMs: number;
@@ -43,7 +43,7 @@ export interface EngineTimings {
   readonly upkeepMs: number;
 }
 
-/** How often and how long where a worker is told nothing: leases of calls last 15 s, shards are shared out anew every 2.5 s. */
+/** The default timings: call leases last 15 s, and shards are rebalanced every 2.5 s. */
 export const DEFAULT_TIMINGS: EngineTimings = {
   balanceMs: 2_500,
   effectLeaseMs: 15_000,
@@ -57,21 +57,24 @@ const DEFAULT_STALL_MS = 30_000;
 const RELEASE_MS = 3_000;
 
 export const DEFAULT_EFFECT_CONCURRENCY = 256;
-/** Polling interval of a running job, for its rate limit and for retried service calls that end. */
-const JOB_LOOK_MS = 50;
-/** Time for the server to end what it was told by a session that broke, before its calls are looked for. */
-const DOUBT_WAIT_MS = 500;
+/** Polling interval of a running job, needed for its rate limit and to notice that retried service calls have ended. */
+const JOB_POLL_MS = 50;
+/**
+ * After a connection breaks during a commit, wait this long for the server to commit or roll back before searching for
+ * the calls that it leased.
+ */
+const LOST_CALL_SEARCH_DELAY_MS = 500;
 
 export interface EngineOptions {
   readonly project: Project;
   /** The registered current versions of the project's charts. */
   readonly charts: readonly ChartRecord[];
   readonly stores: EngineStores;
-  /** For projects with feeds. */
+  /** Required if the project has feeds. */
   readonly feeds?: FeedStores;
-  /** What is over and how long it is kept; undefined: everything is kept for ever. */
+  /** How long finished data is kept. If undefined, nothing is deleted. */
   readonly retention?: EngineRetention;
-  /** Undefined: originals of dead letters are not kept. */
+  /** If undefined, the originals of dead letters are not kept. */
   readonly keys: SealKeyRing | undefined;
   readonly logger: Logger;
   readonly host: string;
@@ -86,11 +89,11 @@ export interface EngineOptions {
   readonly onResult?: (result: BatchResult) => void;
 }
 
-/** One worker's engine: dispatcher, effects, timers, feeds and operators' commands of one project. */
+/** One worker's engine, which runs a project's dispatcher, effects, timers, feeds and operator commands. */
 export interface Engine {
-  /** @throws whatever keeps it from running; then it is stopped, and cannot be started again */
+  /** @throws any error that prevents it from running. The engine is then stopped and cannot be restarted. */
   start(): Promise<void>;
-  /** Finish what is held within the deadline, hand back the rest. May be repeated. */
+  /** Finish in-flight work within the deadline, and release the rest. Idempotent. */
   stop(deadlineMs?: number): Promise<void>;
   counts(): { readonly held: number; readonly busy: number; readonly shards: number };
 }
@@ -105,10 +108,10 @@ export interface MonitoredEngine extends Engine {
 export const DEFAULT_STOP_MS = 10_000;
 
 /**
- * Put an engine together.
+ * Create a worker's engine.
  *
- * @throws {InvalidChartError} if a chart does not fit its logic
- * @throws {InvalidConfigError} if the project has feeds and the stores lack what they need
+ * @throws {InvalidChartError} if a chart does not match its logic
+ * @throws {InvalidConfigError} if the project has feeds but no feed stores are passed
  */
 export function createEngine(options: EngineOptions): MonitoredEngine {
   const { logger, stallMs = DEFAULT_STALL_MS } = options;
@@ -116,7 +119,7 @@ export function createEngine(options: EngineOptions): MonitoredEngine {
   const feeds = createEngineFeeds(options);
   const watch = watchStore(options.stores.lanes, options.stores.name ?? "store", logger);
   const lost = createLostCalls({ ...options.stores, lanes: watch.lanes }, () =>
-    claims.runIn(DOUBT_WAIT_MS),
+    claims.runIn(LOST_CALL_SEARCH_DELAY_MS),
   );
   const { clock, stores: timed } = followStoreClock(lost.stores, options.clock);
   const stores = announceLetters(options.project, timed, clock);
@@ -188,7 +191,8 @@ export function createEngine(options: EngineOptions): MonitoredEngine {
     await effects.releaseCallbacksOutside(shards.held());
   };
   const claimEffects = async (): Promise<void> => {
-    // After an outage our own leases may have run out: what we hold is not to be claimed by us again.
+    // After an outage our own leases may have expired. Renew them first, so that we do not claim our own running calls
+    // again.
     if (performance.now() - renewedAtMs > timings.effectLeaseMs / 2) await renewEffects();
     effects.start(await lost.find([...effects.heldIds(), ...dispatcher.heldEffectIds()]));
     const held = shards.held();
@@ -240,7 +244,7 @@ export function createEngine(options: EngineOptions): MonitoredEngine {
     timings.claimMs,
     async () => {
       const runner = { heldShards: () => shards.held(), run: commands.run };
-      if ((await advanceJobs(stores.jobs, runner)).some(hasMoved)) jobs.runIn(JOB_LOOK_MS);
+      if ((await advanceJobs(stores.jobs, runner)).some(hasMoved)) jobs.runIn(JOB_POLL_MS);
     },
     logger,
     "bulk replays could not be polled",
@@ -265,16 +269,16 @@ export function createEngine(options: EngineOptions): MonitoredEngine {
     const balanced = balances.stop();
     const quiet = Promise.all(repeated.map((task) => task.stop()));
     await bounded(listening?.close());
-    const intakesStopped = intakes.stop(); // what it recorded meanwhile waits for another worker
+    const intakesStopped = intakes.stop(); // events stored meanwhile are left to another worker
     const feedsStopped = feeds.stop(deadline.leftMs());
     await Promise.race([dispatcher.drain(), deadline.reached]);
-    await Promise.race([balanced, deadline.reached]); // one under way would take shards again
-    // From here on others may take over: calls that still run end under their own leases.
+    await Promise.race([balanced, deadline.reached]); // a rebalance in flight could acquire shards again
+    // From here on, other workers may take over. Calls that are still running finish under their own leases.
     await bounded(leave(stores, logger));
     await bounded(effects.stop(deadline.leftMs()));
     await Promise.race([dispatcher.settled(), deadline.reached]);
     dispatcher.close();
-    await bounded(effects.stop(0)); // what the last results asked for is handed on, too
+    await bounded(effects.stop(0)); // also release the calls that the last results created
     await Promise.race([sinks.settled(), deadline.reached]);
     await bounded(feedsStopped);
     await Promise.race([intakesStopped, deadline.reached]);
@@ -297,7 +301,7 @@ export function createEngine(options: EngineOptions): MonitoredEngine {
         jobs.runIn(0);
       },
       (backendPid) => {
-        feeds.hint(); // whatever was announced while nobody listened
+        feeds.hint(); // notifications may have been missed while disconnected
         registration.reportSession(backendPid);
       },
     );
@@ -316,7 +320,7 @@ export function createEngine(options: EngineOptions): MonitoredEngine {
       try {
         await begin();
       } catch (error) {
-        await end(0); // nothing of it may run on by itself
+        await end(0); // leave no background task running
         throw error;
       }
     },

@@ -4,7 +4,7 @@ import { SagascopeError } from "../kernel/errors.ts";
 export class NotQuietError extends SagascopeError {
   readonly code = "NOT_QUIET";
   readonly fault = "caller";
-  /** Rounds that were run. */
+  /** The number of rounds that ran. */
   readonly rounds: number;
 
   constructor(rounds: number) {

@@ -10,13 +10,16 @@ import { FAULT_STORIES } from "../testing/fixtures/faults/fault-stories.ts";
 import { IS_SOAK } from "../testing/fixtures/soak.ts";
 import type { SubjectStory } from "../testing/fixtures/subject-story.ts";
 
-/** Two hundred runs in all, each of some hundred statements: minutes only where a machine is very busy. */
+/** About 200 runs of a few hundred statements each, which takes minutes only on a very busy machine. */
 const STORY_TIMEOUT_MS = 600_000;
 
 const WRITES = writesOfEngineStores();
 const failedWrites = new Set<string>();
 const pointsOf = faultPointChooser();
-/** A quick run fails each statement in the first story that sends it; a soak run in every kind of transaction that has it. */
+/**
+ * A quick run fails each statement in the first story that sends it. A soak run fails it in every kind of transaction
+ * that contains it.
+ */
 const tried = new Set<string>();
 const isNew = ({ fault, text }: FaultPoint) => !tried.has(fault + text) && tried.add(fault + text);
 let scene: FaultScene;
@@ -25,7 +28,7 @@ beforeAll(async () => {
 });
 afterAll(() => scene.close());
 
-/** Who is not told that an event was taken hands it in again: recorded twice, and handled once. */
+/** A producer that gets no acknowledgement sends the event again, so it is stored twice but handled once. */
 const withoutSecondArrivals = ({ events, ...story }: SubjectStory) => {
   const texts = events.map((event) => JSON.stringify(event));
   const isFirst = (event: SubjectStory["events"][number], at: number) =>
@@ -38,10 +41,10 @@ const offersOf = ({ calls }: FaultTelling) => calls.filter((call) => call === "c
 
 describe.each(Object.entries(FAULT_STORIES))("the story of %s", (name, story) => {
   it(
-    "is told the same, whichever of its statements fails, and its services are called as often [DSP-09][OBX-13]",
+    "has the same outcome and service calls whichever of its statements fails [DSP-09] [OBX-13]",
     async () => {
-      const hero = name.replaceAll(/[^a-z]+/g, "-");
-      const undisturbed = await scene.tell(hero, story);
+      const subjectPrefix = name.replaceAll(/[^a-z]+/g, "-");
+      const undisturbed = await scene.tell(subjectPrefix, story);
       expect(undisturbed.stored.deliveries).toEqual([]);
       const points = pointsOf(undisturbed.sent);
       expect(points).not.toEqual([]);
@@ -55,14 +58,17 @@ describe.each(Object.entries(FAULT_STORIES))("the story of %s", (name, story) =>
         if (!IS_SOAK && !sample.has(point) && isCovered()) break;
         const { n, fault, text } = point;
         const what = `${fault}: ${n}. ${text}`;
-        const told = await scene.tell(`${hero}.${fault.slice(0, 1)}.${n}`, story, { n, fault });
+        const told = await scene.tell(`${subjectPrefix}.${fault.slice(0, 1)}.${n}`, story, {
+          n,
+          fault,
+        });
         expect(told.failed, what).toBeDefined();
         failedWrites.add(told.failed?.operation ?? "");
         expect(withoutSecondArrivals(told.stored), what).toEqual(
           withoutSecondArrivals(undisturbed.stored),
         );
         expect(withoutOffers(told), what).toEqual(withoutOffers(undisturbed));
-        // A relay offers again what it may have offered: at least once is all it promises.
+        // A relay guarantees only at-least-once delivery, so it may send an event again.
         expect(offersOf(told), what).toBeGreaterThanOrEqual(offersOf(undisturbed));
       }
     },
@@ -70,7 +76,7 @@ describe.each(Object.entries(FAULT_STORIES))("the story of %s", (name, story) =>
   );
 });
 
-it("leaves no write that the stores of an engine can send unfailed, but for those of which it is said why [DSP-09][OBX-13]", () => {
+it("has failed every write that the engine's stores can send, except the documented exemptions [DSP-09] [OBX-13]", () => {
   const unfailed = WRITES.filter((name) => !failedWrites.has(name));
   expect(unfailed).toEqual(Object.keys(NEVER_FAILED).sort());
 });

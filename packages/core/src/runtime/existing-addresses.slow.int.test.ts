@@ -45,7 +45,7 @@ const EVENT = encodeEnvelope(
   createEnvelope({ type: "order.placed", subject: "order 4.2", data: {} }),
 );
 
-/** Sends plain JSON from one existing address to another, after refusing to start with a missing one of either. */
+/** Forwards plain JSON between two existing addresses, after checking that startup fails if either is missing. */
 async function forward(broker: Broker, from: BrokerAddress, to: BrokerAddress) {
   const topic = uniqueName();
   const decode = decodeJson({

@@ -28,7 +28,7 @@ const letter: LetterRecord = {
   redactedEnvelope: { id: "1", source: "/payments" },
 };
 
-/** What a feed's letter makes the store be asked for. */
+/** The event identity that replaying a feed's dead letter looks up in the store. */
 async function askedFor(given: LetterRecord): Promise<unknown> {
   let asked: unknown;
   const findRecord: FeedSource["findRecord"] = async (_topic, envelope) => {
@@ -49,11 +49,11 @@ async function askedFor(given: LetterRecord): Promise<unknown> {
   return asked;
 }
 
-it("the event of a feed's letter is found by id and source, since another source may use the same id", async () => {
+it("the event of a feed's dead letter is found by id and source, since another source may use the same id", async () => {
   expect(await askedFor(letter)).toEqual({ id: "1", source: "/payments" });
 });
 
-it("the event of a feed's letter is found by its id where its source was masked or is not known", async () => {
+it("the event of a feed's dead letter is found by id alone if its source is masked or unknown", async () => {
   const byId = { id: "1", source: undefined };
   expect(await askedFor({ ...letter, redactedPaths: ["/source"] })).toEqual(byId);
   expect(await askedFor({ ...letter, redactedEnvelope: "no JSON" })).toEqual(byId);

@@ -10,14 +10,17 @@ import type { LetterRecord } from "../ports/records.ts";
 import { feedSettingsOf } from "../projects/feed-settings.ts";
 import { findIntakeReplay, type IntakeReplayParts } from "./intake-replay.ts";
 
-/** What far sides are reached with. */
+/** The dependencies needed to reach replay destinations. */
 export interface FarSideParts extends IntakeReplayParts {
   readonly lanes: Pick<LaneStore, "findEnvelope">;
   readonly feeds: FeedStores | undefined;
   readonly timers: Timers;
 }
 
-/** {@link FarSides} of a project, by its own functions and sinks: what runs in production is what a replay runs. */
+/**
+ * A project's replay destinations. They use the project's own relay functions and sinks, so a replay runs the
+ * production code.
+ */
 export function createFarSides(parts: FarSideParts): FarSides {
   return {
     async find(letter) {
@@ -76,14 +79,14 @@ async function findFeed(parts: FarSideParts, letter: LetterRecord): Promise<FarS
   };
 }
 
-/** Undefined where it was masked, too: as part of an address it may have held a secret. */
+/** Also undefined if the source was masked, since it may be a URL that contained a secret. */
 function sourceOf({ redactedEnvelope, redactedPaths }: LetterRecord): string | undefined {
   if (redactedPaths.includes("/source")) return undefined;
   const { source } = (redactedEnvelope ?? {}) as { readonly source?: unknown };
   return typeof source === "string" ? source : undefined;
 }
 
-/** The sealed bytes, or those of the event, which is kept as long as its letter is open. */
+/** The sealed original, or else the stored event, which is retained while its dead letter is open. */
 async function originalOf(
   { lanes, keys }: FarSideParts,
   letter: LetterRecord,
@@ -92,7 +95,7 @@ async function originalOf(
     try {
       return unseal(keys, letter.sealed, letter.id).toString("utf8");
     } catch {
-      // sealed under a key that is gone: the event may still be there
+      // Sealed with a key that is no longer available. Fall back to the stored event.
     }
   }
   return letter.envelopeId === undefined

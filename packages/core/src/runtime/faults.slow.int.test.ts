@@ -8,7 +8,7 @@ import { createTestDatabase, type TestDatabase } from "../testing/fixtures/test-
 import { eventually, publish, startTestEngine } from "../testing/fixtures/test-engine.ts";
 import type { Engine } from "./engine.ts";
 
-/** Who waits for a lease to end waits in vain. */
+/** A lease this long makes the test time out if anything waits for it to expire. */
 const HOUR_MS = 3_600_000;
 
 const calls: string[] = [];
@@ -67,7 +67,7 @@ const project = defineProject({
 
 let database: TestDatabase;
 let engine: Engine;
-let found = 0; // commits that turned out to be written, although their answer was lost
+let found = 0; // commits found to have succeeded although their response was lost
 const faulty = makeFaultyPools("transactions");
 
 beforeAll(async () => {
@@ -85,7 +85,7 @@ afterAll(async () => {
   await database.drop();
 });
 
-/** Send one parcel and wait until nothing is left to do for it. */
+/** Send one parcel and wait until all of its work is done. */
 async function sendParcel(subject: string) {
   await publish(database.pool, "commands", "xsm.parcel.START", subject);
   await eventually(`${subject} to arrive`, async () => {
@@ -100,7 +100,7 @@ async function sendParcel(subject: string) {
 }
 
 describe.each<StatementFault>(["refused", "answer lost"])("a statement that is %s", (fault) => {
-  it("leaves what an undisturbed run leaves, whichever statement of a commit it is [DSP-09][OBX-13]", async () => {
+  it("leaves the same state as an undisturbed run, whichever statement of a commit it is [DSP-09] [OBX-13]", async () => {
     faulty.begin();
     const undisturbed = await sendParcel(`undisturbed, ${fault}`);
     const statements = faulty.sent().map(({ text }) => text);
@@ -114,15 +114,15 @@ describe.each<StatementFault>(["refused", "answer lost"])("a statement that is %
       expect(await sendParcel(subject), subject).toEqual(undisturbed);
       expect(faulty.failed()?.text, subject).toBe(text);
       expect(calls.filter((called) => called === subject)).toHaveLength(1);
-      // What was written all the same is tried once more; that must not be counted to the next run.
+      // The engine retries a commit that did succeed. Wait for that, so that it is not counted in the next run.
       if (fault === "refused") continue;
       await eventually("the engine to see that it was written", async () => found > foundBefore);
     }
   });
 });
 
-describe("a call that answers after its state was left", () => {
-  it("is kept on its row and moves nothing [SAG-19][LIM-07]", async () => {
+describe("a call that returns after its state was exited", () => {
+  it("is recorded on its row and does not step the instance [SAG-19] [LIM-07]", async () => {
     await publish(database.pool, "commands", "wait", "o-1");
     await eventually("patience to end", async () => {
       const { rows } = await database.pool.query(

@@ -12,7 +12,7 @@ import { createTestDatabase, type TestDatabase } from "../testing/fixtures/test-
 import { eventually, publish, startTestEngine } from "../testing/fixtures/test-engine.ts";
 import { createEngine, type Engine } from "./engine.ts";
 
-/** Far longer than any test: whatever is handed on was hinted at. */
+/** Far longer than any test, so every delivery is triggered by a notification. */
 const NEVER_MS = 600_000;
 
 let database: TestDatabase;
@@ -62,7 +62,7 @@ const project = (feed: Partial<FeedDefinition> = {}) =>
   });
 
 describe("an engine with feeds", () => {
-  it("hands on what its machines publish, told by the commit and not by polling [EXA-15][RLY-28]", async () => {
+  it("delivers its machines' events on the commit's notification, without polling [EXA-15] [RLY-28]", async () => {
     engine = await startTestEngine(database, project());
     await publish(database.pool, "commands", "place", "o-1");
     await publish(database.pool, "commands", "place", "o-2");
@@ -78,14 +78,14 @@ describe("an engine with feeds", () => {
       ]);
   });
 
-  it("gives its feeds to the next worker when it stops", async () => {
+  it("releases its feeds for the next worker when it stops", async () => {
     engine = await startTestEngine(database, project());
     await engine.stop();
     const [feed] = await listFeeds(fromPgPool(database.pool));
     expect(feed?.leader).toBeNull();
   });
 
-  it("hands history on again once its feed is moved back, without a restart [RPL-10]", async () => {
+  it("redelivers history after its feed is moved back, without a restart [RPL-10]", async () => {
     engine = await startTestEngine(database, project());
     await eventually("the engine to lead", async () => {
       const [feed] = await listFeeds(fromPgPool(database.pool));
@@ -100,9 +100,9 @@ describe("an engine with feeds", () => {
     expect([...seen].sort()).toEqual(["o-1", "o-2"]);
   });
 
-  it("leaves dead letters that say the feed gave up, and each is handed on again by itself", async () => {
+  it("writes dead letters attributed to the feed, each of which can be replayed separately", async () => {
     let isRefusing = true;
-    const handed: string[] = [];
+    const delivered: string[] = [];
     const refusing = {
       name: "picky",
       retryMinMs: 10,
@@ -110,7 +110,7 @@ describe("an engine with feeds", () => {
       onPoison: { kind: "dead_letter" as const, afterFailures: 2 },
       sink: async (batch: readonly FeedRecord[]) => {
         if (isRefusing) throw new Error("schema 17 is not known here");
-        handed.push(...batch.map(({ id, position }) => `${position} ${id}`));
+        delivered.push(...batch.map(({ id, position }) => `${position} ${id}`));
       },
     };
     engine = await startTestEngine(database, project(refusing));
@@ -133,18 +133,18 @@ describe("an engine with feeds", () => {
     };
     isRefusing = false;
     expect(await ask({})).toMatchObject({ status: "done", result: { outcome: "processed" } });
-    expect(handed).toEqual([]);
+    expect(delivered).toEqual([]);
     const real = await ask({ dryRun: false, reason: "the schema is there now" });
     expect(real).toMatchObject({ status: "done", result: { outcome: "processed" } });
 
-    expect(handed).toHaveLength(1);
+    expect(delivered).toHaveLength(1);
     const { rows } = await database.pool.query(
       "SELECT resolution FROM sagascope.dead_letter ORDER BY subject",
     );
     expect(rows).toEqual([{ resolution: "replayed" }, { resolution: null }]);
   });
 
-  it("is refused without stores for them", () => {
+  it("cannot be created without feed stores", () => {
     const options = {
       project: project(),
       charts: [],

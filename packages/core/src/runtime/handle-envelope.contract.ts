@@ -17,7 +17,7 @@ import { createOnceRunner, type OnceRunnerOptions } from "./run-once.ts";
 
 const KEYS = parseSealKeys(`k1:${generateSealKey()}`);
 
-/** `list` notes numbers and throws at 13; `asker` calls a service. */
+/** `list` records numbers and throws on 13; `asker` calls a service. */
 function handleProject() {
   const broken = new Set([13]);
   const calls: string[] = [];
@@ -71,7 +71,7 @@ function handleProject() {
 const note = (n: number, fields = {}) =>
   createEnvelope({ type: "note", source: "/test", subject: "k", data: { n }, ...fields });
 
-/** What `handle` promises, over whatever stores. Call it inside a `describe` named after the implementation. */
+/** The contract of `handle` for any stores. Call it inside a `describe` named after the implementation. */
 export function handleContract({ makeStores }: EngineContractOptions): void {
   const open = async () => {
     const { project, broken, calls } = handleProject();
@@ -104,7 +104,7 @@ export function handleContract({ makeStores }: EngineContractOptions): void {
     (await inspect.letters()).map(({ reason }) => reason);
 
   describe("handling one envelope", () => {
-    it("answers with what came of it, once its work is done [DSP-04]", async () => {
+    it("returns the outcome once its work is done [DSP-04]", async () => {
       const { under, calls, join } = await open();
       const { runner } = await join("a");
       const first = note(1);
@@ -128,7 +128,7 @@ export function handleContract({ makeStores }: EngineContractOptions): void {
       await under.close();
     });
 
-    it("does not throw at what is no envelope: it is a dead letter [DSP-04]", async () => {
+    it("dead-letters input that is not an envelope instead of throwing [DSP-04]", async () => {
       const { under, join } = await open();
       const { runner } = await join("a");
       for (const text of ["", "{", "[]", '{"specversion":"1.0"}']) {
@@ -143,7 +143,7 @@ export function handleContract({ makeStores }: EngineContractOptions): void {
       await under.close();
     });
 
-    it("handles first what came before it for its subject", async () => {
+    it("handles its subject's earlier events first", async () => {
       const { under, join } = await open();
       const { runner } = await join("a");
       await under.publish("commands", [note(1), note(2)]);
@@ -152,7 +152,7 @@ export function handleContract({ makeStores }: EngineContractOptions): void {
       await under.close();
     });
 
-    it("says that it waits where something before it is tried again first, and passes nobody", async () => {
+    it("returns waiting, and does not overtake an earlier event that is being retried", async () => {
       const { under, broken, join } = await open();
       const { runner, leave } = await join("a");
       expect(await runner.handle(note(13))).toBe("retry");
@@ -162,7 +162,7 @@ export function handleContract({ makeStores }: EngineContractOptions): void {
 
       broken.clear();
       await leave();
-      await under.passTime(CONTRACT_LEASE_MS); // more than the wait before the next try
+      await under.passTime(CONTRACT_LEASE_MS); // longer than the retry backoff
       const next = await join("b");
       expect(await next.runner.runOnce()).toMatchObject({ processed: 2 });
       expect(await seenIn(under)).toEqual([13, 2]);
@@ -172,13 +172,13 @@ export function handleContract({ makeStores }: EngineContractOptions): void {
     it("leaves a lane that another worker holds to that worker", async () => {
       const { under, join } = await open();
       const holder = await join("holder");
-      await holder.runner.runOnce(); // it takes every lane that there is
+      await holder.runner.runOnce(); // it leases all shards
       const { runner } = await join("guest");
       expect(await runner.handle(note(1))).toBe("waiting");
       expect(await under.inspect.instances()).toEqual([]);
       expect(await under.inspect.deliveries()).toHaveLength(1);
 
-      // The holder does it, or hands the lane over first: a guest is due a share.
+      // Either the holder processes it, or it first releases the shard as part of the guest's share.
       let processed = 0;
       for (const each of [holder.runner, runner, holder.runner, runner]) {
         processed += (await each.runOnce()).processed;
@@ -191,7 +191,7 @@ export function handleContract({ makeStores }: EngineContractOptions): void {
       await under.close();
     });
 
-    it("tells those that are handed in at once apart", async () => {
+    it("returns the right outcome for each of several concurrent calls", async () => {
       const { under, join } = await open();
       const { runner } = await join("a");
       const outcomes = await Promise.all([
@@ -205,7 +205,7 @@ export function handleContract({ makeStores }: EngineContractOptions): void {
       await under.close();
     });
 
-    it("throws where nothing could be recorded, and says that it waits where the stores went away later", async () => {
+    it("throws if the envelope cannot be stored, and returns waiting if the stores fail afterwards", async () => {
       const { under, join } = await open();
       let failing: "receive" | "balance" | undefined = "receive";
       const unless =

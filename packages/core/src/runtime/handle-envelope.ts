@@ -16,42 +16,42 @@ export interface HandleParts {
   readonly stores: Pick<EngineStores, "intake" | "lanes">;
   readonly capture: LetterCapture;
   readonly clock: Clock;
-  /** One round; nothing else may run between what is recorded and it. */
+  /** Runs one round. Nothing else may run between storing the envelope and this round. */
   readonly round: () => Promise<RunResult>;
 }
 
 /**
- * Record one envelope as received and do what is due. It takes its place in its lane like any other, so nothing is handled
- * before what came earlier, or behind the back of a worker that holds the lane.
+ * Store one envelope as received, and run the due work. The envelope is queued in its lane like any other, so it never
+ * overtakes earlier events or bypasses a worker that holds the lane.
  */
 export async function handleEnvelope(
   parts: HandleParts,
-  handed: Envelope | string,
+  input: Envelope | string,
   topic?: string,
 ): Promise<HandleOutcome> {
-  const decoded = typeof handed === "string" ? decodeForPlan(handed) : undefined;
-  if (decoded?.kind === "corrupt") return giveUp(parts, handed, topic, decoded.error);
-  const envelope = decoded?.envelope ?? (handed as Envelope);
+  const decoded = typeof input === "string" ? decodeForPlan(input) : undefined;
+  if (decoded?.kind === "corrupt") return deadLetterUnreadable(parts, input, topic, decoded.error);
+  const envelope = decoded?.envelope ?? (input as Envelope);
   const event = { topic: topic ?? topicFor(parts.project, envelope.type), envelope };
-  const text = typeof handed === "string" ? { text: handed } : {};
+  const text = typeof input === "string" ? { text: input } : {};
   let recorded: ReceivedCounts;
   try {
     recorded = await parts.stores.intake.receive([{ ...event, ...text }]);
   } catch (error) {
-    if (isAboutStore(error)) throw error;
-    return giveUp(parts, handed, event.topic, error);
+    if (isInfrastructureError(error)) throw error;
+    return deadLetterUnreadable(parts, input, event.topic, error);
   }
   const result = await runAfterRecording(parts);
   if (recorded.deliveries === 0) return "ignored";
   return (result && worstOutcome(result, envelope.id)) ?? "waiting";
 }
 
-/** The topic on which a route takes the type; else the project's first. */
+/** The topic of the first route for this type, or else the project's first topic. */
 export function topicFor({ routes, topics }: Project, type: string): string {
   return routes.find((route) => route.type === type)?.topic ?? topics[0]?.name ?? "";
 }
 
-/** @returns undefined if the stores went away meanwhile: what is recorded is handled once they are back */
+/** @returns undefined if the stores became unavailable. The stored envelope is handled once they recover. */
 async function runAfterRecording({ round }: HandleParts): Promise<RunResult | undefined> {
   try {
     return await round();
@@ -61,9 +61,9 @@ async function runAfterRecording({ round }: HandleParts): Promise<RunResult | un
   }
 }
 
-async function giveUp(
+async function deadLetterUnreadable(
   { project, stores, capture, clock }: HandleParts,
-  handed: Envelope | string,
+  input: Envelope | string,
   topic: string | undefined,
   error: unknown,
 ): Promise<HandleOutcome> {
@@ -74,17 +74,17 @@ async function giveUp(
       at: clock.now(),
       error,
       topic: topic ?? topicFor(project, ""),
-      bytes: typeof handed === "string" ? Buffer.byteLength(handed) : 0,
+      bytes: typeof input === "string" ? Buffer.byteLength(input) : 0,
     },
     capture,
   );
   const origin = { broker: "handle", from: bare.topic ?? "" };
   const sealed =
-    typeof handed === "string"
+    typeof input === "string"
       ? withSealedMessage(
           bare,
           origin,
-          rawMessageOf({ body: Buffer.from(handed), headers: {} }),
+          rawMessageOf({ body: Buffer.from(input), headers: {} }),
           capture,
         )
       : undefined;
@@ -94,6 +94,6 @@ async function giveUp(
   return "dead_lettered:corrupt";
 }
 
-function isAboutStore(error: unknown): boolean {
+function isInfrastructureError(error: unknown): boolean {
   return error instanceof SagascopeError && error.fault === "infrastructure";
 }

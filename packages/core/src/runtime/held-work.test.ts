@@ -12,11 +12,11 @@ import { registerProject } from "../stores/memory/projects/register-project.ts";
 import { eventually } from "../testing/fixtures/eventually.ts";
 import { createEngine } from "./engine.ts";
 
-/** More subjects wait for code that the worker lacks than it holds in memory. */
+/** More subjects waiting for missing code than the worker can buffer. */
 const HELD = Array.from({ length: 12 }, (_subject, n) => `held-${n}`);
 const LIMITS = { heldMax: 8, readMax: 4, sweepMs: 1 };
 
-/** A deployment of one project: its version of the machine runs with its own code only. */
+/** A deployment whose machine version runs only with its own code. */
 function deployment(version: string, relayed?: string[]): Project {
   const action = `note ${version}`;
   return defineProject({
@@ -85,7 +85,7 @@ const untilStepped = (db: MemoryDatabase, subject: string, revision: number) =>
     db.instances.rows().some((row) => row.subject === subject && row.revision === revision),
   );
 
-it("holds the events of a relay that only a newer project has, says so once, and does not fill up with them", async () => {
+it("holds events for a relay that only a newer revision has, logs that once, and does not fill its buffer with them", async () => {
   const db = createMemoryDatabase();
   const relayed: string[] = [];
   const warnings: unknown[] = [];
@@ -115,7 +115,7 @@ it("holds the events of a relay that only a newer project has, says so once, and
   expect(db.letters.rows()).toEqual([]);
 });
 
-it("does not fill up with events of instances whose version only another worker runs", async () => {
+it("does not fill its buffer with events for instances whose version only another worker runs", async () => {
   const db = createMemoryDatabase();
   const before = await start(db, deployment("before"), "before");
   send(db, "in", "go", HELD);

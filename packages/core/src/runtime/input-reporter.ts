@@ -4,7 +4,7 @@ import { systemTimers } from "../kernel/clock.ts";
 import { every, type Repeated } from "../kernel/every.ts";
 import type { Logger } from "../kernel/logger.ts";
 
-/** A report waits this long for its probes. A slower answer goes into the next one. */
+/** How long a report waits for its probes. A slower result goes into the next report. */
 const PROBE_WAIT_MS = 1_000;
 
 /** Store the status of all inputs with one statement per interval. A healthy input is probed for every second report. */

@@ -70,7 +70,7 @@ describe.skipIf(await isServerMissing(TEST_RABBITMQ_URL))("the stored status on 
     expect((await becomes("no-worker")).lastSuccessAt).toEqual((await times()).read_at);
   });
 
-  it("notices a connection that hangs silently, and its recovery", async (context) => {
+  it("detects a silently hanging connection, and its recovery", async (context) => {
     const { service, faults, proxy, url, ops, becomes } = await scene(context);
     const adapter = rabbitMqDeadLetters({ url, queue: service.dlq, timeoutMs: 2_000 });
     await ops.start({ adapter }, QUICK);
@@ -82,7 +82,7 @@ describe.skipIf(await isServerMissing(TEST_RABBITMQ_URL))("the stored status on 
     context.expect((await becomes("reading")).lastError).not.toBeNull();
   });
 
-  it("names a rejected password without showing it", async (context) => {
+  it("reports a rejected password without showing it", async (context) => {
     const { service, url, ops, becomes, times } = await scene(context);
     const wrong = Object.assign(new URL(url), { username: "guest", password: "rotated-secret" });
     await ops.start({ url: wrong.href, queue: service.dlq }, QUICK);
@@ -92,7 +92,7 @@ describe.skipIf(await isServerMissing(TEST_RABBITMQ_URL))("the stored status on 
     context.expect(await times()).toMatchObject({ read_at: null, caught_up_at: null });
   });
 
-  it("shows a paused source's depth, which is no backlog", async (context) => {
+  it("shows a paused source's depth, but not as a backlog", async (context) => {
     const { service, ops, status } = await scene(context);
     await service.publish(Buffer.from("{}"));
     await service.consume("fail");
@@ -112,7 +112,7 @@ describe.skipIf(await isServerMissing(TEST_RABBITMQ_URL))("the stored status on 
     await becomes("reading");
   });
 
-  it("names every missing queue at the start, and what to do about it", async (context) => {
+  it("names every missing queue at startup, with a remedy", async (context) => {
     const { service, ops } = await scene(context);
     const [url, typo, pattern] = [TEST_RABBITMQ_URL, `${service.dlq}x`, `${service.origin}.*`];
     const deadLetterSources = [

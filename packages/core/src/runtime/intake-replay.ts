@@ -13,7 +13,6 @@ import type { LetterRecord } from "../ports/records.ts";
 import type { Project } from "../projects/define-project.ts";
 import { fromName, intakeTopic } from "../projects/intake.ts";
 
-/** What the replay of an intake's dead letter needs. */
 export interface IntakeReplayParts {
   readonly project: Project;
   readonly intake: IntakeStore;

@@ -86,7 +86,7 @@ interface Sent {
   readonly fails?: true;
 }
 
-/** Store the events, then have a new worker handle them. */
+/** Store the events, then start a worker and wait until it has handled them. */
 async function drain(subject: string, events: readonly Sent[]): Promise<void> {
   const envelopes = events.map(({ type = "ENTRY", ...data }) =>
     createEnvelope({ id: `${subject}-${data.n}`, type, subject, source: "/test", data }),
@@ -103,7 +103,7 @@ async function drain(subject: string, events: readonly Sent[]): Promise<void> {
   );
 }
 
-/** The entries after each step, after checking that the instance has those of the last. */
+/** The entries after each step. Also checks that the instance matches the last step. */
 async function entriesByStep(machineId: string, subject: string): Promise<number[][]> {
   const steps = await listHistory(fromPgPool(database.pool), machineId, subject, {});
   const { rows } = await database.pool.query(
@@ -149,7 +149,7 @@ describe("consecutive steps of a large instance", () => {
     expect(await count("dead_letter WHERE true", "twice")).toBe(0);
   });
 
-  it("leave no call or timer of a state that the next step leaves", async () => {
+  it("leave no call or timer behind for a state that the next step exits", async () => {
     const types = ["ENTRY", "ENTRY", "ASK", "DROP", "ENTRY", "ASK", "ENTRY", "DROP"];
     await drain(
       "left",

@@ -5,19 +5,22 @@ import type { ShardFence } from "../ports/step-commit.ts";
 
 const READ_MAX = 500;
 
-/** What there was when a run began: what is published during the run is left for the next. */
+/** Buffers the deliveries that existed when a run began. Events published during the run are left for the next one. */
 export interface LaneStock {
-  /** The shards held from now on; what was held of others is forgotten: it is somebody else's. */
+  /** Replace the set of leased shards. Buffered deliveries of lost shards are dropped. */
   setShards(shards: readonly ShardFence[]): void;
-  /** Hold what waits now, in order, as far as there is room. */
+  /** Buffer the pending deliveries in order, until the buffer is full. */
   take(): Promise<void>;
-  /** Some of it turned out to be somebody else's by now: nothing more is held before shards are looked at again. */
+  /**
+   * Another worker turned out to own some of the work. Stops refilling until the next `take`, which follows a new check
+   * of the shards.
+   */
   discard(): void;
-  /** Hold more of what was there, for lanes that have room again. @returns false if none has */
+  /** Buffer more of the run's deliveries, for lanes that have free space. @returns false if none has */
   refill(): Promise<boolean>;
 }
 
-/** @param heldMax - deliveries held at most */
+/** @param heldMax - maximum buffered deliveries */
 export function createLaneStock(
   store: LaneStore,
   lanes: Lanes,
@@ -25,10 +28,10 @@ export function createLaneStock(
   heldMax: number,
 ): LaneStock {
   let shards: readonly ShardFence[] = [];
-  let lastId = 0n; // of what there was when the run began
+  let lastId = 0n; // the highest delivery id when the run began
   let isStale = false;
 
-  /** @returns whether it ended at its limit; undefined if there was no room */
+  /** @returns whether the page reached its limit; undefined if there was no buffer space */
   const readPage = async (only?: readonly LaneName[]): Promise<boolean | undefined> => {
     const limit = Math.min(READ_MAX, heldMax - lanes.heldDeliveries());
     if (limit <= 0 || shards.length === 0) return undefined;

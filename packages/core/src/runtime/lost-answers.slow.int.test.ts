@@ -7,7 +7,7 @@ import { createTestDatabase, type TestDatabase } from "../testing/fixtures/test-
 import { eventually, publish, startTestEngine } from "../testing/fixtures/test-engine.ts";
 import type { Engine } from "./engine.ts";
 
-/** Far beyond any test: whoever waits for a lease to end waits in vain. */
+/** Far longer than any test, which therefore times out if anything waits for a lease to expire. */
 const HOUR_MS = 3_600_000;
 
 const calls: string[] = [];
@@ -49,7 +49,7 @@ beforeAll(async () => {
   database = await createTestDatabase();
   proxy = await startCuttingProxy(database.url);
   engine = await startTestEngine({ ...database, url: proxy.url }, project, {
-    // Balancing commits, too: not while commits are counted.
+    // Rebalancing also commits, which would disturb the count of commits.
     timings: { balanceMs: HOUR_MS, claimMs: 100, effectLeaseMs: HOUR_MS },
   });
 });
@@ -59,7 +59,7 @@ afterAll(async () => {
   await database.drop();
 });
 
-/** Run one saga to its end, which is undone. */
+/** Run one saga until it has been compensated. */
 async function runSaga(subject: string) {
   await publish(database.pool, "commands", "xsm.fulfil.START", subject);
   await eventually(`${subject} to be undone`, async () => {
@@ -73,8 +73,8 @@ async function runSaga(subject: string) {
   return storyOf(database.pool, "fulfil", subject);
 }
 
-describe("a connection that breaks at a COMMIT, which the server carries out", () => {
-  it("costs no lease: the worker finds the calls of that commit and makes each once", async () => {
+describe("a connection that breaks during a COMMIT that the server completes", () => {
+  it("does not wait for a lease to expire: the worker finds that commit's calls and makes each once", async () => {
     const undisturbed = await runSaga("undisturbed");
     expect(undisturbed).toMatchObject({ instance: [{ phase: "compensated", revision: 6 }] });
 

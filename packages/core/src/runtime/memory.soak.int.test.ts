@@ -13,11 +13,14 @@ import type { Engine } from "./engine.ts";
 const WARM_UP_SAGAS = 3_000;
 const SAGAS = 10_000;
 const SAGAS_AT_ONCE = 500;
-/** At each end, of which the least counts: a batch or two may be held for a moment, a leak is in every reading. */
+/**
+ * Heap readings at the start and at the end. The minimum counts: a batch may be retained briefly, but a leak shows in
+ * every reading.
+ */
 const READINGS = 5;
-/** What one saga may leave behind for good: a few hundred bytes would be a leak, less is the noise of the measurement. */
-const BYTES_A_SAGA_MAX = 100;
-/** A minute on two idle cores; a busy machine takes a multiple. */
+/** Allowed heap growth per saga. A few hundred bytes would be a leak, and less is measurement noise. */
+const BYTES_PER_SAGA_MAX = 100;
+/** The test takes a minute on two idle cores, and several times that on a busy machine. */
 const TIMEOUT_MS = 600_000;
 
 const answer = (name: string) => async () => `${name} answers`;
@@ -38,7 +41,7 @@ const project = defineProject({
         ...saga.logic(),
         services: {
           ...Object.fromEntries(names.map((name) => [name, answer(name)])),
-          // Every tenth saga is undone.
+          // Every tenth saga is compensated.
           ship: async ({ subject }) => {
             if (subject.endsWith("7")) throw new Error("no courier");
             return "shipped";
@@ -67,7 +70,7 @@ afterAll(async () => {
   await database.drop();
 });
 
-/** Run sagas until so many have ended in all. */
+/** Run sagas until `total` have ended. */
 async function runUpTo(total: number): Promise<void> {
   for (let from = ended; from < total; from = ended) {
     const envelopes = Array.from({ length: SAGAS_AT_ONCE }, (_saga, at) =>
@@ -85,7 +88,7 @@ async function runUpTo(total: number): Promise<void> {
   }
 }
 
-/** Bytes in use once everything is collected that can be, without the code that V8 compiles and drops as it likes. */
+/** Heap bytes in use after a full collection, excluding compiled code, which V8 creates and discards unpredictably. */
 function heapBytes(): number {
   setFlagsFromString("--expose-gc");
   const collect = runInNewContext("gc") as () => void;
@@ -105,7 +108,7 @@ async function leastHeapUpTo(total: number): Promise<number> {
 }
 
 it(
-  "keeps nothing of a saga in memory that has ended, over ten thousand of them [SAG-27]",
+  "retains no memory for finished sagas, over 10,000 of them [SAG-27]",
   async () => {
     const before = await leastHeapUpTo(WARM_UP_SAGAS);
     const grown = (await leastHeapUpTo(SAGAS)) - before;
@@ -117,7 +120,7 @@ it(
       { phase: "compensated", n: SAGAS / 10 },
       { phase: "completed", n: (SAGAS / 10) * 9 },
     ]);
-    expect(grown / (SAGAS - WARM_UP_SAGAS)).toBeLessThan(BYTES_A_SAGA_MAX);
+    expect(grown / (SAGAS - WARM_UP_SAGAS)).toBeLessThan(BYTES_PER_SAGA_MAX);
   },
   TIMEOUT_MS,
 );

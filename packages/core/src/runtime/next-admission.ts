@@ -2,7 +2,10 @@ import { claimLimitedFrom } from "../effects/claim-limited.ts";
 import type { EffectStore } from "../ports/engine-store.ts";
 import type { ServiceLimit } from "../projects/service-limits.ts";
 
-/** For a limit that does not say when it admits a call, such as a concurrency limit that another worker has filled. */
+/**
+ * The delay for a limit that cannot predict its next admission, such as a concurrency limit that another worker has
+ * filled.
+ */
 const UNKNOWN_WAIT_MS = 250;
 
 /** The time until a limit may admit a call that is due; undefined if no such call is queued. */

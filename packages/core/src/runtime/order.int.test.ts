@@ -10,7 +10,7 @@ import { eventually, startTestEngine } from "../testing/fixtures/test-engine.ts"
 import type { Engine } from "./engine.ts";
 
 const SUBJECTS = 6;
-/** Several times what a lane holds in memory. */
+/** Several times the size of a lane's buffer. */
 const EVENTS_PER_SUBJECT = 240;
 
 const project = defineProject({
@@ -49,7 +49,7 @@ afterAll(async () => {
   await database.drop();
 });
 
-/** Publish the next entries of every subject, one transaction for all. */
+/** Publish the next entries for every subject in one transaction. */
 async function publishEntries(from: number, upTo: number): Promise<void> {
   const envelopes = Array.from({ length: upTo - from + 1 }, (_entry, at) =>
     Array.from({ length: SUBJECTS }, (_subject, subject) =>
@@ -72,7 +72,7 @@ const stepsTaken = async (): Promise<number> => {
 const untilSteps = (count: number) =>
   eventually(`${count} steps`, async () => (await stepsTaken()) >= count);
 
-it("keeps backlogs longer than memory in order, while entries arrive and workers come and go [ORD-01]", async () => {
+it("keeps order for backlogs larger than the buffer, while entries arrive and workers start and stop [ORD-01]", async () => {
   const total = SUBJECTS * EVENTS_PER_SUBJECT;
   await publishEntries(1, EVENTS_PER_SUBJECT / 2);
   const first = await startTestEngine(database, project);

@@ -4,7 +4,7 @@ import type { Logger } from "../kernel/logger.ts";
 import type { Project } from "../projects/define-project.ts";
 import { createDirectSink, type DirectSink } from "./direct-sink.ts";
 
-/** All direct sinks that a project declares as one, and after them the hook of whoever runs it, if there is one. */
+/** Combine a project's direct sinks into one, followed by the caller's hook, if any. */
 export function createProjectSinks(
   { directSinks = [] }: Project,
   logger: Logger,

@@ -9,7 +9,6 @@ export interface ProjectSources {
   close(): Promise<void>;
 }
 
-/** See {@link ProjectSources}. */
 export function createProjectSources(project: Project): ProjectSources {
   const opened = new Map<string, OpenSource>();
   return {

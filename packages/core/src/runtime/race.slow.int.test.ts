@@ -17,10 +17,10 @@ import { createEngine, type Engine } from "./engine.ts";
 const WORKERS = sized(10, 20);
 const EVENTS = sized(150, 200);
 const SUBJECT = "account-1";
-/** Steps between one handing over and the next. */
-const STEPS_A_HOLDER = 12;
+/** Steps between shard handovers. */
+const STEPS_PER_OWNER = 12;
 const LEASE_MS = 600_000;
-/** Twenty workers at one subject, on a machine that may be busy with other things. */
+/** Sized for twenty workers on one subject, on a machine that may be busy. */
 const TIMEOUT_MS = 300_000;
 
 const project = defineProject({
@@ -63,7 +63,7 @@ afterEach(async () => {
   await database.drop();
 });
 
-/** The stores of one worker, over one session. It is told of nothing and looks for itself. */
+/** One worker's stores over a single session. It gets no notifications and relies on polling. */
 function storesOf(workerId: string): EngineStores {
   const session = database.openPool(1);
   const stores = postgresEngineStores({
@@ -139,19 +139,19 @@ const writers = async (): Promise<number> => {
 
 const names = Array.from({ length: WORKERS }, (_worker, at) => `w-${at}`);
 
-describe("many workers at one subject", () => {
+describe("many workers competing for one subject", () => {
   it(
-    "handle each event once and in order while its shard is handed on behind their backs [ORD-01][DSP-07]",
+    "handle each event once and in order while its shard is reassigned without their knowledge [ORD-01] [DSP-07]",
     async () => {
       await startAll(names.map(storesOf));
       await publishEntries();
-      for (let steps = STEPS_A_HOLDER; steps < EVENTS; steps += STEPS_A_HOLDER) {
+      for (let steps = STEPS_PER_OWNER; steps < EVENTS; steps += STEPS_PER_OWNER) {
         await untilSteps(steps);
-        // The one that holds it goes on until it finds its token stale; the next one begins at once.
+        // The previous owner continues until it finds its token stale, and the new owner starts immediately.
         await database.pool.query(
           `UPDATE sagascope.lane_shard SET owner = $1, token = token + 1
            WHERE project = 'race' AND shard = sagascope.shard_of($2)`,
-          [names[(steps / STEPS_A_HOLDER) % WORKERS], SUBJECT],
+          [names[(steps / STEPS_PER_OWNER) % WORKERS], SUBJECT],
         );
       }
       await untilSteps(EVENTS);
@@ -163,7 +163,7 @@ describe("many workers at one subject", () => {
   );
 
   it(
-    "handle each event once and in order although all of them take its shard for theirs [ORD-01][DSP-07]",
+    "handle each event once and in order although all of them believe that they own its shard [ORD-01] [DSP-07]",
     async () => {
       const stores = names.map(storesOf);
       const [first] = stores as [EngineStores];

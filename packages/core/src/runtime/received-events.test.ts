@@ -71,7 +71,7 @@ describe("a 64-bit id", () => {
 });
 
 describe("keyFrom", () => {
-  it("names the instance, and is named when the key is missing", async () => {
+  it("selects the instance, and is mentioned in the error when the key is missing", async () => {
     const engine = createMemoryEngine(projectWith(KEYED));
     await engine.handle(eventWithData(`{"n":${ID}}`, { subject: undefined }));
     expect((await engine.findInstance("till", ID))?.revision).toBe(1);

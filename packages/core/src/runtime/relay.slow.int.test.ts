@@ -42,8 +42,8 @@ const ledger = {
   },
 };
 
-/** Accepts, but says it did not, for the first offer of every third envelope: the worst a network can do. */
-function forgetful(publish: RelayPublish): RelayPublish {
+/** Accepts every third envelope but reports a failure on its first attempt, like a lost acknowledgement. */
+function withLostAcks(publish: RelayPublish): RelayPublish {
   const offered = new Set<string>();
   return async (delivery) => {
     await publish(delivery);
@@ -55,10 +55,10 @@ function forgetful(publish: RelayPublish): RelayPublish {
   };
 }
 
-const until = (look: () => Promise<boolean>) => eventually("the relay", look);
+const until = (condition: () => Promise<boolean>) => eventually("the relay", condition);
 
 describe("a relay onto another Postgres queue", () => {
-  it("delivers everything, in order per subject, and the inbox absorbs what came twice by its id [RLY-07][BRK-37][INB-19][LIM-01][LIM-21]", async () => {
+  it("delivers everything in order per subject, and the inbox deduplicates redeliveries by id [RLY-07] [BRK-37] [INB-19] [LIM-01] [LIM-21]", async () => {
     const relay = defineProject({
       name: "app",
       topics: [{ name: "events", onUnknown: "ignore" }],
@@ -68,7 +68,7 @@ describe("a relay onto another Postgres queue", () => {
         {
           name: "to-ledger",
           topic: "events",
-          publish: forgetful(toPostgresQueue(fromPg(queueSide.pool))),
+          publish: withLostAcks(toPostgresQueue(fromPg(queueSide.pool))),
         },
       ],
     });
@@ -112,7 +112,7 @@ describe("a relay onto another Postgres queue", () => {
     expect(rows[0].arrived).toBeGreaterThan(SUBJECTS * EACH);
   });
 
-  it("gives up an envelope the far side never takes, and goes on with what follows it", async () => {
+  it("dead-letters an envelope that the destination always rejects, and continues with later ones", async () => {
     const accepted: string[] = [];
     const refusing = defineProject({
       name: "refusing",

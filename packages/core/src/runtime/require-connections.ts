@@ -9,13 +9,17 @@ import type { Project } from "../projects/define-project.ts";
 
 const FATAL: readonly unknown[] = ["BROKER_ADDRESS_MISSING", "INVALID_CONFIG", "MISSING_EXTRA"];
 
-/** A worker starts a new engine after a database failover, which a queue that was deleted meanwhile must not prevent. */
+/**
+ * Projects that already passed. A worker starts a new engine after a database failover, and a queue deleted in the
+ * meantime must not prevent that.
+ */
 const passed = new WeakSet<Project>();
 
 /**
- * Check what a project names at its brokers. An unreachable broker passes: its consumers report it and retry.
+ * Check that the broker resources named by a project exist. An unreachable broker passes, because its consumers report
+ * it and retry.
  *
- * @throws {InvalidConfigError} if something does not exist, or a source would import without a seal key
+ * @throws {InvalidConfigError} if a resource does not exist, or a source would import without a seal key
  */
 export async function requireConnections(
   project: Project,
@@ -53,7 +57,7 @@ export async function requireConnections(
 
 type Failure = ConnectionCheck & { readonly error: Error };
 
-/** One error names them all, so that they can be fixed in one deploy. */
+/** One error lists all failures, so that they can be fixed in one deploy. */
 function requireNone(failures: readonly Failure[]): void {
   const [first, ...others] = failures;
   if (first === undefined) return;

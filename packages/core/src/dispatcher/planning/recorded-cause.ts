@@ -1,4 +1,4 @@
-// How the engine presented the cause of a recorded step to the chart, for code that runs the step again.
+// Reconstructs the event that the chart received for a recorded step, for code that reruns the step.
 import type { CompiledMachine } from "../../charts/compile-chart.ts";
 import type { Envelope } from "../../envelope/envelope.ts";
 import { DELAYED_EVENT } from "../../instances/actors/tree-snapshot.ts";

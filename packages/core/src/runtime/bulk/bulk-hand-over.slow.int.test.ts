@@ -11,15 +11,15 @@ import type { Engine } from "../engine.ts";
 
 const SUBJECTS = 6;
 const EVENTS_EACH = 2;
-/** Each event is given up by the relay and by the feed. */
+/** Each event is dead-lettered by both the relay and the feed. */
 const LETTERS = SUBJECTS * EVENTS_EACH * 2;
 
 let isRefusing = true;
-const taken: string[] = [];
+const delivered: string[] = [];
 
-function take(side: string, ids: readonly string[]): void {
+function deliver(side: string, ids: readonly string[]): void {
   if (isRefusing) throw new Error("schema 17 is not known here");
-  taken.push(...ids.map((id) => `${side} ${id}`));
+  delivered.push(...ids.map((id) => `${side} ${id}`));
 }
 
 const project: Project = defineProject({
@@ -32,7 +32,7 @@ const project: Project = defineProject({
       name: "to-broker",
       topic: "events",
       attemptsMax: 1,
-      publish: async ({ envelope }) => take("relay", [JSON.parse(envelope).id]),
+      publish: async ({ envelope }) => deliver("relay", [JSON.parse(envelope).id]),
     },
   ],
   feeds: [
@@ -43,7 +43,7 @@ const project: Project = defineProject({
       retryMaxMs: 10,
       onPoison: { kind: "dead_letter", afterFailures: 1 },
       sink: async (batch) =>
-        take(
+        deliver(
           "feed",
           batch.map(({ id }) => id),
         ),
@@ -68,10 +68,10 @@ afterAll(async () => {
 const rows = async <Row>(text: string, ...values: unknown[]) =>
   (await database.pool.query(text, values)).rows as Row[];
 
-/** The ids of events that relay and feed gave up, all of them. */
-async function giveUp(prefix: string): Promise<readonly string[]> {
+/** Publish events that both the relay and the feed dead-letter, and return their ids. */
+async function deadLetterEvents(prefix: string): Promise<readonly string[]> {
   isRefusing = true;
-  taken.length = 0;
+  delivered.length = 0;
   const ids: string[] = [];
   for (let n = 0; n < EVENTS_EACH; n += 1) {
     for (let at = 0; at < SUBJECTS; at += 1) {
@@ -99,18 +99,18 @@ const ended = (id: string) => replayJobEnd(sql, id);
 const everyOne = (ids: readonly string[]) =>
   ids.flatMap((id) => [`feed ${id}`, `relay ${id}`]).sort();
 
-describe("a bulk replay of letters of relays and feeds", () => {
-  it("hands each on once with two workers on it, after a rehearsal that hands nothing on", async () => {
-    const ids = await giveUp("both-");
+describe("a bulk replay of relay and feed dead letters", () => {
+  it("delivers each once across two workers, after a dry run that delivers nothing", async () => {
+    const ids = await deadLetterEvents("both-");
     isRefusing = false;
     const dry = await ended(await start("both-", { dryRun: true }));
     expect(dry).toMatchObject({ succeeded: LETTERS, outcomes: { processed: LETTERS } });
-    expect(taken).toEqual([]);
+    expect(delivered).toEqual([]);
 
     const job = await start("both-");
     expect(await ended(job)).toMatchObject({ state: "done", outcomes: { processed: LETTERS } });
 
-    expect([...taken].sort()).toEqual(everyOne(ids));
+    expect([...delivered].sort()).toEqual(everyOne(ids));
     const audit = await rows(
       "SELECT FROM sagascope.audit WHERE detail ->> 'jobId' = $1 AND outcome = 'processed'",
       job,
@@ -118,19 +118,19 @@ describe("a bulk replay of letters of relays and feeds", () => {
     expect(audit).toHaveLength(LETTERS);
   });
 
-  it("pauses by itself while the other side refuses, and leaves the letters open", async () => {
-    await giveUp("still-");
+  it("pauses automatically while the destination rejects them, and leaves the dead letters open", async () => {
+    await deadLetterEvents("still-");
     const paused = await ended(await start("still-"));
     expect(paused).toMatchObject({ state: "paused", succeeded: 0, failed: 5 });
-    expect(taken).toEqual([]);
+    expect(delivered).toEqual([]);
     const open = await rows(
       "SELECT FROM sagascope.dead_letter WHERE subject LIKE 'still-%' AND resolved_at IS NULL",
     );
     expect(open).toHaveLength(LETTERS);
   });
 
-  it("does not hand on, even forced, what somebody replayed meanwhile", async () => {
-    const ids = await giveUp("race-");
+  it("does not redeliver dead letters that were replayed meanwhile, even when forced", async () => {
+    const ids = await deadLetterEvents("race-");
     isRefusing = false;
     const letters = await rows<{ id: string }>(
       "SELECT id FROM sagascope.dead_letter WHERE subject LIKE 'race-%'",
@@ -155,6 +155,6 @@ describe("a bulk replay of letters of relays and feeds", () => {
       );
       return open.length === 0;
     });
-    expect([...taken].sort()).toEqual(everyOne(ids));
+    expect([...delivered].sort()).toEqual(everyOne(ids));
   });
 });

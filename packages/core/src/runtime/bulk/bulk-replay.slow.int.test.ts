@@ -42,23 +42,23 @@ const count = async (text: string, ...values: unknown[]) =>
     (await rows<{ n: string }>(`SELECT count(*) AS n FROM sagascope.${text}`, ...values))[0]?.n,
   );
 
-/** Coins that each of some purses is refused, so that each is a letter. */
-async function refuse(purses: readonly string[], coins: number): Promise<void> {
+/** Pay coins into each wallet while the till is broken, so that each payment is dead-lettered. */
+async function deadLetterPayments(wallets: readonly string[], coins: number): Promise<void> {
   till.isBroken = true;
   const before = await count("dead_letter");
   for (let n = 1; n <= coins; n += 1) {
     await Promise.all(
-      purses.map((purse) =>
-        publish(database.pool, "commands", "pay", purse, { n, card: "4111111111111111" }),
+      wallets.map((wallet) =>
+        publish(database.pool, "commands", "pay", wallet, { n, card: "4111111111111111" }),
       ),
     );
   }
-  const expected = before + purses.length * coins;
+  const expected = before + wallets.length * coins;
   await eventually("the letters", async () => (await count("dead_letter")) === expected);
   till.isBroken = false;
 }
 
-const pursesOf = (test: string, size: number) =>
+const walletsOf = (test: string, size: number) =>
   Array.from({ length: size }, (_purse, at) => `${test}-${at}`);
 
 const preview = (subject: string) =>
@@ -81,13 +81,13 @@ const coinsOf = async (subject: string): Promise<readonly number[]> => {
 };
 
 describe("a bulk replay", () => {
-  it("replays what was previewed, in order per subject, with new events beside, and resolves it [RPL-05]", async () => {
-    const purses = pursesOf("order", 12);
-    await refuse(purses, 5);
+  it("replays and resolves the previewed dead letters, in order per subject, while new events arrive [RPL-05]", async () => {
+    const wallets = walletsOf("order", 12);
+    await deadLetterPayments(wallets, 5);
     const job = await replay("order-");
     for (let n = 101; n <= 110; n += 1) {
       await Promise.all(
-        purses.map((purse) => publish(database.pool, "commands", "pay", purse, { n })),
+        wallets.map((wallet) => publish(database.pool, "commands", "pay", wallet, { n })),
       );
     }
     const done = await ended(job);
@@ -99,9 +99,9 @@ describe("a bulk replay", () => {
       failed: 0,
     });
     expect(done.outcomes).toEqual({ processed: 60 });
-    for (const purse of purses) {
+    for (const wallet of wallets) {
       const coins = await eventually("all coins", async () => {
-        const found = await coinsOf(purse);
+        const found = await coinsOf(wallet);
         return found.length === 15 && found;
       });
       expect(coins.filter((n) => n < 100)).toEqual([1, 2, 3, 4, 5]);
@@ -117,8 +117,8 @@ describe("a bulk replay", () => {
     );
   });
 
-  it("keeps and opens the very bytes that were published, byte by byte [RPL-07]", async () => {
-    await refuse(["exact-0"], 1);
+  it("seals and unseals exactly the bytes that were published [RPL-07]", async () => {
+    await deadLetterPayments(["exact-0"], 1);
     const [event] = await rows<{ text: string }>(
       "SELECT envelope::text AS text FROM sagascope.event WHERE subject = 'exact-0'",
     );
@@ -131,8 +131,8 @@ describe("a bulk replay", () => {
     );
   });
 
-  it("sends the original bytes, redacted as the letter is [RPL-07]", async () => {
-    await refuse(["bytes-0"], 1);
+  it("replays the original bytes, although the dead letter is masked [RPL-07]", async () => {
+    await deadLetterPayments(["bytes-0"], 1);
     const [{ id: letterId }] = (await rows<{ id: string }>(
       "SELECT id FROM sagascope.dead_letter WHERE subject = 'bytes-0'",
     )) as [{ id: string }];
@@ -148,7 +148,8 @@ describe("a bulk replay", () => {
     const [receipt] = await rows<{ fingerprint: string }>(
       "SELECT fingerprint FROM sagascope.inbox WHERE scope LIKE '%bytes-0%'",
     );
-    // What production would have written for these bytes: the same envelope again is a duplicate, not another payload.
+    // The replay wrote the same receipt as normal processing would, so the same envelope is a duplicate rather than a
+    // mismatch.
     await publish(
       database.pool,
       "commands",
@@ -165,16 +166,16 @@ describe("a bulk replay", () => {
     expect(await count("dead_letter WHERE subject = 'bytes-0' AND resolved_at IS NULL")).toBe(0);
   });
 
-  it("changes no table when it is a rehearsal, and says what would come", async () => {
-    await refuse(pursesOf("dry", 4), 3);
+  it("changes no table in a dry run, and reports the expected outcomes", async () => {
+    await deadLetterPayments(walletsOf("dry", 4), 3);
     const before = await tableChecksums(database.pool);
     const done = await ended(await replay("dry-", { dryRun: true }));
     expect(done).toMatchObject({ succeeded: 12, outcomes: { processed: 12 } });
     expect(await tableChecksums(database.pool)).toEqual(before);
   });
 
-  it("pauses by itself when the canary fails, and what failed holds its subject back", async () => {
-    await refuse(pursesOf("canary", 10), 2);
+  it("pauses automatically when the canary fails, and holds back the subjects of failed replays", async () => {
+    await deadLetterPayments(walletsOf("canary", 10), 2);
     till.isBroken = true;
     const job = await replay("canary-");
     const paused = await ended(job);
@@ -197,14 +198,16 @@ describe("a bulk replay", () => {
   });
 });
 
-/** For the slowest machine: each request writes its link of the audit's chain after the one before. */
-const THOUSAND_MS = 900_000;
+/** Sized for the slowest machine: requests append to the audit chain serially. */
+const MANY_REQUESTS_TIMEOUT_MS = 900_000;
 const REQUESTS = sized(100, 1_000);
 
-describe("many requests at once for the same letters", () => {
-  it("give one transition a letter [RPL-03]", { timeout: THOUSAND_MS }, async () => {
-    const purses = pursesOf("often", 5);
-    await refuse(purses, 1);
+describe("many concurrent replay requests for the same dead letters", () => {
+  it("cause one transition per dead letter [RPL-03]", {
+    timeout: MANY_REQUESTS_TIMEOUT_MS,
+  }, async () => {
+    const wallets = walletsOf("often", 5);
+    await deadLetterPayments(wallets, 1);
     const letters = await rows<{ id: string }>(
       "SELECT id FROM sagascope.dead_letter WHERE subject LIKE 'often-%'",
     );
@@ -228,7 +231,7 @@ describe("many requests at once for the same letters", () => {
           "operator_command WHERE id = ANY ($1) AND status NOT IN ('waiting', 'running')",
           ids,
         )) === REQUESTS,
-      THOUSAND_MS,
+      MANY_REQUESTS_TIMEOUT_MS,
     );
     const outcomes = await rows<{ outcome: string; n: number }>(
       "SELECT result ->> 'outcome' AS outcome, count(*)::int AS n FROM sagascope.operator_command WHERE id = ANY ($1) GROUP BY 1 ORDER BY 1",
@@ -239,6 +242,6 @@ describe("many requests at once for the same letters", () => {
       { outcome: "processed", n: 5 },
     ]);
     expect(await count("history WHERE subject LIKE 'often-%'")).toBe(5);
-    for (const purse of purses) expect(await coinsOf(purse)).toEqual([1]);
+    for (const wallet of wallets) expect(await coinsOf(wallet)).toEqual([1]);
   });
 });
