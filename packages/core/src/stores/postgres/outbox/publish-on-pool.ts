@@ -9,7 +9,10 @@ import { hintOf } from "./hint-at.ts";
 import { areKnownSubjects, keyColumns } from "./known-subject.ts";
 import { type Publication, type Published, publishAndWake } from "./publish-and-wake.ts";
 
-/** Whoever sends it wakes the projects, and the feeds of the topics. Who takes an envelope is a matter of its topic and type. */
+/**
+ * Reports the projects and feed topics for the caller to notify. An envelope's consumers depend only on its topic and
+ * type.
+ */
 const REPORT = `, takers AS (
     SELECT e.topic, e.type, (SELECT count(*) FROM waiting w WHERE w.event_seq = e.seq) AS n
     FROM (SELECT topic, type, min(seq) AS seq FROM arrived GROUP BY topic, type) e
@@ -30,16 +33,16 @@ interface GroupRow {
   readonly known?: readonly string[];
 }
 
-/** Envelopes of several publishers that go into one transaction. */
-const TOGETHER_MAX = 256;
-/** Such transactions under way at once. */
+/** Maximum number of envelopes from concurrent publishers in one transaction. */
+const GROUP_ENVELOPES_MAX = 256;
+/** Maximum number of such transactions in flight. */
 const GROUPS_MAX = 4;
 
 type Publisher = (publication: Publication) => Promise<Published>;
 
 const publishersOf = new WeakMap<PoolNotifier, Partial<Record<Direction, Publisher>>>();
 
-/** Publish on a pool, together with whoever does so at the same time; see `publishEvents`. */
+/** Publish on a pool, batched with concurrent calls; see `publishEvents`. */
 export function publishOnPool(
   notifier: PoolNotifier,
   publication: Publication,
@@ -49,14 +52,14 @@ export function publishOnPool(
   const { direction } = publication;
   ofPool[direction] ??= groupCalls({
     run: (group) => publishGroup(notifier, group),
-    choose: upToWeight(({ events }) => events.length, TOGETHER_MAX),
+    choose: upToWeight(({ events }) => events.length, GROUP_ENVELOPES_MAX),
     groupsMax: GROUPS_MAX,
     isShared: (error) => error instanceof StoreUnavailableError,
   });
   return ofPool[direction](publication);
 }
 
-/** Where little is published, whoever waits for the events is woken by their commit, and begins an exchange earlier. */
+/** Under light load, the commit itself notifies listeners, which saves them a round trip of latency. */
 async function publishGroup(
   notifier: PoolNotifier,
   group: readonly Publication[],
@@ -67,7 +70,7 @@ async function publishGroup(
   return alone === undefined ? publishAndNotify(notifier, first, group) : [await alone];
 }
 
-/** Where much is published, whoever waits for it is woken once for many transactions. */
+/** Under heavy load, listeners are notified after the commit, once for many transactions. */
 async function publishAndNotify(
   { notify }: PoolNotifier,
   { sql, direction }: Publication,
@@ -80,11 +83,11 @@ async function publishAndNotify(
   const [published] = await sql.query<GroupRow>(operation, text, values);
   for (const project of published?.projects ?? []) notify(WORK_CHANNEL, project);
   for (const topic of published?.topics ?? []) notify(FEED_CHANNEL, topic);
-  const hint = hintOf(
+  const notification = hintOf(
     gather(group, ({ events }) => events),
     direction,
   );
-  if (hint !== null) notify(CHANGE_CHANNEL, hint);
+  if (notification !== null) notify(CHANGE_CHANNEL, notification);
   return resultsOf(group, published?.takers ?? [], published?.known ?? []);
 }
 
@@ -95,11 +98,11 @@ function resultsOf(
 ): readonly Published[] {
   const nameOf = (topic: string, type: string) => `${topic}\0${type}`;
   const byName = new Map(takers.map(({ topic, type, n }) => [nameOf(topic, type), n]));
-  const takersOf = ({ topic, envelope }: OutgoingEvent) =>
+  const countConsumers = ({ topic, envelope }: OutgoingEvent) =>
     byName.get(nameOf(topic, envelope.type)) ?? 0;
   const answers = known.values();
   return group.map(({ events, lookUp }) => {
-    const deliveries = events.reduce((sum, event) => sum + takersOf(event), 0);
+    const deliveries = events.reduce((sum, event) => sum + countConsumers(event), 0);
     const counts = { events: events.length, deliveries };
     return lookUp === undefined ? counts : { wasKnown: answers.next().value === "true", ...counts };
   });

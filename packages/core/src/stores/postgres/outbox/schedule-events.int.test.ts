@@ -44,7 +44,7 @@ const published = async () => {
 };
 
 describe("scheduled events in a caller's transaction", () => {
-  it("leave nothing when it is rolled back, and what they would have replaced stays", async () => {
+  it("are discarded on rollback, which keeps the events they would have replaced", async () => {
     await set(of("first", "t"));
     const client = await inTransaction();
     expect(
@@ -56,7 +56,7 @@ describe("scheduled events in a caller's transaction", () => {
     expect(await published()).toEqual(["first"]);
   });
 
-  it("stay when their cancelling is rolled back", async () => {
+  it("are kept when their cancellation is rolled back", async () => {
     await set(of("first", "t"));
     const client = await inTransaction();
     expect(await cancelScheduled(fromPg(client), "reminders", ["t"])).toEqual(["t"]);
@@ -66,7 +66,7 @@ describe("scheduled events in a caller's transaction", () => {
     expect(await published()).toEqual(["first"]);
   });
 
-  it("hold nobody up but their own subject while it is open", async () => {
+  it("block only their own subject while it is open", async () => {
     await set(of("held", "t"), of("behind", "u"), of("free", "v", 0, "o-2"));
     const client = await inTransaction();
     await cancelScheduled(fromPg(client), "reminders", ["t"]);
@@ -79,7 +79,7 @@ describe("scheduled events in a caller's transaction", () => {
     expect(await published()).toEqual(["free", "behind"]);
   });
 
-  it("are looked past when they fill what is looked at, and told as held", async () => {
+  it("are reported as held when they fill the scan limit, and skipped with a higher limit", async () => {
     await set(of("held-1", "t"), of("held-2", "u"), of("free", "v", 0, "o-2"));
     const client = await inTransaction();
     await cancelScheduled(fromPg(client), "reminders", ["t", "u"]);
@@ -88,7 +88,7 @@ describe("scheduled events in a caller's transaction", () => {
     expect(await promote(8)).toEqual({ promoted: 1, held: 2, nextDueInMs: undefined });
   });
 
-  it("are one statement, whatever their number, and one while nothing is due [OBX-30]", async () => {
+  it("take one statement regardless of their number, and one per poll while none is due [OBX-30]", async () => {
     const counting = makeCountingPool(database.pool);
     let statements = 0;
     const sql = fromPg(database.pool);
@@ -116,7 +116,7 @@ describe("scheduled events in a caller's transaction", () => {
 const KEYS = 6;
 const SETS_EACH = 60;
 
-/** Whoever sets the timers of one subject: replaces, cancels, and changes its mind in slow transactions. */
+/** Sets, replaces and cancels one subject's timers in slow transactions, some of which roll back. */
 async function setTimers(subject: string): Promise<{ set: string[]; undone: number }> {
   const done: string[] = [];
   let undone = 0;
@@ -143,21 +143,21 @@ async function setTimers(subject: string): Promise<{ set: string[]; undone: numb
 }
 
 describe("replacing and cancelling while workers promote", () => {
-  it("ends for each event in exactly one way: published once, replaced, or cancelled; and in order per subject", async () => {
+  it("publishes, replaces or cancels each event exactly once, in order per subject", async () => {
     const subjects = Array.from({ length: KEYS }, (_subject, at) => `s-${at}`);
     let isOver = false;
     const promoters = Array.from({ length: 3 }, async () => {
       while (!isOver) await promote(4);
     });
 
-    const told = await Promise.all(subjects.map(setTimers));
+    const results = await Promise.all(subjects.map(setTimers));
     isOver = true;
     await Promise.all(promoters);
     while ((await promote()).promoted > 0);
 
     const ids = await published();
-    const committed = told.flatMap(({ set: ids }) => ids);
-    const undone = told.reduce((sum, subject) => sum + subject.undone, 0);
+    const committed = results.flatMap(({ set: ids }) => ids);
+    const undone = results.reduce((sum, subject) => sum + subject.undone, 0);
     expect(new Set(ids).size).toBe(ids.length);
     expect(ids.filter((id) => !committed.includes(id))).toEqual([]);
     expect(ids.length + undone).toBe(committed.length);

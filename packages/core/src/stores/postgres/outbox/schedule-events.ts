@@ -8,8 +8,8 @@ import { requireDirection } from "./direction.ts";
 import { EVENT_KEY } from "./event-rows.ts";
 
 /**
- * $1..$9 and $13 are columns of envelopes, $10 keys, $11 delays in ms, $12 times. Numbered in the order given, written in the
- * order of their keys: two callers who replace the same ones wait for each other, and never both.
+ * $1..$9 and $13 are envelope columns, $10 keys, $11 delays in ms, $12 times. Rows are numbered in the given order but
+ * written in key order, so two callers that replace the same events cannot deadlock.
  */
 const SCHEDULE = `
   WITH set AS (
@@ -42,19 +42,19 @@ const SCHEDULE = `
 
 /** The result of scheduling events. */
 export interface Scheduled {
-  /** Each event's key on its topic, in the order given. Of duplicate keys, the last one counts. */
+  /** Each event's key on its topic, in the order given. With duplicate keys, the last event wins. */
   readonly keys: readonly string[];
   /** How many replaced a pending event with the same key. */
   readonly replaced: number;
 }
 
 /**
- * Schedule envelopes for later, in one statement, in the caller's transaction. Workers publish each once, when it is due by the
- * database's clock, in order per subject.
+ * Schedule envelopes for later, in one statement, in the caller's transaction. Workers publish each once, when it is
+ * due by the database's clock, in order per subject.
  *
  * @param direction - `received` from outside, or `published` by a machine or application
- * @throws {InvalidConfigError} if a delay, time or key cannot be used
- * @throws {EnvelopeTooLargeError} if an envelope is longer than may be sent
+ * @throws {InvalidConfigError} if a delay, time or key is invalid
+ * @throws {EnvelopeTooLargeError} if an envelope exceeds the size limit
  * @throws {StoreUnavailableError} if the store cannot be reached
  */
 export async function scheduleEvents(

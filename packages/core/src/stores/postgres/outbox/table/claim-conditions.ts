@@ -1,11 +1,11 @@
 import type { OutboxTable } from "./outbox-table.ts";
 
-/** An interval of so many milliseconds. */
+/** SQL for an interval of `parameter` milliseconds. */
 export function ms(parameter: string): string {
   return `(${parameter}::float8 * interval '1 ms')`;
 }
 
-/** What a claim writes and what it returns of the rows that a list `kept` holds, each one JSON text. */
+/** The UPDATE that leases the rows listed in the `kept` CTE and returns each as JSON. */
 export function claimKept({ table, columns: c, payload }: OutboxTable, from: ClaimParameters) {
   return `
   UPDATE ${table} o
@@ -20,7 +20,7 @@ export function claimKept({ table, columns: c, payload }: OutboxTable, from: Cla
     'failingForMs', coalesce(extract(epoch FROM clock_timestamp() - o.${c.firstFailedAt}) * 1000, 0)) AS body`;
 }
 
-/** Which parameters of a statement hold what. */
+/** The placeholders, such as `$3`, that hold each value in a claim statement. */
 export interface ClaimParameters {
   readonly token: string;
   readonly owner: string;

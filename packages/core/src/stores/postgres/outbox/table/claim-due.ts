@@ -4,7 +4,10 @@ import type { Statement } from "../../statement.ts";
 import { claimKept, ms } from "./claim-conditions.ts";
 import type { OutboxTable } from "./outbox-table.ts";
 
-/** Claims of topics in loose order: what has been due the longest, each topic's from an index, whatever else waits. */
+/**
+ * Claims in loose order: the messages that have been due longest. Each topic is read by index scan, regardless of other
+ * topics' backlogs.
+ */
 export function claimDue(
   outbox: OutboxTable,
 ): (request: ClaimRequest, topics: readonly string[], token: string) => Statement {

@@ -5,62 +5,66 @@ import { claimKept, ms } from "./claim-conditions.ts";
 import { FIND_BY_INDEX } from "./find-by-index.ts";
 import type { OutboxTable } from "./outbox-table.ts";
 
-/** Claims that look at messages in the order of their ids. */
+/** Statements that claim messages in id order. */
 export interface ClaimInOrder {
-  /** Have one claim wait for the other, so that both find something. Order does not depend on it. */
+  /** Serializes claims, so that concurrent ones each find messages. Ordering does not depend on it. */
   readonly lock: Statement;
-  /** Claim within the next `lookAhead` messages behind `after`. */
+  /** Claim among the next `lookAhead` messages following `after`. */
   statement(request: ClaimRequest, token: string, view: ClaimView): Statement;
   /**
-   * Claim the first message of each of the next `keysMax` keys behind `afterKey`, of all topics: a step a key, whatever waits behind its
-   * first message. Its `lookedTo` is a key.
+   * Claim the first message of each of the next `keysMax` keys following `afterKey`, across all topics. Costs one index
+   * probe per key, regardless of its backlog. The result's `lookedTo` is a key.
    */
   heads(request: ClaimRequest, token: string, view: HeadsView): Statement;
 }
 
-/** The keys that one claim of heads goes through. */
+/** The range of keys that one `heads` claim scans. */
 export interface HeadsView {
-  /** Undefined: from the first one on. */
+  /** Undefined to start at the first key. */
   readonly afterKey: string | undefined;
   readonly keysMax: number;
   readonly limit: number;
 }
 
-/** The piece of a table that one claim looks at. */
+/** The window of the table that one claim scans. */
 export interface ClaimView {
-  /** An id; the lowest one to begin with. */
+  /** The id to start after; initially the lowest possible id. */
   readonly after: string;
   readonly lookAhead: number;
-  /** What may be claimed at most. */
+  /** Maximum number of messages to claim. */
   readonly limit: number;
 }
 
 /**
- * The statement looks at a bounded piece of the table, whatever the backlog, and finds in it what may be claimed: with strict
- * order only what no earlier message of its key in that piece hides, and none of its key stands before the piece.
+ * The statement scans a bounded window of the table, regardless of the backlog. In strict order, a message is claimable
+ * only if no earlier message of its key blocks it within the window, and none is pending before the window.
  *
- * `SKIP LOCKED` alone would split a key between two claims: what one is just taking is locked, and the other would take what
- * follows. So a message is let go again (`kept`) if an earlier one of its key was wanted and could not be had.
+ * `SKIP LOCKED` alone would split a key between two claims: one would lock the first messages, and the other would take
+ * those that follow. So `kept` drops a message if an earlier one of its key was wanted but could not be locked.
  */
 export function claimInOrder(outbox: OutboxTable): ClaimInOrder {
   const { table, columns: c, idType, name } = outbox;
   const mayClaim = (o: string) => `(
     (${o}.${c.availableAt} <= ${NOW} OR ($10::boolean AND ${o}.${c.token} IS NOT NULL AND ${o}.${c.owner} = $5))
     AND ($9::float8 = 0 OR ${o}.${c.createdAt} <= ${NOW} - ${ms("$9")}))`;
-  const isAsked = (o: string) =>
+  const isRequested = (o: string) =>
     `${o}.${c.status} = 'pending' AND ($8::text[] IS NULL OR ${o}.${c.topic} = ANY ($8))`;
-  /** Asked once a key, of its first message in the piece: whether one of its key stands before the piece. */
-  const stoodBefore = `CASE WHEN $7 AND n = 1 AND key IS NOT NULL AND $1::${idType} <> '${outbox.lowestId}'::${idType}
-    THEN EXISTS (SELECT 1 FROM ${table} p WHERE p.${c.key} = numbered.key AND ${isAsked("p")} AND p.${c.id} <= $1::${idType})
+  /**
+   * Whether the key has a pending message before the window. Evaluated once per key, on its first message in the
+   * window.
+   */
+  const hasEarlierMessage = `CASE WHEN $7 AND n = 1 AND key IS NOT NULL AND $1::${idType} <> '${outbox.lowestId}'::${idType}
+    THEN EXISTS (SELECT 1 FROM ${table} p WHERE p.${c.key} = numbered.key AND ${isRequested("p")} AND p.${c.id} <= $1::${idType})
     ELSE false END`;
-  const piece = (where: string, order: string) => `
+  const scanWindow = (where: string, order: string) => `
       SELECT o.${c.id} AS id, o.${c.key} AS key, NOT ${mayClaim("o")} AS hidden
       FROM ${table} o
       WHERE o.${c.status} = 'pending' AND ${where}
       ORDER BY ${order} LIMIT $2::int`;
-  // With an equation the index of all ids would give the order as well: where the statistics know one topic only, which is said to be
-  // everywhere then, all that waits on others would be read for it. Of a range only the index by topic and id does.
-  const ofTopic = piece(
+  // Uses a range instead of an equality on the topic. With an equality, the id index also yields the order, and the
+  // planner picks it when the statistics know only one topic. It would then scan all other topics' backlogs. Only the
+  // (topic, id) index can order a range.
+  const ofTopic = scanWindow(
     `(o.${c.topic}, o.${c.id}) > (t.topic, $1::${idType}) AND o.${c.topic} <= t.topic`,
     `o.${c.topic}, o.${c.id}`,
   );
@@ -68,7 +72,7 @@ export function claimInOrder(outbox: OutboxTable): ClaimInOrder {
       SELECT p.id, p.key, p.hidden
       FROM unnest($8::text[]) AS t (topic) CROSS JOIN LATERAL (${ofTopic}) p
       ORDER BY p.id LIMIT $2::int`;
-  // One step along the index of keys for each of them. It is asked for one more only as long as the limit of those it is for is not met.
+  // A skip scan with one probe of the key index per key. The recursion stops when the outer LIMIT is met.
   const firstOf = (where: string) => `
       SELECT o.${c.key} AS key, o.${c.id} AS id FROM ${table} o
       WHERE o.${c.status} = 'pending' AND o.${c.key} IS NOT NULL ${where} ORDER BY o.${c.key}, o.${c.id} LIMIT 1`;
@@ -88,7 +92,7 @@ export function claimInOrder(outbox: OutboxTable): ClaimInOrder {
     SELECT a.id, a.key
     FROM (
       SELECT id, key, hidden,
-             $7::boolean AND key IS NOT NULL AND bool_or(hidden OR ${stoodBefore}) OVER (PARTITION BY key ORDER BY id) AS held
+             $7::boolean AND key IS NOT NULL AND bool_or(hidden OR ${hasEarlierMessage}) OVER (PARTITION BY key ORDER BY id) AS held
       FROM numbered) a
     WHERE NOT a.hidden AND NOT a.held
     ORDER BY a.id LIMIT $3::int
@@ -109,10 +113,10 @@ export function claimInOrder(outbox: OutboxTable): ClaimInOrder {
     'looked', (SELECT count(*) FROM ahead),
     'lookedTo', (SELECT a.${lookedTo}::text FROM ahead a ORDER BY a.${lookedTo} DESC LIMIT 1),
     'rows', coalesce((SELECT json_agg(body ORDER BY id) FROM claimed), '[]'))::text AS row`;
-  const ofAll = textOver(piece(`o.${c.id} > $1::${idType}`, `o.${c.id}`));
+  const ofAll = textOver(scanWindow(`o.${c.id} > $1::${idType}`, `o.${c.id}`));
   const ofSome = textOver(ofTopics);
   const ofFirstKeys = textOver(ofHeads, firstsOfKeys(""), "key");
-  const ofKeysBehind = textOver(ofHeads, firstsOfKeys(`AND o.${c.key} > $11::text`), "key");
+  const ofLaterKeys = textOver(ofHeads, firstsOfKeys(`AND o.${c.key} > $11::text`), "key");
   const valuesOf = (
     request: ClaimRequest,
     token: string,
@@ -135,7 +139,7 @@ export function claimInOrder(outbox: OutboxTable): ClaimInOrder {
     }),
     heads: (request, token, { afterKey, keysMax, limit }) => ({
       operation: "claim messages",
-      text: afterKey === undefined ? ofFirstKeys : ofKeysBehind,
+      text: afterKey === undefined ? ofFirstKeys : ofLaterKeys,
       values: [
         ...valuesOf(request, token, [outbox.lowestId, keysMax, limit]),
         ...(afterKey === undefined ? [] : [afterKey]),

@@ -24,7 +24,7 @@ beforeAll(async () => {
   database = await createTestDatabase();
   client = new pg.Client(database.url);
   await client.connect();
-  // Each test sets the statistics that it is about, and autovacuum would replace them at random moments.
+  // Each test sets the statistics it needs, and autovacuum would replace them at random moments.
   await client.query("ALTER TABLE sagascope.outbox_message SET (autovacuum_enabled = off)");
 });
 afterAll(async () => {
@@ -42,7 +42,7 @@ const message = (body: unknown) => createMessage({ topic: "orders", body });
 const numbers = (count: number) => Array.from({ length: count }, (_n, at) => at);
 
 describe("a claim", () => {
-  it("goes past any number of messages that are held back, some at a time, and comes back to them", async () => {
+  it("skips any number of blocked messages over several calls, and returns to them later", async () => {
     const { pool } = database;
     await pool.query(
       `INSERT INTO sagascope.outbox_message (topic, key, payload) SELECT 't', 'k', 'x' FROM generate_series(1, 50000)`,
@@ -59,7 +59,7 @@ describe("a claim", () => {
       found.push(...(await one.claim(claimOf("a", { limit: 10 }))).map(({ id }) => id));
     }
     expect(found).toEqual([last]);
-    expect(claims).toBe(2); // 10 looks each, of 4,000 at most
+    expect(claims).toBe(2); // 10 scans each, of at most 4,000 rows
 
     await pool.query("UPDATE sagascope.outbox_message SET available_at = clock_timestamp()");
     expect((await one.claim(claimOf("a", { limit: 3 }))).map(({ id }) => id)).toEqual([
@@ -78,7 +78,7 @@ describe("a claim", () => {
     ["strict", "of all"],
     ["loose", "of all"],
   ] as const)(
-    "of a topic, in %s order and with statistics %s, touches nothing of what waits on others",
+    "of one topic does not read other topics' backlogs (%s order, statistics %s)",
     async (order, statistics) => {
       const { pool } = database;
       await pool.query(
@@ -108,7 +108,7 @@ describe("a claim", () => {
     },
   );
 
-  /** So many messages of one key, held back by their first one. */
+  /** Insert `count` messages of one key, blocked by the first one. */
   const holdBack = async (count: number) => {
     await database.pool.query(
       `INSERT INTO sagascope.outbox_message (topic, key, payload, available_at)
@@ -116,7 +116,7 @@ describe("a claim", () => {
     );
   };
 
-  it("finds what other keys have behind any number of messages of one that waits, at a step a key", async () => {
+  it("finds other keys' messages behind a blocked key's large backlog, with one probe per key", async () => {
     const { pool } = database;
     await holdBack(60_000);
     await pool.query(
@@ -133,10 +133,10 @@ describe("a claim", () => {
     const [, hop = ""] = take();
     expect(hop).toContain("Recursive Union");
     expect(hop).not.toMatch(/Seq Scan on outbox_message/);
-    expect(pagesOf(hop)).toBeLessThan(2_500); // fifty keys' steps, and fifty rows written
+    expect(pagesOf(hop)).toBeLessThan(2_500); // fifty key probes, and fifty rows written
   });
 
-  it("goes through more keys than one statement looks at, and comes to each", async () => {
+  it("reaches every key when there are more than one statement scans", async () => {
     const { pool } = database;
     await holdBack(1_000);
     await pool.query(
@@ -158,7 +158,7 @@ describe("a claim", () => {
     expect(hopped.every((hops) => hops === 1)).toBe(true);
   });
 
-  it("comes to messages without a key, however many keys have something to claim", async () => {
+  it("reaches messages without a key, however many keys have claimable messages", async () => {
     const { pool } = database;
     await holdBack(20_000);
     const [last] = await publishMessages(fromPg(pool), table, [message("no key")]);
@@ -176,7 +176,7 @@ describe("a claim", () => {
     expect(found).toContain(last);
   });
 
-  it("keeps each key's order where many claim at once what is behind one that waits", async () => {
+  it("keeps each key's order with concurrent claims behind a blocked key", async () => {
     const { pool } = database;
     await holdBack(400);
     await pool.query(
@@ -203,13 +203,13 @@ describe("a claim", () => {
     }
   });
 
-  it("is refused by a lease that is only half there [OBX-34]", async () => {
+  it("with a partially set lease violates a check constraint [OBX-34]", async () => {
     await publishMessages(fromPg(database.pool), table, [message("x")]);
     const half = "UPDATE sagascope.outbox_message SET token = gen_random_uuid()";
     await expect(database.pool.query(half)).rejects.toThrow("check constraint");
   });
 
-  it("says that the store is unavailable where it is, and leaves the caller's pool open [OBX-33]", async () => {
+  it("reports an unreachable store as unavailable, and leaves the caller's pool open [OBX-33]", async () => {
     const gone = new pg.Pool({ connectionString: "postgresql://nobody@127.0.0.1:1/none" });
     const outbox = postgresOutbox(fromPgPool(gone), table);
     await expect(outbox.claim(claimOf("a"))).rejects.toThrow(StoreUnavailableError);
@@ -223,7 +223,7 @@ describe("a claim", () => {
     expect((await database.pool.query("SELECT 1")).rowCount).toBe(1);
   });
 
-  it("costs the same however much is behind one message that waits: all its looks together are bounded", async () => {
+  it("has a bounded cost, regardless of the backlog behind a blocked message", async () => {
     const { pool } = database;
     const spent: number[] = [];
     for (const rows of [40_000, 120_000]) {
@@ -237,7 +237,7 @@ describe("a claim", () => {
       const { sql, take } = explainingSql(pool);
       expect(await postgresOutbox(sql, table).claim(claimOf("a", { limit: 100 }))).toEqual([]);
       const plans = take();
-      expect(plans).toHaveLength(11); // ten looks, and one along the index of keys
+      expect(plans).toHaveLength(11); // ten window scans, and one skip scan of the key index
       for (const plan of plans) expect(plan).not.toMatch(/Seq Scan on outbox_message/);
       spent.push(plans.map(pagesOf).reduce((sum, pages) => sum + pages, 0));
     }

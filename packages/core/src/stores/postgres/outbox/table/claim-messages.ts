@@ -8,26 +8,26 @@ import { FIND_BY_INDEX } from "./find-by-index.ts";
 import type { OutboxTable } from "./outbox-table.ts";
 import { runTogether } from "./run-together.ts";
 
-/** The first look is at this many times what is to be claimed; the next at more, if much of it was held back. */
-const FIRST_LOOK = 2;
-const WIDER = 8;
-/** Longest piece of a table that one statement looks at. */
-const LOOK_AHEAD_MAX = 4_000;
-/** Statements of one claim that found something; the next claim goes on where it stopped. */
-const LOOKS_MAX = 3;
-/** Statements of one claim that found nothing: there is nothing better to do than to look on. */
-const LOOKS_IN_VAIN_MAX = 10;
+/** The first scan covers this multiple of the claim's limit. Later scans are wider if many messages were blocked. */
+const FIRST_SCAN_FACTOR = 2;
+const SCAN_GROWTH_FACTOR = 8;
+/** Maximum number of rows that one statement scans. */
+const SCAN_ROWS_MAX = 4_000;
+/** Maximum scans for a claim that has found messages. The next claim resumes where it stopped. */
+const SCANS_MAX = 3;
+/** Maximum scans for a claim that has found nothing. Higher, because the caller has no other work. */
+const EMPTY_SCANS_MAX = 10;
 
-/** Keys whose first messages one statement looks at: about as many pages as the longest piece. */
+/** Keys whose first messages one statement reads. This touches about as many pages as the widest scan. */
 const KEYS_MAX = 1_000;
 
-interface Answer {
+interface ScanJson {
   readonly rows: readonly RowJson[];
   readonly looked: number;
   readonly lookedTo: string | null;
 }
 
-interface Looked extends Omit<Answer, "rows"> {
+interface ScanResult extends Omit<ScanJson, "rows"> {
   readonly rows: readonly ClaimedRow[];
 }
 
@@ -36,7 +36,7 @@ type RowJson = Omit<ClaimedRow, "payload" | "createdAt" | "token"> & {
   readonly createdAtMs: number;
 };
 
-/** Claims of one process over one table. */
+/** The claim function for one process and one table. */
 export function createClaims(
   sql: TransactionalSql,
   table: OutboxTable,
@@ -44,33 +44,34 @@ export function createClaims(
 ): (request: ClaimRequest) => Promise<readonly ClaimedRow[]> {
   const inOrder = claimInOrder(table);
   const due = claimDue(table);
-  /** Where claims that found much held back go on looking, by what they look for. */
-  const places = new Map<string, string>();
+  /** Where to resume scanning after a claim found many blocked messages, per kind of request. */
+  const resumeIds = new Map<string, string>();
 
-  /** Where claims of heads go on. */
-  const keyPlaces = new Map<string, string>();
+  /** Where `heads` claims resume. */
+  const resumeKeys = new Map<string, string>();
 
-  const look = async (
+  const scan = async (
     request: ClaimRequest,
     token: string,
     statement: Statement,
-  ): Promise<Looked> => {
+  ): Promise<ScanResult> => {
     const first = request.order === "strict" ? inOrder.lock : FIND_BY_INDEX;
     const answer = parse((await runTogether(sql, "claim messages", [first, statement]))[0]);
     return { ...answer, rows: toRows(answer, token) };
   };
 
   /**
-   * Where the first piece holds nothing but what few keys hold back, others may be far behind it: by the index of keys they are one step
-   * each. One fewer than asked for, so that looking goes on: a message without a key is in no such index.
+   * If the first window holds only blocked messages of a few keys, other keys may be far beyond it. The key index
+   * reaches each with one probe. Claims one fewer than the limit so that window scans continue, because messages
+   * without a key are not in that index.
    */
   const claimHeads = async (request: ClaimRequest, token: string, purpose: string) => {
-    const afterKey = keyPlaces.get(purpose);
+    const afterKey = resumeKeys.get(purpose);
     const view = { afterKey, keysMax: KEYS_MAX, limit: request.limit - 1 };
     const statement = inOrder.heads(request, token, view);
-    const { rows, looked, lookedTo } = await look(request, token, statement);
-    if (looked < KEYS_MAX || lookedTo === null) keyPlaces.delete(purpose);
-    else keyPlaces.set(purpose, lookedTo);
+    const { rows, looked, lookedTo } = await scan(request, token, statement);
+    if (looked < KEYS_MAX || lookedTo === null) resumeKeys.delete(purpose);
+    else resumeKeys.set(purpose, lookedTo);
     return rows;
   };
 
@@ -91,42 +92,42 @@ export function createClaims(
     const purpose = JSON.stringify([order, topics]);
     const claimed: ClaimedRow[] = [];
     let after = table.lowestId;
-    let lookAhead = Math.min(limit * FIRST_LOOK, LOOK_AHEAD_MAX);
-    const looksMax = () => (claimed.length === 0 ? LOOKS_IN_VAIN_MAX : LOOKS_MAX);
-    for (let looks = 0; looks < looksMax() && claimed.length < limit; looks += 1) {
+    let lookAhead = Math.min(limit * FIRST_SCAN_FACTOR, SCAN_ROWS_MAX);
+    const scansMax = () => (claimed.length === 0 ? EMPTY_SCANS_MAX : SCANS_MAX);
+    for (let scans = 0; scans < scansMax() && claimed.length < limit; scans += 1) {
       const view = { after, lookAhead, limit: limit - claimed.length };
       const claim = inOrder.statement(request, token, view);
-      const answer = await look(request, token, claim);
+      const answer = await scan(request, token, claim);
       claimed.push(...answer.rows);
       if (answer.looked < lookAhead || answer.lookedTo === null) {
-        places.delete(purpose); // the end: begin again
+        resumeIds.delete(purpose); // reached the end: restart from the beginning
         break;
       }
       if (claimed.length >= limit) break;
-      if (looks === 0 && claimed.length === 0 && mayHop(request)) {
+      if (scans === 0 && claimed.length === 0 && canSkipScan(request)) {
         claimed.push(...(await claimHeads(request, token, purpose)));
       }
-      after = looks === 0 ? (places.get(purpose) ?? answer.lookedTo) : answer.lookedTo;
-      places.set(purpose, after);
-      lookAhead = Math.min(lookAhead * WIDER, LOOK_AHEAD_MAX);
+      after = scans === 0 ? (resumeIds.get(purpose) ?? answer.lookedTo) : answer.lookedTo;
+      resumeIds.set(purpose, after);
+      lookAhead = Math.min(lookAhead * SCAN_GROWTH_FACTOR, SCAN_ROWS_MAX);
     }
     return claimed;
   };
 }
 
 /**
- * Not for some topics, since a key's first message of those may be behind any number of others; nor where what is leased is claimed again,
- * since the looks that follow would find it once more.
+ * A skip scan is not used with a topic filter, because a key's first message in those topics may follow any number of
+ * others. Nor is it used when reclaiming own leases, because the following scans would claim the same messages again.
  */
-function mayHop({ order, topics, reclaimsOwn = false, limit }: ClaimRequest): boolean {
+function canSkipScan({ order, topics, reclaimsOwn = false, limit }: ClaimRequest): boolean {
   return order === "strict" && topics === undefined && !reclaimsOwn && limit > 1;
 }
 
-function parse(text: string | undefined): Answer {
-  return JSON.parse(text ?? '{"rows":[],"looked":0,"lookedTo":null}') as Answer;
+function parse(text: string | undefined): ScanJson {
+  return JSON.parse(text ?? '{"rows":[],"looked":0,"lookedTo":null}') as ScanJson;
 }
 
-function toRows({ rows }: Answer, token: string): readonly ClaimedRow[] {
+function toRows({ rows }: ScanJson, token: string): readonly ClaimedRow[] {
   return rows.map(({ payload, createdAtMs, ...row }) => ({
     ...row,
     token,

@@ -1,8 +1,8 @@
 import type { Statement } from "../../statement.ts";
 
 /**
- * Stands before a claim in its transaction. A table of messages is nearly empty most of the time and full when it matters: a plan
- * made for the one is fatal for the other, so that none is kept, and none reads the whole table.
+ * Runs before a claim, in its transaction. An outbox table is nearly empty most of the time and full when it matters,
+ * and a plan made for one state is disastrous in the other. So plans are not cached, and sequential scans are disabled.
  */
 export const FIND_BY_INDEX: Statement = {
   operation: "prepare to claim messages",

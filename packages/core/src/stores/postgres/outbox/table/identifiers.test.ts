@@ -3,9 +3,9 @@ import { InvalidConfigError } from "../../../../kernel/errors.ts";
 import { HOSTILE_TEXTS } from "../../../../testing/fixtures/hostile-values.ts";
 import { quoteIdentifier, quoteTable } from "./identifiers.ts";
 
-describe("names that go into SQL", () => {
+describe("SQL identifiers", () => {
   it.each(["outbox", "Outbox", "_x$1", "größe"])(
-    "may be plain ones, quoted as they are: %s",
+    "are quoted unchanged when they are plain names: %s",
     (name) => {
       expect(quoteIdentifier("table", name)).toBe(`"${name}"`);
     },
@@ -22,13 +22,13 @@ describe("names that go into SQL", () => {
     "x\n",
     "x'",
     "ä".repeat(40),
-    ...HOSTILE_TEXTS.filter((text) => /[^\p{L}\p{N}_$]/u.test(text)), // letters of any script make a name
-  ])("are refused, naming the setting, when they are anything else: %j [SEC-09]", (name) => {
+    ...HOSTILE_TEXTS.filter((text) => /[^\p{L}\p{N}_$]/u.test(text)), // letters of any script are valid
+  ])("are otherwise rejected, naming the setting: %j [SEC-09]", (name) => {
     expect(() => quoteIdentifier("table", name)).toThrow(InvalidConfigError);
     expect(() => quoteIdentifier("table", name)).toThrow(/^table must be/);
   });
 
-  it("may have a schema, and no more than that [SEC-09]", () => {
+  it("may have one schema qualifier, but no more [SEC-09]", () => {
     expect(quoteTable("table", "app.outbox")).toBe('"app"."outbox"');
     for (const table of ["a.b.c", ".b", "a.", 'a".b', "a.b;--"]) {
       expect(() => quoteTable("table", table), table).toThrow(InvalidConfigError);

@@ -1,14 +1,14 @@
 import { InvalidConfigError } from "../../../../kernel/errors.ts";
 
-/** Postgres cuts longer names off, and two that differ only behind that become one. */
+/** PostgreSQL truncates longer names, so two that differ only after this length would collide. */
 const IDENTIFIER_BYTES_MAX = 63;
-/** Prisma's names of tables are in capitals; anything stranger is a mistake, or an attack. */
+/** Allows capitals, which Prisma's table names use. Anything more unusual is a mistake or an injection attempt. */
 const IDENTIFIER = /^[\p{L}_][\p{L}\p{N}_$]*$/u;
 
 /**
- * A name, quoted for a statement.
+ * Quote an identifier for use in a statement.
  *
- * @throws {InvalidConfigError} naming the setting, if it is no plain name or too long
+ * @throws {InvalidConfigError} naming the setting, if it is not a plain name or is too long
  */
 export function quoteIdentifier(setting: string, name: string): string {
   if (typeof name !== "string" || !IDENTIFIER.test(name)) {

@@ -14,7 +14,7 @@ beforeAll(async () => {
 });
 afterAll(() => database.drop());
 
-it("purges any number of messages in bites, and passes over what stays", async () => {
+it("purges any number of messages in batches, and skips those that must be kept", async () => {
   await database.pool.query(
     `INSERT INTO sagascope.outbox_message (topic, payload, headers, status, created_at)
      SELECT 'mail', '', '{}', CASE WHEN n % 3 = 0 THEN 'pending' ELSE 'delivered' END, clock_timestamp() - interval '1 day'
@@ -26,7 +26,7 @@ it("purges any number of messages in bites, and passes over what stays", async (
     defineOutboxTable({ table: "sagascope.outbox_message" }),
   );
   expect(await storage.purge(3_600_000)).toBe(12_000);
-  expect(counting.take()).toHaveLength(4); // three with something in them, and one that finds nothing more
+  expect(counting.take()).toHaveLength(4); // three batches, and one that finds nothing
   const { rows } = await database.pool.query(
     "SELECT status, count(*)::int AS n FROM sagascope.outbox_message GROUP BY 1",
   );

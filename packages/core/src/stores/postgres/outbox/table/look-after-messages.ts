@@ -1,7 +1,10 @@
 import { ms } from "./claim-conditions.ts";
 import type { OutboxTable } from "./outbox-table.ts";
 
-/** How much waits, for how long what is due, and how much is dead: $1 topics or null. Each part is read from an index of its own. */
+/**
+ * Returns the pending count, the age of the oldest due message, and the dead-letter count. $1: topics or null. Each
+ * part uses its own index.
+ */
 export function statsStatement({ table, deadLetterTable, columns: c }: OutboxTable): string {
   const asked = `($1::text[] IS NULL OR ${c.topic} = ANY ($1))`;
   const dead =
@@ -16,8 +19,8 @@ export function statsStatement({ table, deadLetterTable, columns: c }: OutboxTab
 }
 
 /**
- * Removes some delivered messages: $1 the least age in milliseconds, $2 how many at most, $3 the id behind which to look. Ids go up with
- * time, so that bites in their order pass once over what has to stay.
+ * Deletes a batch of delivered messages. $1: the minimum age in milliseconds, $2: the batch size, $3: the id to start
+ * after. Ids increase with time, so batches in id order pass over retained rows only once.
  */
 export function purgeStatement({ table, columns: c, idType }: OutboxTable): string {
   return `

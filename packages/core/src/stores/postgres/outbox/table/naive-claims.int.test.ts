@@ -46,8 +46,8 @@ const isWaitingForALock = async () => {
   return rows.length > 0;
 };
 
-describe("a claim that trusts SKIP LOCKED to keep a key together", () => {
-  /** What is due, but for what has something hidden of its key before it: what everybody writes first. */
+describe("a naive claim that relies on SKIP LOCKED to keep a key together", () => {
+  /** The obvious query: due messages that have no earlier unavailable message with the same key. */
   const naive = (lock = "") => `
     WITH ${lock} due AS (
       SELECT o.id FROM plain_outbox o
@@ -60,7 +60,7 @@ describe("a claim that trusts SKIP LOCKED to keep a key together", () => {
     FROM due d WHERE o.id = d.id RETURNING o.id::int AS id`;
   const idsOf = ({ rows }: pg.QueryResult) => rows.map(({ id }) => id as number).sort();
 
-  it("splits it: two hold messages of one key at once", async () => {
+  it("splits the key between two concurrent claims", async () => {
     await add(["1", "2"], "k");
     await first.query("BEGIN");
     expect(idsOf(await first.query(naive(), [1]))).toEqual([1]);
@@ -68,7 +68,7 @@ describe("a claim that trusts SKIP LOCKED to keep a key together", () => {
     await first.query("COMMIT");
   });
 
-  it("splits it all the same with an advisory lock inside the statement, which is taken after its view of the table", async () => {
+  it("splits the key even with an advisory lock inside the statement, which is taken after the snapshot", async () => {
     const locked = "locked AS MATERIALIZED (SELECT pg_advisory_xact_lock(1)), ";
     const text = naive(locked).replace("FROM plain_outbox o\n", "FROM locked, plain_outbox o\n");
     await add(["1", "2"], "k");
@@ -81,7 +81,7 @@ describe("a claim that trusts SKIP LOCKED to keep a key together", () => {
     expect(idsOf(await behind)).toEqual([2]);
   });
 
-  it("is not how this package claims: what cannot be had keeps back what follows it [ORD-08]", async () => {
+  it("differs from our claim, where a locked message blocks the rest of its key [ORD-08]", async () => {
     await add(["1", "2"], "k");
     await add(["3"]);
     const claim = claimInOrder(table);
@@ -95,12 +95,12 @@ describe("a claim that trusts SKIP LOCKED to keep a key together", () => {
     };
     await first.query("BEGIN");
     expect(await send(first, 1)).toEqual(["1"]);
-    expect(await send(second, 5)).toEqual(["3"]); // also without the lock that stands before it
+    expect(await send(second, 5)).toEqual(["3"]); // even without the preceding advisory lock
     await first.query("COMMIT");
     expect(await send(second, 5)).toEqual([]);
   });
 
-  it("has one claim wait for another with strict order, and not with loose order [ORD-08][ORD-12][LIM-24]", async () => {
+  it("differs from our claims, which are serialized in strict order but not in loose order [ORD-08] [ORD-12] [LIM-24]", async () => {
     await add(["1"], "k1");
     await add(["2"], "k2");
     await first.query("BEGIN");
@@ -129,10 +129,10 @@ describe("a visibility delay", () => {
     );
     return rows.map(({ id }) => id as number);
   };
-  /** Two writers: one that has been open for long, and writes last. */
+  /** Two writers. The first has a long-open transaction and writes last. */
   const write = async (relation: string) => {
     await first.query("BEGIN");
-    await first.query("SELECT now()"); // its transaction's time, from here on
+    await first.query("SELECT now()"); // fixes `now()` for the transaction
     await second.query("BEGIN");
     await second.query(`INSERT INTO ${relation} (topic, key, payload) VALUES ('t', 'k', 'x')`);
     // As text, because a Date would drop the microseconds.
@@ -144,14 +144,14 @@ describe("a visibility delay", () => {
     return visible;
   };
 
-  it("on now() lets the later message of a key overtake the earlier one, which is not committed yet", async () => {
+  it("based on now() lets a key's later message overtake an uncommitted earlier one", async () => {
     await database.pool.query(
       `CREATE TABLE naive_outbox (id bigserial PRIMARY KEY, topic text, key text, payload bytea, created_at timestamptz DEFAULT now())`,
     );
-    expect(await write("naive_outbox")).toEqual([2]); // as old as its transaction, so old enough at once
+    expect(await write("naive_outbox")).toEqual([2]); // it has its transaction's timestamp, so it is old enough immediately
   });
 
-  it("on the time of writing gives the earlier one its time to commit [ORD-11][LIM-22]", async () => {
+  it("based on the write time gives the earlier message time to commit [ORD-11] [LIM-22]", async () => {
     expect(await write("plain_outbox")).toEqual([]);
     const patient = claimOf("a", { visibilityDelayMs: 60_000 });
     expect(await storage().claim(patient)).toEqual([]);
@@ -160,20 +160,20 @@ describe("a visibility delay", () => {
   });
 });
 
-describe("a worker's name as a fence", () => {
+describe("a worker's name as a fencing token", () => {
   const expire = () =>
     database.pool.query("UPDATE plain_outbox SET available_at = clock_timestamp()");
 
-  it("lets a late acknowledgement of the same worker end a message that it is just trying again", async () => {
+  it("lets a worker's late acknowledgement complete a message that it is retrying", async () => {
     await add(["x"]);
     const naiveAck = "UPDATE plain_outbox SET status = 'delivered' WHERE id = 1 AND owner = 'w'";
     await storage().claim(claimOf("w"));
     await expire();
     await storage().claim(claimOf("w"));
-    expect((await database.pool.query(naiveAck)).rowCount).toBe(1); // the first try's, late
+    expect((await database.pool.query(naiveAck)).rowCount).toBe(1); // the first attempt's late acknowledgement
   });
 
-  it("is none here: each claim has a token of its own [LEA-04][LEA-08]", async () => {
+  it("is not used: each claim has its own token [LEA-04] [LEA-08]", async () => {
     await add(["x"]);
     const early = await storage().claim(claimOf("w"));
     await expire();
@@ -183,14 +183,14 @@ describe("a worker's name as a fence", () => {
   });
 });
 
-describe("one message that cannot be read", () => {
+describe("an unparseable message", () => {
   const broken = { topic: "orders", key: "k", payload: Buffer.from("{"), headers: {} };
   const addBroken = () =>
     publishMessages(fromPg(database.pool), table, [
       { ...broken, headers: { "content-type": "application/json" } },
     ]);
 
-  it("poisons a claim that reads all it gets at once: nobody's messages are handed out, now or later", async () => {
+  it("makes a naive claim that parses in SQL fail for all messages, on every attempt", async () => {
     await add(["fine"]);
     await addBroken();
     await add(["fine, too"]);
@@ -204,7 +204,7 @@ describe("one message that cannot be read", () => {
     }
   });
 
-  it("becomes a dead letter here, by itself: its neighbours and the rest of its key go on [OBX-45]", async () => {
+  it("is dead-lettered alone, and other messages continue, including the rest of its key [OBX-45]", async () => {
     await add(["before"], "k");
     await addBroken();
     await add(["behind"], "k");

@@ -27,10 +27,10 @@ const storage = () => postgresOutbox(fromPgPool(database.pool), table);
 const publish = (body: string) =>
   publishMessages(fromPg(database.pool), table, [createMessage({ topic: "orders", body })]);
 
-/** The naive form: it claims when it is told to, and at no other time. */
+/** A naive consumer that claims only when notified. */
 async function listenOnly(seen: string[]): Promise<pg.Client> {
   const client = new pg.Client({ connectionString: database.url, application_name: "listener" });
-  client.on("error", () => undefined); // it is cut off
+  client.on("error", () => undefined); // the test terminates this connection
   client.on("notification", async () => {
     const rows = await storage().claim(claimOf("naive"));
     seen.push(...rows.map(({ payload }) => Buffer.from(payload).toString()));
@@ -40,8 +40,12 @@ async function listenOnly(seen: string[]): Promise<pg.Client> {
   return client;
 }
 
-/** End the sessions that listen. @returns how many there were */
-async function cutListeners(): Promise<number> {
+/**
+ * Terminate the listening sessions.
+ *
+ * @returns their number
+ */
+async function terminateListeners(): Promise<number> {
   const { rowCount } = await database.pool.query(
     `SELECT pg_terminate_backend(pid) FROM pg_stat_activity
      WHERE datname = current_database() AND pid <> pg_backend_pid() AND query ILIKE 'listen%'`,
@@ -49,19 +53,19 @@ async function cutListeners(): Promise<number> {
   return rowCount ?? 0;
 }
 
-/** Whatever was told to a session before has arrived once this has been answered. */
-const hearAll = (client: pg.Client) => client.query("SELECT 1");
+/** After this round trip, all earlier notifications have arrived. */
+const flushNotifications = (client: pg.Client) => client.query("SELECT 1");
 
 describe("a notification", () => {
-  it("is lost to a consumer that only listens while its connection is made anew, and not to wake-ups", async () => {
+  it("is lost by a listen-only consumer during a reconnect, but `outboxWakeUps` recovers", async () => {
     const naive: string[] = [];
     await listenOnly(naive);
     await publish("heard");
     await eventually("the first message", async () => naive.length === 1);
-    expect(await cutListeners()).toBe(1);
+    expect(await terminateListeners()).toBe(1);
     await publish("lost");
     const again = await listenOnly(naive);
-    await hearAll(again);
+    await flushNotifications(again);
     expect(naive).toEqual(["heard"]);
     expect(await storage().stats()).toMatchObject({ pending: 2 }); // one is claimed
     await again.end();
@@ -79,18 +83,18 @@ describe("a notification", () => {
     await eventually("the first message", async () => seen.length === 1);
     await database.pool.query(`INSERT INTO sagascope.outbox_message (topic, payload, headers)
       VALUES ('orders', '"told to nobody"', '{"content-type": "application/json"}')`);
-    expect(await cutListeners()).toBe(1);
+    expect(await terminateListeners()).toBe(1);
     await eventually("what nobody told of", async () => seen.length === 2);
     await relay.stop();
     expect(seen).toEqual(["heard", "told to nobody"]);
   });
 
-  it("never comes to a consumer behind a pooler that resets its session, and polling finds what it told of", async () => {
+  it("never arrives behind a pooler that resets sessions, but polling finds the message", async () => {
     const naive: string[] = [];
     const pooled = await listenOnly(naive);
     await pooled.query("DISCARD ALL"); // as a pooler does between two transactions
     await publish("x");
-    await hearAll(pooled);
+    await flushNotifications(pooled);
     await pooled.end();
     expect(naive).toEqual([]);
 

@@ -17,13 +17,13 @@ import {
 } from "../../../../testing/fixtures/test-outbox-broker.ts";
 import { outboxTableSql } from "./outbox-table-sql.ts";
 
-/** One of its own is killed in the worker's tests, where Postgres can be started. */
+/** The worker's tests, which can start PostgreSQL, kill a dedicated server. */
 const SHARED = "the server of the tests is everybody's";
-/** What a user has to say for a server that does not answer: `pg` waits for ever by itself. */
+/** Users must set these to survive an unresponsive server, because `pg` waits forever by default. */
 const TIMEOUTS = { connectionTimeoutMillis: 2_000, query_timeout: 2_000 };
 const LEASE = { leaseMs: 3_000 };
 
-describe("a broker on a table of Postgres, in trouble", () => {
+describe("a broker on a PostgreSQL table, under faults", () => {
   let database: TestDatabase;
   let proxy: FaultProxy;
   let pool: pg.Pool;

@@ -6,7 +6,7 @@ import { fromPg } from "../../sql.ts";
 import { outboxTableSql } from "./outbox-table-sql.ts";
 import { publishMessages } from "./publish-messages.ts";
 
-describe("a broker on a table of Postgres [BRK-15]", () => {
+describe("a broker on a PostgreSQL table [BRK-15]", () => {
   brokerContract({
     concurrent: true,
     async open() {

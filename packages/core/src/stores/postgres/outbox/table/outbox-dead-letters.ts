@@ -20,10 +20,10 @@ const BATCH_MAX = 50;
 const POLL_MS = 1_000;
 
 /**
- * The dead letters of an outbox table, as a dead-letter source. Importing marks a row as resolved. A replay deletes the row and
- * writes the message again, with a new id, in one transaction.
+ * The dead letters of an outbox table, as a dead-letter source. Importing marks a row as resolved. A replay deletes the
+ * row and writes the message again, with a new id, in one transaction.
  *
- * @param sql - of the application's database; the pool stays the caller's
+ * @param sql - bound to the application's database; the caller keeps ownership of the pool
  */
 export function outboxDeadLetters(sql: TransactionalSql, outbox: OutboxTable): DeadLetterAdapter {
   const statements = statementsOf(outbox);

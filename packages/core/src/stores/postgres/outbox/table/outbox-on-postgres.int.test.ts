@@ -51,12 +51,12 @@ describe("publishing", () => {
     return [rows[0].n, (await storage().stats()).pending];
   };
 
-  it("joins the caller's transaction: both rows or neither [OBX-20][OBX-29][EXA-11]", async () => {
+  it("joins the caller's transaction, so both rows commit or neither does [OBX-20] [OBX-29] [EXA-11]", async () => {
     expect(await inTransaction("ROLLBACK")()).toEqual([0, 0]);
     expect(await inTransaction("COMMIT")()).toEqual([1, 1]);
   });
 
-  it("returns the id of the row that it wrote, in the caller's transaction or on a connection of its own [OBX-40]", async () => {
+  it("returns the new row's id, in the caller's transaction or on its own connection [OBX-40]", async () => {
     const read = async (from: pg.Client | pg.Pool, id: string | undefined) => {
       const { columns: c } = table;
       const { rows } = await from.query(
@@ -94,7 +94,7 @@ describe("publishing", () => {
     expect(await read(database.pool, inside)).toEqual([keyedRow]);
   });
 
-  it("is one statement and one round trip, whatever the number, and none for nothing [OBX-29][OBX-30]", async () => {
+  it("takes one statement and round trip for any number of messages, and none for an empty list [OBX-29] [OBX-30]", async () => {
     const { sql, take } = countingSql(fromPgPool(database.pool));
     expect(await publishMessages(sql, table, [])).toEqual([]);
     expect(take()).toEqual([]);
@@ -105,7 +105,7 @@ describe("publishing", () => {
     expect([...ids].sort((a, b) => Number(a) - Number(b))).toEqual(ids);
   });
 
-  it("keeps bytes, content type, headers and conversation [OBX-29]", async () => {
+  it("preserves bytes, content type, headers and correlation id [OBX-29]", async () => {
     const headers = { tenant: "a", correlation_id: "c-1" };
     await publishMessages(fromPg(database.pool), table, [
       createMessage({ topic: "orders", body: { city: "Köln" }, headers }),
@@ -115,7 +115,7 @@ describe("publishing", () => {
     expect(row?.headers).toEqual({ ...headers, "content-type": "application/json" });
   });
 
-  it("tells listeners once a transaction and topic, when it commits, and nobody where nothing was committed or is due [OBX-36]", async () => {
+  it("notifies once per transaction and topic on commit, but not for rolled-back or delayed messages [OBX-36]", async () => {
     const heard: (string | undefined)[] = [];
     const listener = new pg.Client(database.url);
     await listener.connect();
@@ -149,7 +149,7 @@ describe("publishing", () => {
 });
 
 describe("timers", () => {
-  it("join the caller's transaction: one that was rolled back replaces and cancels nothing [OBX-20][INB-21]", async () => {
+  it("join the caller's transaction, so a rollback undoes replacements and cancellations [OBX-20] [INB-21]", async () => {
     const sql = fromPg(client as unknown as pg.PoolClient);
     const timer = (body: string) => ({ ...message(body), timerId: "t", delayMs: 60_000 });
     await setTimers(sql, table, [timer("kept")]);
@@ -165,7 +165,7 @@ describe("timers", () => {
     expect(rows.map(({ payload }) => String(payload))).toEqual(["kept"]);
   });
 
-  it("are one statement, whatever their number, and none for nothing [OBX-30]", async () => {
+  it("take one statement for any number, and none for an empty list [OBX-30]", async () => {
     const { sql, take } = countingSql(fromPgPool(database.pool));
     expect(await setTimers(sql, table, [])).toEqual([]);
     expect(await cancelTimers(sql, table, "orders", [])).toEqual([]);
@@ -176,8 +176,8 @@ describe("timers", () => {
   });
 });
 
-describe("statements", () => {
-  it("of a relay are two a batch for the claim, in one exchange, and one for what was accepted", async () => {
+describe("statement counts", () => {
+  it("a relay uses two per batch to claim, in one round trip, and one to complete", async () => {
     await publishMessages(
       fromPg(database.pool),
       table,
@@ -193,7 +193,7 @@ describe("statements", () => {
     expect(take()).toEqual([claim, ["complete messages"], claim, ["complete messages"], claim]);
   });
 
-  it("of a queue are the same, and fewer for what is settled many at a time [DSP-40][RLY-10]", async () => {
+  it("a queue claims the same way, and batches its completions [DSP-40] [RLY-10]", async () => {
     await publishMessages(
       fromPg(database.pool),
       table,
@@ -203,12 +203,12 @@ describe("statements", () => {
     const queue = createOutboxQueue({ storage: postgresOutbox(sql, table) });
     queue.subscribe(["orders"], () => undefined, { fetchBatchSize: 20, flushSize: 20 });
     expect(await queue.drain()).toBe(40);
-    const exchanges = take();
-    expect(exchanges.filter(([operation]) => operation === "complete messages")).toHaveLength(2);
-    expect(exchanges).toHaveLength(5);
+    const roundTrips = take();
+    expect(roundTrips.filter(([operation]) => operation === "complete messages")).toHaveLength(2);
+    expect(roundTrips).toHaveLength(5);
   });
 
-  it("of a failure and its followers are two, however many follow", async () => {
+  it("a failure takes two, however many messages of its key follow", async () => {
     await publishMessages(
       fromPg(database.pool),
       table,
@@ -223,8 +223,8 @@ describe("statements", () => {
   });
 });
 
-describe("a clock that is wrong", () => {
-  it("of a process changes nothing: leases, waits and ages are the database's [LEA-07][RTY-10][LIM-23]", async () => {
+describe("a wrong process clock", () => {
+  it("has no effect, because leases, delays and ages use the database's clock [LEA-07] [RTY-10] [LIM-23]", async () => {
     await publishMessages(fromPg(database.pool), table, [message("x")]);
     vi.useFakeTimers({ toFake: ["Date"], now: Date.now() + 7_200_000 });
     try {
@@ -241,7 +241,7 @@ describe("a clock that is wrong", () => {
 });
 
 describe("a dead letter", () => {
-  it("is written with the delete or not at all [LEA-12]", async () => {
+  it("is written atomically with the message's deletion [LEA-12]", async () => {
     await publishMessages(fromPg(database.pool), table, [message("x")]);
     const [row] = await storage().claim(claimOf("a"));
     if (row === undefined) throw new Error("nothing claimed");
@@ -269,7 +269,7 @@ describe.each([
   ["with text ids", defineOutboxTable({ table: "public.by_text", idType: "text" })],
 ])("dead letters %s", (_where, where) => {
   const own = () => postgresOutbox(fromPgPool(database.pool), where);
-  const bury = async (...bodies: readonly string[]) => {
+  const deadLetter = async (...bodies: readonly string[]) => {
     const messages = createMessages(bodies, { topic: "orders", key: "k" });
     const ids = await publishMessages(fromPg(database.pool), where, messages);
     const rows = await own().claim(claimOf("a"));
@@ -286,8 +286,8 @@ describe.each([
     if (where !== table) await database.pool.query(outboxTableSql(where));
   });
 
-  it("can be tried once more, behind what waits by now, in their order and once", async () => {
-    const ids = await bury("first", "second");
+  it("can be requeued once, in order, behind the pending messages", async () => {
+    const ids = await deadLetter("first", "second");
     await publishMessages(fromPg(database.pool), where, [message("later", "k")]);
     const sql = fromPg(database.pool);
     expect(await requeueDeadLetters(sql, where, [...ids].reverse())).toBe(2);
@@ -301,8 +301,8 @@ describe.each([
     await own().complete(rows);
   });
 
-  it("can be resolved: they stay, and nobody is told of them any more", async () => {
-    const [id = ""] = await bury("looked at");
+  it("can be resolved, which keeps them but removes them from the count", async () => {
+    const [id = ""] = await deadLetter("looked at");
     expect(await own().stats()).toMatchObject({ dead: 1 });
     expect(await resolveDeadLetters(fromPg(database.pool), where, [id])).toBe(1);
     expect(await resolveDeadLetters(fromPg(database.pool), where, [id])).toBe(0);

@@ -1,16 +1,16 @@
 import { quoteIdentifier } from "./identifiers.ts";
 import type { OutboxTable } from "./outbox-table.ts";
 
-/** Index of the messages that wait, by their number: for claims of everything, and for strict order. */
+/** Pending messages by id, for claims across all topics and for strict order. */
 const IN_ORDER = "_pending_idx";
-/** Index by key: what stands before a message. */
+/** By key, for finding a key's earlier messages. */
 const BY_KEY = "_pending_key_idx";
-/** Index by topic and number: for strict order of some topics, whatever else waits. */
+/** By topic and id, for strict order on selected topics regardless of other topics' backlogs. */
 const TOPIC_IN_ORDER = "_pending_topic_idx";
-/** Index by topic and time: for loose order of some topics. */
+/** By topic and due time, for loose order on selected topics. */
 const BY_TOPIC = "_pending_due_idx";
 const DEAD = "_dead_idx";
-/** Names of timers: one of each on a topic. */
+/** Makes timer names unique per topic. */
 const TIMERS = "_pending_timer_idx";
 
 const ID_COLUMNS = {
