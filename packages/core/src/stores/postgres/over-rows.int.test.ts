@@ -31,8 +31,8 @@ const row = fc.tuple(
   json,
 );
 
-describe("a statement over rows", () => {
-  it("brings one row or many to the server to the byte and in order, in a batch and by itself", async () => {
+describe("overRows", () => {
+  it("sends one or many rows byte for byte and in order, batched or alone", async () => {
     const sql = fromPgPool(database.pool);
     await fc.assert(
       fc.asyncProperty(fc.array(row, { minLength: 1, maxLength: 4 }), async (rows) => {

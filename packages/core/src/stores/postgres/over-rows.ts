@@ -1,36 +1,39 @@
 import type { Element, Statement, StatementValue } from "./statement.ts";
 
-/** Of a column: `json` is given as JSON text, `text[]` as an array literal. */
+/** A `json` value is passed as JSON text, and a `text[]` value as an array literal. */
 type ColumnType = "text" | "int" | "bigint" | "double precision" | "json" | "text[]";
 
-/** A value a column, in the order of the columns. */
+/** One value per column, in column order. */
 export type Row = readonly Element[];
 
-/** The statement for one row or more; `more` are the parameters behind those of the columns. */
+/** Builds the statement for one or more rows. `more` are the parameters that follow the columns. */
 export type RowsStatement = (rows: readonly Row[], ...more: readonly StatementValue[]) => Statement;
 
-/** No JSON text holds it (RFC 7464), so nothing is escaped, and the server reads each text once. */
+/**
+ * JSON text never contains this character (RFC 7464), so nothing needs escaping and the server parses each text once.
+ */
 const RECORD_SEPARATOR = 0x1e;
 
 /**
- * A statement that takes any number of rows, in their order, with one parameter a column from `$1` on.
+ * A statement that takes any number of rows, in order, with one parameter per column starting at `$1`.
  *
- * It has two texts. Many rows are arrays that are unnested side by side in a select list: in a FROM the server would first copy each
- * into a store of its own. One row is plain values, which spares an idle worker the setting up of all that.
+ * It has two forms. Many rows are passed as arrays and unnested in parallel in a select list, because in FROM the
+ * server would first copy each into a tuplestore. A single row is passed as plain values, which saves that setup cost
+ * on an idle worker.
  *
- * @param textOf - the statement around a subquery that gives the rows, and needs an alias
+ * @param buildSql - builds the statement around the rows subquery, which needs an alias
  */
 export function overRows(
   operation: string,
   columns: Readonly<Record<string, ColumnType>>,
-  textOf: (rows: string) => string,
+  buildSql: (rows: string) => string,
 ): RowsStatement {
   const types = Object.values(columns);
   const textWith = (read: (parameter: string, type: ColumnType) => string) => {
     const list = Object.entries(columns).map(
       ([name, type], at) => `${read(`$${at + 1}`, type)} AS ${name}`,
     );
-    return textOf(`(SELECT ${list.join(", ")})`);
+    return buildSql(`(SELECT ${list.join(", ")})`);
   };
   const forOne = textWith((parameter, type) => `${parameter}::${type}`);
   const forMany = textWith(unnested);

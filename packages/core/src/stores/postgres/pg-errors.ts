@@ -11,12 +11,15 @@ const DATA_SQLSTATES = [
   "P0001", // a trigger rejected the row
   "SG", // raised by our own functions
 ];
-/** In those classes, but about the server: a sequence is exhausted, or transaction ids are about to wrap around. */
+/**
+ * These fall in those classes but are server problems: a sequence is exhausted, or transaction ids are about to wrap
+ * around.
+ */
 const SEQUENCE_EXHAUSTED = "2200H";
 const WRAPAROUND_ROUTINES = new Set<unknown>(["GetNewTransactionId", "GetNewMultiXactId"]);
 /** Connection failures and shutdowns. Their messages add nothing but addresses, which API clients should not see. */
 const UNREACHABLE = /^(08|57P|E(?!RR_)[A-Z_]+$|Connection terminated)/;
-/** Not a system error such as EPIPE, nor one of Prisma's such as P2028. */
+/** Excludes system errors such as EPIPE and Prisma errors such as P2028. */
 const SQLSTATE = /^(?!E|P[1-9])[0-9A-Z]{5}$/;
 
 /**
@@ -45,12 +48,12 @@ export function sqlStateOf(error: unknown): string | undefined {
 const UNIQUE_VIOLATION = "23505";
 const FOREIGN_KEY_VIOLATION = "23503";
 
-/** Whether a statement was refused since this constraint or index allows a value once. */
+/** Whether a statement violated this unique constraint or index. */
 export function isUniqueViolation(error: unknown, constraint: string): boolean {
   return isViolation(error, UNIQUE_VIOLATION, constraint);
 }
 
-/** Whether a statement was refused since what it names, by this constraint, is gone. */
+/** Whether a statement violated this foreign key constraint. */
 export function isForeignKeyViolation(error: unknown, constraint: string): boolean {
   return isViolation(error, FOREIGN_KEY_VIOLATION, constraint);
 }
@@ -76,7 +79,7 @@ interface DriverErrorShape {
   };
 }
 
-/** `pg` puts the code in `code`; Prisma 7 buries it under its own `P2010`. */
+/** `pg` puts the code in `code`; Prisma 7 nests it inside its own `P2010` error. */
 function driverCodeOf(error: unknown): string | undefined {
   if (typeof error !== "object" || error === null) return undefined;
   const { code, meta } = error as DriverErrorShape;

@@ -4,7 +4,7 @@ import { notifierOf } from "./pool-notifier.ts";
 
 const PAUSE_MS = 2;
 
-/** A pool that writes down the payloads of each sending. */
+/** A fake pool that records the payloads of each send. */
 function listeningPool() {
   const sent: (readonly string[])[] = [];
   const pool = {
@@ -18,13 +18,13 @@ function listeningPool() {
 beforeEach(() => void vi.useFakeTimers());
 afterEach(() => void vi.useRealTimers());
 
-describe("the notifier of a pool", () => {
-  it("is one, however often it is asked for", () => {
+describe("a pool's notifier", () => {
+  it("is the same instance on every call", () => {
     const { pool } = listeningPool();
     expect(notifierOf(pool)).toBe(notifierOf(pool));
   });
 
-  it("sends the first at once, and what comes within the pause together, each different thing once", async () => {
+  it("sends the first notification immediately, then batches and deduplicates those within the pause", async () => {
     const { sent, pool } = listeningPool();
     const { notify } = notifierOf(pool);
     notify("work", "a");
@@ -51,7 +51,7 @@ describe("the notifier of a pool", () => {
 
   const commitOf = (ms: number) => () => new Promise((resolve) => setTimeout(resolve, ms));
 
-  it("lets one commit at a time notify by itself, and rests nine times as long as that took", async () => {
+  it("allows one inline notification at a time, then waits nine times its duration", async () => {
     const { ifQuiet } = notifierOf(listeningPool().pool);
     expect(ifQuiet(commitOf(10))).toBeDefined();
     expect(ifQuiet(commitOf(10))).toBeUndefined();
@@ -61,7 +61,7 @@ describe("the notifier of a pool", () => {
     expect(ifQuiet(commitOf(10))).toBeDefined();
   });
 
-  it("is quiet again after a commit that failed, and not while it has something to say", async () => {
+  it("allows inline notification after a failed commit, but not while notifications are pending", async () => {
     const { ifQuiet, notify } = notifierOf(listeningPool().pool);
     await expect(ifQuiet(() => Promise.reject(new Error("refused")))).rejects.toThrow("refused");
     notify("work", "a");

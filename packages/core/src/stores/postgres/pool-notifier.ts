@@ -1,40 +1,48 @@
 import type { Pool } from "pg";
 
-/** Says something on a channel once what was sent before is committed. A hint: it may be lost, and polling stays behind it. */
+/**
+ * Send a notification, after the caller's earlier work has committed. Best effort: it may be lost, and polling is the
+ * fallback.
+ */
 export type Notify = (channel: string, payload: string) => void;
 
-/** In a statement that notifies: commits that do wait for each other, so this one does not wait for the disk. */
-const WITHOUT_DISK = "set_config('synchronous_commit', 'off', true)";
+/** Commits that contain NOTIFY are serialized, so this one skips the wait for the disk. */
+const ASYNC_COMMIT = "set_config('synchronous_commit', 'off', true)";
 
 const SEND = `
-  SELECT ${WITHOUT_DISK}, count(pg_notify(n.channel, n.payload))
+  SELECT ${ASYNC_COMMIT}, count(pg_notify(n.channel, n.payload))
   FROM unnest($1::text[], $2::text[]) AS n (channel, payload)`;
 
-/** Between two sendings: what comes meanwhile goes together. Whoever listens is awake by then anyway. */
+/**
+ * The pause between two sends. Notifications that arrive meanwhile are batched; listeners are already awake by then.
+ */
 const PAUSE_MS = 2;
-/** While sendings follow each other without a gap, the pause doubles up to this, so that workers read and commit larger batches. */
+/** Under back-to-back sends, the pause doubles up to this, so that workers read and commit larger batches. */
 const PAUSE_MAX_MS = 8;
 
 /**
- * After a commit that notified by itself, the pool makes no such commit for so many times as long as that one took. They stand in one
- * line in the server: a pool is in it for a tenth of its time at most, and the longer the line, the less often.
+ * After a commit that notified inline, the pool makes no other for this multiple of that commit's duration. The server
+ * serializes such commits, so a pool spends at most a tenth of its time in that queue, and joins it less often as the
+ * queue grows.
  */
-const REST_FACTOR = 9;
+const COOLDOWN_FACTOR = 9;
 
-/** Says things on channels for a pool. */
+/** Sends a pool's notifications. */
 export interface PoolNotifier {
   readonly notify: Notify;
   /**
-   * Make a commit that notifies by itself, if nothing is being said and the last such commit is long enough ago.
+   * Run a commit that notifies inline, if no notification is pending and the last such commit was long enough ago.
    *
-   * @returns undefined if it was not begun
+   * @returns undefined if the commit was not started
    */
   ifQuiet<Result>(commit: () => Promise<Result>): Promise<Result> | undefined;
 }
 
 const notifiers = new WeakMap<Pool, PoolNotifier>();
 
-/** The one notifier of a pool, however often the pool is bound: an application that binds it for each request still sends few. */
+/**
+ * A pool has one notifier however often it is bound, so an application that binds it per request still gets batching.
+ */
 export function notifierOf(pool: Pool): PoolNotifier {
   const notifier = notifiers.get(pool) ?? createPoolNotifier(pool);
   notifiers.set(pool, notifier);
@@ -42,9 +50,9 @@ export function notifierOf(pool: Pool): PoolNotifier {
 }
 
 /**
- * Notifications in transactions of their own: inside a commit they would make all commits of the database wait for one
- * another, disk and all, since the server orders them. What comes in one turn, or while one is on its way, goes together, each
- * different thing once.
+ * Sends notifications in separate transactions. Inside the publishing commit, they would make the database's commits
+ * wait for each other, including their disk writes, because the server serializes them. Notifications from one event
+ * loop turn, or queued during a send, are batched and deduplicated.
  */
 function createPoolNotifier(pool: Pool): PoolNotifier {
   let waiting = new Map<string, readonly [channel: string, payload: string]>();
@@ -75,7 +83,7 @@ function createPoolNotifier(pool: Pool): PoolNotifier {
       quietAtMs = Number.POSITIVE_INFINITY;
       return commit().finally(() => {
         const nowMs = performance.now();
-        quietAtMs = nowMs + REST_FACTOR * (nowMs - startedAtMs);
+        quietAtMs = nowMs + COOLDOWN_FACTOR * (nowMs - startedAtMs);
       });
     },
   };

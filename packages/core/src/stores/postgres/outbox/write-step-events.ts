@@ -11,20 +11,20 @@ const write = storingEvents(
 );
 
 /**
- * Store what steps publish, with the deliveries that follow. Answers with the projects that have something to do now, and the
- * topics that feeds read: whoever sent the statement wakes them once it is committed.
+ * Store the events that steps publish, with their deliveries. The statement returns the projects with new work and the
+ * topics that feeds read; the caller notifies them after the commit.
  */
 export function writeStepEvents(events: readonly EventWrite[]): readonly Statement[] {
   if (events.length === 0) return [];
   return [write(eventRows(events, "published"))];
 }
 
-/** The projects to be woken. */
+/** The projects to notify. */
 export function deliveredProjects(rows: readonly TextRow[]): readonly string[] {
   return rows.flatMap(([project]) => project ?? []);
 }
 
-/** The topics whose feeds are to be woken. */
+/** The topics whose feeds to notify. */
 export function fedTopics(rows: readonly TextRow[]): readonly string[] {
   return rows.flatMap(([, topic]) => topic ?? []);
 }

@@ -13,10 +13,10 @@ export interface SampledBucket {
   readonly ageMs: number;
 }
 
-/** Whose trend is read. */
+/** Identifies the feed, relay or machine whose trend is read. */
 export type SampledPipe = Pick<PipeSample, "kind" | "project" | "name">;
 
-/** A walk over one stretch of the primary key; what is told is bounded by the spans and by whom it is asked for. */
+/** One range scan of the primary key. The result size is bounded by the number of buckets and requested pipes. */
 const READ = `
   SELECT floor(extract(epoch FROM at - $2::timestamptz) * 1000 / $3::float8)::int AS bucket, kind, project, name,
          max(waiting)::float8 AS waiting, max(age_ms)::float8 AS "ageMs"

@@ -28,8 +28,8 @@ const KAFKA = { kind: "relay", project: "shop", name: "kafka" } as const;
 const HOUR_MS = 3_600_000;
 const since = (agoMs: number) => new Date(Math.floor((Date.now() - agoMs) / HOUR_MS) * HOUR_MS);
 
-describe("what is recorded of the pipes", () => {
-  it("is one look a minute, however many workers look, and the most of each hour", async () => {
+describe("backlog samples", () => {
+  it("are recorded once per minute regardless of the number of workers, with each hour's peak", async () => {
     const sql = fromPg(database.pool);
     const envelopes = ["a", "b"].map((id) => createEnvelope({ type: "t", source: "/shop", id }));
     await publishEvents(sql, { topic: "events", direction: "published", envelopes });
@@ -46,7 +46,7 @@ describe("what is recorded of the pipes", () => {
     ] as const) {
       const own = rows.filter((row) => row.grain === grain);
       const times = new Set(own.map(({ at }) => at.getTime()));
-      expect(own).toHaveLength(2 * times.size); // one, unless a minute or hour began meanwhile
+      expect(own).toHaveLength(2 * times.size); // one sample time, unless a new minute or hour began meanwhile
       expect([...times].every((time) => time % unitMs === 0)).toBe(true);
       const buckets = await readPipeTrend(
         ...([sql, { grain, since: since(HOUR_MS), bucketMs: 4 * HOUR_MS }, [KAFKA]] as const),
@@ -59,13 +59,13 @@ describe("what is recorded of the pipes", () => {
     }
   });
 
-  it("keeps the most that was seen within an hour, and the look of a minute that saw more", async () => {
+  it("keep each hour's peak, raising it when a later sample is higher", async () => {
     const sql = fromPg(database.pool);
     await database.pool.query(
       "UPDATE sagascope.pipe_sample SET waiting = CASE kind WHEN 'all' THEN 70 ELSE 0 END, at = at - CASE grain WHEN 'minute' THEN interval '1 minute' ELSE interval '0' END",
     );
 
-    await recordPipes(sql); // the hour knows of more of everything, and of less of the relay
+    await recordPipes(sql); // the stored hour has a higher total, but a lower value for the relay
 
     const hours = await readPipeTrend(
       ...([sql, { grain: "hour", since: since(HOUR_MS), bucketMs: 4 * HOUR_MS }, [KAFKA]] as const),
@@ -74,7 +74,7 @@ describe("what is recorded of the pipes", () => {
     expect(hours.find(({ kind }) => kind === "relay")?.waiting).toBe(2);
   });
 
-  it("is read of everything together and of what is asked for alone", async () => {
+  it("are read only for the total and the requested pipes", async () => {
     const sql = fromPg(database.pool);
     await database.pool.query(
       `INSERT INTO sagascope.pipe_sample (grain, at, kind, project, name, waiting, age_ms)
@@ -90,7 +90,7 @@ describe("what is recorded of the pipes", () => {
     expect(read.length).toBeLessThanOrEqual(2 * 43);
   });
 
-  it("is forgotten after two days by the minute, and after eight by the hour", async () => {
+  it("expire after two days per minute, and after eight days per hour", async () => {
     const sql = fromPg(database.pool);
     await database.pool.query(
       `INSERT INTO sagascope.pipe_sample (grain, at, kind, project, name, waiting, age_ms)

@@ -3,9 +3,9 @@ import { measureWaiting } from "../outbox/measure-backlog.ts";
 import type { Sql } from "../sql.ts";
 import { samplesOf } from "./samples-of.ts";
 
-/** As long as what is counted by the minute. */
+/** The same retention as per-minute work counts. */
 const MINUTES_KEPT = "2 days";
-/** A week, which is as far as charts look back, and the day that is not over. */
+/** Charts go back one week, plus the current day. */
 const HOURS_KEPT = "8 days";
 
 const IS_RECORDED = `
@@ -14,8 +14,8 @@ const IS_RECORDED = `
     WHERE grain = 'minute' AND at = date_trunc('minute', clock_timestamp(), 'UTC')) AS "isRecorded"`;
 
 /**
- * Each look counts for its minute and its hour, and the most that one of them saw is kept: that two workers looked at once changes
- * nothing. Sorted, so that two who record at once wait for each other instead of deadlocking.
+ * Each sample updates its minute and its hour with the maximum seen, so concurrent sampling is harmless. Rows are
+ * sorted so that concurrent writers wait for each other instead of deadlocking.
  */
 const RECORD = `
   INSERT INTO sagascope.pipe_sample AS known (grain, at, kind, project, name, waiting, age_ms)
@@ -29,7 +29,7 @@ const RECORD = `
   ON CONFLICT (grain, at, kind, project, name) DO UPDATE
     SET waiting = greatest(known.waiting, excluded.waiting), age_ms = greatest(known.age_ms, excluded.age_ms)`;
 
-const FORGET = `
+const DELETE_EXPIRED = `
   WITH gone AS (
     DELETE FROM sagascope.pipe_sample
     WHERE (grain = 'minute' AND at < clock_timestamp() - interval '${MINUTES_KEPT}')
@@ -45,8 +45,11 @@ const FORGET = `
  * @throws {StoreUnavailableError} if the store cannot be reached
  */
 export async function recordPipes(sql: Sql): Promise<void> {
-  const [look] = await sql.query<{ isRecorded: boolean }>("look for a pipe sample", IS_RECORDED);
-  if (look?.isRecorded) return;
+  const [existing] = await sql.query<{ isRecorded: boolean }>(
+    "look for a pipe sample",
+    IS_RECORDED,
+  );
+  if (existing?.isRecorded) return;
   const samples = samplesOf(await measureWaiting(sql), await listFeeds(sql));
   await sql.query("record pipes", RECORD, [
     samples.map(({ kind }) => kind),
@@ -58,11 +61,11 @@ export async function recordPipes(sql: Sql): Promise<void> {
 }
 
 /**
- * Forget minutes that are two days old and hours that are eight days old.
+ * Delete minute samples older than two days and hour samples older than eight days.
  *
- * @returns how many went
+ * @returns the number deleted
  */
 export async function forgetOldSamples(sql: Sql): Promise<number> {
-  const [row] = await sql.query<{ count: number }>("forget old pipe samples", FORGET);
+  const [row] = await sql.query<{ count: number }>("forget old pipe samples", DELETE_EXPIRED);
   return row?.count ?? 0;
 }

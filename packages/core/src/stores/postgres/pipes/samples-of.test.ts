@@ -11,14 +11,14 @@ const row = (sink: string, topic: string, waiting: number, second: number) => ({
 const partition = (behind: string, oldestAt: Date | null) =>
   ({ project: "shop", name: "search", behind, notNumbered: "2", oldestAt }) as FeedView;
 
-describe("samples of the pipes", () => {
-  it("are one of everything even if nothing waits, since somebody looked", () => {
+describe("backlog samples", () => {
+  it("include the total even with no backlog, to record that a sample was taken", () => {
     expect(samplesOf([], [partition("0", null)])).toEqual([
       { kind: "all", project: "", name: "", waiting: 0, oldestAt: null },
     ]);
   });
 
-  it("add up the topics of a relay, and take the oldest", () => {
+  it("sum a relay's topics and keep the oldest time", () => {
     const rows = [
       row("kafka", "events", 3, 9),
       row("kafka", "more", 4, 5),
@@ -32,7 +32,7 @@ describe("samples of the pipes", () => {
     ]);
   });
 
-  it("count a feed as far behind as its last partition, and not among what is to be delivered", () => {
+  it("use a feed's slowest partition, and exclude feeds from the total", () => {
     const feeds = [partition("5", at(8)), partition("40", at(6)), partition("90", null)];
 
     expect(samplesOf([], feeds)).toEqual([

@@ -38,7 +38,7 @@ export function samplesOf(
   for (const { project, name, behind, notNumbered, oldestAt } of feeds) {
     if (oldestAt === null) continue;
     const waiting = Number(behind) + Number(notNumbered);
-    // Each partition is behind by events of the others too: the sum would count them again.
+    // Each partition's lag includes other partitions' events, so a sum would double-count them.
     add(`feed ${project} ${name}`, { kind: "feed", project, name, waiting, oldestAt }, Math.max);
   }
   return [...samples.values()];

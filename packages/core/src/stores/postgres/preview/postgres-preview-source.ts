@@ -40,7 +40,10 @@ interface OpenRow extends LetterRow {
   readonly at: string;
 }
 
-/** What a preview reads of a project. Every statement runs in a short read-only transaction; the pool needs two connections. */
+/**
+ * The project data that a preview reads. Every statement runs in a short read-only transaction; the pool needs two
+ * connections.
+ */
 export function postgresPreviewSource(sql: SqlPool, project: string): PreviewSource {
   const read = <Result>(run: (tx: SqlSession) => Promise<Result>) =>
     readOnly(sql, "read for a preview", run);

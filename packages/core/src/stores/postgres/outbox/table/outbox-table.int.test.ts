@@ -22,7 +22,7 @@ beforeAll(async () => {
 });
 afterAll(() => database.drop());
 
-describe("a table's names", () => {
+describe("an outbox table's names", () => {
   it.each([
     ["table", { table: "drop table; --" }],
     ["table", { table: "a.b.c" }],
@@ -33,17 +33,17 @@ describe("a table's names", () => {
     ["notifyChannel", { table: "t", notifyChannel: "a-b" }],
     ["idType", { table: "t", idType: "money" as "text" }],
     ["payloadType", { table: "t", payloadType: "xml" as "text" }],
-  ])("are refused when %s cannot be one [OBX-41][OBX-38][ERR-04][SEC-09]", (setting, options) => {
+  ])("are rejected when %s is invalid [OBX-41] [OBX-38] [ERR-04] [SEC-09]", (setting, options) => {
     expect(() => defineOutboxTable(options)).toThrow(InvalidConfigError);
     expect(() => defineOutboxTable(options)).toThrow(setting);
   });
 
-  it("are refused where an index of theirs would be cut off [OBX-38]", () => {
+  it("are rejected when an index name would be truncated [OBX-38]", () => {
     const long = defineOutboxTable({ table: "x".repeat(60) });
     expect(() => outboxTableSql(long)).toThrow("63 bytes");
   });
 
-  it("may stand in a schema, and are created by the user's own migration alone [OBX-27][OBX-28][OBX-39][OBX-41][CFG-09]", async () => {
+  it("may be schema-qualified, and only the user's migration creates the table [OBX-27] [OBX-28] [OBX-39] [OBX-41] [CFG-09]", async () => {
     const own = defineOutboxTable({ table: "shop.outbox" });
     await database.pool.query("CREATE SCHEMA shop");
     const outbox = postgresOutbox(fromPgPool(database.pool), own);
@@ -62,7 +62,7 @@ describe("a table's names", () => {
   });
 });
 
-describe("a table that a process is about to use", () => {
+describe("requireOutboxTable", () => {
   const sql = () => fromPgPool(database.pool);
   const old = defineOutboxTable({
     table: "older.messages",
@@ -70,7 +70,7 @@ describe("a table that a process is about to use", () => {
     columns: { token: "claim_token" },
   });
 
-  it("is looked at when asked: what is missing is named at once, with what brings it, and nothing is made [TRB-20][OBX-23]", async () => {
+  it("names everything missing and the migration that adds it, and creates nothing [TRB-20] [OBX-23]", async () => {
     await expect(requireOutboxTable(sql(), old)).rejects.toThrow(
       'table "older"."messages" does not exist: run the migration that outboxTableSql prints',
     );
@@ -95,17 +95,17 @@ describe("a table that a process is about to use", () => {
     );
   });
 
-  it("is the product's own after a migration", async () => {
+  it("accepts the built-in table after migration", async () => {
     await requireOutboxTable(sql(), DEFAULT_OUTBOX_TABLE);
   });
 });
 
-describe("messages that were given up", () => {
+describe("dead-lettered messages", () => {
   it.each([
     ["in a table of their own", { deadLetterTable: "given_up_letters" }, "rejected"],
     ["where they were", {}, null],
   ])(
-    "are listed %s, newest first, with errors that show no secret",
+    "are listed %s, newest first, with secrets masked in errors",
     async (_where, fields, reason) => {
       const name = `given_up${Object.keys(fields).length}`;
       const outbox = defineOutboxTable({ table: name, ...fields });

@@ -44,7 +44,10 @@ const DEFAULT_COLUMNS: OutboxColumns = {
   timerId: "timer_id",
 };
 
-/** Types of an id that goes up with each row: a serial number, or a UUID or text of version 7. */
+/**
+ * The lowest value of each supported id type. Ids must increase with each row: a serial number, or a UUIDv7 stored as
+ * `uuid` or `text`.
+ */
 const LOWEST_ID = {
   bigint: "-9223372036854775808",
   integer: "-2147483648",
@@ -52,7 +55,7 @@ const LOWEST_ID = {
   text: "",
 } as const;
 
-/** How a column holds a payload, in and out as base64 of its bytes. */
+/** SQL that converts each payload column type to and from bytes, which are transferred as base64. */
 const PAYLOADS = {
   bytea: { read: (column: string) => column, write: (bytes: string) => bytes },
   json: {
@@ -89,7 +92,7 @@ export interface OutboxTableOptions {
 
 /** An outbox table whose identifiers are validated and safe to use in SQL. */
 export interface OutboxTable {
-  /** As it was given. */
+  /** The unquoted name, as configured. */
   readonly name: string;
   /** Quoted. */
   readonly table: string;
@@ -106,7 +109,7 @@ export interface OutboxTable {
 /**
  * Describe an outbox table. This does not create it.
  *
- * @throws {InvalidConfigError} naming a name that cannot be used, or that Postgres would cut off
+ * @throws {InvalidConfigError} if a name is invalid or PostgreSQL would truncate it
  */
 export function defineOutboxTable(options: OutboxTableOptions): OutboxTable {
   const { idType = "bigint", payloadType = "bytea", onDelivered = "keep", notifyChannel } = options;

@@ -32,7 +32,7 @@ const message = (body: unknown) => createMessage({ topic: "orders", body });
 describe("wake-ups", () => {
   const options = () => ({ connectionString: database.url, reconnectMs: 10 });
 
-  it("wake a relay at once, long before it would look [RLY-23][EXA-12]", async () => {
+  it("wake a relay immediately, long before its next poll [RLY-23] [EXA-12]", async () => {
     const seen: unknown[] = [];
     const relay = createOutboxRelay({
       storage: storage(),
@@ -48,13 +48,13 @@ describe("wake-ups", () => {
     await relay.stop();
   });
 
-  it("come once for all that was published within the visibility delay [RLY-23]", async () => {
+  it("fire once for all messages published within the visibility delay [RLY-23]", async () => {
     let wakes = 0;
     const wakeUps = outboxWakeUps(table, { ...options(), visibilityDelayMs: 150 });
     const listening = await wakeUps.listen(() => {
       wakes += 1;
     });
-    expect(wakes).toBe(1); // it listens now
+    expect(wakes).toBe(1); // fired when listening starts
     for (let count = 0; count < 5; count += 1) {
       await publishMessages(fromPg(database.pool), table, [message(count)]);
     }
@@ -64,7 +64,7 @@ describe("wake-ups", () => {
     expect(wakes).toBe(2);
   });
 
-  it("come back by themselves when their connection is gone, and tell that something may have been missed [RLY-23]", async () => {
+  it("reconnect after losing their connection, and fire in case a notification was missed [RLY-23]", async () => {
     const { logger, lines } = recordingLogger();
     let wakes = 0;
     const listening = await outboxWakeUps(table, { ...options(), logger }).listen(() => {
@@ -78,10 +78,10 @@ describe("wake-ups", () => {
     await eventually("the listener to be back", async () => wakes === 2);
     expect(lines).toContainEqual(expect.objectContaining({ level: "warn" }));
     await kill();
-    await listening.close(); // in the gap
+    await listening.close(); // closes while disconnected
   });
 
-  it("need a channel, and a delay that makes sense [RLY-23]", () => {
+  it("require a channel and a valid delay [RLY-23]", () => {
     const silent = defineOutboxTable({ table: "silent" });
     expect(() => outboxWakeUps(silent, options())).toThrow("notifyChannel");
     expect(() => outboxWakeUps(table, { ...options(), visibilityDelayMs: -1 })).toThrow(

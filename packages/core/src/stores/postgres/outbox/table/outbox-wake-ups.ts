@@ -18,7 +18,7 @@ export interface OutboxWakeUpOptions {
 /**
  * Wake a relay or queue through LISTEN when a message is published.
  *
- * @throws {InvalidConfigError} if the table notifies nobody, or the delay makes no sense
+ * @throws {InvalidConfigError} if the table has no `notifyChannel`, or the delay is invalid
  */
 export function outboxWakeUps(table: OutboxTable, options: OutboxWakeUpOptions): OutboxWakeUps {
   const { notifyChannel } = table;
@@ -44,7 +44,7 @@ export function outboxWakeUps(table: OutboxTable, options: OutboxWakeUpOptions):
         onNotification: ({ payload = "" }) => {
           if (topics?.includes(payload) ?? true) deferred.wake();
         },
-        onListening: onWake, // whatever was told while nobody listened
+        onListening: onWake, // covers notifications missed while disconnected
       });
       return {
         async close() {
@@ -56,7 +56,7 @@ export function outboxWakeUps(table: OutboxTable, options: OutboxWakeUpOptions):
   };
 }
 
-/** One call a delay, however many ask for it meanwhile. */
+/** Coalesces all wake-ups within the delay into one call. */
 function defer(onWake: () => void, delayMs: number) {
   let timer: NodeJS.Timeout | undefined;
   return {

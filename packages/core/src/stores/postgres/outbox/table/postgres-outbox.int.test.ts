@@ -16,7 +16,7 @@ beforeAll(async () => {
 afterAll(() => database.drop());
 const pool = () => database.pool;
 
-describe("the table of messages that comes with the product [OBX-19][OBX-45]", () => {
+describe("the built-in outbox table [OBX-19] [OBX-45]", () => {
   const options = postgresOutboxContract(pool, {
     table: "sagascope.outbox_message",
     deadLetterTable: "sagascope.outbox_dead_letter",
@@ -27,11 +27,11 @@ describe("the table of messages that comes with the product [OBX-19][OBX-45]", (
   outboxLaterContract(options.makeStorage);
 });
 
-describe("a table of messages in Postgres that keeps its dead letters [OBX-39][OBX-45]", () => {
+describe("a PostgreSQL outbox table that keeps its dead letters [OBX-39] [OBX-45]", () => {
   outboxStorageContract(postgresOutboxContract(pool, { table: "public.outbox" }));
 });
 
-describe("a table of messages in Postgres that deletes what it delivered, with dead letters elsewhere [OBX-42]", () => {
+describe("a PostgreSQL outbox table that deletes delivered messages and has a dead-letter table [OBX-42]", () => {
   outboxStorageContract(
     postgresOutboxContract(pool, {
       table: "queue_message",
@@ -41,7 +41,7 @@ describe("a table of messages in Postgres that deletes what it delivered, with d
   );
 });
 
-describe("a table of messages in Postgres with names of a user's own [OBX-45]", () => {
+describe("a PostgreSQL outbox table with custom names [OBX-45]", () => {
   const columns = { id: "messageId", key: "orderId", availableAt: "visibleFrom", status: "state" };
   const options = postgresOutboxContract(pool, {
     table: "OutboxMessage",
@@ -53,7 +53,7 @@ describe("a table of messages in Postgres with names of a user's own [OBX-45]", 
   outboxLaterContract(options.makeStorage);
 });
 
-describe("a table of messages in Postgres whose payloads are JSON", () => {
+describe("a PostgreSQL outbox table with JSON payloads", () => {
   outboxStorageContract(
     postgresOutboxContract(pool, { table: "json_outbox", payloadType: "jsonb", idType: "integer" }),
   );

@@ -5,13 +5,13 @@ import { purgeStatement, statsStatement } from "./look-after-messages.ts";
 import type { OutboxTable } from "./outbox-table.ts";
 import { deadLetterStatement, settlementsOf } from "./settle-messages.ts";
 
-/** Messages deleted in one statement: a small bite, so that no lock is held for long. */
-const PURGED_AT_ONCE = 5_000;
+/** Messages deleted per statement. Small, so that no lock is held for long. */
+const PURGE_BATCH_SIZE = 5_000;
 
 /**
  * Outbox storage on an existing PostgreSQL table: see `outboxTableSql`.
  *
- * @param sql - `fromPgPool(pool)`, or `fromPrismaClient(prisma)`. The pool stays the caller's
+ * @param sql - `fromPgPool(pool)` or `fromPrismaClient(prisma)`; the caller keeps ownership of the pool
  */
 export function postgresOutbox(sql: TransactionalSql, table: OutboxTable): OutboxStorage {
   const settlements = settlementsOf(table);
@@ -75,11 +75,11 @@ export function postgresOutbox(sql: TransactionalSql, table: OutboxTable): Outbo
     async purge(olderThanMs) {
       let gone = 0;
       for (let after = table.lowestId; ; ) {
-        const values = [olderThanMs, PURGED_AT_ONCE, after];
-        const [bite] = await sql.query<PurgedRow>("purge messages", purge, values);
-        gone += bite?.gone ?? 0;
-        if (bite === undefined || bite.last === null) return gone;
-        after = bite.last;
+        const values = [olderThanMs, PURGE_BATCH_SIZE, after];
+        const [batch] = await sql.query<PurgedRow>("purge messages", purge, values);
+        gone += batch?.gone ?? 0;
+        if (batch === undefined || batch.last === null) return gone;
+        after = batch.last;
       }
     },
   };
@@ -87,7 +87,7 @@ export function postgresOutbox(sql: TransactionalSql, table: OutboxTable): Outbo
 
 interface PurgedRow {
   readonly gone: number;
-  /** The last of their ids; null if there was none. */
+  /** The last deleted id; null if none was deleted. */
   readonly last: string | null;
 }
 
@@ -97,13 +97,13 @@ interface StatsRow {
   readonly dead: number;
 }
 
-/** $1 to $3 of a settlement. */
+/** Parameters $1 to $3 of a settlement statement. */
 function columnsOf(receipts: readonly Receipt[]): readonly unknown[] {
   const ids = receipts.map(({ id }) => id);
   return [ids, ids, receipts.map(({ token }) => token)];
 }
 
-/** Text of Postgres holds no NUL. */
+/** PostgreSQL text cannot contain NUL. */
 function storable(text: string): string {
   return text.replaceAll("\0", "�");
 }

@@ -11,8 +11,8 @@ import type { OutboxTable } from "./outbox-table.ts";
  * Listening consumers are notified on commit, once per topic. Delayed messages are found by polling when they are due.
  *
  * @param target - the caller's open transaction, or `fromPg(pool)` to write outside one
- * @returns their ids, in order; no messages are no statement
- * @throws {InvalidConfigError} if a delay or time cannot be used, or goes with a key
+ * @returns their ids, in order; an empty list sends no statement
+ * @throws {InvalidConfigError} if a delay or time is invalid, or is combined with a key
  * @throws {StoreUnavailableError} if the store cannot be reached
  */
 export async function publishMessages(
@@ -43,21 +43,21 @@ export function columnsOf(messages: readonly OutgoingMessage[]): readonly unknow
   ];
 }
 
-/** When a message `m` is due: a wait counts from the write, not from its transaction's start. */
+/** The due time of a message `m`. A delay counts from the write, not from the start of its transaction. */
 export const DUE = `coalesce(m.at::timestamptz, clock_timestamp() + ${ms("coalesce(m.delay, 0)")})`;
 
-/** Tells listeners of the topics in `added`, once each, but not of what is due later. */
+/** SQL that notifies listeners once per topic in `added`, except for messages due later. */
 export function toldOf(channel: string): string {
   return `SELECT count(pg_notify(${channel}::text, topic)) AS count
     FROM (SELECT DISTINCT topic FROM added WHERE due <= clock_timestamp()) t`;
 }
 
-/** A serial number is the database's to give; any other id is ours. */
+/** Whether Sagascope generates the ids. The database generates only serial numbers. */
 export function hasMintedIds({ idType }: OutboxTable): boolean {
   return idType === "uuid" || idType === "text";
 }
 
-/** What is published later counts as written when it is due: its age, and what is done by age, begin then. */
+/** A delayed message's creation time is its due time, so its age and age-based rules start then. */
 function statementOf(outbox: OutboxTable): string {
   const { table, columns: c, idType, payload, notifyChannel } = outbox;
   const minted = hasMintedIds(outbox);

@@ -16,10 +16,10 @@ interface Found {
 const LETTER_COLUMNS = ["reason", "died_at", "resolved_at"];
 
 /**
- * Check at startup that an outbox table and its dead-letter table have the required columns. Changes nothing, and ignores extra
- * columns.
+ * Check at startup that an outbox table and its dead-letter table have the required columns. Changes nothing, and
+ * ignores extra columns.
  *
- * @throws {InvalidConfigError} naming every column that is missing, and the migration that has it
+ * @throws {InvalidConfigError} naming every missing column, and the migration that adds it
  */
 export async function requireOutboxTable(
   target: Sql | Transaction,
@@ -59,7 +59,7 @@ async function requireColumns(
   );
 }
 
-/** A table's names stand quoted in statements. */
+/** An `OutboxTable` stores its names quoted. */
 function unquoted(name: string): string {
   return name.startsWith('"') ? name.slice(1, -1).replaceAll('""', '"') : name;
 }

@@ -1,13 +1,13 @@
 import type { TransactionalSql } from "../../sql.ts";
 import type { Statement } from "../../statement.ts";
 
-/** A row as one JSON text: bindings differ in what they make of types, and none of them in text. */
+/** A row as one JSON string. Bindings convert other types differently, but all return text unchanged. */
 export type JsonRow = { readonly row: string | null };
 
 /**
- * Run statements in one transaction, in one exchange with the server if it can be, and read the last one's answer.
+ * Run statements in one transaction, in one round trip if possible.
  *
- * @returns its rows, each one JSON text
+ * @returns the last statement's rows, each as a JSON string
  */
 export async function runTogether(
   sql: TransactionalSql,
@@ -15,8 +15,8 @@ export async function runTogether(
   statements: readonly Statement[],
 ): Promise<readonly string[]> {
   if (sql.batch !== undefined) {
-    const answers = await sql.batch(operation, statements);
-    return (answers.at(-1) ?? []).flatMap(([text]) => text ?? []);
+    const results = await sql.batch(operation, statements);
+    return (results.at(-1) ?? []).flatMap(([text]) => text ?? []);
   }
   return sql.transaction(operation, async (transaction) => {
     let rows: readonly JsonRow[] = [];

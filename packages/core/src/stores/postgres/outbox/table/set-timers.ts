@@ -13,12 +13,12 @@ interface SetRow {
 /**
  * Write named, delayed messages in one statement, in the caller's transaction.
  *
- * A pending timer of the same name is replaced, or kept on request. One that is being handled is replaced too, so a handler can
- * set its own next run. The table needs a column and an index for the names: see `outboxTableSql`.
+ * A pending timer of the same name is replaced, or kept on request. One that is being handled is replaced too, so a
+ * handler can set its own next run. The table needs a column and an index for the names: see `outboxTableSql`.
  *
  * @param target - the caller's open transaction, or `fromPg(pool)` to write outside one
- * @returns the timers that were written, in the order of their names; with `keep` not those that one of their name kept out
- * @throws {InvalidConfigError} if a name, delay or time cannot be used, or there is a key
+ * @returns the written timers, sorted by name; with `keep`, omits those whose name was already pending
+ * @throws {InvalidConfigError} if a name, delay or time is invalid, or a timer has a key
  * @throws {StoreUnavailableError} if the store cannot be reached
  */
 export async function setTimers(
@@ -40,10 +40,10 @@ export async function setTimers(
 }
 
 /**
- * Cancel timers, in the caller's transaction. A timer that a consumer has claimed is left alone, even if that consumer crashed: it
- * may have been delivered.
+ * Cancel timers, in the caller's transaction. A timer that a consumer has claimed is left alone, even if that consumer
+ * crashed: it may have been delivered.
  *
- * @returns the names of those that will not be delivered
+ * @returns the names of the cancelled timers
  * @throws {StoreUnavailableError} if the store cannot be reached
  */
 export async function cancelTimers(
@@ -70,7 +70,7 @@ export async function cancelTimers(
   return rows.map(({ timerId }) => timerId).sort();
 }
 
-/** Replaced in place: whoever holds it finds its token gone, and settles nothing. */
+/** A timer is replaced in place and its token cleared, so a consumer that holds it settles nothing. */
 function statementOf(outbox: OutboxTable, { whereSet = "replace" }: TimerOptions): string {
   const { table, columns: c, idType, payload, notifyChannel } = outbox;
   const minted = hasMintedIds(outbox);

@@ -7,8 +7,8 @@ import { hasMintedIds } from "./publish-messages.ts";
 /**
  * Requeue dead letters with a fresh set of attempts, behind the pending messages of their key.
  *
- * @param ids - of the messages; those that are no dead letters are left alone
- * @returns how many there were
+ * @param ids - message ids; any that is not a dead letter is ignored
+ * @returns the number requeued
  */
 export async function requeueDeadLetters(
   target: Sql | Transaction,
@@ -28,8 +28,8 @@ export async function requeueDeadLetters(
 /**
  * Mark dead letters as resolved. They are kept, but no longer counted.
  *
- * @param ids - of the messages; those that are no dead letters, or are resolved, are left alone
- * @returns how many there were
+ * @param ids - message ids; any that is not an open dead letter is ignored
+ * @returns the number resolved
  */
 export async function resolveDeadLetters(
   target: Sql | Transaction,
@@ -48,7 +48,7 @@ export async function resolveDeadLetters(
   return (await sql.query("resolve dead letters", text, [ids])).length;
 }
 
-/** A number that is used again would stand before what was written since: the message gets a new one. */
+/** The message gets a new id, because its old one would sort before the messages written since. */
 function requeueStatement(outbox: OutboxTable): string {
   const { table, deadLetterTable, columns: c, idType } = outbox;
   const [idColumn, idValue] = hasMintedIds(outbox)

@@ -1,24 +1,24 @@
 import { ms } from "./claim-conditions.ts";
 import type { OutboxTable } from "./outbox-table.ts";
 
-/** Messages that are still held under the tokens given: $1 ids, $2 the same as text, $3 a token each. */
+/** Matches messages still held under the given tokens. $1: ids, $2: the same as text, $3: one token per id. */
 const held = ({ columns: c, idType }: OutboxTable) =>
   `o.${c.id} = ANY ($1::${idType}[]) AND o.${c.status} = 'pending' AND o.${c.id}::text = r.id AND o.${c.token}::text = r.token`;
 const RECEIPTS = "unnest($2::text[], $3::text[]) AS r (id, token)";
-const letGo = ({ columns: c }: OutboxTable) => `${c.token} = NULL, ${c.owner} = NULL`;
+const clearLease = ({ columns: c }: OutboxTable) => `${c.token} = NULL, ${c.owner} = NULL`;
 
-/** Each of them answers with one row for each message it did. */
+/** Each statement returns one row per message that it changed. */
 export interface Settlements {
   readonly complete: string;
   /** $4: delay in milliseconds. */
   readonly handBack: string;
-  /** $4 delays, $5 errors, $6 whether each counts. */
+  /** $4: delays, $5: errors, $6: whether each counts as an attempt. */
   readonly retry: string;
-  /** $4: milliseconds. Answers with `id`. */
+  /** $4: lease duration in milliseconds. Returns `id`. */
   readonly renew: string;
 }
 
-/** The statements that end or lengthen a claim. */
+/** The statements that end or extend a claim. */
 export function settlementsOf(outbox: OutboxTable): Settlements {
   const { table, columns: c, onDelivered } = outbox;
   const due = (delay: string) => `${c.availableAt} = clock_timestamp() + ${ms(delay)}`;
@@ -26,20 +26,21 @@ export function settlementsOf(outbox: OutboxTable): Settlements {
     complete:
       onDelivered === "delete"
         ? `DELETE FROM ${table} o USING ${RECEIPTS} WHERE ${held(outbox)} RETURNING 1 AS done`
-        : `UPDATE ${table} o SET ${c.status} = 'delivered', ${c.settledAt} = clock_timestamp(), ${letGo(outbox)}
+        : `UPDATE ${table} o SET ${c.status} = 'delivered', ${c.settledAt} = clock_timestamp(), ${clearLease(outbox)}
            FROM ${RECEIPTS} WHERE ${held(outbox)} RETURNING 1 AS done`,
-    // At once means where it stood: behind what was written after it, a stream of that would always come first.
+    // With no delay, the message regains its original place. Otherwise a steady stream of newer messages would always
+    // come first.
     handBack: `
       UPDATE ${table} o
       SET ${c.availableAt} = CASE WHEN $4::float8 = 0 THEN least(o.${c.createdAt}, clock_timestamp())
                                   ELSE clock_timestamp() + ${ms("$4")} END,
-          ${c.deliveries} = o.${c.deliveries} - 1, ${letGo(outbox)}
+          ${c.deliveries} = o.${c.deliveries} - 1, ${clearLease(outbox)}
       FROM ${RECEIPTS} WHERE ${held(outbox)} RETURNING 1 AS done`,
     retry: `
       UPDATE ${table} o
       SET ${due("r.delay")}, ${c.lastError} = r.error, ${c.attempts} = o.${c.attempts} + r.counts::int,
           ${c.deliveries} = o.${c.deliveries} - (NOT r.counts)::int,
-          ${c.firstFailedAt} = coalesce(o.${c.firstFailedAt}, clock_timestamp()), ${letGo(outbox)}
+          ${c.firstFailedAt} = coalesce(o.${c.firstFailedAt}, clock_timestamp()), ${clearLease(outbox)}
       FROM unnest($2::text[], $3::text[], $4::float8[], $5::text[], $6::boolean[]) AS r (id, token, delay, error, counts)
       WHERE ${held(outbox)} RETURNING 1 AS done`,
     renew: `
@@ -49,8 +50,8 @@ export function settlementsOf(outbox: OutboxTable): Settlements {
 }
 
 /**
- * Takes messages out and leaves dead letters, in one statement: $4 reasons, $5 errors, $6 whether the last try counts, $7 whether
- * nobody has to look at it.
+ * Dead-letters messages in one statement. $4: reasons, $5: errors, $6: whether the last attempt counts, $7: whether the
+ * dead letter starts out resolved.
  */
 export function deadLetterStatement(outbox: OutboxTable): string {
   const { table, deadLetterTable, columns: c } = outbox;
@@ -61,7 +62,7 @@ export function deadLetterStatement(outbox: OutboxTable): string {
     return `
       UPDATE ${table} o
       SET ${c.status} = 'dead', ${c.lastError} = r.error, ${c.attempts} = o.${c.attempts} + r.counts::int,
-          ${c.settledAt} = ${resolvedAt}, ${letGo(outbox)}
+          ${c.settledAt} = ${resolvedAt}, ${clearLease(outbox)}
       FROM ${given} WHERE ${held(outbox)} RETURNING 1 AS done`;
   }
   const kept = [c.id, c.topic, c.key, c.payload, c.headers, c.deliveries, c.createdAt];
