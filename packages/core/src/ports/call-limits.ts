@@ -1,7 +1,10 @@
 import type { CallRate } from "../projects/project.ts";
 import type { ServiceLimit } from "../projects/service-limits.ts";
 
-/** The due time of a step's timeout while its call waits for a limit. The trigger `effect_lease_changed` uses the same. */
+/**
+ * The due time of a step's timeout while its call waits for a limit. The trigger `effect_lease_changed` uses the same
+ * value.
+ */
 export const PAUSED_DUE_AT = "9999-01-01T00:00:00Z";
 
 /**
@@ -11,21 +14,22 @@ export const PAUSED_DUE_AT = "9999-01-01T00:00:00Z";
 export const WITHDRAWN_QUEUE = "withdrawn";
 
 /**
- * What a worker knows of an admitted attempt. `held`: the destination may not have received it yet. `sent`: it has, and the attempt
- * is still in flight. A rate window counts an attempt from its admission until `perMs` after it was `sent` or `ended`, so no delay
- * between the claim and the request can bring two windows' calls together.
+ * The state of an admitted attempt, as its worker reports it. `held`: the destination may not have received it yet.
+ * `sent`: it has, and the attempt is still in flight. A rate window counts an attempt from its admission until `perMs`
+ * after it was `sent` or `ended`, so a delay between claim and request cannot make the calls of two windows arrive
+ * together.
  */
 export interface PermitReport {
   readonly id: string;
   readonly state: "held" | "sent" | "ended";
 }
 
-/** A leased call that is to wait for its service's limits. */
+/** A leased call to be queued behind its service's limits. */
 export interface QueuedCall {
   readonly id: string;
   readonly token: string;
   readonly queue: string;
-  /** The timer of its saga step, which pauses while it waits. */
+  /** The timeout timer of its saga step, which is paused while the call is queued. */
   readonly timerRef?: string | undefined;
 }
 
@@ -57,7 +61,7 @@ export interface ReadyQueue {
   readonly allowed: number;
 }
 
-/** Divide `room` evenly among at most as many queues. `hasMore` if that leaves a queue with less than it is allowed. */
+/** Divide `room` evenly among at most `room` queues. `hasMore` is true if a queue gets less than its limits allow. */
 export function shareRoom(
   queues: readonly ReadyQueue[],
   room: number,

@@ -2,13 +2,16 @@ import { every, type Repeated } from "../kernel/every.ts";
 import type { Logger } from "../kernel/logger.ts";
 import type { RetentionPolicy, RetentionStore } from "../ports/retention.ts";
 
-/** What is taken away, and how long it is kept. */
+/** The retention policy, and the store that applies it. */
 export interface EngineRetention {
   readonly store: RetentionStore;
   readonly policy: RetentionPolicy;
 }
 
-/** Takes away what is over, every so often; what stays although its time is over is told, since somebody has to see to it. */
+/**
+ * The periodic task that deletes expired data. Expired data that cannot be deleted is logged as a warning, since an
+ * operator has to act.
+ */
 export function retentionOf(
   retention: EngineRetention | undefined,
   intervalMs: number,

@@ -27,15 +27,15 @@ import type { Tally } from "./run-result.ts";
 import type { ShardKeeper } from "./shard-keeper.ts";
 
 const BATCH_MAX = 200;
-/** Wait before work is tried again that could not be run here or now. */
+/** Delay before held work is retried. */
 const HOLD_MS = 500;
-/** Others may have had a lane between two rounds: everything is read. */
+/** Nothing is cached, because another worker may have processed a lane between two rounds. */
 const UNCACHED = { cache: createInstanceCache(0), redeliveries: ALWAYS_EXPECTED };
 
 type CommandWork = Extract<Work, { readonly kind: "command" }>;
 type BatchWork = Exclude<Work, CommandWork>;
 
-/** What a round works with; lanes and calls live on from one round to the next. */
+/** The state of a runner. Lanes and calls persist across rounds. */
 export interface RoundContext {
   readonly parts: EngineParts;
   readonly stores: EngineStores;
@@ -48,9 +48,9 @@ export interface RoundContext {
   readonly limits: readonly ServiceLimit[];
   readonly lost: Pick<LostCalls<EngineStores>, "find">;
   readonly pollCommands: () => Promise<void>;
-  /** Calls are under way of which something may come without a clock being moved. */
+  /** Whether any call in flight can finish without a simulated clock being advanced. */
   readonly isAwaitingCalls: () => boolean;
-  /** Raised when a call ends, or begins to wait for a clock to be moved. */
+  /** Raised when a call ends or starts waiting for a simulated clock. */
   readonly changes: ChangeSignal;
   readonly nowMs: () => number;
   readonly deliveriesMax: number;
@@ -58,12 +58,14 @@ export interface RoundContext {
   readonly notify: (result: BatchResult) => void;
 }
 
-/** One round: what is there when it begins, and what follows from it but for the envelopes it publishes. */
+/**
+ * Run one round: the work that exists when it begins, and all follow-up work except the envelopes that it publishes.
+ */
 export async function runRound(context: RoundContext, tally: Tally): Promise<void> {
-  const shards = await takeStock(context, tally);
+  const shards = await loadDueWork(context, tally);
   let room = context.deliveriesMax;
   let roomAtTimerRead = room;
-  /** Timers that waited for the deliveries handled since they were read. @returns whether it read again */
+  /** Reread timers that were waiting for deliveries handled since the last read. @returns whether it read again */
   const readWaitingTimers = async (): Promise<boolean> => {
     if (room <= 0 || room === roomAtTimerRead || !context.timers.hasWaiting()) return false;
     roomAtTimerRead = room;
@@ -87,8 +89,8 @@ export async function runRound(context: RoundContext, tally: Tally): Promise<voi
   }
 }
 
-/** @returns the shards held */
-async function takeStock(context: RoundContext, tally: Tally): Promise<readonly number[]> {
+/** @returns the leased shards */
+async function loadDueWork(context: RoundContext, tally: Tally): Promise<readonly number[]> {
   const { stores, lanes, timers, effects, lost, stock, keeper } = context;
   await promoteScheduled(stores.schedule);
   await context.parts.runSchedules();
@@ -106,7 +108,7 @@ async function takeStock(context: RoundContext, tally: Tally): Promise<readonly 
   return shards;
 }
 
-/** @returns whether there were any */
+/** @returns whether any calls were claimed */
 async function claimCalls(
   { stores, effects, limits }: RoundContext,
   shards: readonly number[],
@@ -118,7 +120,7 @@ async function claimCalls(
   return admitted + claimed.length > 0;
 }
 
-/** @param room - deliveries that may still be handled; without any, only the results of calls are */
+/** @param room - how many more deliveries this round may handle. At zero, only call results are taken. */
 function takeReady(context: RoundContext, room: number): readonly Work[] {
   const { lanes, nowMs, isAwaitingCalls } = context;
   if (room <= 0) return lanes.takeReady(BATCH_MAX, nowMs(), "results");
@@ -128,7 +130,7 @@ function takeReady(context: RoundContext, room: number): readonly Work[] {
   return suspect === undefined ? [] : [lanes.take(suspect)];
 }
 
-/** @returns false if the stores are out of reach */
+/** @returns false if the stores are unreachable */
 async function perform(
   context: RoundContext,
   tally: Tally,
@@ -136,16 +138,16 @@ async function perform(
 ): Promise<boolean> {
   const batch: BatchWork[] = [];
   for (const work of works) {
-    if (work.kind === "command") await carryOut(context, tally, work);
+    if (work.kind === "command") await executeCommand(context, tally, work);
     else batch.push(work);
   }
   if (batch.length === 0) return true;
   try {
-    await inClaim(context, batch, () => commit(context, tally, batch));
+    await withClaim(context, batch, () => commit(context, tally, batch));
     return true;
   } catch (error) {
     context.logger.warn("a batch could not be committed", { error });
-    putAllOff(context, tally, batch);
+    postponeAll(context, tally, batch);
     return false;
   }
 }
@@ -170,7 +172,7 @@ async function commit(
   effects.start(outcome.effects);
 }
 
-/** Envelopes for relays are offered first, and stand for what came of it. */
+/** Send the batch's relay deliveries first, and replace each with its result. */
 function offerRelays(
   { relays }: EngineParts,
   batch: readonly BatchWork[],
@@ -191,8 +193,11 @@ function offerRelays(
   });
 }
 
-/** One that may have ended a worker is taken alone, and is said to be. */
-async function inClaim(
+/**
+ * Record the claim around `task`. A suspected poison message is the only item in its batch, and is recorded as running
+ * in isolation.
+ */
+async function withClaim(
   { claim, stores }: RoundContext,
   batch: readonly BatchWork[],
   task: () => Promise<void>,
@@ -213,8 +218,8 @@ async function inClaim(
   }
 }
 
-/** An outage is nobody's fault: nothing is counted, all of it is tried again. */
-function putAllOff(
+/** An outage is not the messages' fault, so all of them are retried and no attempt is counted. */
+function postponeAll(
   { lanes, nowMs }: RoundContext,
   tally: Tally,
   batch: readonly BatchWork[],
@@ -225,13 +230,17 @@ function putAllOff(
   }
 }
 
-async function carryOut(context: RoundContext, tally: Tally, work: CommandWork): Promise<void> {
+async function executeCommand(
+  context: RoundContext,
+  tally: Tally,
+  work: CommandWork,
+): Promise<void> {
   const { parts, effects, lanes, logger } = context;
   const { command } = work;
   try {
     effects.start(abortEnded(effects, await runCommand(parts.operations, command)).effects);
   } catch (error) {
-    // Left claimed: it is taken again when its lease ends.
+    // The command stays claimed, and is claimed again when its lease expires.
     logger.warn("a command could not be performed", { commandId: command.id, error });
   }
   lanes.finish(work);

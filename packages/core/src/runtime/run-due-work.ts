@@ -14,7 +14,7 @@ import { createRegistration } from "./worker-registration.ts";
 /** Other work is polled at least this often while a run waits for a rate window. */
 const WAIT_MAX_MS = 1_000;
 
-/** What one scheduled run did. */
+/** The result of one scheduled run. */
 export interface DueWorkResult {
   /** Events that were handled. */
   readonly processed: number;
@@ -31,11 +31,11 @@ export interface DueWorkResult {
 }
 
 /**
- * Be a worker until nothing is due: register, run rounds, deliver feeds, do the upkeep and leave. Leases are renewed meanwhile,
- * so that no other worker takes over a slow service call.
+ * Act as a worker until nothing is due: register, run rounds, deliver feeds, do the upkeep and deregister. Leases are
+ * renewed meanwhile, so that no other worker takes over a slow service call.
  *
  * @param timeUp - once aborted, no further round starts; the first always runs
- * @param waitUntilMs - until when, by `performance.now()`, to wait for calls that the limits of their services hold back
+ * @param waitUntilMs - the `performance.now()` deadline for waiting on calls that are queued behind service limits
  */
 export async function runDueWork(
   options: EngineOptions,
@@ -61,7 +61,7 @@ export async function runDueWork(
   await registration.register();
   renewals.start();
   try {
-    // No source imports here, so a wrong key is only a warning.
+    // Sources do not import in a scheduled run, so a wrong key is only a warning.
     const withoutSources = { ...options, project: { ...project, deadLetterSources: [] } };
     await createSealGuard(withoutSources, context.parts.env.capture).check();
     const counts = await runRounds(runner, context, timeUp, waitUntilMs);
@@ -112,7 +112,7 @@ async function deliverFeeds({ project, feeds: stores, keys, logger }: EngineOpti
   return [...new Set(failed.map(({ feed }) => feed))];
 }
 
-/** What a running worker does periodically. A failure is logged, because the run's work is already committed. */
+/** Run a worker's periodic maintenance once. A failure is only logged, because the run's work is already committed. */
 async function maintain(options: EngineOptions, timeUp: AbortSignal): Promise<void> {
   const { project, stores, retention, logger } = options;
   await doUpkeep(stores.upkeep, project.letterRetention, logger);

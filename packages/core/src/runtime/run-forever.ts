@@ -7,10 +7,9 @@ import { isQuiet } from "./run-result.ts";
 const DEFAULT_POLL_MS = 50;
 
 /**
- * Run again whenever there is something to do, until the signal aborts; what is under way then is finished. An outage of the
- * stores is waited out.
+ * Run whenever there is work, until the signal aborts. The run in progress is then finished. Store outages are retried.
  *
- * @param options.pollMs - real time between looks for what no wake-up announced; default 50
+ * @param options.pollMs - fallback polling interval, in real time, for work without a notification; default 50
  */
 export async function runForever(
   runner: OnceRunner,

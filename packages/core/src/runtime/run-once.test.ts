@@ -4,7 +4,7 @@ import { StoreUnavailableError } from "../kernel/errors.ts";
 import { sagaBuilder } from "../sagas/saga-builder.ts";
 import { createMemoryEngine } from "../testing/kit/memory-engine.ts";
 
-/** Less than the lease of a call, for the whole saga. */
+/** The time allowed for the whole saga, which is less than one call lease. */
 const NO_LEASE_MS = 14_000;
 
 const fulfil = () =>
@@ -13,8 +13,8 @@ const fulfil = () =>
     .step("charge", { invoke: "charge", compensate: "refund" })
     .step("ship", { invoke: "ship" });
 
-describe("a run by hand", () => {
-  it("finds the calls of a commit whose answer was lost, and waits for no lease", async () => {
+describe("a single run", () => {
+  it("finds the calls of a commit whose response was lost, without waiting for a lease to expire", async () => {
     const bench = sagaBench(fulfil(), { ship: failing("no courier") });
     let commits = 0;
     const engine = createMemoryEngine(bench.project, {

@@ -28,31 +28,34 @@ import {
 import { createShardKeeper } from "./shard-keeper.ts";
 import { followStoreClock } from "./store-clock.ts";
 
-/** Service calls at once in a run by hand. */
+/** The default number of concurrent service calls in a single run. */
 export const DEFAULT_CONCURRENCY = 16;
 export const DEFAULT_DELIVERIES_MAX = 1_000;
 export const DEFAULT_ROUNDS_MAX = 1_000;
-/** Deliveries held, and as many due timers. */
+/** Maximum buffered deliveries. The same limit applies separately to due timers. */
 const HELD_MAX = 10_000;
 const TIMERS_READ_MAX = 500;
 
-/** Service calls that wait for a simulated clock: nothing comes of them before it moves. */
+/** Service calls that are sleeping on a simulated clock, and so cannot finish until it advances. */
 export interface Sleepers {
   count(): number;
-  /** @param listener - called whenever a call begins to wait */
+  /** @param listener - called whenever a call starts sleeping */
   onSleep(listener: () => void): void;
 }
 
-/** The clock decides what waits in the lanes; the stores' own decides what they hand out. */
+/**
+ * Options of a {@link OnceRunner}. `clock` decides when buffered work is due, and the stores' own clock decides when
+ * stored work is.
+ */
 export interface OnceRunnerOptions extends EnginePartsOptions {
-  /** Service calls at once; default 16. */
+  /** Concurrent service calls; default 16. */
   readonly concurrency?: number;
-  /** Envelopes handled in one run; default 1,000. */
+  /** Maximum envelopes handled per run; default 1,000. */
   readonly deliveriesMax?: number;
   readonly sleepers?: Sleepers;
-  /** Ids of envelopes that were recorded since the last call and that nobody takes. */
+  /** Returns the ids of envelopes stored since the last call that have no consumer. */
   readonly takeIgnored?: () => readonly string[];
-  /** Told of each piece of work that ended; a hook that throws changes nothing. */
+  /** Called with the result of each work item. An error thrown by the hook does not affect processing. */
   readonly onResult?: (result: BatchResult) => void;
 }
 
@@ -92,10 +95,10 @@ export interface OnceRunner {
 }
 
 /**
- * The worker has to be registered with the stores.
+ * Create a {@link OnceRunner}. The worker must already be registered with the stores.
  *
- * @throws {InvalidChartError} if a chart does not fit its logic
- * @throws {InvalidConfigError} if `concurrency` or `deliveriesMax` is no integer of at least 1
+ * @throws {InvalidChartError} if a chart does not match its logic
+ * @throws {InvalidConfigError} if `concurrency` or `deliveriesMax` is not an integer of at least 1
  */
 export function createOnceRunner(options: OnceRunnerOptions): OnceRunner {
   return assembleOnceRunner(options).runner;
@@ -119,17 +122,21 @@ export function assembleOnceRunner(options: OnceRunnerOptions): {
         options.logger.warn("searchable fields could not be indexed", { error });
       });
     }
-    // The process may end after a run. On a simulated clock a sink may wait for it to be moved, which is up to the test.
+    // Wait for the sinks, because the process may exit after a run. On a simulated clock, do not: a sink may be waiting
+    // for the test to advance it.
     if (options.sleepers === undefined) await sinks.settled();
     return tally.result();
   };
-  /** A round that began in between would settle what another handed in. */
-  const inTurn = <Result>(task: () => Promise<Result>): Promise<Result> => {
+  /**
+   * Runs are serialised. Otherwise a concurrent round could settle the envelope of a `handle` call, which would miss
+   * its outcome.
+   */
+  const serially = <Result>(task: () => Promise<Result>): Promise<Result> => {
     const next = last.then(task, task);
     last = next;
     return next;
   };
-  const runOnce = () => inTurn(round);
+  const runOnce = () => serially(round);
 
   const { parts, stores } = context;
   const handling = {
@@ -142,7 +149,7 @@ export function assembleOnceRunner(options: OnceRunnerOptions): {
 
   const runner: OnceRunner = {
     runOnce,
-    handle: (envelope, topic) => inTurn(() => handleEnvelope(handling, envelope, topic)),
+    handle: (envelope, topic) => serially(() => handleEnvelope(handling, envelope, topic)),
     async runUntilQuiet({ maxRounds = DEFAULT_ROUNDS_MAX } = {}) {
       requireCount("maxRounds", maxRounds);
       let total = EMPTY_RESULT;
@@ -159,7 +166,7 @@ export function assembleOnceRunner(options: OnceRunnerOptions): {
   return { runner, context };
 }
 
-/** The state that lasts from one round to the next. */
+/** Create the state that persists across rounds. */
 export function createRoundContext(
   options: OnceRunnerOptions,
   notify: RoundContext["notify"],

@@ -2,7 +2,7 @@ import type { BatchResult } from "../dispatcher/batches/batch-result.ts";
 import { decodeForPlan } from "../dispatcher/batches/delivery-work.ts";
 import type { DeliveryRecord } from "../ports/records.ts";
 
-/** The outcome of one envelope: `dead_lettered` with its reason. */
+/** The outcome of one envelope. `dead_lettered` includes its reason. */
 export type EnvelopeOutcome =
   | "processed"
   | "duplicate"
@@ -11,12 +11,12 @@ export type EnvelopeOutcome =
   | `dead_lettered:${string}`;
 
 /**
- * What became of an envelope that was handed in; `waiting` if it is recorded, and is handled later: something before it in its
- * lane is tried again first, or another worker holds the lane.
+ * The outcome of `handle`. `waiting` means that the envelope is stored and will be handled later, because an earlier
+ * one in its lane is being retried or another worker holds the lane.
  */
 export type HandleOutcome = EnvelopeOutcome | "waiting";
 
-/** What a run did. The five counts add up to `ordered`. */
+/** The result of a run. The five counts add up to the length of `ordered`. */
 export interface RunResult {
   readonly processed: number;
   readonly duplicates: number;
@@ -33,10 +33,10 @@ export interface RunResult {
 
 export const EMPTY_RESULT: RunResult = toResult([], 0);
 
-/** Collects what happens in a run. */
+/** Collects the outcomes of a run. */
 export interface Tally {
   add(result: BatchResult): void;
-  /** A delivery that could not even be tried. */
+  /** Count a delivery that could not be attempted as retried. */
   putOff(delivery: DeliveryRecord): void;
   ignore(envelopeId: string): void;
   step(): void;
@@ -51,7 +51,7 @@ export function createTally(): Tally {
       const { work, kind } = result;
       if (work.kind === "delivery") {
         if (kind !== "gone") ordered.push([envelopeIdOf(work.delivery), outcomeOf(result)]);
-        // A timer that cannot fire here stays due: counted, no run would ever find nothing to do.
+        // A held timer stays due. If it counted as a step, no run would ever be idle.
       } else if (kind !== "held") {
         steps += 1;
       }
@@ -65,25 +65,31 @@ export function createTally(): Tally {
   };
 }
 
-/** Two runs as one. */
+/** Merge the results of two runs. */
 export function joinResults(first: RunResult, second: RunResult): RunResult {
   return toResult([...first.ordered, ...second.ordered], first.steps + second.steps);
 }
 
-/** Whether a run found nothing to do. What was only recorded is nothing to do. */
+/** Whether a run found nothing to do. Ignored envelopes do not count as work. */
 export function isQuiet(result: RunResult): boolean {
   return result.steps === 0 && result.ordered.length === result.ignored;
 }
 
-const FORTUNES = ["dead_lettered", "retry", "processed", "duplicate", "ignored"] as const;
+const OUTCOMES_WORST_FIRST = [
+  "dead_lettered",
+  "retry",
+  "processed",
+  "duplicate",
+  "ignored",
+] as const;
 
-/** The least fortunate of what became of an envelope at those who take it; undefined if nothing has yet. */
+/** An envelope's worst outcome among its consumers, or undefined if it has none yet. */
 export function worstOutcome(
   { ordered }: RunResult,
   envelopeId: string,
 ): EnvelopeOutcome | undefined {
   const rank = (outcome: EnvelopeOutcome) =>
-    FORTUNES.findIndex((fortune) => outcome.startsWith(fortune));
+    OUTCOMES_WORST_FIRST.findIndex((prefix) => outcome.startsWith(prefix));
   const outcomes = ordered.filter(([id]) => id === envelopeId).map(([, outcome]) => outcome);
   return outcomes.sort((first, second) => rank(first) - rank(second))[0];
 }
@@ -109,7 +115,7 @@ function outcomeOf(result: Exclude<BatchResult, { readonly kind: "gone" }>): Env
   return outcome === "held" ? "retry" : outcome;
 }
 
-/** An envelope that cannot be decoded has no id but its delivery's. */
+/** An undecodable envelope is identified by its delivery's id. */
 function envelopeIdOf(delivery: DeliveryRecord): string {
   const decoded = decodeForPlan(delivery.envelope);
   return decoded.kind === "decoded" ? decoded.envelope.id : `delivery:${delivery.id}`;

@@ -46,24 +46,24 @@ const schedule = (subject: string, delayMs: number) =>
     ],
     "published",
   );
-const isTold = (subject: string) =>
+const untilReminded = (subject: string) =>
   eventually(`reminder ${subject}`, async () => {
     const found = await findInstance(fromPg(database.pool), "reminder", subject);
     return found?.states.includes("told");
   });
 
 describe("an engine", () => {
-  it("hands on scheduled events when they fall due, set before it started or while it runs", async () => {
+  it("delivers scheduled events when they are due, whether scheduled before it started or while it runs", async () => {
     await start();
     await schedule("while-it-ran", 300);
     await schedule("before-the-next", 600);
-    await engines.splice(0)[0]?.stop(); // what waits survives it
+    await engines.splice(0)[0]?.stop(); // pending events survive the restart
     await start();
     await schedule("at-once", 0);
 
-    await isTold("at-once");
-    await isTold("while-it-ran");
-    await isTold("before-the-next");
+    await untilReminded("at-once");
+    await untilReminded("while-it-ran");
+    await untilReminded("before-the-next");
 
     const { rows } = await database.pool.query(
       `SELECT e.recorded_at >= s.started_at + interval '300 ms' AS in_time

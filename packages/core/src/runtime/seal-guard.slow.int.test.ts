@@ -57,7 +57,7 @@ describe.skipIf(await isServerMissing(TEST_RABBITMQ_URL))(
       );
     });
 
-    it("is the one of two that start at once on an empty database", async (test) => {
+    it("is detected when two workers with different keys start at once on an empty database", async (test) => {
       const { adapter } = await closing(test, startRabbitService());
       const ops = opsProject(database, test);
 

@@ -15,7 +15,10 @@ interface SealGuardOptions {
 
 /** Keeps a worker from taking messages off a broker with the wrong seal key. */
 export interface SealGuard {
-  /** For intakes and imports, whose sealed message is the only copy. It refuses to seal once `check` has found a wrong key. */
+  /**
+   * For intakes and imports, where the sealed message is the only copy. It refuses to seal once `check` has found a
+   * wrong key.
+   */
   readonly capture: LetterCapture;
   /** @throws {InvalidConfigError} if the key is wrong and a source would import with it */
   check(): Promise<void>;

@@ -80,7 +80,7 @@ describe.skipIf(await isServerMissing(url))(
       ["with one subject", "/orderId"],
       ["with a subject for each consumer", { property: "consumer" }],
     ] as const)(
-      "is sent once by a bulk replay on two workers, %s; an equal message is sent too",
+      "is sent once by a bulk replay on two workers, %s; a separate identical message is sent too",
       async ([, subjectFrom], context) => {
         const service = await startFanOut(context);
         const ops = opsProject(database, context);
@@ -98,7 +98,7 @@ describe.skipIf(await isServerMissing(url))(
       },
     );
 
-    it("keeps each consumer's error, names what a replay covers, and is sent once again after it fails again", async (context) => {
+    it("keeps each consumer's error, lists the dead letters that a replay covers, and is resent once after failing again", async (context) => {
       const service = await startFanOut(context);
       const ops = opsProject(database, context);
       await service.publish();
@@ -179,7 +179,7 @@ describe.skipIf(await isServerMissing(url))(
       expect(await service.published()).toBe(2);
     });
 
-    it("is sent once if each consumer has a source of its own", async (context) => {
+    it("is sent once if each consumer has its own source", async (context) => {
       const service = await startFanOut(context, true);
       const ops = opsProject(database, context);
       await service.publish();
@@ -244,7 +244,7 @@ describe.skipIf(await isServerMissing(url))(
       const job = replayAll(ops);
       for (const hasFailed of faults)
         await eventually("the fault", async () => {
-          // Ends the lease of a command that has failed.
+          // Expires the lease of a command that has failed.
           await database.pool.query(
             "UPDATE sagascope.operator_command SET claimed_until = now() WHERE project = $1 AND status = 'running'",
             [ops.project],
@@ -259,7 +259,7 @@ describe.skipIf(await isServerMissing(url))(
 );
 
 it.skipIf(isKafkaMissing())(
-  "a Kafka record that failed in two groups is sent once, and an equal record too",
+  "a Kafka record that failed in two groups is sent once, and so is a separate identical record",
   async (context) => {
     const { options, produce, next } = await closing(context, startKafka("orders"));
     const ops = opsProject(database, context);

@@ -8,7 +8,7 @@ import type { StoreWatch } from "./store-watch.ts";
 export interface ShardKeeper {
   balance(): Promise<void>;
   held(): readonly number[];
-  /** It gave up its shards for lack of progress, and has not rejoined. */
+  /** Whether the worker released its shards for lack of progress and has not rejoined. */
   isStalled(): boolean;
 }
 
@@ -20,10 +20,10 @@ export interface ProgressRule {
 }
 
 /**
- * Shards beyond the fair share take no new work at once, and are released when their lanes are done.
+ * Shards beyond the fair share stop taking new work immediately, and are released when their lanes are idle.
  *
- * A worker that can renew its leases but has been unable to read or commit for `stallMs` releases all its shards. It rejoins once
- * nothing is stuck any more.
+ * A worker that can renew its leases but has been unable to read or commit for `stallMs` releases all its shards. It
+ * rejoins once no operation is stuck.
  */
 export function createShardKeeper(
   workers: WorkerStore,

@@ -28,7 +28,7 @@ afterAll(async () => {
   await database.drop();
 });
 
-it("a network that swallows what a worker sends costs no attempt, and the worker goes on when it is back", async () => {
+it("a network that drops a worker's packets costs no attempt, and the worker resumes when it recovers", async () => {
   const url = new URL(database.url);
   url.host = `127.0.0.1:${proxy.port}`;
   const warned: string[] = [];

@@ -76,7 +76,7 @@ describe.skipIf(await isServerMissing(TEST_RABBITMQ_URL))("on RabbitMQ", () => {
     );
   });
 
-  it("reads an unknown framework's headers, also of a message that was imported before the settings", async (context) => {
+  it("reads an unknown framework's headers, even for a message imported before they were configured", async (context) => {
     const { expect } = context;
     const service = await closing(context, startRabbitService());
     const { adapter, channel, dlq, origin } = service;

@@ -108,7 +108,7 @@ it("a worker frozen inside its lease renewal loses its row locks and its shards"
   await expect(frozen.query("COMMIT")).rejects.toThrow();
 });
 
-it("a session abandoned halfway through a commit is terminated, and no other", async () => {
+it("only a session that is abandoned halfway through a commit is terminated", async () => {
   const [abandoned, healthy] = [await workerConnection(), await workerConnection()];
   const {
     rows: [session],

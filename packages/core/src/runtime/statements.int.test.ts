@@ -108,8 +108,8 @@ afterAll(async () => {
   await database.drop();
 });
 
-/** Publish one envelope for each subject, do all that follows, and say which transactions it took. */
-async function exchangesOf(
+/** Publish one envelope per subject, run all resulting work, and return the round trips that it took. */
+async function roundTripsOf(
   type: string,
   prefix: string,
   subjects = SUBJECTS,
@@ -125,10 +125,10 @@ async function exchangesOf(
 }
 
 const commitsOf = async (type: string, prefix: string) =>
-  (await exchangesOf(type, prefix)).filter((statements) => statements.includes("write history"));
+  (await roundTripsOf(type, prefix)).filter((statements) => statements.includes("write history"));
 
-describe("what steps of different subjects write", () => {
-  it("is one transaction of one exchange, with a statement for each kind of row", async () => {
+describe("writing the steps of different subjects", () => {
+  it("takes one transaction in one round trip, with one statement per row type", async () => {
     expect(await commitsOf("add", "new")).toEqual([
       [
         ...[
@@ -149,7 +149,7 @@ describe("what steps of different subjects write", () => {
     ]);
   });
 
-  it("comes to 23 statements in 4 transactions for a hundred sagas of three steps", async () => {
+  it("takes 23 statements in 4 transactions for 100 sagas of three steps", async () => {
     const step = ["end service calls", "move instances", "write history", "write events"];
     const start = ["end deliveries", "write receipts", "create instances", "write history"];
     expect(await commitsOf("xsm.fulfil.START", "saga")).toEqual([
@@ -161,32 +161,32 @@ describe("what steps of different subjects write", () => {
   });
 });
 
-/** Sent when time allows: hints of what changed, and a session's forgetting of its plans. */
-const BY_TIME = ["announce changes", "DISCARD PLANS"];
-/** What each round asks, whatever it finds: its share, and whether there is work. */
-const LOOKS = [
+/** Statements whose number depends on timing: change notifications, and discarding a session's cached plans. */
+const TIMING_DEPENDENT = ["announce changes", "DISCARD PLANS"];
+/** Statements that every round sends, to balance shards and poll for work. */
+const POLLS = [
   ...["BEGIN", "beat", "renew shards", "find workers that are gone", "count workers", "COMMIT"],
   ...["find next scheduled event", "read deliveries", "read due timers", "look for replay jobs"],
   ...["claim commands", "claim service calls"],
 ];
 
-/** How often each exchange with the server is made. */
+/** Count the round trips of each kind. */
 function tally(exchanges: readonly Exchange[]): Readonly<Record<string, number>> {
   const counts: Record<string, number> = {};
   for (const exchange of exchanges) {
     const name = exchange.join(", ");
-    if (!BY_TIME.includes(name)) counts[name] = (counts[name] ?? 0) + 1;
+    if (!TIMING_DEPENDENT.includes(name)) counts[name] = (counts[name] ?? 0) + 1;
   }
   return counts;
 }
 
-const looks = (rounds: number) => Object.fromEntries(LOOKS.map((name) => [name, rounds]));
+const polls = (rounds: number) => Object.fromEntries(POLLS.map((name) => [name, rounds]));
 
-describe("all that is asked of the server, reads and claims included", () => {
-  it("is one read, one claim and one commit for a hundred steps, and a claim and a commit for the relay of what they publish", async () => {
-    await exchangesOf("add", "gate");
-    expect(tally(await exchangesOf("add", "gate"))).toEqual({
-      ...looks(3), // the steps, the relay, and nothing left
+describe("the total of round trips, including reads and claims,", () => {
+  it("is one read, one claim and one commit for 100 steps, plus a claim and a commit to relay their events", async () => {
+    await roundTripsOf("add", "gate");
+    expect(tally(await roundTripsOf("add", "gate"))).toEqual({
+      ...polls(3), // one round for the steps, one for the relay, and one idle
       "load instances, load receipts": 1,
       "end deliveries, write receipts, move instances, write history, write events, count work": 1,
       "end deliveries, count work": 1,
@@ -194,11 +194,11 @@ describe("all that is asked of the server, reads and claims included", () => {
     });
   });
 
-  it("is one read and one commit a step for a hundred sagas, whose calls nobody claims", async () => {
+  it("is one read and one commit per step for 100 sagas, whose calls need no claim", async () => {
     const step = "end service calls, move instances, write history, write events";
     const start = "end deliveries, write receipts, create instances, write history";
-    expect(tally(await exchangesOf("xsm.fulfil.START", "gate-saga"))).toEqual({
-      ...looks(2),
+    expect(tally(await roundTripsOf("xsm.fulfil.START", "gate-saga"))).toEqual({
+      ...polls(2),
       "load instances, load receipts": 1,
       [`${start}, write service calls, count work`]: 1,
       "load instances": 3,
@@ -208,17 +208,17 @@ describe("all that is asked of the server, reads and claims included", () => {
     });
   });
 
-  it("is the same for a feed, whether one event waits for it or a hundred", async () => {
+  it("is the same for a feed with a backlog of 1 or 100 events", async () => {
     const cycle = async (events: number) => {
-      await exchangesOf("add", "gate-feed", events);
+      await roundTripsOf("add", "gate-feed", events);
       feedSql.take();
       expect(await feeds.runOnce()).toMatchObject([{ result: { delivered: events, batches: 1 } }]);
       const { "number events: a transaction": numbered, ...others } = tally(feedSql.take());
       expect(numbered).toBeGreaterThan(0);
       return others;
     };
-    await exchangesOf("add", "gate-feed", 1);
-    await feeds.runOnce(); // what was published before, and the feed's place
+    await roundTripsOf("add", "gate-feed", 1);
+    await feeds.runOnce(); // delivers earlier events and creates the feed's cursor
     const asked = {
       "lead a feed": 1,
       "read feed cursor": 1,

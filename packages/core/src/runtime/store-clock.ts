@@ -5,8 +5,8 @@ import type { EngineStores } from "../ports/engine-stores.ts";
 const TOLERANCE_MS = 250;
 
 /**
- * A clock that each heartbeat of the returned stores sets by the database's. Timers are due by the database's clock, so a delay
- * that a machine computes from a date must start from the same time.
+ * A clock that is synchronised with the database's on each heartbeat of the returned stores. Timers are due by the
+ * database's clock, so a delay that a machine computes from a date must start from the same time.
  */
 export function followStoreClock(
   stores: EngineStores,

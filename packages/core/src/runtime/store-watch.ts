@@ -7,12 +7,12 @@ const ABANDONED_MS = 5_000;
 
 /** Observes the store operations that a worker needs in order to make progress. */
 export interface StoreWatch {
-  /** The store, observed. */
+  /** The wrapped store, whose operations are observed. */
   readonly lanes: LaneStore;
   /** Observe one more kind of operation. */
   track<Result>(kind: string, operation: Promise<Result>): Promise<Result>;
   isUnavailable(): boolean;
-  /** For how long an operation has been unanswered, or one kind of operation has done nothing but fail. */
+  /** The longest time for which an operation has been pending, or one kind of operation has failed continuously. */
   stalledMs(): number;
 }
 

@@ -15,7 +15,7 @@ async function subjectsOfTimers(): Promise<readonly string[]> {
   return rows.map(({ subject }) => subject);
 }
 
-it("fires a timer behind more of them than are read at a time and cannot fire here", async () => {
+it("fires a timer that is behind more than a page of timers that this worker cannot fire", async () => {
   const first = await startTestEngine(database, BEFORE);
   for (const subject of STRANDED) await publish(database.pool, "in", "wait", subject);
   await eventually(

@@ -16,7 +16,7 @@ import { createEngine } from "./engine.ts";
 
 const waitFor = (subject: string) => createEnvelope({ type: "wait", source: "/test", subject });
 
-it("fires a timer behind more of them than are read at a time and cannot fire here", async () => {
+it("fires a timer that is behind more than a page of timers that this worker cannot fire", async () => {
   const time = manualClock();
   const db = createMemoryDatabase({ clock: time });
   const first = createMemoryEngine(BEFORE, { clock: simulatedClock(time), database: db });
@@ -67,7 +67,7 @@ it("keeps the order of events and timers through a version hold", async () => {
   expect(of("late")).toEqual(["late timer", "late delivery"]);
 });
 
-it("lets a run by hand look at every timer that is due", async () => {
+it("lets a single run read every due timer", async () => {
   const time = manualClock();
   const options = { clock: simulatedClock(time), database: createMemoryDatabase({ clock: time }) };
   const first = createMemoryEngine(BEFORE, options);

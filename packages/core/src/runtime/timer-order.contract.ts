@@ -68,7 +68,7 @@ const event = (type: string, text = "", subject = "i-1") =>
 
 /** An instance's timers and events keep their order when they are overdue. Call it inside a `describe` named after the stores. */
 export function timerOrderContract({ makeStores }: EngineContractOptions): void {
-  /** Open invoices, and then stop: no worker runs until a test starts one. */
+  /** Open invoices, then stop the worker. None runs until a test starts one. */
   const open = async ({ failures = 0, subjects = ["i-1"] } = {}) => {
     const project = invoiceProject(failures);
     const leases = { leaseMs: CONTRACT_LEASE_MS, effectLeaseMs: CONTRACT_EFFECT_LEASE_MS };
@@ -200,7 +200,7 @@ export function timerOrderContract({ makeStores }: EngineContractOptions): void 
   });
 
   describe("overdue timers", () => {
-    it("fire within the run that handles an envelope, between earlier events and it", async () => {
+    it("fire in the run of a handle call, after earlier events and before its envelope", async () => {
       const scene = await open();
       await scene.send(event("NOTE", "early"));
       await scene.pass(70);

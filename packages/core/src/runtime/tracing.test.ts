@@ -16,7 +16,7 @@ const TRACEPARENT = `00-${TRACE}-${PARENT}-01`;
 
 const exporter = new InMemorySpanExporter();
 
-it("costs nobody who collects nothing", async () => {
+it("does no work when tracing is off", async () => {
   expect(isTracing()).toBe(false);
   const factsOf = () => {
     throw new Error("nobody is to ask");
@@ -37,7 +37,7 @@ describe("with an SDK", () => {
   const facts = (traceparent: string | undefined) =>
     ({ name: "call charge", kind: "client", traceparent, attributes: { a: 1 } }) as const;
 
-  it("makes a span part of the trace that a traceparent names", async () => {
+  it("adds a span to the trace of its traceparent", async () => {
     exporter.reset();
     expect(isTracing()).toBe(true);
     await inSpan(
@@ -51,7 +51,7 @@ describe("with an SDK", () => {
   });
 
   it.each([undefined, "not a traceparent"])(
-    "begins a trace without one: %s",
+    "starts a new trace without a valid traceparent: %s",
     async (traceparent) => {
       exporter.reset();
       openSpan(() => facts(traceparent))?.end({});
@@ -59,7 +59,7 @@ describe("with an SDK", () => {
     },
   );
 
-  it("notes a failure by its name, and throws it on", async () => {
+  it("records only a failure's name, and rethrows it", async () => {
     exporter.reset();
     const fail = inSpan(
       () => facts(undefined),
@@ -72,7 +72,7 @@ describe("with an SDK", () => {
     expect(JSON.stringify([span?.attributes, span?.events, span?.status])).not.toContain("geheim");
   });
 
-  /** A machine that calls a service when it is told to pay, waits for a minute, and tells a relay. */
+  /** A machine that calls a service on `PAY`, waits for a minute, and publishes to a relay. */
   function tracedEngine() {
     const published: string[] = [];
     const project = defineProject({
@@ -113,7 +113,7 @@ describe("with an SDK", () => {
     ["that a sender began", { traceparent: TRACEPARENT }],
     ["that begins with an envelope without one", {}],
   ])(
-    "is one trace %s, through a machine, its service call, its timer and what it publishes to a relay",
+    "keeps one trace %s across a machine, its service call, its timer and its relayed event",
     async (_which, extensions) => {
       exporter.reset();
       const { engine, published } = tracedEngine();

@@ -10,12 +10,12 @@ const FOLD_MS = 5_000;
 const RECORD_MS = 20_000;
 /** Interval for aggregating tallies. Reads add the changes since then, a few thousand rows at most. */
 const TALLY_MS = 15_000;
-/** How soon a changed searchable field is found. */
+/** How soon a changed searchable field is indexed. */
 const FIELDS_MS = 1_000;
-/** How soon a failed saga is in its group. */
+/** How soon a failed saga is assigned to its group. */
 const FAILURES_MS = 2_000;
 
-/** Whether `sagaBuilder` wrote any of a project's machines. */
+/** Whether any of a project's machines was built with `sagaBuilder`. */
 function hasSagas({ machines }: Pick<Project, "machines">): boolean {
   return machines.some(({ logic }) => logic.actions?.sagaRecord !== undefined);
 }
@@ -54,8 +54,8 @@ export function upkeepTasks(
 }
 
 /**
- * Do the housekeeping, one task after another. One that fails is logged and keeps none of the others from being done: who may make
- * no partitions still forgets receipts.
+ * Run the housekeeping tasks in sequence. A failure is logged and does not stop the others, so a role that may not
+ * create partitions still deletes expired receipts.
  */
 export async function doUpkeep(
   store: UpkeepStore,

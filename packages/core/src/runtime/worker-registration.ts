@@ -2,11 +2,11 @@ import type { Logger } from "../kernel/logger.ts";
 import type { WorkerRegistration, WorkerStore } from "../ports/engine-store.ts";
 import type { ChartRecord } from "../ports/records.ts";
 
-/** Keeps what the store knows about this worker up to date. */
+/** Keeps this worker's stored registration up to date. */
 export interface Registration {
   register(): Promise<void>;
   reportSession(backendPid: number): void;
-  /** Instances of this version are held: say so in the log, and for the console and clients. */
+  /** Report that this version's instances are held, both in the log and in the store for the console and clients. */
   reportMissing(chartId: number, why: string): void;
 }
 
@@ -15,7 +15,7 @@ interface Identity extends Pick<WorkerRegistration, "host" | "pid" | "version"> 
   readonly logger: Logger;
 }
 
-/** Updates are written one after the other, so that an older one never replaces a newer. */
+/** Updates are serialised, so that an older one never overwrites a newer one. */
 export function createRegistration(
   workers: WorkerStore,
   { host, pid, version, charts, logger }: Identity,

@@ -20,7 +20,7 @@ const service = (limits: Partial<ServiceLimit>): ServiceLimit => ({
 const key = ({ subject }: { readonly subject: string }) => subject.charAt(0);
 const subjectsOf = (calls: readonly EffectRecord[]) => calls.map(({ subject }) => subject).sort();
 
-/** What an `EffectStore` with limits and progress must do. */
+/** The contract of an `EffectStore` that supports limits and progress. */
 export function callLimitsContract(options: EngineContractOptions): void {
   const setUp = () => {
     const bench = contractBench(options);
@@ -138,7 +138,7 @@ export function callLimitsContract(options: EngineContractOptions): void {
       expect(subjectsOf(await claimExcept())).toEqual(["a-2"]);
     });
 
-    it("keep the permit of a claim whose answer was lost", async () => {
+    it("keep the permit of a claim whose response was lost", async () => {
       const limit = service({ concurrency: 1 });
       await queue(limit, "a-1");
       const [lost] = await claim(limit);
@@ -149,7 +149,7 @@ export function callLimitsContract(options: EngineContractOptions): void {
       expect(found).toMatchObject([{ permitId: lost?.permitId ?? "none" }]);
     });
 
-    it("pause the timeout of a call whenever it waits, also if it was stored before its limit", async () => {
+    it("pause a call's timeout whenever it waits, even if it was stored before its limit was declared", async () => {
       const limit = service({ concurrency: 1 });
       const { stores, under, shards } = bench();
       const dueAfter = async (ms: number) => {

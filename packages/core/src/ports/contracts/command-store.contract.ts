@@ -6,12 +6,12 @@ import {
   type EngineContractOptions,
 } from "../../testing/fixtures/contract-stores.ts";
 
-/** No implementation holds a command longer than this without saying so. */
+/** An upper bound on a command's lease in any implementation. */
 const LEASE_MAX_MS = 60_000;
 
-/** What every `CommandStore` owes an engine. */
+/** The contract of `CommandStore`. */
 export function commandStoreContract(options: EngineContractOptions): void {
-  describe("operators' commands", () => {
+  describe("operator commands", () => {
     const bench = contractBench(options);
     const request = (letterId: string, dryRun = true) =>
       bench().under.requestCommand({
@@ -25,7 +25,7 @@ export function commandStoreContract(options: EngineContractOptions): void {
     const claim = (limit = 10) => bench().stores.commands.claimCommands(bench().shards, limit);
     const find = (id: string) => bench().under.inspect.findCommand(id);
 
-    it("are claimed once, oldest first, with what was asked for", async () => {
+    it("are claimed once, oldest first, with their request", async () => {
       const ids = [await request("l-1"), await request("l-2", false), await request("l-3")];
 
       const first = await claim(2);
@@ -45,7 +45,7 @@ export function commandStoreContract(options: EngineContractOptions): void {
       expect(await claim()).toEqual([]);
     });
 
-    it("about an instance come with what was asked for, and are refused when that is malformed", async () => {
+    it("on an instance carry their action, and are refused if it is malformed", async () => {
       const { under } = bench();
       const send = (action: object, reason = "asked") =>
         under.requestCommand({
@@ -87,7 +87,7 @@ export function commandStoreContract(options: EngineContractOptions): void {
       ]);
     });
 
-    it("are claimed by the owner of their subject's shard, those about nothing by anyone", async () => {
+    it("are claimed by the owner of their subject's shard, or by any worker if their target is unknown", async () => {
       const { under, stores, deliver } = bench();
       const { fence } = await deliver("o-1");
       await stores.lanes.commit([commitOf("o-1", [], { deadLetters: [letterOf("l-1")] })]);
@@ -109,7 +109,7 @@ export function commandStoreContract(options: EngineContractOptions): void {
       expect(await claimIn([fence.shard])).toEqual(ours);
     });
 
-    it("leave an audit entry when they are real, and none when they are dry", async () => {
+    it("write an audit entry unless they are dry runs", async () => {
       await request("l-1");
       await request("l-2", false);
       expect(await bench().under.inspect.audit()).toMatchObject([
@@ -117,7 +117,7 @@ export function commandStoreContract(options: EngineContractOptions): void {
       ]);
     });
 
-    it("are refused without a reason when they are real, and leave nothing", async () => {
+    it("are refused without a reason unless they are dry runs, and then write nothing", async () => {
       const request = {
         project: "contract",
         kind: "resolve" as const,
@@ -133,14 +133,14 @@ export function commandStoreContract(options: EngineContractOptions): void {
       expect(await bench().under.inspect.audit()).toEqual([]);
     });
 
-    it("are claimed again when the worker that had them is silent for too long", async () => {
+    it("are claimed again when their worker's lease expires", async () => {
       const id = await request("l-1");
       await claim();
       await bench().under.passTime(LEASE_MAX_MS);
       expect(await claim()).toMatchObject([{ id }]);
     });
 
-    it("are finished once: a replay happens once", async () => {
+    it("can be finished only once, so a replay happens once", async () => {
       const id = await request("l-1");
       await claim();
       const finish = () =>
@@ -156,14 +156,14 @@ export function commandStoreContract(options: EngineContractOptions): void {
       expect(await find(id)).toMatchObject({ status: "done", result: { outcome: "x" } });
     });
 
-    it("may be refused outside of any lane", async () => {
+    it("can be refused without a lane's commit", async () => {
       const id = await request("l-1");
       await claim();
       await bench().stores.commands.finishCommand(id, "refused", { refusals: ["no"] });
       expect(await find(id)).toMatchObject({ status: "refused", result: { refusals: ["no"] } });
     });
 
-    it("that start a call again stay open, without a lease, until the call ends", async () => {
+    it("that retry a call stay open, without a lease, until the call ends", async () => {
       const { stores, under, shards } = bench();
       const {
         effects: [effect],
@@ -209,7 +209,7 @@ export function commandStoreContract(options: EngineContractOptions): void {
       });
     });
 
-    it("that create a call stay open, and the call names them", async () => {
+    it("that create a call stay open, and the call refers to them", async () => {
       const { stores, under } = bench();
       const commandId = await request("l-1", false);
       await claim();
@@ -231,7 +231,7 @@ export function commandStoreContract(options: EngineContractOptions): void {
       expect(await find(commandId)).toMatchObject({ status: "running", result: waits.progress });
     });
 
-    it("whose call is cancelled with its state are over", async () => {
+    it("finish when their call is cancelled with its state", async () => {
       const { stores } = bench();
       const {
         effects: [effect],
@@ -256,7 +256,7 @@ export function commandStoreContract(options: EngineContractOptions): void {
       });
     });
 
-    it("find a call's row, or miss it", async () => {
+    it("find no call for an unknown id", async () => {
       expect(await bench().stores.commands.findEffect("999999")).toBeUndefined();
     });
   });

@@ -10,7 +10,7 @@ import type { Settlement } from "../step-commit.ts";
 
 const failure = { name: "Error", message: "503", at: "2026-01-01T00:00:00.000Z", attempt: 1 };
 
-/** What every `EffectStore` owes an engine. */
+/** The contract of `EffectStore`. */
 export function effectStoreContract(options: EngineContractOptions): void {
   describe("service calls", () => {
     const bench = contractBench(options);
@@ -28,7 +28,7 @@ export function effectStoreContract(options: EngineContractOptions): void {
     const state = async (id: string) =>
       (await bench().under.inspect.effects()).find((effect) => effect.id === id);
 
-    it("are claimed when their lease has run out, with a new token; the try that never ended is a death, and no try [LEA-02][LEA-11]", async () => {
+    it("are claimed with a new token when their lease expires, which counts a crash but no attempt [LEA-02] [LEA-11]", async () => {
       const effect = await create();
       await bench().under.passTime(CONTRACT_EFFECT_LEASE_MS - 1_000);
       expect(await claim()).toEqual([]);
@@ -47,7 +47,7 @@ export function effectStoreContract(options: EngineContractOptions): void {
       await expect(late).rejects.toMatchObject({ code: "COMMIT_CONFLICT" });
     });
 
-    it("tried alone are claimed with that try counted, and why, when their lease has run out", async () => {
+    it("count an attempt and record the crash if their lease expires in isolation", async () => {
       const effect = await create();
       expect(await bench().under.storesOf("second").effects.markAlone(effect.id, true)).toBe(false);
       expect(await bench().stores.effects.markAlone(effect.id, true)).toBe(true);
@@ -61,13 +61,18 @@ export function effectStoreContract(options: EngineContractOptions): void {
       expect(await claim()).toMatchObject([{ attempts: 2, deaths: 2, errors: [died] }]);
     });
 
-    it("are not alone any more once that is said, or they are put off or given back", async () => {
+    it("leave isolation when they are unmarked, rescheduled or released", async () => {
       const { stores, under } = bench();
-      const [said, putOff, back] = [await create("a"), await create("b"), await create("c")];
-      for (const { id } of [said, putOff, back]) await stores.effects.markAlone(id, true);
-      expect(await stores.effects.markAlone(said.id, false)).toBe(true);
-      await stores.effects.rescheduleEffect(putOff, 0, []);
-      await stores.effects.releaseEffects([back.id]);
+      const [unmarked, rescheduled, released] = [
+        await create("a"),
+        await create("b"),
+        await create("c"),
+      ];
+      for (const { id } of [unmarked, rescheduled, released])
+        await stores.effects.markAlone(id, true);
+      expect(await stores.effects.markAlone(unmarked.id, false)).toBe(true);
+      await stores.effects.rescheduleEffect(rescheduled, 0, []);
+      await stores.effects.releaseEffects([released.id]);
       await claim();
       await under.passTime(CONTRACT_EFFECT_LEASE_MS);
 
@@ -80,7 +85,7 @@ export function effectStoreContract(options: EngineContractOptions): void {
       ]);
     });
 
-    it("are claimed once, whoever asks first, oldest first and no more than asked for", async () => {
+    it("are claimed by one worker only, oldest first, up to the limit", async () => {
       const ids = [await create("a"), await create("b"), await create("c")].map(({ id }) => id);
       await bench().under.passTime(CONTRACT_EFFECT_LEASE_MS);
       const second = bench().under.storesOf("second");
@@ -95,7 +100,7 @@ export function effectStoreContract(options: EngineContractOptions): void {
       expect(await bench().stores.effects.claimEffects([], 10)).toEqual([]);
     });
 
-    it("stay held while they are renewed, by their holder only [LEA-12]", async () => {
+    it("stay leased while they are renewed, which only their holder can do [LEA-12]", async () => {
       const effect = await create();
       const { stores, under } = bench();
       for (let turn = 0; turn < 3; turn += 1) {
@@ -108,7 +113,7 @@ export function effectStoreContract(options: EngineContractOptions): void {
       expect(await stores.effects.renewEffects([effect.id])).toEqual([]);
     });
 
-    it("are leased again by their holder where it asks for lost ones, without a try being counted", async () => {
+    it("are re-leased when their holder reclaims lost calls, without counting an attempt", async () => {
       const { stores, under } = bench();
       const known = await create("a");
       const lost = await create("b");
@@ -137,18 +142,18 @@ export function effectStoreContract(options: EngineContractOptions): void {
       expect(await state(lost.id)).toMatchObject({ status: "done", output: 2 });
     });
 
-    it("put off wait out their delay and keep their errors", async () => {
+    it("wait for their delay and keep their errors when rescheduled", async () => {
       const effect = await create();
       await bench().stores.effects.rescheduleEffect(effect, 5_000, [failure]);
       expect(await claim()).toEqual([]);
       await bench().under.passTime(5_000);
       expect(await claim()).toMatchObject([{ id: effect.id, attempts: 2, errors: [failure] }]);
-      // The token moved: an answer that was under way cannot put it off again.
+      // The token has changed, so a stale attempt cannot reschedule it again.
       await bench().stores.effects.rescheduleEffect(effect, 0, []);
       expect(await state(effect.id)).toMatchObject({ errors: [failure] });
     });
 
-    it("given back are free at once and their try does not count, for their holder only [LEA-03][LEA-12]", async () => {
+    it("can be released only by their holder, and are then claimable immediately without counting the attempt [LEA-03] [LEA-12]", async () => {
       const effect = await create();
       await bench().under.storesOf("second").effects.releaseEffects([effect.id]);
       expect(await claim()).toEqual([]);
@@ -162,7 +167,7 @@ export function effectStoreContract(options: EngineContractOptions): void {
       expect(await claim()).toMatchObject([{ id: effect.id, attempts: 1, errors: [failure] }]);
     });
 
-    it("end once, with what came of them", async () => {
+    it("end once, with their output or errors", async () => {
       const done = await create("a");
       const failed = await create("b");
       const dead = await create("c");
@@ -178,7 +183,7 @@ export function effectStoreContract(options: EngineContractOptions): void {
       expect(await claim()).toEqual([]);
     });
 
-    it("cut by an operator end in the status they were found in, or not at all", async () => {
+    it("are ended by an operator only if they still have the expected status", async () => {
       const { stores, under } = bench();
       const pending = await create("a", "action");
       const dead = await create("b");
@@ -206,7 +211,7 @@ export function effectStoreContract(options: EngineContractOptions): void {
       expect(await claim()).toEqual([]);
     });
 
-    it("are cancelled with their state, and keep one late result that moves nothing", async () => {
+    it("are cancelled with their state, and record only the first late result", async () => {
       const effect = await create();
       const { stores } = bench();
       await stores.effects.recordLateResult(effect.id, { output: "not late yet" });
@@ -225,7 +230,7 @@ export function effectStoreContract(options: EngineContractOptions): void {
       await expect(answer).rejects.toMatchObject({ code: "COMMIT_CONFLICT" });
     });
 
-    it("keep what their timed-out tries answered late, also while the next try is due or under way", async () => {
+    it("record the late results of timed-out attempts, even while the next attempt is due or in flight", async () => {
       const effect = await create();
       const { stores } = bench();
       await stores.effects.rescheduleEffect(effect, 0, [failure]);
@@ -255,7 +260,7 @@ export function effectStoreContract(options: EngineContractOptions): void {
       });
     });
 
-    it("that are side-effect actions, ended, or another subject's are not cancelled", async () => {
+    it("are not cancelled if they are side-effect actions, have ended, or belong to another subject", async () => {
       const action = await create("mail#0", "action");
       const done = await create("a");
       await end({ kind: "effect-done", effectId: done.id, token: done.token, output: null });

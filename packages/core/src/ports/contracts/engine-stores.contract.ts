@@ -9,7 +9,7 @@ import { scheduleStoreContract } from "./schedule-store.contract.ts";
 import { workCountsContract } from "./work-counts.contract.ts";
 import { workerStoreContract } from "./worker-store.contract.ts";
 
-/** What the stores of an engine owe it, all ports together. Call it inside a `describe` named after the implementation. */
+/** The contracts of all of an engine's store ports. Call it inside a `describe` named after the implementation. */
 export function engineStoresContract(options: EngineContractOptions): void {
   laneStoreContract(options);
   effectStoreContract(options);

@@ -7,7 +7,10 @@ import {
 } from "../../testing/fixtures/contract-stores.ts";
 import type { ImportedLetterStore } from "../imported-letter-store.ts";
 
-/** The {@link ImportedLetterStore} of our own stores. It is optional, so the published contracts omit it. */
+/**
+ * The contract of {@link ImportedLetterStore}, for our own stores. The port is optional, so the published contracts
+ * omit it.
+ */
 export function importedLettersContract(options: EngineContractOptions): void {
   describe("imported dead letters", () => {
     const bench = contractBench(options);
@@ -41,7 +44,7 @@ export function importedLettersContract(options: EngineContractOptions): void {
       expect(ids(await store().listOpen({ ...page, afterId: "l-1" }))).toEqual(["l-2"]);
     });
 
-    it("pair with one twin each, also if a batch is repeated or two imports compete", async () => {
+    it("pair with one twin each, even if a batch is repeated or two imports compete", async () => {
       const twin = (isCopy: boolean) => ({ content: "c", isCopy, isCertain: true });
       for (const id of ["l-1", "l-2", "l-3"])
         await write(id, { messageKey: "c", twin: twin(true) });

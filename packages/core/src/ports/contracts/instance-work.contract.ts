@@ -15,9 +15,9 @@ import type { StepCommit } from "../step-commit.ts";
 
 const KEY = { machineId: "order", subject: "o-1" };
 
-/** What every `CommandStore` tells about an instance that an operator wants to act on. */
+/** The contract of the `CommandStore` reads that operator actions on an instance use. */
 export function instanceWorkContract(options: EngineContractOptions): void {
-  describe("what an instance waits for", () => {
+  describe("an instance's state, as operator actions read it,", () => {
     const bench = contractBench(options);
     const commit = (...commits: StepCommit[]) => bench().stores.lanes.commit(commits);
     const step = (revision: number, event: string, extra: Partial<StepCommit> = {}) => {
@@ -30,7 +30,7 @@ export function instanceWorkContract(options: EngineContractOptions): void {
       });
     };
 
-    it("is its open calls, timers and letters, and the envelope it took last", async () => {
+    it("includes its open calls, timers and dead letters, and the last envelope that it handled", async () => {
       const { stores } = bench();
       const {
         effects: [a, b, c],
@@ -77,7 +77,7 @@ export function instanceWorkContract(options: EngineContractOptions): void {
       expect(work.causeEventId).toBe("e-1");
     });
 
-    it("is nothing for an instance that is not there", async () => {
+    it("is empty for an instance that does not exist", async () => {
       expect(await bench().stores.commands.findWork(KEY)).toEqual({
         calls: [],
         timers: [],
@@ -85,7 +85,7 @@ export function instanceWorkContract(options: EngineContractOptions): void {
       });
     });
 
-    it("was something else after an earlier step, while that is kept", async () => {
+    it("is available for an earlier revision, while that is retained", async () => {
       const { stores, chartId } = bench();
       await commit(step(1, "GO"));
       await commit(step(2, "GO"));
@@ -100,7 +100,7 @@ export function instanceWorkContract(options: EngineContractOptions): void {
       expect(await stores.commands.findRevision({ ...KEY, subject: "o-2" }, 1)).toBeUndefined();
     });
 
-    it("tells calls that were over by a revision from those that came after it", async () => {
+    it("distinguishes calls that had ended by a revision from those that had not", async () => {
       const { stores } = bench();
       const calls = async (upTo: number) =>
         (await stores.commands.findCalls(KEY, ["a", "b", "none"], upTo))
@@ -149,7 +149,7 @@ export function instanceWorkContract(options: EngineContractOptions): void {
       expect((await stores.commands.findCalls(KEY, ["a"], 3))[0]).not.toHaveProperty("lateOutput");
     });
 
-    it("may be moved to chart versions that are found by their names", async () => {
+    it("can be migrated to chart versions that are looked up by name", async () => {
       const { stores, chartId, under } = bench();
       const current = under.charts.find(({ machineId }) => machineId === "order");
       const { version = "" } = current ?? {};

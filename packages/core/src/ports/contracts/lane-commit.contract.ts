@@ -20,7 +20,7 @@ import type { StepCommit } from "../step-commit.ts";
 
 const KEY = { machineId: "order", subject: "o-1" };
 
-/** A commit with a bit of everything. */
+/** A commit with every kind of row. */
 export function fullCommit(
   { chartId }: ContractBench,
   settlements: StepCommit["settlements"],
@@ -58,12 +58,12 @@ export async function everythingIn({ under }: ContractBench): Promise<unknown> {
   };
 }
 
-/** What a commit writes. */
+/** The contract for the rows that a commit writes. */
 export function laneCommitContract(options: EngineContractOptions): void {
   describe("committing", () => {
     const bench = contractBench(options);
 
-    it("writes every part of a commit, and ends what led to it", async () => {
+    it("writes every part of a commit, and settles the work that caused it", async () => {
       const { stores, under, deliver } = bench();
       const delivery = await deliver("o-1");
 
@@ -95,7 +95,7 @@ export function laneCommitContract(options: EngineContractOptions): void {
       });
     });
 
-    it("moves an instance on, and keeps the correlation it started with", async () => {
+    it("updates an instance, and keeps its original correlation id", async () => {
       const { stores, chartId } = bench();
       const moved = instanceWrite(chartId, 2, { correlationId: "c-2", status: "done" });
       await stores.lanes.commit([commitOf("o-1", [], { instance: instanceWrite(chartId, 1) })]);
@@ -106,7 +106,7 @@ export function laneCommitContract(options: EngineContractOptions): void {
       expect(instance).toMatchObject({ revision: 2, status: "done", correlationId: "c-1" });
     });
 
-    it("hands back the calls it creates, leased to this worker, the first try counted", async () => {
+    it("returns the calls that it creates, leased to this worker, with the first attempt counted", async () => {
       const { stores, under, shards } = bench();
 
       const { effects } = await stores.lanes.commit([
@@ -125,7 +125,7 @@ export function laneCommitContract(options: EngineContractOptions): void {
       expect(await stores.effects.claimEffects(shards, 10)).toHaveLength(3);
     });
 
-    it("keeps JSON as it was sent, and apart from the caller's own objects", async () => {
+    it("stores JSON exactly, as a copy of the caller's objects", async () => {
       const { stores, chartId } = bench();
       const context = { "": 'a "quoted" \\ value', z: 1, a: [1.5, null, { b: "ü\u2028" }] };
       const snapshot = { context: structuredClone(context) };
@@ -139,7 +139,7 @@ export function laneCommitContract(options: EngineContractOptions): void {
       expect(JSON.stringify(stored)).toBe(JSON.stringify({ context }));
     });
 
-    it("commits nothing gladly", async () => {
+    it("accepts an empty commit", async () => {
       const nothing = { effects: [], hasDeliveries: false };
       expect(await bench().stores.lanes.commit([commitOf("o-1")])).toEqual(nothing);
     });

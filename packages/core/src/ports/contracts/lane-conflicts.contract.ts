@@ -19,12 +19,14 @@ import { everythingIn, fullCommit } from "./lane-commit.contract.ts";
 
 const STALE = { shard: 0, token: "999999" };
 
-/** What no longer fits voids the whole commit. */
+/** The contract that any conflict rolls back the whole commit. */
 export function laneConflictsContract(options: EngineContractOptions): void {
   describe("conflicts", () => {
     const bench = contractBench(options);
 
-    /** A conflict of `settlement` must leave no trace of the full commit around it, nor of the commit beside it. */
+    /**
+     * Asserts that a conflict writes nothing of the commit that contains it, nor of another commit in the same batch.
+     */
     const expectConflict = async (
       settlements: readonly Settlement[],
       extra: Partial<ReturnType<typeof commitOf>> = {},
@@ -39,14 +41,14 @@ export function laneConflictsContract(options: EngineContractOptions): void {
       expect(await everythingIn(bench())).toEqual(before);
     };
 
-    it("refuses a delivery that is gone, and writes nothing [OBX-13][OBX-14][OBX-16]", async () => {
+    it("rejects a delivery that is already settled, and writes nothing [OBX-13] [OBX-14] [OBX-16]", async () => {
       const { stores, deliver } = bench();
       const delivery = await deliver("o-1");
       await stores.lanes.commit([commitOf("o-1", [doneWith(delivery)])]);
       await expectConflict([doneWith(delivery)]);
     });
 
-    it("refuses a delivery read under a token that another worker has taken over [LEA-04][LEA-08]", async () => {
+    it("rejects a delivery whose shard another worker has taken over [LEA-04] [LEA-08]", async () => {
       const { under, deliver } = bench();
       const delivery = await deliver("o-1");
       await under.passTime(CONTRACT_LEASE_MS + 1);
@@ -54,7 +56,7 @@ export function laneConflictsContract(options: EngineContractOptions): void {
       await expectConflict([doneWith(delivery)]);
     });
 
-    it("refuses to put back a delivery under a stale token", async () => {
+    it("rejects a delivery retry under a stale token", async () => {
       const { id } = await bench().deliver("o-1");
       await expectConflict([
         {
@@ -68,20 +70,20 @@ export function laneConflictsContract(options: EngineContractOptions): void {
       ]);
     });
 
-    it("refuses a stale revision, and a second start of one instance", async () => {
+    it("rejects a stale revision, and a second start of one instance", async () => {
       const { stores, chartId } = bench();
       await stores.lanes.commit([commitOf("o-1", [], { instance: instanceWrite(chartId, 1) })]);
       await expectConflict([], { instance: instanceWrite(chartId, 1) });
       await expectConflict([], { instance: instanceWrite(chartId, 3) });
     });
 
-    it("refuses a receipt whose key is answered for [INB-09]", async () => {
+    it("rejects a receipt whose key already exists [INB-09]", async () => {
       const { stores } = bench();
       await stores.lanes.commit([commitOf("o-1", [], { receipt: receiptOf("e-1") })]);
       await expectConflict([], { receipt: receiptOf("e-1", { fingerprint: "other" }) });
     });
 
-    it("lets the first of many racing commits win, and only that one [INB-09]", async () => {
+    it("lets exactly one of many racing commits win [INB-09]", async () => {
       const { stores, chartId } = bench();
       const race = Array.from({ length: 20 }, () =>
         stores.lanes.commit([
@@ -92,7 +94,7 @@ export function laneConflictsContract(options: EngineContractOptions): void {
       expect(outcomes.filter(({ status }) => status === "fulfilled")).toHaveLength(1);
     });
 
-    it("refuses a call that is no longer pending, or held under another token [LEA-08]", async () => {
+    it("rejects a call that is no longer pending, or is leased under another token [LEA-08]", async () => {
       const { stores } = bench();
       const {
         effects: [effect],
@@ -116,7 +118,7 @@ export function laneConflictsContract(options: EngineContractOptions): void {
       ]);
     });
 
-    it("refuses a timer that was set again or is gone", async () => {
+    it("rejects a timer that was reset or no longer exists", async () => {
       const { stores } = bench();
       const set = (revision: number) =>
         stores.lanes.commit([commitOf("o-1", [], { timers: [timerWrite("r", { revision })] })]);
@@ -126,7 +128,7 @@ export function laneConflictsContract(options: EngineContractOptions): void {
       await expectConflict([{ kind: "timer-fired", ref: "other", revision: 1 }]);
     });
 
-    it("refuses to finish a command that nobody runs", async () => {
+    it("rejects finishing a command that is not running", async () => {
       await expectConflict([
         { kind: "command-finished", commandId: "none", status: "done", result: {} },
       ]);

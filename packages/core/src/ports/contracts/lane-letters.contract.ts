@@ -12,7 +12,7 @@ const error = (message: string, attempt = 1) => ({
   attempt,
 });
 
-/** Dead letters: kept once a piece of work, with every occurrence. */
+/** The contract for dead letters: one per work item, which counts its occurrences. */
 export function laneLettersContract(options: EngineContractOptions): void {
   describe("dead letters", () => {
     const bench = contractBench(options);
@@ -20,7 +20,7 @@ export function laneLettersContract(options: EngineContractOptions): void {
       bench().stores.lanes.commit([commitOf("o-1", [], { deadLetters: letters })]);
     const letters = () => bench().under.inspect.letters();
 
-    it("count the same work given up again as an occurrence, and open again", async () => {
+    it("count another occurrence, and reopen, when the same work is dead-lettered again", async () => {
       await write(letterOf("l-1"));
       await bench().stores.lanes.commit([
         commitOf("o-1", [{ kind: "letter-resolved", letterId: "l-1", resolution: "replayed" }]),
@@ -73,7 +73,7 @@ export function laneLettersContract(options: EngineContractOptions): void {
       expect(await letters()).toMatchObject([{ occurrences: 3 }]);
     });
 
-    it("are deleted when their time is over: open ones only where that is asked for, with an audit entry", async () => {
+    it("are deleted after their retention period, with an audit entry, and open ones only if that is configured", async () => {
       const { stores, under } = bench();
       await write(letterOf("l-1"), letterOf("l-2"), letterOf("l-3", { project: "another" }));
       await stores.lanes.commit([
@@ -95,7 +95,7 @@ export function laneLettersContract(options: EngineContractOptions): void {
       expect(await under.inspect.audit()).toMatchObject([purged, purged]);
     });
 
-    it("are kept apart by project, by consumer and by work", async () => {
+    it("are separate per project, consumer and work key", async () => {
       await write(
         letterOf("l-1"),
         letterOf("l-2"),
@@ -105,7 +105,7 @@ export function laneLettersContract(options: EngineContractOptions): void {
       expect((await letters()).map(({ id }) => id).sort()).toEqual(["l-1", "l-2", "l-3", "l-4"]);
     });
 
-    it("are found by their project only, with the sealed original", async () => {
+    it("are found only within their project, with the sealed original", async () => {
       await write(letterOf("l-1"), letterOf("l-2", { project: "another" }));
       const { commands } = bench().stores;
 
@@ -169,7 +169,7 @@ export function laneLettersContract(options: EngineContractOptions): void {
       expect((await letters())[0]?.errors).toMatchObject([{ message: "own" }]);
     });
 
-    it("of a call that is over after all are resolved, and say how", async () => {
+    it("of a call that eventually ends are resolved, with the given resolution", async () => {
       await write(letterOf("l-1", { workKey: "effect:7", source: "effect" }), letterOf("l-2"));
       await bench().stores.lanes.commit([
         commitOf("o-1", [

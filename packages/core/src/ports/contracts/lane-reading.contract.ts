@@ -18,7 +18,7 @@ const publishAll = ({ under }: ContractBench) =>
     ),
   );
 
-/** How deliveries are read. */
+/** The contract for reading deliveries. */
 export function laneReadingContract(options: EngineContractOptions): void {
   describe("reading deliveries", () => {
     const bench = contractBench(options);
@@ -30,7 +30,7 @@ export function laneReadingContract(options: EngineContractOptions): void {
         ...request,
       });
 
-    it("reads in the order of publishing, across shards, with the envelope as it was sent", async () => {
+    it("reads in publication order across shards, with the envelope as it was sent", async () => {
       await publishAll(bench());
 
       const all = await read({});
@@ -56,7 +56,7 @@ export function laneReadingContract(options: EngineContractOptions): void {
       });
     });
 
-    it("leaves out what is held and stops at the limit", async () => {
+    it("omits buffered deliveries and stops at the limit", async () => {
       await publishAll(bench());
       const ids = (await read({})).map(({ id }) => id);
       const [first = "", second = "", third = ""] = ids;
@@ -79,7 +79,7 @@ export function laneReadingContract(options: EngineContractOptions): void {
       expect(await read({ lanes: { kind: "only", names: [] } })).toEqual([]);
     });
 
-    it("reads only the shards that are asked for, and hands out their token", async () => {
+    it("reads only the requested shards, and returns their fencing token", async () => {
       await publishAll(bench());
       const all = await read({});
       const { fence } = all[0] ?? { fence: { shard: -1, token: "" } };
@@ -95,7 +95,7 @@ export function laneReadingContract(options: EngineContractOptions): void {
       expect(await read({ limit: 0 })).toEqual([]);
     });
 
-    it("reads nothing of a shard under a token that is no longer its own", async () => {
+    it("reads nothing from a shard under a stale token", async () => {
       await publishAll(bench());
       const [first] = await read({});
       const { shard = -1, token = "0" } = first?.fence ?? {};
@@ -109,7 +109,7 @@ export function laneReadingContract(options: EngineContractOptions): void {
       expect(stale).toEqual([]);
     });
 
-    it("brings instances with what it claims, or that there are none", async () => {
+    it("returns each claimed delivery's instance, or 'none'", async () => {
       const { stores, chartId, deliver } = bench();
       const { id, fence } = await deliver("o-1");
       await stores.lanes.commit([
@@ -154,7 +154,7 @@ export function laneReadingContract(options: EngineContractOptions): void {
       expect(await read({ claimWith: [], exceptIds: claimed.map((row) => row.id) })).toEqual([]);
     });
 
-    it("says how long a delivery still has to wait", async () => {
+    it("reports a delivery's remaining retry delay", async () => {
       const { stores, under, deliver } = bench();
       const { id, fence } = await deliver("o-1");
       await stores.lanes.commit([
@@ -183,10 +183,10 @@ export function laneReadingContract(options: EngineContractOptions): void {
     });
   });
 
-  describe("finding what planning needs", () => {
+  describe("loading data for planning", () => {
     const bench = contractBench(options);
 
-    it("misses instances, receipts and envelopes that are not there", async () => {
+    it("returns undefined for missing instances, receipts and envelopes", async () => {
       const { lanes } = bench().stores;
       const key = { machineId: "order", subject: "o-1" };
       const loaded = await lanes.load([key], [{ scope: "s", key: "k" }]);
@@ -206,7 +206,7 @@ export function laneReadingContract(options: EngineContractOptions): void {
       expect(JSON.parse(found ?? "")).toMatchObject({ id: "e-1", source: "/1" });
     });
 
-    it("tells envelopes with one id apart, and finds none where that is ambiguous", async () => {
+    it("distinguishes envelopes with the same id, and finds none if the lookup is ambiguous", async () => {
       const { under, stores } = bench();
       const first = createEnvelope({ id: "e-1", type: "a", source: "/1", subject: "o-1" });
       const second = { ...first, source: "/2" };

@@ -7,7 +7,7 @@ import { laneTimersContract } from "./lane-timers.contract.ts";
 import { publishingContract } from "./publishing.contract.ts";
 import { receiptsContract } from "./receipts.contract.ts";
 
-/** What every `LaneStore` owes an engine. Call it inside a `describe` named after the implementation. */
+/** The contract of `LaneStore`. Call it inside a `describe` named after the implementation. */
 export function laneStoreContract(options: EngineContractOptions): void {
   publishingContract(options);
   laneReadingContract(options);

@@ -8,7 +8,7 @@ import {
 import type { TimerPlace } from "../engine-store.ts";
 import type { DeliveryRecord } from "../records.ts";
 
-/** Timers are due by the store's clock. */
+/** The contract for timers, which are due by the store's clock. */
 export function laneTimersContract(options: EngineContractOptions): void {
   describe("timers", () => {
     const bench = contractBench(options);
@@ -30,7 +30,7 @@ export function laneTimersContract(options: EngineContractOptions): void {
       expect(await due(1)).toEqual(["soon"]);
     });
 
-    it("come back with all that is needed to fire them", async () => {
+    it("are returned with everything needed to fire them", async () => {
       await set("r", 0, 3);
       expect((await bench().stores.lanes.dueTimers(bench().shards, 10)).timers).toEqual([
         {
@@ -48,7 +48,7 @@ export function laneTimersContract(options: EngineContractOptions): void {
       ]);
     });
 
-    it("come back with the trace that they are part of", async () => {
+    it("are returned with their traceparent", async () => {
       const traceparent = "00-0af7651916cd43dd8448eb211c80319c-b7ad6b7169203331-01";
       const timers = [timerWrite("r", { delayMs: 0, traceparent })];
       await bench().stores.lanes.commit([commitOf("o-1", [], { timers })]);
@@ -59,7 +59,7 @@ export function laneTimersContract(options: EngineContractOptions): void {
       expect(again?.traceparent).toBeUndefined();
     });
 
-    it("are counted as handed out once a worker, so that one that workers die with is found", async () => {
+    it("count one delivery per worker, so that a timer that crashes workers is detected", async () => {
       const { under, stores, shards } = bench();
       await set("r", 0);
       const countIn = async (of: typeof stores) =>
@@ -71,7 +71,7 @@ export function laneTimersContract(options: EngineContractOptions): void {
       expect(await countIn(under.storesOf("third"))).toEqual([1]);
     });
 
-    it("count a try that began and was never over, and none of a timer that is gone", async () => {
+    it("count an attempt that began and never ended, unless the timer was reset or deleted", async () => {
       const { stores, shards, under } = bench();
       await set("r", 0);
       const [timer] = (await stores.lanes.dueTimers(shards, 10)).timers;
@@ -171,7 +171,7 @@ export function laneTimersContract(options: EngineContractOptions): void {
       });
     });
 
-    it("come page by page, each once, also those of one time, and are counted as handed out once", async () => {
+    it("are paged without repeats, even with equal due times, and count one delivery each", async () => {
       const { stores, shards, under } = bench();
       const refs = ["a", "b", "c", "d", "e"];
       const timers = refs.map((ref) => timerWrite(ref, { delayMs: 0 }));
@@ -193,7 +193,7 @@ export function laneTimersContract(options: EngineContractOptions): void {
       );
     });
 
-    it("are gone when they fired, and when their state was left", async () => {
+    it("are deleted when they fire or their state is exited", async () => {
       await set("fires", 0);
       await set("cancelled", 0);
       await bench().stores.lanes.commit([
@@ -204,7 +204,7 @@ export function laneTimersContract(options: EngineContractOptions): void {
       expect(await due()).toEqual([]);
     });
 
-    it("start over when set again, also in the commit that takes them back", async () => {
+    it("restart when set again, even in the commit that cancels them", async () => {
       await set("r", 10_000, 1);
       await bench().under.passTime(9_000);
       await bench().stores.lanes.commit([
