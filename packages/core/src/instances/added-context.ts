@@ -4,7 +4,7 @@ import type { Revival } from "../kernel/stored-value.ts";
 import { cloneJson } from "../kernel/to-json-value.ts";
 import type { StoredActor } from "./actors/tree-snapshot.ts";
 
-/** A snapshot in which the root and each child machine have the initial values of the added fields that they lack. */
+/** Fill in the initial values of added context fields wherever the root or a child machine lacks them. */
 export function withAddedContext(
   snapshot: JsonValue,
   fields: readonly AddedField[] = [],

@@ -8,7 +8,10 @@ import type { StepResult } from "./step-result.ts";
 
 type Step = (machine: CompiledMachine, snapshot: JsonValue, event: MachineEvent) => StepResult;
 
-/** Whether a saga has accepted a cancellation. It stays in the context, so that it survives a migration or a resume. */
+/**
+ * Whether a saga has accepted a cancellation. This is stored in the context, so that it survives a migration or a
+ * resume.
+ */
 export function isCancelling(machine: CompiledMachine, snapshot: JsonValue): boolean {
   const { context } = snapshot as { readonly context?: JsonObject };
   return isJsonObject(context?.cancellation) && sagaOutlineOf(machine) !== undefined;
@@ -22,8 +25,8 @@ export function endsCancelled(machine: CompiledMachine, step: StepResult): boole
 }
 
 /**
- * The step of a saga that is being cancelled, or that this event cancels; undefined for any other step. A saga that already
- * compensates, or has accepted a cancellation, ignores the event.
+ * Step a saga that is being cancelled, or that this event cancels; returns undefined otherwise. A saga that is already
+ * compensating or cancelling ignores a cancel event.
  */
 export function stepCancelling(
   machine: CompiledMachine,
@@ -37,7 +40,7 @@ export function stepCancelling(
   const request = isRequest ? cancellationOf(snapshot, event) : event;
   if (saga === undefined || request === undefined) return undefined;
   const result = step(cancellingMachineOf(machine, saga), snapshot, request);
-  // These ids would name transitions of the stored chart that lead elsewhere.
+  // Suffix the ids of redirected transitions: in the stored chart, the same ids have different targets.
   const transitions = result.transitions.map((taken) =>
     taken.from.startsWith("steps.") && !taken.to[0]?.startsWith("steps.")
       ? { ...taken, id: `${taken.id}|cancel` }
@@ -46,7 +49,7 @@ export function stepCancelling(
   return { ...result, transitions };
 }
 
-/** The event with the name of the current stage; undefined if the saga has left its steps. */
+/** The cancel event with the current stage's name added; undefined if the saga is past its steps. */
 function cancellationOf(snapshot: JsonValue, { payload }: MachineEvent): MachineEvent | undefined {
   const { value } = snapshot as JsonObject;
   const stage = isJsonObject(value) ? value.steps : value === "idle" ? value : undefined;

@@ -23,7 +23,7 @@ export function contextsOf(snapshot: JsonValue, machine: string): readonly JsonV
   return visit(snapshot as unknown as StoredActor, "");
 }
 
-/** The paths that each new context has and none of the known ones. Pass two new contexts to leave out random keys. */
+/** The paths that exist in every fresh context but in no known one. Pass two fresh contexts to exclude random keys. */
 export function fieldsAddedIn(
   fresh: readonly JsonValue[],
   known: readonly JsonValue[],
@@ -34,7 +34,7 @@ export function fieldsAddedIn(
   return first.filter((path) => others.every((paths) => paths.includes(path)));
 }
 
-/** Names a context for an operator. */
+/** A context's name in messages to operators. */
 export function contextText(machine: string): string {
   return machine === "" ? "the context" : `the context of child machine '${machine}'`;
 }

@@ -3,35 +3,39 @@ import type { JsonObject, JsonValue } from "../kernel/json.ts";
 import { toJsonValue } from "../kernel/to-json-value.ts";
 import type { Configuration, ConfigurationParts, StepPlan } from "./step-plan-types.ts";
 
-/** Configurations a machine is remembered in; beyond that all are forgotten, and learnt anew. */
+/** Maximum number of cached configurations per machine. The cache is cleared when it is full. */
 const CONFIGURATIONS_MAX = 1_000;
 
-/** The cached steps of one machine. Not a `WeakMap` keyed by snapshot, which costs too much garbage collection. */
+/**
+ * One machine's cache of configurations and step plans. Not a `WeakMap` keyed by snapshot, which would cost too much
+ * garbage collection.
+ */
 export interface StepMemory {
-  /** Of a snapshot of any origin; undefined where no step has led to it. */
+  /** Look up the configuration of any snapshot, cached or loaded. Undefined on a cache miss. */
   find(snapshot: JsonValue): Configuration | undefined;
-  /** The one configuration of these parts. */
+  /** Return the canonical configuration for these parts, creating it if needed. */
   intern(parts: ConfigurationParts, facts: () => ConfigurationFacts): Configuration;
-  /** The step that starts an instance. */
+  /** The plan of an instance's initial step. */
   start?: StepPlan;
 }
 
 type ConfigurationFacts = Pick<Configuration, "states" | "tags">;
 
-const memories = new WeakMap<CompiledMachine, StepMemory>();
+const caches = new WeakMap<CompiledMachine, StepMemory>();
 
 export function memoryOf(machine: CompiledMachine): StepMemory {
-  const known = memories.get(machine);
+  const known = caches.get(machine);
   if (known !== undefined) return known;
-  const memory = createStepMemory();
-  memories.set(machine, memory);
+  const memory = createStepCache();
+  caches.set(machine, memory);
   return memory;
 }
 
-function createStepMemory(): StepMemory {
+function createStepCache(): StepMemory {
   const byKey = new Map<string, Configuration>();
-  // Snapshots made here share this part, each configuration's its own: known by it, they need no key. A weak map of all
-  // snapshots would cost the collector more than it saves.
+  // Fast path: snapshots created here share their configuration's `children` object, so identity finds the
+  // configuration without building a key. A WeakMap of all snapshots would cost more in garbage collection than it
+  // saves.
   const byChildren = new Map<unknown, Configuration>();
 
   return {
@@ -56,7 +60,7 @@ function createStepMemory(): StepMemory {
   };
 }
 
-/** The snapshot of an instance that stands here. */
+/** Build a snapshot from a configuration and a context. */
 export function snapshotOf({ parts }: Configuration, context: JsonObject): JsonObject {
   const { status, value, children, historyValue, output } = parts;
   const snapshot = { status, value, context, children, historyValue };
@@ -69,7 +73,7 @@ function frozenParts(parts: ConfigurationParts): ConfigurationParts {
   return frozen as unknown as ConfigurationParts;
 }
 
-/** A snapshot may have been made from one of ours, with another part put in its place. */
+/** Matching `children` is not enough: the snapshot may be a copy with another part replaced. */
 function isSame(one: ConfigurationParts, other: ConfigurationParts): boolean {
   return (
     one.value === other.value &&

@@ -3,11 +3,11 @@ import type { JsonValue } from "../kernel/json.ts";
 import { diffContext } from "./context-diff.ts";
 
 describe("diffContext", () => {
-  it("finds nothing between equal contexts, whatever the order of keys", () => {
+  it("finds no changes between equal contexts, regardless of key order", () => {
     expect(diffContext({ a: 1, b: { c: [1, null] } }, { b: { c: [1, null] }, a: 1 })).toEqual([]);
   });
 
-  it("lists what was changed, removed and added, with its path", () => {
+  it("lists changed, removed and added values with their paths", () => {
     const before = { n: 1, results: { reserve: "x", odd: { "a b": 1 } }, items: [{ sku: 1 }, 2] };
     const after = { n: 2, results: { odd: { "a b": 2 }, charge: "y" }, items: [{ sku: 3 }] };
 
@@ -21,14 +21,14 @@ describe("diffContext", () => {
     ]);
   });
 
-  it("shows a value whose kind changed as a whole", () => {
+  it("reports a value whose type changed as a single change", () => {
     expect(diffContext({ a: [1] }, { a: { 0: 1 } })).toEqual([
       { path: "a", kind: "changed", before: [1], after: { 0: 1 } },
     ]);
     expect(diffContext(null, 5)).toEqual([{ path: "", kind: "changed", before: null, after: 5 }]);
   });
 
-  it("shows a difference far down as a whole, and none where there is none", () => {
+  it("reports a deeply nested difference as a single change, and none for equal values", () => {
     const deep = (leaf: JsonValue): JsonValue => {
       let value = leaf;
       for (let depth = 0; depth < 50; depth += 1) value = { d: value };

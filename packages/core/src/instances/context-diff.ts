@@ -13,12 +13,12 @@ export interface ContextChange {
   readonly after?: JsonValue;
 }
 
-/** Below this depth a difference is shown as a whole; nobody reads a path that long. */
+/** Below this depth a difference is reported as a single change, since longer paths are unreadable. */
 const DEPTH_MAX = 32;
 
 /**
- * What changed between two contexts, in document order: of what came first, then what was added. Objects and arrays are
- * compared part by part, arrays by position. Key order does not count as a change.
+ * The differences between two contexts, in document order: existing keys first, then added ones. Objects and arrays are
+ * compared recursively, arrays by index. Key order is ignored.
  */
 export function diffContext(before: JsonValue, after: JsonValue): ContextChange[] {
   const changes: ContextChange[] = [];

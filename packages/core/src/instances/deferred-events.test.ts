@@ -34,7 +34,7 @@ describe.each([
       startInstance(machine),
     );
 
-  it("are taken oldest first, each once, as soon as a transition can", () => {
+  it("are consumed oldest first and once each, as soon as a transition handles them", () => {
     const once = run("ADD", "ADD", "OTHER", "READY");
     expect([once.states, once.context.got]).toEqual([["busy"], [0]]);
     expect(deferredEventsOf(once.snapshot)).toEqual([{ type: "ADD", payload: { n: 1 } }]);
@@ -47,7 +47,7 @@ describe.each([
     ]);
   });
 
-  it("are bounded, and the one too many fails instead of being dropped", () => {
+  it("are limited in number, and an excess event fails the step instead of being dropped", () => {
     const many = Array<string>(DEFERRED_MAX).fill("ADD");
     expect(deferredEventsOf(run(...many).snapshot)).toHaveLength(DEFERRED_MAX);
     expect(() => run(...many, "ADD")).toThrow("has deferred 100 events already");

@@ -18,10 +18,10 @@ export function deferredEventsOf(snapshot: JsonValue): readonly MachineEvent[] {
 }
 
 /**
- * A step of a chart with `meta.defer`. An event that takes no transition is kept if an active state defers it. After any transition
- * the kept events are offered again, oldest first, and each stays until a transition takes it.
+ * Step a chart that uses `meta.defer`. An unhandled event is kept if an active state defers it. After any transition
+ * the deferred events are retried, oldest first, and each is kept until a transition handles it.
  *
- * @throws {StepFailedError} if the step fails, or too many events are kept
+ * @throws {StepFailedError} if the step fails, or too many events are deferred
  */
 export function stepDeferring(
   machine: CompiledMachine,

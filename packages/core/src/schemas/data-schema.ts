@@ -3,13 +3,13 @@ import { isError } from "../kernel/realm.ts";
 import { toJsonValue } from "../kernel/to-json-value.ts";
 import { InvalidSchemaError } from "./errors.ts";
 
-/** The dialect that AsyncAPI's own schemas are a superset of. */
+/** AsyncAPI's schema format is a superset of this dialect. */
 const DIALECT = "draft-07";
 const SCHEMA_DEPTH_MAX = 64;
 
 /**
- * The schema of an envelope's data: a JSON Schema (draft 07), or the schema of a library that converts itself to one by the
- * Standard JSON Schema interface, as zod 4.2 does.
+ * The schema of an envelope's data: a JSON Schema (draft 07), or a library schema that implements the Standard JSON
+ * Schema interface, as zod 4.2 does.
  */
 export type DataSchema = JsonObject | ConvertibleSchema;
 
@@ -23,9 +23,9 @@ export interface ConvertibleSchema {
 }
 
 /**
- * The JSON Schema of some data, as plain JSON.
+ * Convert a data schema to plain JSON Schema.
  *
- * @throws {InvalidSchemaError} if it is none, cannot be converted, or refers to something outside of itself
+ * @throws {InvalidSchemaError} if it is not a schema, cannot be converted, or has an external `$ref`
  */
 export function toJsonSchema(source: unknown): JsonObject {
   const schema = isConvertible(source) ? convert(source) : source;
@@ -41,7 +41,7 @@ export function toJsonSchema(source: unknown): JsonObject {
   return json;
 }
 
-/** Everything that a JSON value refers to by `$ref`, with its path. */
+/** Every `$ref` in a JSON value, with its path. */
 export function* referencesOf(
   value: JsonValue,
   path = "",
@@ -70,7 +70,7 @@ function convert(source: ConvertibleSchema): unknown {
   }
 }
 
-/** A copy that is JSON and nothing else, since it is stored and compared as text. */
+/** Copy to pure JSON, since schemas are stored and compared as text. */
 function toJson(schema: object): JsonObject {
   try {
     return toJsonValue(schema, SCHEMA_DEPTH_MAX) as JsonObject;

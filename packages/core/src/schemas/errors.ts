@@ -1,6 +1,6 @@
 import { SagascopeError } from "../kernel/errors.ts";
 
-/** A schema of data cannot be used; `field` is the path within it, empty for the whole. */
+/** A data schema is invalid. `field` is the path within the schema, empty for the root. */
 export class InvalidSchemaError extends SagascopeError {
   readonly code = "INVALID_SCHEMA";
   readonly fault = "caller";
@@ -14,7 +14,7 @@ export class InvalidSchemaError extends SagascopeError {
   }
 }
 
-/** An envelope's data is not as its declared schema says; `field` is the path within it. */
+/** An envelope's data does not match its declared schema. `field` is the path within the data. */
 export class DataMismatchError extends SagascopeError {
   readonly code = "DATA_MISMATCH";
   readonly fault = "message";

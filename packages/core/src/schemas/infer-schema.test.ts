@@ -5,7 +5,7 @@ import { compileSchema } from "./compile-schema.ts";
 import { inferSchema } from "./infer-schema.ts";
 
 describe("inferSchema", () => {
-  it("tells names, types and what is always there", () => {
+  it("infers property names, types and required properties", () => {
     expect(
       inferSchema([
         { id: 1, at: "2026-11-30T01:02:03Z", lines: [{ sku: "a" }], note: null },
@@ -30,7 +30,7 @@ describe("inferSchema", () => {
     });
   });
 
-  it("never tells a value, and takes many names for a map by key", () => {
+  it("never includes a value, and treats an object with many keys as a map", () => {
     const secret = "4111 1111 1111 1111";
     const map = Object.fromEntries(
       Array.from({ length: 41 }, (_each, at) => [`ada${at}@example.com`, secret]),
@@ -45,7 +45,7 @@ describe("inferSchema", () => {
     });
   });
 
-  it("gives a schema that every sample fits, whatever they are", () => {
+  it("returns a schema that accepts every sample", () => {
     const samples = fc.array(fc.jsonValue({ maxDepth: 8 }) as fc.Arbitrary<JsonValue>, {
       minLength: 1,
       maxLength: 6,

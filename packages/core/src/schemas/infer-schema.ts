@@ -1,17 +1,17 @@
 import type { JsonObject, JsonValue } from "../kernel/json.ts";
 
-/** Levels that are looked into; deeper down anything is allowed. */
+/** Maximum depth to infer; below it any value is allowed. */
 const DEPTH_MAX = 6;
-/** An object with more names than these, over all samples, is a map by key: its names are data. */
+/** An object with more distinct keys than this across all samples is treated as a map, whose keys are data. */
 const NAMES_MAX = 40;
-/** Items of an array that are looked at. */
+/** Maximum number of items sampled per array. */
 const ITEMS_MAX = 20;
 
 const DATE_TIME = /^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d(\.\d+)?(Z|[+-]\d\d:\d\d)$/;
 
 /**
- * A JSON Schema that all samples fit. It tells names and types and never a value, so that it may be made from envelopes
- * that hold secrets. A name is required if no sample lacks it.
+ * Infer a JSON Schema that accepts all samples. It contains names and types but never values, so it is safe to build
+ * from envelopes that hold secrets. A property is required if every sample has it.
  */
 export function inferSchema(samples: readonly JsonValue[]): JsonObject {
   return infer(samples, DEPTH_MAX);

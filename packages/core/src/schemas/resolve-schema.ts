@@ -1,9 +1,9 @@
 import type { JsonObject, JsonValue } from "../kernel/json.ts";
 
-/** Levels of `allOf` and `$ref` that are followed; a document of other people may go in circles. */
+/** Maximum levels of `allOf` and `$ref` to follow, since an external document may be cyclic. */
 const HOPS_MAX = 32;
 
-/** A JSON value's part by JSON pointer (`#/components/schemas/Order`); undefined where it leads nowhere. */
+/** Resolve a JSON Pointer fragment (`#/components/schemas/Order`). Returns undefined if the target does not exist. */
 export function followPointer(root: JsonValue, pointer: string): JsonValue | undefined {
   if (!pointer.startsWith("#")) return undefined;
   let value: JsonValue | undefined = root;
@@ -15,7 +15,7 @@ export function followPointer(root: JsonValue, pointer: string): JsonValue | und
   return value;
 }
 
-/** What a value is after its references have been followed; undefined where they lead nowhere or in circles. */
+/** Follow a value's `$ref` chain. Returns undefined if a reference is dangling or cyclic. */
 export function resolved(root: JsonValue, value: JsonValue | undefined): JsonValue | undefined {
   let found = value;
   for (let hop = 0; hop < HOPS_MAX; hop += 1) {
@@ -25,7 +25,7 @@ export function resolved(root: JsonValue, value: JsonValue | undefined): JsonVal
   return undefined;
 }
 
-/** A schema with its references followed and its `allOf` laid together, as far as its own level. */
+/** Resolve a schema's references and merge its `allOf`, at the top level only. */
 export function flattened(
   root: JsonValue,
   schema: JsonValue | undefined,
@@ -35,10 +35,10 @@ export function flattened(
   if (!isObject(own) || hops === 0) return {};
   const { allOf, ...rest } = own;
   if (!Array.isArray(allOf)) return own;
-  return [rest, ...allOf.map((part) => flattened(root, part, hops - 1))].reduce(laidTogether, {});
+  return [rest, ...allOf.map((part) => flattened(root, part, hops - 1))].reduce(mergeSchemas, {});
 }
 
-function laidTogether(one: JsonObject, other: JsonObject): JsonObject {
+function mergeSchemas(one: JsonObject, other: JsonObject): JsonObject {
   const properties = { ...partOf(one.properties) };
   for (const [name, schema] of Object.entries(partOf(other.properties))) {
     const known = properties[name];
@@ -54,12 +54,12 @@ function laidTogether(one: JsonObject, other: JsonObject): JsonObject {
   };
 }
 
-/** A value if it is an object, else none. */
+/** The value if it is an object, otherwise `{}`. */
 export function partOf(value: JsonValue | undefined): JsonObject {
   return isObject(value) ? value : {};
 }
 
-/** A value if it is a list, else an empty one. */
+/** The value if it is an array, otherwise `[]`. */
 export function listOf(value: JsonValue | undefined): readonly JsonValue[] {
   return Array.isArray(value) ? value : [];
 }
@@ -68,7 +68,7 @@ function isObject(value: JsonValue | undefined): value is JsonObject {
   return typeof value === "object" && value !== null && !Array.isArray(value);
 }
 
-/** Percent-decode part of a reference; a malformed one stays as it is. */
+/** Percent-decode part of a reference. Malformed input is returned unchanged. */
 export function decoded(part: string): string {
   try {
     return decodeURIComponent(part);

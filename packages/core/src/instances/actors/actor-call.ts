@@ -15,14 +15,14 @@ export const RECEIVE_ACTION = "xstate.receive";
 
 const PACKED = "sagascope$value";
 
-/** Whether a call runs until its state is left, instead of ending with a result. */
+/** Whether a call runs until its state is exited, instead of ending with a result. */
 export function isCallback(call: { readonly actor?: ActorCall }): boolean {
   return call.actor?.kind === "callback";
 }
 
 /**
- * The result of a promise as a call's output. Plain JSON stays as it is and `undefined` becomes null, so that an operator can read
- * it and type one in; anything else is wrapped.
+ * Encode a promise's result as a call's output. Plain JSON is unchanged and `undefined` becomes null, so that an
+ * operator can read or enter an output; anything else is wrapped.
  *
  * @throws {NotDurableError} if it holds a Map or Set, or is cyclic
  */
@@ -41,7 +41,7 @@ export function packOutput(
   return isPlain ? json : ({ [PACKED]: json, revive } as unknown as JsonObject);
 }
 
-/** What {@link packOutput} was given. */
+/** The inverse of {@link packOutput}. */
 export function unpackOutput(output: JsonValue | undefined, options: ReviveOptions): unknown {
   if (output === undefined || output === null) return undefined;
   if (!isPacked(output)) return reviveValue(output);

@@ -25,7 +25,7 @@ import { watchWrites } from "./watch-writes.ts";
 type Scope = CallScope & { readonly guard: CallGuard };
 type Task = (scope: Scope) => Promise<JsonValue | undefined>;
 
-/** A callback restarts within seconds of a failover; its events wait for that. */
+/** After a failover a callback restarts within seconds. Events sent to it are retried until then. */
 const RECEIVE_RETRIES = { maxAttempts: 30, delayMs: () => 1_000 };
 
 /** The services and side-effect actions of a machine and its children. */
@@ -83,7 +83,8 @@ function runWrappedPromise(
       Promise.resolve().then(started.dispose).catch(reject);
     });
     if (started.hasDelegated || host.sent().length === 0) return;
-    // Nothing tells whether it ever will, and the call's timeout would go to `onError` as if the work had failed.
+    // The wrapper may never start the promise, and the call's timeout would then reach `onError` as if the work had
+    // failed.
     const problem = `start() of '${name}' sent an event instead of starting its promise; decide with a guard before the invoke, or use fromCallback()`;
     queueMicrotask(() => reject(new NotDurableError(problem)));
   });
@@ -115,12 +116,15 @@ function callbackTask({ logic }: ActorSource): Task {
   };
 }
 
-/** In XState a change to the context would last. Here the action runs to its end on a copy, and the lost change is a dead letter. */
+/**
+ * In plain XState, a mutation of the context would persist. Here the action runs to completion on a copy, and the lost
+ * mutation causes a dead letter.
+ */
 function actionTask(name: string, { run, inline }: PlainAction): Task {
   return async (scope) => {
     const { call, guard } = scope;
     const { context, event, params } = valuesOf(scope);
-    // Inline functions are named by their place in a list, which may have been reordered since.
+    // Inline functions are named by their position in a list, which may have been reordered since the call was stored.
     const found = inline?.list.get(call.actor.hash ?? "");
     const meant = call.actor.hash === inline?.hash ? run : (found ?? run);
     let findContextWrite: (() => string | undefined) | undefined;
@@ -146,7 +150,10 @@ function actionTask(name: string, { run, inline }: PlainAction): Task {
   };
 }
 
-/** The value may be a part of the context in XState, or a copy that nothing reads again. */
+/**
+ * Only a warning: in plain XState the value might be part of the context, but it might also be a copy that is never
+ * read again.
+ */
 function warnOfWrite({ host }: Scope, path: string | undefined): void {
   if (path === undefined) return;
   host.warn(`${path} was changed in a copy, so the machine does not see the change; use assign()`);

@@ -20,12 +20,12 @@ import { childRef, type StoredActor } from "./tree-snapshot.ts";
 
 /** The event with which a promise or callback fails. */
 export const ACTOR_REJECT = "xstate.promise.reject";
-/** Actors that keep sending each other events never come to rest. */
+/** Guards against actors that send each other events endlessly. */
 const RELAYS_MAX = 100_000;
 
 /**
- * Take over an actor that XState is constructing, before its logic runs. However it was started (`invoke`, `spawn`, `spawnChild`,
- * a restore), it gets logic and a scope that do nothing outside the step.
+ * Intercept an actor while XState constructs it, before its logic runs. However it was started (`invoke`, `spawn`,
+ * `spawnChild` or a restore), it gets logic and a scope that have no effects outside the step.
  */
 export function adoptActor(run: TreeRun, actor: LiveActor): void {
   const parent = actor._parent === undefined ? undefined : run.nodes.get(actor._parent);
@@ -59,7 +59,10 @@ export function adoptActor(run: TreeRun, actor: LiveActor): void {
       : guarded(run, () => recordEmit(run, node, event));
 }
 
-/** XState takes the session id, and the id of an actor without one, from a counter of the process. */
+/**
+ * Assign deterministic ids. XState would take the session id, and the id of an unnamed actor, from a process-wide
+ * counter.
+ */
 function identify({ instanceId }: TreeRun, actor: LiveActor, serial: number): void {
   const scope = actor._actorScope;
   const sessionId = instanceId === undefined ? undefined : sessionIdOf(instanceId, serial);
@@ -98,7 +101,7 @@ function childRecord({ record }: TreeRun): StepRecord {
 
 function adoptSystem(run: TreeRun, { system }: LiveActor): void {
   system.scheduler = treeScheduler(run);
-  // Not `_relay` of XState, which would also report each event to the inspector.
+  // Replaces XState's `_relay`, which would also report each event to the inspector.
   (system as unknown as { _relay: unknown })._relay = (
     source: LiveActor | undefined,
     target: LiveActor,
@@ -146,7 +149,7 @@ function machineLogic(machine: AnyStateMachine): AnyActorLogic {
   };
 }
 
-/** Stands in for a promise or callback, which runs after the commit. */
+/** A stub for a promise or callback. The real logic runs after the commit. */
 function callLogic(run: TreeRun, node: TreeNode): AnyActorLogic {
   const end = (snapshot: object): object => {
     run.endedCalls.push(node);

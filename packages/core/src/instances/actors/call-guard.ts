@@ -5,9 +5,9 @@ import type { CallHost } from "./call-host.ts";
 /** Reports where one call behaves differently from XState, even if the call's own code catches errors. */
 export interface CallGuard {
   readonly report: LossReporter;
-  /** Fail the call once its code has ended. */
+  /** Fail the call once its code has finished. */
   fail(problem: string): void;
-  /** @throws {NotDurableError} if the call differed, in place of its own result or error */
+  /** @throws {NotDurableError} instead of the task's result or error, if the call diverged from XState */
   run<Result>(task: () => Result | Promise<Result>): Promise<Result>;
 }
 
@@ -21,7 +21,8 @@ export function createCallGuard(host: CallHost): CallGuard {
   return {
     fail,
     report(loss, problem) {
-      // After its call, a callback runs in timers and listeners, where an exception would end the worker.
+      // After its call has returned, a callback runs in timers and listeners, where an exception would crash the
+      // worker.
       if (loss !== "class" || hasEnded) return host.warn(problem);
       fail(problem);
       throw failure;

@@ -2,7 +2,7 @@ import type { ActorCall, ServiceCall } from "../../charts/logic.ts";
 import type { JsonValue } from "../../kernel/json.ts";
 import type { MachineEvent, SentEvent } from "../machine-events.ts";
 
-/** An XState event: a type with fields beside it. */
+/** An XState event, with its fields next to `type`. */
 export interface FlatEvent {
   readonly type: string;
 }
@@ -13,11 +13,11 @@ export interface RunningCallback {
   dispose(): void;
 }
 
-/** What the worker offers to the code of an XState machine while a call runs. */
+/** The worker's API for an XState machine's code during a call. */
 export interface CallHost {
   /** Store an event for an actor of the instance. Events of one call arrive in order. */
   send(event: MachineEvent): void;
-  /** What a promise or callback has sent before its result. */
+  /** The events that a promise or callback has sent before its result. */
   sent(): readonly SentEvent[];
   /** Call `check` whenever the call sends an event after it has ended. */
   onLateSend(check: () => void): void;
@@ -31,7 +31,7 @@ export interface CallHost {
   findCallback(serial: number): RunningCallback | undefined;
 }
 
-/** A service that `fromXState` makes. The engine calls every service this way. */
+/** A service created by `fromXState`. The engine calls every service with this signature. */
 export type ActorService = (
   call: ServiceCall & { readonly actor: ActorCall },
   params: JsonValue | undefined,

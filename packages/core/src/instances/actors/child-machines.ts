@@ -1,7 +1,7 @@
 import { isJsonObject, type JsonValue } from "../../kernel/json.ts";
 import { asTreeSnapshot, childRef, type StoredActor } from "./tree-snapshot.ts";
 
-/** A child machine as its instance's snapshot has it. */
+/** A child machine as recorded in its instance's snapshot. */
 export interface ChildMachine {
   readonly ref: string;
   /** See `LoadedMachine.name`. */
@@ -12,7 +12,7 @@ export interface ChildMachine {
   readonly context: JsonValue;
 }
 
-/** The child machines of a snapshot at any depth, each before its own; none for a JSON chart. */
+/** A snapshot's child machines at any depth, parents first. Empty for a JSON chart. */
 export function childMachinesOf(snapshot: JsonValue): readonly ChildMachine[] {
   const root = asTreeSnapshot(snapshot);
   return root === undefined ? [] : machinesBelow(root, "");
@@ -30,7 +30,7 @@ function machinesBelow({ children = {} }: StoredActor, parentRef: string): reado
   });
 }
 
-/** The paths of the innermost states of a state value. */
+/** The paths of a state value's leaf states. */
 export function leavesOf(value: JsonValue): string[] {
   if (!isJsonObject(value)) return [String(value)];
   return Object.entries(value).flatMap(([key, below]) => {

@@ -1,5 +1,5 @@
-// XState stops each child of a machine that is done, and copies the list of children for each. That takes seconds after a large
-// fan-out, although calls that have ended need no stop. They are therefore left out of the list until the transition returns.
+// When a machine is done, XState stops each child and copies the list of children every time, which takes seconds after
+// a large fan-out. Finished calls need no stop, so they are hidden from the list until the transition returns.
 import type { AnyMachineSnapshot } from "xstate";
 import { isCall, type TreeRun } from "./tree-run.ts";
 
@@ -17,7 +17,7 @@ export function hideEndedCalls({ nodes }: TreeRun, snapshot: AnyMachineSnapshot)
   snapshot.children = Object.fromEntries(left);
 }
 
-/** The result of a transition, with the calls that {@link hideEndedCalls} left out. */
+/** Restore the calls that {@link hideEndedCalls} removed to the result of a transition. */
 export function withEndedCalls(snapshot: AnyMachineSnapshot): AnyMachineSnapshot {
   const children = snapshot.status === "done" ? wholeLists.get(snapshot) : undefined;
   return children === undefined ? snapshot : Object.assign(snapshot, { children });

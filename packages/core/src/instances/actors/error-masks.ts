@@ -2,8 +2,9 @@ import type { JsonObject, JsonValue } from "../../kernel/json.ts";
 import type { StepResult } from "../step-result.ts";
 
 /**
- * A text that an XState machine kept from a failed call, and its masked form. The machine gets the error as it was thrown, and the
- * secret that it quotes may be only in the call's input, or leave the context later. So the masked form is stored beside the context.
+ * A string that an XState machine kept from a failed call, and its masked form. The machine receives the error
+ * unmasked, and a secret that it quotes may exist only in the call's input, or may later be removed from the context.
+ * The masked form is therefore stored next to the context.
  */
 type ErrorMask = readonly [text: string, masked: string];
 
@@ -21,7 +22,7 @@ export function withErrorMasks(
   return added.length === 0 ? step : withMasks(step, [...masksOf(step.snapshot), ...added]);
 }
 
-/** Carry masks over to the next snapshot, for as long as it holds their texts. */
+/** Carry masks over to the next snapshot, as long as it still contains their strings. */
 export function keepErrorMasks(step: StepResult, before: unknown): StepResult {
   const masks = masksOf(before);
   if (masks.length === 0) return step;
@@ -30,7 +31,7 @@ export function keepErrorMasks(step: StepResult, before: unknown): StepResult {
   return kept.length === 0 ? step : withMasks(step, kept);
 }
 
-/** A snapshot, or a part of it, with the errors that the snapshot keeps masked. For display only; redact the result as usual. */
+/** Apply a snapshot's error masks to the snapshot or a part of it. For display only; redact the result as usual. */
 export function maskKeptErrors<Value>(value: Value, snapshot: unknown = value): Value {
   const masks = masksOf(snapshot);
   if (masks.length === 0 || value === undefined) return value;
@@ -42,7 +43,7 @@ export function maskKeptErrors<Value>(value: Value, snapshot: unknown = value): 
   );
 }
 
-/** A state's publication is the masked context. */
+/** Also applies the masks to state publications, whose data is the context. */
 function withMasks(step: StepResult, errorMasks: readonly ErrorMask[]): StepResult {
   const snapshot = { ...(step.snapshot as JsonObject), errorMasks };
   const publications = step.publications.map((publication) =>

@@ -9,7 +9,7 @@ const ACTORS_MIN = 32;
 /** Live actors take about ten times the memory of stored ones. */
 const TREES_MAX = 8;
 
-/** The actors of a step, and the snapshot that it stored. */
+/** A step's live actors, and the snapshot that it stored. */
 export interface LiveTree {
   readonly run: TreeRun;
   readonly stored: TreeSnapshot;
@@ -19,12 +19,12 @@ export interface LiveTree {
   readonly ended: TreeNode | undefined;
 }
 
-/** By the `children` object of the stored snapshot, which no other step's snapshot has. The oldest is first. */
+/** Keyed by the stored snapshot's `children` object, which is unique to one step. Oldest first. */
 const trees = new Map<object, LiveTree>();
 
 /**
- * Whether a step left a restored tree as restoring it again would, apart from its values: the root is in the same states, with the
- * same children, which are all promises or callbacks, and only the call that the event ended has changed.
+ * Whether the live tree after a step equals a fresh restore, apart from its values: the root has the same states and
+ * the same children, all children are promises or callbacks, and only the call that the event ended has changed.
  */
 export function keptItsShape(
   run: TreeRun,
@@ -49,14 +49,17 @@ export function listsAll({ actor, children }: TreeNode): boolean {
   return Object.keys(actor.getSnapshot().children).length === children.length;
 }
 
-/** Keep the actors of a tree that {@link keptItsShape} for the step that follows. */
+/** Cache a tree that passed {@link keptItsShape} for the next step. */
 export function keepLiveTree(tree: LiveTree): void {
   trees.set(tree.stored.children ?? {}, tree);
   const [oldest = {}] = trees.keys();
   if (trees.size > TREES_MAX) trees.delete(oldest);
 }
 
-/** The actors that stored this very snapshot, once: a step changes them, whether or not it is committed. */
+/**
+ * Remove and return the cached actors that produced this exact snapshot. They are single-use, because a step mutates
+ * them whether or not it commits.
+ */
 export function takeLiveTree(machine: CompiledMachine, stored: TreeSnapshot): LiveTree | undefined {
   const { children, status, value, historyValue, id } = stored;
   const tree = children && trees.get(children);

@@ -54,13 +54,13 @@ describe("migrating the timers of a child machine", () => {
     expect(await stateOf(next)).toBe("closed");
   });
 
-  it("cancels a removed one, and reports it", async () => {
+  it("cancels a removed timer, and reports it", async () => {
     const next = deploy(order("2", {}), await started(order("1", days(1))));
     expect((await migrate(next)).ended?.timers).toEqual([{ label: `kid/kid/after.${DAY_MS}` }]);
     expect(await next.inspect.timers()).toEqual([]);
   });
 
-  it("does not restart one that has fired", async () => {
+  it("does not restart a timer that has fired", async () => {
     const once = { after: { 1000: {} } };
     const first = await started(order("1", once));
     await first.advance(1000);

@@ -15,20 +15,20 @@ import {
   type TreeSnapshot,
 } from "./tree-snapshot.ts";
 
-/** An instance of an XState machine on its way to another version. */
+/** The input for migrating an XState machine's instance to another version. */
 export interface TreeMove {
   readonly snapshot: TreeSnapshot;
-  /** The chart that it runs on, and its active states there. */
+  /** The chart that the instance currently runs on. `states` are its active states there. */
   readonly chart: Chart;
   readonly states: readonly string[];
   readonly target: LoadedMachine;
-  /** The result of `moveSnapshot`: its states and history in the target. */
+  /** The result of `moveSnapshot`: the states and history in the target version. */
   readonly moved: JsonObject;
   /** The kinds of its open calls, by ref. */
   readonly calls: ReadonlyMap<string, string | undefined>;
 }
 
-/** What a move has changed and found so far. */
+/** The changes and problems accumulated during a migration. */
 interface Moving extends TreeMove {
   readonly delayed: Map<string, StoredDelayed>;
   readonly problems: string[];
@@ -41,14 +41,14 @@ interface MovedMachine {
   readonly actor: StoredActor;
   readonly loaded: LoadedMachine;
   readonly nodes: readonly AnyStateNode[];
-  /** What its states declared in the old version. */
+  /** The calls and timers that its states declared in the old version. */
   readonly before: ReturnType<typeof declaredIn>;
 }
 
 /**
- * Carry the child actors of an instance over to another version. Each needs logic of the same name and kind there. None is started
- * or stopped, because an actor's input is computed only when its state is entered. The `after` timers of child machines are kept,
- * cancelled or started like those of the root.
+ * Migrate an instance's child actors to another version, which must have logic of the same name and kind for each. No
+ * actor is started or stopped, because an actor's input is computed only when its state is entered. The `after` timers
+ * of child machines are kept, cancelled or started like those of the root.
  */
 export function moveTree(move: TreeMove): {
   readonly snapshot: JsonObject;
@@ -160,7 +160,7 @@ function moveTimers(moving: Moving, { ref, actor, loaded, nodes, before }: Moved
     else moving.delayed.delete(timerRef);
   }
   for (const { ref: id, delayMs, label } of declared) {
-    // A timer that the old version had as well and that is not running has fired.
+    // If the old version also declared this timer and it is not running, it has already fired.
     if (running.has(id) || before.timers.has(id)) continue;
     moving.delayed.set(`delayed.${moving.nextSerial++}`, {
       from: serial,

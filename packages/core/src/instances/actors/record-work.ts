@@ -20,8 +20,8 @@ const INTERNAL_ACTIONS = new Set(
 );
 
 /**
- * What a machine's actor does with an action. Side effects are recorded at the moment when XState would run them, so a child that
- * never starts has none.
+ * The action executor of a machine's actor. Side effects are recorded at the moment when XState would run them, so a
+ * child that never starts has none.
  *
  * @param execute - XState's own executor
  */
@@ -148,7 +148,10 @@ function addressOf(run: TreeRun, { serial, actor, parent }: TreeNode) {
   };
 }
 
-/** `emit` publishes: the type of the event is the envelope's, and its other fields are the data. */
+/**
+ * Record an `emit` as a publication: the event's type becomes the envelope's type, and its other fields become the
+ * data.
+ */
 export function recordEmit(run: TreeRun, node: TreeNode, { type, ...data }: AnyEventObject): void {
   const { json } = storeIn(run, `event '${type}' that ${nameOf(run, node)} emits`, data);
   const hasData = Object.keys(data).length > 0;

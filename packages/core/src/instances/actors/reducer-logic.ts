@@ -3,12 +3,12 @@ import type { AnyActorLogic } from "xstate";
 import { NotDurableError } from "../../kernel/stored-value.ts";
 import { nameOf, type TreeNode, type TreeRun } from "./tree-run.ts";
 
-/** Node's names for work that calls back later. Writing to the console creates other resources. */
+/** Node's async resource types for deferred work. Console output creates other types, which are ignored. */
 const ASYNC_WORK = new Set(["PROMISE", "Timeout", "Immediate", "Microtask"]);
 
 /**
- * The `transition` of a reducer. One that takes `self`, starts asynchronous work and sends nothing intends to answer later, when the
- * step is over and its actors are gone, so it fails the step.
+ * Wrap a reducer's `transition`. A reducer that uses `self`, starts asynchronous work and sends nothing presumably
+ * means to reply later, when the step is over and its actors are gone, so the step fails.
  */
 export function reducerTransition(
   run: TreeRun,

@@ -7,13 +7,13 @@ import type { ActorAddress } from "../machine-events.ts";
 import type { ActorService, CallHost, FlatEvent } from "./call-host.ts";
 import { instanceIdOf, sessionIdOf } from "./instance-id.ts";
 
-/** What identifies one call of a promise, callback or action. */
+/** The identity of one call of a promise, callback or action. */
 export type DurableCall = Pick<
   ServiceCall,
   "machineId" | "subject" | "idempotencyKey" | "attempt" | "progress"
 >;
 
-/** One call, and what it reaches its instance through. */
+/** One call, and the host through which it reaches its instance. */
 export interface CallScope {
   readonly call: Parameters<ActorService>[0];
   readonly host: CallHost;
@@ -64,7 +64,10 @@ export function referencesOf(scope: CallScope) {
   return { self, system };
 }
 
-/** Outside a step an actor exists only in the database: it can be sent events, and not read. */
+/**
+ * A proxy for an actor. Outside a step, an actor exists only in the database, so it can receive events but cannot be
+ * read.
+ */
 export function remoteActor(scope: CallScope, to: number, id: string) {
   const { actor: caller, machineId, subject } = scope.call;
   const address = caller.kind === "callback" ? { to, from: caller.serial } : { to };

@@ -1,7 +1,7 @@
 import type { AnyActorLogic } from "xstate";
 import type { FlatEvent, RunningCallback } from "./call-host.ts";
 
-/** What a promise or callback is given. */
+/** The arguments passed to a promise or callback. */
 export interface LogicArguments {
   readonly input: unknown;
   readonly emit: (event: FlatEvent) => void;
@@ -11,7 +11,7 @@ export interface LogicArguments {
 
 /** Logic that has been started. */
 export interface StartedLogic extends RunningCallback {
-  /** Whether `start` has reached XState's own, which calls the user's function. */
+  /** Whether the wrapper's `start` has called XState's own `start`, which calls the user's function. */
   readonly hasDelegated: boolean;
 }
 
@@ -58,7 +58,7 @@ export function startWrapped(
     sessionId: self.sessionId,
     logger: console.log,
     defer: queueMicrotask,
-    // XState's own `start` always reads this.
+    // XState's own `start` always reads `system`, which is how delegation is detected.
     get system() {
       hasDelegated = true;
       return system;

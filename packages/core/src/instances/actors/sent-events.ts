@@ -12,8 +12,9 @@ type Progress = Pick<TreeSnapshot, "lastSent" | "handledEarly">;
 const NO_EVENT: MachineEvent = { type: "xstate.handled", address: { to: -1 } };
 
 /**
- * A step that keeps what a call sent ahead of its result. The events are stored as envelopes, but the result enters the lane directly and
- * can overtake them. It therefore brings them along: those not yet handled are handled first, and their envelopes are skipped later.
+ * Step so that the events a call sent are handled before its result. The events are stored as envelopes, but the result
+ * enters the lane directly and can overtake them. The result therefore carries a copy of them: those not yet handled
+ * are handled first, and their envelopes are skipped later.
  */
 export function stepInSendOrder(
   machine: CompiledMachine,

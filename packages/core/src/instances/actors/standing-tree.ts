@@ -12,14 +12,14 @@ import {
   valuesOf,
 } from "./tree-snapshot.ts";
 
-/** An active actor below the root, and the logic that a version has for it. */
+/** An active non-root actor, and its logic in a given version. */
 export interface StandingActor {
   readonly ref: string;
   readonly child: StoredChild;
   readonly source: ActorSource | undefined;
 }
 
-/** The active actors of a snapshot, each before its own children. */
+/** A snapshot's active actors, parents first. */
 export function standingActors(
   machine: LoadedMachine | undefined,
   { children = {} }: StoredActor,
@@ -45,7 +45,10 @@ export function standingCalls(
   );
 }
 
-/** The timers of a snapshot, each with its whole delay. A computed delay sees `event` in place of the one that set it. */
+/**
+ * A snapshot's timers, each with its full delay. A computed delay receives `event` instead of the event that set the
+ * timer.
+ */
 export function standingTimers(
   machine: LoadedMachine,
   snapshot: TreeSnapshot,

@@ -19,7 +19,7 @@ const failure = () => Object.assign(new Error("refused"), { code: 7 });
 const refOf = (actor: AnyActorRef): string =>
   actor._parent?._parent === undefined ? actor.id : `${refOf(actor._parent)}/${actor.id}`;
 
-/** The machine in XState itself, with its timers and promises in the test's hands. */
+/** The machine running in plain XState, with the test controlling its timers and promises. */
 function inXState(seed: number) {
   const notes: string[] = [];
   const emitted: unknown[] = [];
@@ -55,7 +55,7 @@ function inXState(seed: number) {
   return { actor: actor.start(), notes, emitted, calls, timers };
 }
 
-/** The same machine step by step, through the JSON text of its snapshot. */
+/** The same machine run step by step, with its snapshot serialized to JSON in between. */
 function inSagascope(seed: number) {
   const notes: string[] = [];
   const emitted: unknown[] = [];
@@ -119,7 +119,7 @@ const moves = fc.array(
 );
 
 it("runs random machines as createActor does", async () => {
-  vi.spyOn(console, "warn").mockImplementation(() => undefined); // of events for stopped actors
+  vi.spyOn(console, "warn").mockImplementation(() => undefined); // silences warnings about events sent to stopped actors
   const seen = { calls: 0, children: 0, timers: 0, done: 0, failed: 0 };
   const property = fc.asyncProperty(fc.nat(), moves, async (seed, chosen) => {
     const [theirs, ours] = [inXState(seed), inSagascope(seed)];

@@ -36,12 +36,12 @@ import { DELAYED_EVENT, type TreeSnapshot, valuesOf } from "./tree-snapshot.ts";
 import { type ChildList, createChildList } from "./tree-text.ts";
 
 /**
- * One step of an XState machine and its children: restore the actors, deliver the event, and store them once they are at rest.
- * Pure, as long as the machine's guards and assigns are.
+ * One step of an XState machine and its children: restore the actors, deliver the event, and store them once they are
+ * stable. Pure, as long as the machine's guards and assigns are.
  *
- * @param stored - undefined starts the machine, with the `input` of the event
- * @param instanceId - of the instance that is started
- * @throws whatever fails the root machine, and `NotDurableError`
+ * @param stored - undefined starts the machine, with the event's `input`
+ * @param instanceId - the id of the instance being started
+ * @throws any error that fails the root machine, and `NotDurableError`
  */
 export function stepTree(
   machine: CompiledMachine,
@@ -92,7 +92,7 @@ function start(
   return run.nodes.get(actor) as TreeNode;
 }
 
-/** Go on with the previous step's actors. Values come from the snapshot, as after a restore. */
+/** Reuse the previous step's actors. Values come from the snapshot, as after a restore. */
 function resume({ run, ended }: LiveTree, stored: TreeSnapshot): TreeNode {
   const root = run.nodes.values().next().value as TreeNode;
   root.record = run.record;
@@ -131,7 +131,7 @@ function runStep(
   return result;
 }
 
-/** The running calls of a live tree, without asking each actor. */
+/** A live tree's running calls, read from their stored status instead of each actor. */
 function storedAsActive({ children }: TreeNode): readonly TreeNode[] {
   return children.filter(({ stored }) => stored?.status === "active");
 }
@@ -197,7 +197,10 @@ function deliverDelayed(run: TreeRun, ref: string): void {
   nodeOf(run, delayed.to)?.actor.send(event as AnyEventObject);
 }
 
-/** XState events have their fields beside `type`. Data with a `type` field of its own is also passed whole, as `payload`. */
+/**
+ * XState events have their fields next to `type`. Data that has its own `type` field is also passed whole, as
+ * `payload`.
+ */
 function flatEvent(run: TreeRun, { type, payload, revive, problem }: EngineEvent): AnyEventObject {
   if (problem !== undefined) throw new NotDurableError(problem);
   const fields = reviveValue(payload ?? {}, revive, revive && reviveOptionsOf(run)) as JsonObject;
@@ -217,8 +220,8 @@ function failureOf(machine: CompiledMachine, event: EngineEvent, error: unknown)
 }
 
 /**
- * On a transition to its own history state, XState enters an active state again without leaving it, and loses track of the
- * actors that the state invoked before. They are stopped, as they would be on any other re-entry.
+ * On a transition to its own history state, XState re-enters an active state without exiting it, and loses track of the
+ * actors that the state had invoked. Stop them, as any other re-entry would.
  */
 function stopReplacedInvokes({ nodes }: TreeRun): void {
   for (const node of nodes.values()) {

@@ -6,9 +6,9 @@ import type { StoredActor, StoredChild, TreeSnapshot } from "./tree-snapshot.ts"
 import type { ChildList, Children } from "./tree-text.ts";
 
 /**
- * The tree at the end of a step.
+ * Serialize the tree at the end of a step.
  *
- * @param unchanged - the root's children as they were stored, if only `run.endedCalls` differ from them
+ * @param unchanged - the root's previously stored children, if only `run.endedCalls` differ from them
  * @throws {NotDurableError} naming the path of a value that cannot be stored, or an id that two running actors share
  */
 export function storeTree(run: TreeRun, root: TreeNode, unchanged?: ChildList): TreeSnapshot {

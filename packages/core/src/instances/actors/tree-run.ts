@@ -38,13 +38,16 @@ export interface TreeNode {
   /** Undefined unless it is a machine. */
   readonly loaded: LoadedMachine | undefined;
   readonly children: TreeNode[];
-  /** What it was restored from; undefined if this step created it. */
+  /** The stored actor that it was restored from; undefined if this step created it. */
   stored: StoredActor | undefined;
   /** A machine's own record, which shares the lists of transitions and publications with the root's. */
   record: StepRecord;
 }
 
-/** One step of an actor tree: XState's own actors run it, and everything that would leave the process is recorded instead. */
+/**
+ * The state of one step of an actor tree. Real XState actors run the step, but external effects are recorded rather
+ * than executed.
+ */
 export interface TreeRun {
   readonly root: LoadedMachine;
   readonly record: StepRecord;
@@ -60,9 +63,9 @@ export interface TreeRun {
   nextSerial: number;
   /** How many events its actors have sent. */
   relays: number;
-  /** The step has returned, so nothing that its actors still do is stored. */
+  /** Set once the step has returned; anything that its actors do afterwards is not stored. */
   isOver: boolean;
-  /** Restored actors announce themselves as they start; nothing may react to that. */
+  /** Restored actors emit notifications as they start, which must be ignored. */
   isRestoring: boolean;
   /** Fails the step. It is not thrown, because XState would pass it to a parent's `onError`. */
   failure?: { readonly error: unknown };
@@ -70,7 +73,7 @@ export interface TreeRun {
 
 const GONE = Symbol("sagascope.gone");
 
-/** Stands for an actor that a stored value refers to and that has been stopped. It ignores events, as XState's does. */
+/** A stub for a stopped actor that a stored value still refers to. Like a stopped XState actor, it ignores events. */
 export function stoppedActor(serial: number, id: string): object {
   const ignore = (): void => undefined;
   const getSnapshot = () => ({ status: "stopped" });
@@ -88,7 +91,7 @@ export function serialOf({ nodes }: TreeRun, actor: object): number | undefined 
   return nodes.get(actor)?.serial ?? (actor as { readonly [GONE]?: number })[GONE];
 }
 
-/** How stored values get their actors and classes back. Call it after the tree is restored. */
+/** The options for restoring actors and classes in stored values. Call it after the tree is restored. */
 export function reviveOptionsOf(run: TreeRun): ReviveOptions {
   const { classes, warn } = run.root;
   let bySerial: ReadonlyMap<number, LiveActor> | undefined;
@@ -122,7 +125,7 @@ export function storeIn(
   return storeValue(value, { owner, isLenient, classes, serialOf: (part) => serialOf(run, part) });
 }
 
-/** What error messages call an actor. */
+/** An actor's name in error messages. */
 export function nameOf(run: TreeRun, { source }: TreeNode): string {
   return source === undefined ? `machine '${run.root.chart.id}'` : `actor '${source.name}'`;
 }
@@ -132,7 +135,7 @@ export function isCall({ source }: TreeNode): boolean {
   return source?.kind === "promise" || source?.kind === "callback";
 }
 
-/** Whether an actor and all above it are running. */
+/** Whether an actor and all its ancestors are running. */
 export function isLive({ actor, parent }: TreeNode): boolean {
   const isRunning = actor._processingStatus === 1 && actor.getSnapshot().status === "active";
   return isRunning && (parent === undefined || isLive(parent));
@@ -145,7 +148,7 @@ export function warnOfLateEvent({ root }: TreeRun, type: string): void {
   );
 }
 
-/** Run something of ours inside XState; what it throws fails the step. */
+/** Run engine code inside XState. An exception fails the step instead of reaching the machine's `onError`. */
 export function guarded(run: TreeRun, task: () => void): void {
   try {
     task();

@@ -19,7 +19,7 @@ export function treeScheduler(run: TreeRun): AnyActorRef["system"]["scheduler"] 
       if (from === 0 && run.root.timers.has(id)) return stopTimer(run.record, id);
       dropDelayed(run, (delayed) => delayed.from === from && delayed.id === id);
     },
-    cancelAll: () => undefined, // those of stopped actors are dropped at the end of the step
+    cancelAll: () => undefined, // stopped actors' timers are dropped at the end of the step
   };
 }
 
@@ -48,7 +48,7 @@ function schedule(
   const after = node.loaded?.timers.get(event.type);
   const label = after ? `${node.ref}/${after.label}` : `delayed.${event.type}`;
   const declared = after !== undefined && node.serial === 0 ? after : { label, state: "" };
-  // A deadline that has passed gives a negative delay, which XState fires at once.
+  // A past deadline gives a negative delay, which XState fires immediately.
   const timer = planTimer(
     { event: { type: event.type }, id: event.type, delay: Math.max(0, delay) },
     declared,
@@ -74,7 +74,7 @@ function schedule(
   timers.set(ref, timerOfDelayed(ref, delayed));
 }
 
-/** The error of sending to an actor that does not belong to the instance. */
+/** The error for sending to an actor outside the instance. */
 export function foreignActor(run: TreeRun, node: TreeNode, { type }: AnyEventObject): Error {
   return new NotDurableError(
     `${nameOf(run, node)} sends '${type}' to an actor outside its instance; use emit() and a route`,

@@ -1,7 +1,7 @@
 import type { JsonObject, JsonValue } from "../../kernel/json.ts";
 import { type Revival, type ReviveOptions, reviveValue } from "../../kernel/stored-value.ts";
 
-/** One actor as it is stored: XState's persisted snapshot, with what is needed to get its values back. */
+/** A stored actor: XState's persisted snapshot, plus the information needed to restore non-JSON values. */
 export interface StoredActor {
   readonly status: "active" | "done" | "error" | "stopped";
   /** Numbers the actors of an instance in the order in which they were created. Absent in the root, which is 0. */
@@ -17,7 +17,7 @@ export interface StoredActor {
   readonly revive?: readonly Revival[];
 }
 
-/** A child under its id. */
+/** A stored child actor. */
 export interface StoredChild {
   /** The key under which its parent's machine resolves its logic. */
   readonly src: string;
@@ -55,14 +55,14 @@ export interface TreeSnapshot extends StoredActor {
   readonly delayed?: Readonly<Record<string, StoredDelayed>>;
 }
 
-/** The values of a stored actor as its machine had them. */
+/** A stored actor's values, restored to their original types. */
 export interface ActorValues {
   readonly context?: unknown;
   readonly output?: unknown;
   readonly error?: unknown;
 }
 
-/** Starts the type of a timer's event when the event itself is in {@link TreeSnapshot.delayed}. */
+/** The prefix of a timer's event type when the real event is stored in {@link TreeSnapshot.delayed}. */
 export const DELAYED_EVENT = "xstate.delayed.";
 
 /** Undefined for the snapshot of a JSON chart. */
@@ -79,7 +79,7 @@ export function valuesOf(
   return reviveValue({ context, output, error } as JsonObject, revive, options) as ActorValues;
 }
 
-/** Names an actor among the calls of its instance: the ids from the root down, such as `baking/tray-1`. */
+/** An actor's ref within its instance: the ids from the root down, such as `baking/tray-1`. */
 export function childRef(parentRef: string, id: string): string {
   const escaped = id.replaceAll("%", "%25").replaceAll("/", "%2F");
   return parentRef === "" ? escaped : `${parentRef}/${escaped}`;

@@ -6,9 +6,9 @@ export type Children = Readonly<Record<string, StoredChild>>;
 /** The JSON text of the objects that {@link createChildList} made. Stored children are never changed. */
 const texts = new WeakMap<object, string>();
 
-/** Children of which each step replaces few, so that the others are converted to JSON only once. */
+/** A set of children that caches each child's JSON text, since a step replaces only a few of them. */
 export interface ChildList {
-  /** Replace a child that the list has. */
+  /** Replace an existing child. */
   replace(id: string, child: StoredChild): void;
   /** A new object with the current children. */
   toObject(): Children;
@@ -36,7 +36,7 @@ export function createChildList(initial: Children): ChildList {
   };
 }
 
-/** What `JSON.stringify` returns, reusing the text of a snapshot's children where it is known. */
+/** Like `JSON.stringify`, but reuses the cached text of a snapshot's children. */
 export function jsonTextOf(value: unknown): string {
   const { children } = (value ?? {}) as { readonly children?: object };
   const known = children === undefined ? undefined : texts.get(children);

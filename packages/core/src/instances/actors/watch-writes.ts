@@ -12,11 +12,11 @@ interface Watched {
 type Content = Readonly<Record<string, unknown>>;
 
 /**
- * Record the content of some values, to detect later changes. Freezing them instead would throw inside the code that writes, which
- * may catch the error and take it for a failure of its own work.
+ * Record the content of some values, to detect later mutations. Freezing them instead would throw inside the mutating
+ * code, which might catch the error and mistake it for a failure of its own work.
  *
- * @param values - by the name that starts their paths
- * @returns a function that gives the path of a change, if there is one
+ * @param values - keyed by the first segment of their reported paths
+ * @returns a function that returns the path of a mutation, if there is one
  */
 export function watchWrites(values: Content): () => string | undefined {
   const seen = new Map<object, Watched>();
