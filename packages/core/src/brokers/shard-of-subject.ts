@@ -2,8 +2,8 @@ const OFFSET_BASIS = 0x811c9dc5;
 const PRIME = 0x01000193;
 
 /**
- * Which of a topic's shards a subject belongs to: FNV-1a (32 bits) of its UTF-8, modulo. Part of what publishers and consumers of
- * all versions have to agree on.
+ * A subject's shard: the 32-bit FNV-1a hash of its UTF-8 bytes, modulo the shard count. Publishers and consumers of all
+ * versions must agree on this.
  */
 export function shardOfSubject(subject: string, shards: number): number {
   let hash = OFFSET_BASIS;

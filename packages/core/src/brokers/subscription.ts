@@ -11,12 +11,12 @@ import { rawMessageOf, stampAttempt } from "./read-arrival.ts";
 import { withinMs } from "./within-ms.ts";
 
 const DEFAULT_WINDOW = 256;
-/** Wait before what could not be recorded is tried again. */
-const RECORD_AGAIN_MS = 1_000;
-/** Between looks whether a topic is empty, where nothing tells. */
-const LOOK_MS = 20;
-/** Of a lease, between renewals: two may fail. */
-const RENEWALS = 3;
+/** Delay before retrying to store an undecodable message. */
+const STORE_RETRY_MS = 1_000;
+/** Polling interval for an empty topic, which has no notification. */
+const EMPTY_POLL_INTERVAL_MS = 20;
+/** Renewals per lease, so that two may fail. */
+const RENEWALS_PER_LEASE = 3;
 
 export interface SubscriptionParts extends Pick<BrokerOptions, "onUndecodable"> {
   readonly driver: BrokerDriver;
@@ -26,7 +26,7 @@ export interface SubscriptionParts extends Pick<BrokerOptions, "onUndecodable"> 
   readonly watch: ConnectionWatch;
   readonly clock: BrokerClock;
   readonly onHandedOut: (delivery: BrokerDelivery) => void;
-  /** Nothing of it is left. */
+  /** Called once all of the subscription's resources are released. */
   readonly onEnd: () => void;
 }
 
@@ -34,15 +34,15 @@ export type SettleHow =
   | { readonly kind: "ack" }
   | { readonly kind: "requeue"; readonly delayMs: number };
 
-/** A subscription, as the broker that made it sees it. */
+/** A subscription, with the methods that only its broker uses. */
 export interface SubscriptionInUse extends BrokerSubscription {
   readonly topic: string;
   settle(delivery: BrokerDelivery, how: SettleHow): Promise<void>;
   inFlight(): number;
   held(): number;
-  /** Settles once it was closed and all that was handed out is settled. */
+  /** Resolves once the subscription is closed and all in-flight deliveries are settled. */
   drained(): Promise<void>;
-  /** Let go of everything now. */
+  /** Release all messages and close the source immediately. */
   end(): Promise<void>;
 }
 
@@ -52,7 +52,7 @@ export function createSubscription(parts: SubscriptionParts): SubscriptionInUse 
   const lanes = createLanes<Held>();
   const inFlight = new Map<BrokerDelivery, Held>();
   const changes = createBroadcast();
-  /** On its way back, since it came when nothing more was wanted. */
+  /** Pending releases of messages that arrived after the close. */
   const late: Promise<unknown>[] = [];
   /** Undecodable messages that are being stored. */
   const recording = new Set<Held>();
@@ -67,8 +67,8 @@ export function createSubscription(parts: SubscriptionParts): SubscriptionInUse 
     watched.push(made);
     return made;
   };
-  // Each fails by itself: what cannot be settled is not mended by what can be brought.
-  const [bringing, renewing, settling, storing] = [part(), part(), part(), part()];
+  // Tracked separately, so that a successful fetch does not clear a settlement error, for example.
+  const [fetching, renewing, settling, storing] = [part(), part(), part(), part()];
 
   const inflow: Inflow = {
     room: () =>
@@ -85,8 +85,8 @@ export function createSubscription(parts: SubscriptionParts): SubscriptionInUse 
     },
     changed: () => changes.next(),
     recall(arrivals) {
-      const meant = new Set(arrivals);
-      const taken = lanes.removeWaiting(({ arrival }) => meant.has(arrival));
+      const recalled = new Set(arrivals);
+      const taken = lanes.removeWaiting(({ arrival }) => recalled.has(arrival));
       changes.notify();
       return taken.map(({ arrival }) => arrival);
     },
@@ -101,8 +101,8 @@ export function createSubscription(parts: SubscriptionParts): SubscriptionInUse 
       }
       changes.notify();
     },
-    worked: bringing.worked,
-    failed: bringing.failed,
+    worked: fetching.worked,
+    failed: fetching.failed,
     apart: part,
   };
   const source: BrokerSource = driver.open(topic, inflow);
@@ -114,7 +114,7 @@ export function createSubscription(parts: SubscriptionParts): SubscriptionInUse 
     );
     try {
       if (here.length > 0) await source.renew?.(here.map(({ arrival }) => arrival));
-      // A lease that ran out may have passed to another consumer, and not every broker reports that.
+      // An expired lease may have passed to another consumer, and not every broker reports that.
       const expiredBeforeMs = clock.nowMs() - (source.leaseMs ?? Infinity);
       for (const held of here) if (held.renewedAtMs > expiredBeforeMs) held.renewedAtMs = startedMs;
       if (here.length > 0) renewing.worked();
@@ -126,20 +126,26 @@ export function createSubscription(parts: SubscriptionParts): SubscriptionInUse 
   };
   const planRenewal = (): void => {
     if (source.leaseMs === undefined || ending !== undefined) return;
-    cancelRenewal = clock.timers.after(source.leaseMs / RENEWALS, () => void renew());
+    cancelRenewal = clock.timers.after(source.leaseMs / RENEWALS_PER_LEASE, () => void renew());
   };
   planRenewal();
 
-  /** Handing it out now could mean that it is being handed out elsewhere, too: what of its lane is here goes back. */
-  const isTooOld = (held: Held): boolean =>
+  /**
+   * Past half its lease, a message could be delivered to another consumer while it is being handled here. Its lane's
+   * buffered messages are released instead.
+   */
+  const isLeaseStale = (held: Held): boolean =>
     source.leaseMs !== undefined && clock.nowMs() - held.renewedAtMs > source.leaseMs / 2;
-  /** A fetch that overlapped the release would return later messages without the earlier ones, so the two take turns. */
+  /**
+   * A fetch that overlapped the release would return later messages without the earlier ones, so the two are
+   * serialised.
+   */
   const releaseLane = async (held: Held): Promise<void> => {
     await source.fetched?.();
     await releaseAll([held, ...lanes.removeWaiting((other) => other.lane === held.lane)]);
     lanes.free(held.lane);
   };
-  const giveLaneBack = (held: Held): void => {
+  const startLaneRelease = (held: Held): void => {
     const released = releaseLane(held).finally(() => {
       releasing.delete(released);
       changes.notify();
@@ -157,17 +163,17 @@ export function createSubscription(parts: SubscriptionParts): SubscriptionInUse 
     } catch (error) {
       storing.failed(new MessageNotStoredError(error));
       // A subscription that only drains would never end if it retried.
-      const againAtMs = idleMs === 0 ? Infinity : clock.nowMs() + RECORD_AGAIN_MS;
+      const retryAtMs = idleMs === 0 ? Infinity : clock.nowMs() + STORE_RETRY_MS;
       if (held.isLost) lanes.free(held.lane);
       else if (isClosed) await releaseAll([held]);
-      else lanes.putBack(held.lane, held, againAtMs);
+      else lanes.putBack(held.lane, held, retryAtMs);
     } finally {
       recording.delete(held);
       changes.notify();
     }
   };
 
-  const handOut = (held: Held, envelope: Envelope): BrokerDelivery => {
+  const dispatch = (held: Held, envelope: Envelope): BrokerDelivery => {
     const attempt = held.redeliveries;
     const delivery: BrokerDelivery = {
       topic,
@@ -185,14 +191,14 @@ export function createSubscription(parts: SubscriptionParts): SubscriptionInUse 
     return delivery;
   };
 
-  const handOutUpTo = (max: number): readonly BrokerDelivery[] => {
+  const dispatchUpTo = (max: number): readonly BrokerDelivery[] => {
     const out: BrokerDelivery[] = [];
     while (out.length < max) {
       const held = lanes.take(clock.nowMs());
       if (held === undefined) break;
-      if (isTooOld(held)) giveLaneBack(held);
+      if (isLeaseStale(held)) startLaneRelease(held);
       else if (held.envelope === undefined) void record(held);
-      else out.push(handOut(held, held.envelope));
+      else out.push(dispatch(held, held.envelope));
     }
     return out;
   };
@@ -240,7 +246,7 @@ export function createSubscription(parts: SubscriptionParts): SubscriptionInUse 
 
   const isBusy = (): boolean => recording.size + releasing.size > 0;
 
-  /** Nothing can be handed out, and nothing more will come unless it is published or settled. */
+  /** Nothing can be dispatched, and nothing will arrive until a message is published or settled. */
   const hasNothing = async (): Promise<boolean> => {
     if (isBusy()) return false;
     const isEmpty = await source.isEmpty();
@@ -260,9 +266,9 @@ export function createSubscription(parts: SubscriptionParts): SubscriptionInUse 
   const drained = async (): Promise<void> => {
     while (!isClosed || inFlight.size > 0 || recording.size > 0) await changes.next();
   };
-  const letGo = async (): Promise<void> => {
+  const releaseAndClose = async (): Promise<void> => {
     const unsettled = [...inFlight.values()].filter(({ isLost }) => !isLost);
-    for (const held of unsettled) held.isLost = true; // settling them means nothing any more
+    for (const held of unsettled) held.isLost = true; // settling them has no effect from here on
     const released = unsettled.map(({ arrival }) => ignoring(arrival.release(true)));
     await Promise.all([...released, ...late]);
     await ignoring(source.close());
@@ -271,7 +277,7 @@ export function createSubscription(parts: SubscriptionParts): SubscriptionInUse 
   };
   const end = (): Promise<void> => {
     cancelRenewal?.();
-    ending ??= letGo();
+    ending ??= releaseAndClose();
     return ending;
   };
 
@@ -279,14 +285,14 @@ export function createSubscription(parts: SubscriptionParts): SubscriptionInUse 
     const idleAtMs = idleMs === undefined ? undefined : clock.nowMs() + idleMs;
     while (!isClosed) {
       const changed = changes.next();
-      const out = handOutUpTo(max);
+      const out = dispatchUpTo(max);
       if (out.length > 0) return out;
       if (idleMs === 0) {
         if (!(await hasNothing())) {
-          await changedOrAt(changed, LOOK_MS);
+          await changedOrAt(changed, EMPTY_POLL_INTERVAL_MS);
           continue;
         }
-        const late = handOutUpTo(max);
+        const late = dispatchUpTo(max);
         if (late.length > 0) return late;
         if (!isBusy()) await close();
         continue;
@@ -302,7 +308,7 @@ export function createSubscription(parts: SubscriptionParts): SubscriptionInUse 
     return [];
   };
 
-  /** @param waitMs - infinite: only the change ends it */
+  /** @param waitMs - if infinite, only a change ends the wait */
   const changedOrAt = async (changed: Promise<void>, waitMs: number): Promise<void> => {
     if (!Number.isFinite(waitMs)) return changed;
     await withinMs(changed, Math.max(1, waitMs), clock.timers);

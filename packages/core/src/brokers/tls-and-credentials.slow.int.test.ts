@@ -6,10 +6,10 @@ import { hasProgram, type OwnServer, startOwnServer } from "../testing/fixtures/
 import { skipReason } from "../testing/fixtures/skip-reason.ts";
 import { makeTestCertificate, type TestCertificate } from "../testing/fixtures/test-certificate.ts";
 
-const PASSWORD = "p@ss/word:1"; // has to be written as %40, %2F, %3A in a URL
+const PASSWORD = "p@ss/word:1"; // must be escaped as %40, %2F and %3A in a URL
 
-/** Nobody here makes certificates. */
-const isUnsigned = !(await hasProgram("openssl"));
+/** Test certificates need openssl. */
+const isOpensslMissing = !(await hasProgram("openssl"));
 
 const SERVERS = [
   {
@@ -17,7 +17,7 @@ const SERVERS = [
     scheme: "rediss",
     user: "default",
     password: PASSWORD,
-    isMissing: isUnsigned || !(await hasProgram("redis-server")),
+    isMissing: isOpensslMissing || !(await hasProgram("redis-server")),
     start: ({ certificateFile, keyFile }: TestCertificate) =>
       startOwnServer("redis-server", ({ port, folder }) => [
         ...["--port", "0", "--tls-port", String(port), "--bind", "127.0.0.1", "--dir", folder],
@@ -31,7 +31,7 @@ const SERVERS = [
     scheme: "tls",
     user: "shop",
     password: PASSWORD,
-    isMissing: isUnsigned || !(await hasProgram("nats-server")),
+    isMissing: isOpensslMissing || !(await hasProgram("nats-server")),
     start: ({ certificateFile, keyFile }: TestCertificate) =>
       startOwnServer("nats-server", ({ port, folder }) => [
         ...["-a", "127.0.0.1", "-p", String(port), "-js", "-sd", folder],
@@ -44,14 +44,16 @@ const SERVERS = [
     scheme: "amqps",
     user: "guest",
     password: "guest",
-    isMissing: isUnsigned || (await isRabbitMissing()),
+    isMissing: isOpensslMissing || (await isRabbitMissing()),
     start: (certificate: TestCertificate) => startOwnRabbit(certificate),
   },
 ];
 
 const moduleOf = (file: string) => JSON.stringify(new URL(file, import.meta.url).href);
 
-/** One envelope there and back. A process of its own, since Node reads whom it trusts when it starts. */
+/**
+ * Publishes and consumes one envelope. It runs in a child process, since Node reads its trusted CAs only at startup.
+ */
 const SCRIPT = `import { brokerOfUrl } from ${moduleOf("./broker-of-url.ts")};
   import { createEnvelope } from ${moduleOf("../envelope/create-envelope.ts")};
   const broker = brokerOfUrl(process.env.BROKER_URL);
@@ -71,7 +73,7 @@ for (const kind of SERVERS)
   describe
     .skipIf(kind.isMissing)
     .concurrent(
-      `${kind.name} by TLS, with a password${skipReason(kind.isMissing, "openssl and the server program")}`,
+      `${kind.name} over TLS, with a password${skipReason(kind.isMissing, "openssl and the server program")}`,
       () => {
         let certificate: TestCertificate;
         let server: OwnServer;
@@ -84,7 +86,7 @@ for (const kind of SERVERS)
           await certificate?.remove();
         });
 
-        const goThereAndBack = async (password: string, trusted: readonly string[]) => {
+        const roundTrip = async (password: string, trusted: readonly string[]) => {
           const login = `${kind.user}:${encodeURIComponent(password)}`;
           const url = `${kind.scheme}://${login}@localhost:${server.port}`;
           const [file] = trusted;
@@ -98,20 +100,20 @@ for (const kind of SERVERS)
           return stdout.trim();
         };
 
-        it("publishes and consumes, by its URL alone", async () => {
-          const said = await goThereAndBack(kind.password, [certificate.certificateFile]);
-          expect(said).toBe("there-and-back");
+        it("publishes and consumes when configured by URL only", async () => {
+          const output = await roundTrip(kind.password, [certificate.certificateFile]);
+          expect(output).toBe("there-and-back");
         });
 
-        it("says of a wrong password that it was not let in, and not the password", async () => {
-          const said = await goThereAndBack("hunter2", [certificate.certificateFile]);
-          expect(said).toMatch(/^BROKER_DENIED .*(password|auth|login)/i);
-          expect(said).not.toContain("hunter2");
+        it("reports a wrong password as denied, without quoting it", async () => {
+          const output = await roundTrip("hunter2", [certificate.certificateFile]);
+          expect(output).toMatch(/^BROKER_DENIED .*(password|auth|login)/i);
+          expect(output).not.toContain("hunter2");
         });
 
-        it("does not talk to a server that nobody vouches for", async () => {
-          const said = await goThereAndBack(kind.password, []);
-          expect(said).toMatch(/^BROKER_UNAVAILABLE .*self[- ]signed/i);
+        it("rejects a server with an untrusted certificate", async () => {
+          const output = await roundTrip(kind.password, []);
+          expect(output).toMatch(/^BROKER_UNAVAILABLE .*self[- ]signed/i);
         });
       },
     );

@@ -1,6 +1,6 @@
 import type { Timers } from "../kernel/clock.ts";
 
-/** Settles once the work has, or the time is over; how, is not told. */
+/** Wait for `work` or for `ms`, whichever ends first. Rejects if `work` rejects in time. */
 export async function withinMs(work: Promise<unknown>, ms: number, timers: Timers): Promise<void> {
   let cancel: (() => void) | undefined;
   const over = new Promise<void>((resolve) => {

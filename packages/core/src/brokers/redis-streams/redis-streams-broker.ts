@@ -23,9 +23,12 @@ export interface RedisStreamsOptions extends BrokerOptions {
   readonly client?: RedisClient;
   /** Streams are `<keyPrefix>:<topic>:<shard>`; default `sagascope`. */
   readonly keyPrefix?: string;
-  /** Consumers of one group share a topic, each group gets all of it; default `sagascope`. */
+  /** Consumers of one group share a topic's messages, and each group receives all of them; default `sagascope`. */
   readonly group?: string;
-  /** Streams per topic, which limits how many consumers can share it; default 8. A client with a different value is refused. */
+  /**
+   * Streams per topic, which limits how many consumers can share it; default 8. A client with a different value is
+   * rejected.
+   */
   readonly shards?: number;
   /** Lease after which other consumers take over a silent consumer's messages; default 15,000. */
   readonly leaseMs?: number;
@@ -36,8 +39,8 @@ export interface RedisStreamsOptions extends BrokerOptions {
 const SHARDS = 8;
 const LEASE_MS = 15_000;
 const TIMEOUT_MS = 5_000;
-/** The server lost what it had; it is made again. */
-const GONE = /NOGROUP/;
+/** The server lost the stream or group, so the topic must be recreated. */
+const GROUP_MISSING = /NOGROUP/;
 
 /**
  * A broker on Redis Streams: one stream per shard, each owned by one consumer at a time. An entry is deleted once every
@@ -49,7 +52,6 @@ export function redisStreamsBroker(options: RedisStreamsOptions): Broker {
   return createBroker(() => redisStreamsDriver(options), options);
 }
 
-/** The driver of {@link redisStreamsBroker}. */
 function redisStreamsDriver(options: RedisStreamsOptions): BrokerDriver {
   checkOptions(options);
   const { keyPrefix = "sagascope", group = "sagascope", shards = SHARDS } = options;
@@ -78,7 +80,7 @@ function redisStreamsDriver(options: RedisStreamsOptions): BrokerDriver {
         settings,
         ensure: () => topics.ensure(topic),
         onError: (error) => {
-          if (isError(error) && GONE.test(error.message)) topics.forget(topic);
+          if (isError(error) && GROUP_MISSING.test(error.message)) topics.forget(topic);
         },
       }),
     layoutOf: (topic) => ({
@@ -102,7 +104,7 @@ function redisStreamsDriver(options: RedisStreamsOptions): BrokerDriver {
   };
 }
 
-/** Streams, groups, and the number of shards, which whoever comes first decides. */
+/** Create the streams and groups. The first client to create a topic sets its shard count. */
 async function makeTopic(send: SendRedis, settings: RedisSettings, topic: string): Promise<void> {
   const { keyPrefix, group, shards } = settings;
   const key = `${keyPrefix}:${topic}`;

@@ -1,11 +1,11 @@
 /**
- * Takes what one consumer may have of one shard, in one step of the server. A shard belongs to whoever has something pending of
- * it: everybody else gets nothing, so that no two consumers ever hold a subject. What is pending of consumers that were not heard
- * of for the lease changes hands, oldest first, before anything new is read; so does what is pending of this one and not in its
- * hands: the answer that brought it was lost.
+ * Atomically fetches a consumer's next entries from one shard. A shard belongs to the consumer that has pending entries
+ * in it. Other consumers get nothing, so two consumers never hold the same subject. Before reading new entries, the
+ * script claims, oldest first, other consumers' pending entries whose lease expired, and this consumer's pending
+ * entries that it does not hold because the reply was lost.
  *
- * KEYS: stream. ARGV: group, consumer, lease in ms, most to take, ids this consumer holds, as one text with commas around each.
- * Returns entries as {id, times handed out before, fields}.
+ * KEYS: stream. ARGV: group, consumer, lease in ms, maximum count, the ids this consumer holds as one string with
+ * commas around each. Returns entries as {id, earlier deliveries, fields}.
  */
 export const TAKE = `
 local stream, group, me = KEYS[1], ARGV[1], ARGV[2]
@@ -76,7 +76,10 @@ if not keepsLowest then redis.call('XDEL', stream, lowest) end
 return 1
 `;
 
-/** Lets go of an entry, for others to have at once. KEYS: stream. ARGV: group, consumer, id, times it was handed out. */
+/**
+ * Releases an entry so that another consumer can claim it immediately. KEYS: stream. ARGV: group, consumer, id,
+ * delivery count.
+ */
 export const RELEASE = `
 local mine = redis.call('XPENDING', KEYS[1], ARGV[1], ARGV[3], ARGV[3], 1, ARGV[2])
 if mine[1] then
@@ -85,7 +88,7 @@ end
 return 1
 `;
 
-/** Begins anew the leases of what is still this consumer's. KEYS: stream. ARGV: group, consumer, ids. */
+/** Renews the leases of the entries that this consumer still owns. KEYS: stream. ARGV: group, consumer, ids. */
 export const RENEW = `
 for at = 3, #ARGV do
   local mine = redis.call('XPENDING', KEYS[1], ARGV[1], ARGV[at], ARGV[at], 1, ARGV[2])
@@ -95,8 +98,8 @@ return 1
 `;
 
 /**
- * Says that a consumer is there, forgets those that were not heard of, and names all. KEYS: sorted set. ARGV: consumer, ms after
- * which one is forgotten.
+ * Records a consumer's heartbeat, removes expired consumers and returns the live ones. KEYS: sorted set. ARGV:
+ * consumer, expiry in ms.
  */
 export const MEET = `
 local time = redis.call('TIME')

@@ -16,7 +16,7 @@ import { createSqsSource } from "./sqs-source.ts";
 export interface SqsOptions extends BrokerOptions {
   /**
    * Configuration of the SDK client; needs `@aws-sdk/client-sqs`. Region and credentials come from the environment by
-   * default, as everywhere with this SDK; `endpoint` is for servers that speak SQS.
+   * default; `endpoint` selects an SQS-compatible server.
    */
   readonly client?: SQSClientConfig;
   /** Queues are `<prefix>-<topic>.fifo`; default `sagascope`. */
@@ -34,10 +34,10 @@ const TIMEOUT_MS = 5_000;
 const QUEUE_NAME_MAX = 80;
 
 /**
- * A broker on SQS FIFO queues: one queue per topic and one message group per subject. Each publish has its own deduplication
- * id: with the envelope's id, SQS would drop one that is published again on purpose within five minutes.
+ * A broker on SQS FIFO queues: one queue per topic and one message group per subject. Each publish has its own
+ * deduplication id, because with the envelope's id SQS would drop a deliberate republish within five minutes.
  *
- * @throws {InvalidConfigError} if a setting cannot be used
+ * @throws {InvalidConfigError} if a setting is invalid
  */
 export function sqsBroker(options: SqsOptions = {}): Broker {
   const { leaseMs = LEASE_MS, timeoutMs = TIMEOUT_MS } = options;
@@ -105,7 +105,7 @@ function sqsDriver(options: Settings): BrokerDriver {
           }),
         );
       } catch (error) {
-        if (!isQueueMissing(error)) throw error; // that there is no such queue is an answer
+        if (!isQueueMissing(error)) throw error; // a "queue does not exist" response proves connectivity
       }
     },
     existing: sqsExisting(sqs, options),
@@ -113,7 +113,7 @@ function sqsDriver(options: Settings): BrokerDriver {
   };
 }
 
-/** Letters, digits, `-` and `_`, 80 of them at most, the ending included. */
+/** SQS allows letters, digits, `-` and `_`, and at most 80 characters including `.fifo`. */
 function queueName(prefix: string, topic: string): string {
   const name = `${prefix}-${topic}`.replace(/[^A-Za-z0-9_-]/g, "_");
   const isSame = name === `${prefix}-${topic}`;
@@ -121,7 +121,7 @@ function queueName(prefix: string, topic: string): string {
   return `${name.slice(0, QUEUE_NAME_MAX - 5 - mark.length)}${mark}.fifo`;
 }
 
-/** A group's name may hold few characters; a subject any. */
+/** Hashed, because a message group id allows only some characters and a subject may contain any. */
 function groupOf(subject: string): string {
   return hash(subject);
 }
@@ -130,7 +130,9 @@ function hash(text: string): string {
   return createHash("sha256").update(text, "utf8").digest("hex");
 }
 
-/** What XML 1.0 cannot hold, SQS refuses: such a text travels in base64 and says so. */
+/**
+ * SQS rejects characters that XML 1.0 does not allow. Such a body is sent in base64, marked by an `encoding` attribute.
+ */
 const NOT_XML = /[^\t\n\r\u{20}-\u{D7FF}\u{E000}-\u{FFFD}\u{10000}-\u{10FFFF}]/u;
 
 function bodyOf(body: Uint8Array) {

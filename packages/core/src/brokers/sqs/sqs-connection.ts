@@ -4,7 +4,6 @@ import { BrokerAddressMissingError } from "../errors.ts";
 import { createReconnecting } from "../reconnecting.ts";
 import { blame, isQueueMissing, NAME } from "./sqs-errors.ts";
 
-/** The package, and a client of it. */
 export interface SqsParts {
   readonly sdk: typeof import("@aws-sdk/client-sqs");
   readonly client: SQSClient;
@@ -18,7 +17,6 @@ export interface SqsConnection {
   close(): Promise<void>;
 }
 
-/** See {@link SqsConnection}. */
 export function sqsConnection(settings: SQSClientConfig = {}, timeoutMs: number): SqsConnection {
   const clients = createReconnecting<SqsParts>({
     broker: NAME,
@@ -32,7 +30,7 @@ export function sqsConnection(settings: SQSClientConfig = {}, timeoutMs: number)
     },
     close: async ({ client }) => client.destroy(),
     isAnswer: () => true, // the client has no connection that could break
-    isDenied: () => false, // nobody is asked before the first call
+    isDenied: () => false, // creating the client sends no request
   });
   const use: SqsConnection["use"] = (act) =>
     clients.use(act).catch((error: unknown) => {

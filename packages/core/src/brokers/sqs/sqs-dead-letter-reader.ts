@@ -9,7 +9,7 @@ import { detailsOf, headersOf } from "./sqs-source.ts";
 
 /** SQS's limit. */
 const BATCH_MAX = 10;
-/** Short, so that an aborted poll hides nothing for long. It is renewed while a batch waits to be stored. */
+/** Short, so that an aborted poll hides messages only briefly. It is renewed while a batch waits to be stored. */
 const VISIBILITY_S = 10;
 const RENEW_MS = 3_000;
 

@@ -18,7 +18,7 @@ beforeAll(async () => {
 afterAll(() => database?.drop());
 
 /** The dead-letter queue `dlq`, to which only `emails` redrives. */
-async function openScene(Attributes = {}) {
+async function setup(Attributes = {}) {
   const server = await startScriptedSqs();
   const { sqs, client, answers } = server;
   const create = async (QueueName: string) => (await sqs.createQueue({ QueueName })).QueueUrl;
@@ -54,7 +54,7 @@ it.each([
 ])(
   "with the queue attributes %j, an unmarked message has the origin %s",
   async (attributes, origin) => {
-    const { queue, send } = await openScene(attributes);
+    const { queue, send } = await setup(attributes);
     await send();
     const [failed] = await closedAfterTest(await queue.open()).read(NEVER);
     expect([failed?.error.name, failed?.origin]).toEqual(["DeadLettered", origin]);
@@ -63,7 +63,7 @@ it.each([
 );
 
 it("does not replay a Lambda message to the queue that 0.2.0 stored as its origin", async (context) => {
-  const { adapter, send, receive, emails, images } = await openScene();
+  const { adapter, send, receive, emails, images } = await setup();
   const guessing: DeadLetterAdapter = (consumer) => {
     const queue = adapter(consumer);
     const open = async () => {
@@ -90,7 +90,7 @@ it("does not replay a Lambda message to the queue that 0.2.0 stored as its origi
 });
 
 it("sends the body that it is given, and puts back the recorded error", async () => {
-  const { queue, send, receive, dlq, images } = await openScene();
+  const { queue, send, receive, dlq, images } = await setup();
   await send(LAMBDA);
   const reader = closedAfterTest(await queue.open());
   const message = (await reader.read(NEVER))[0]?.message ?? expect.unreachable();
@@ -102,7 +102,7 @@ it("sends the body that it is given, and puts back the recorded error", async ()
 });
 
 it("polls for 20 seconds, stops at once, and renews the short visibility of a batch", async () => {
-  const { queue, send, requests } = await openScene();
+  const { queue, send, requests } = await setup();
   const reader = closedAfterTest(await queue.open());
   await send();
   await reader.read(NEVER);
@@ -120,8 +120,8 @@ it("polls for 20 seconds, stops at once, and renews the short visibility of a ba
   expect(await reading).toEqual([]);
 });
 
-it("names each denied action, and neither sends nor receives a message to find out", async () => {
-  const { queue, send, receive, answers, dlq, emails } = await openScene();
+it("names each denied action without sending or receiving a message", async () => {
+  const { queue, send, receive, answers, dlq, emails } = await setup();
   await send();
   expect(await queue.checkPermissions?.(["emails"])).toEqual([]);
   const denied = [403, { __type: "com.amazon.coral.service#AccessDeniedException" }] as const;
@@ -136,8 +136,8 @@ it("names each denied action, and neither sends nor receives a message to find o
   expect(await receive(dlq)).toMatchObject([{ Attributes: { ApproximateReceiveCount: "1" } }]);
 });
 
-it("refuses in the dry run to send a message without a group to a FIFO queue", async () => {
-  const { sqs, queue } = await openScene();
+it("rejects, in the dry run, sending a message without a group to a FIFO queue", async () => {
+  const { sqs, queue } = await setup();
   await sqs.createQueue({ QueueName: "orders.fifo", Attributes: { FifoQueue: "true" } });
   const message = { body: Buffer.from("{}"), headers: {}, rawHeaders: [], properties: {} };
   await expect(queue.planReplay(message, "orders.fifo", "m")).rejects.toThrow(

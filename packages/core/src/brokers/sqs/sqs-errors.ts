@@ -9,12 +9,12 @@ import {
 /** The broker's name in errors and logs. */
 export const NAME = "sqs";
 
-/** Whether an error of the SDK, or its classified form, says that the queue does not exist. */
+/** Whether an SDK error, or its classified form, means that the queue does not exist. */
 export function isQueueMissing(error: unknown): boolean {
   return /QueueDoesNotExist|NonExistentQueue/.test(String(error));
 }
 
-/** Classify an error of the SDK. Only its size and characters are the message's fault. */
+/** Convert an SDK error to the common broker errors. Only size and character errors are attributed to the message. */
 export function blame(error: unknown): unknown {
   if (!isError(error) || "fault" in error) return error;
   const { $metadata } = error as { readonly $metadata?: { readonly httpStatusCode?: number } };

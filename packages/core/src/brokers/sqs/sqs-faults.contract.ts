@@ -4,10 +4,9 @@ import { type FaultProxy, faultsOf, startFaultProxy } from "../../testing/fixtur
 import { brokerFaultsContract } from "../broker-faults.contract.ts";
 import { sqsBroker } from "./sqs-broker.ts";
 
-/** The service, unlike it, keeps queues for good. */
+/** Unlike the real service, which persists its queues. */
 const IN_MEMORY = "the server of the tests has its queues in memory";
 
-/** The fault cases on the SQS stand-in. */
 export function sqsFaults(): void {
   const app = buildApp({ logger: false });
   let proxy: FaultProxy;
@@ -28,7 +27,7 @@ export function sqsFaults(): void {
       endpoint: `http://127.0.0.1:${proxy.port}`,
       region: "us-east-1",
       credentials: { accessKeyId: "test", secretAccessKey: "test" },
-      useQueueUrlAsEndpoint: false, // or it would go around the proxy
+      useQueueUrlAsEndpoint: false, // otherwise the client would bypass the proxy
     },
   });
   brokerFaultsContract({ restarts: IN_MEMORY }, () => ({

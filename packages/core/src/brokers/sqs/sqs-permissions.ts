@@ -27,7 +27,10 @@ const PROBES = {
     client.send(new sdk.SendMessageBatchCommand({ QueueUrl, Entries: [] }), options),
 } satisfies Record<string, Probe>;
 
-/** What the account may not do of importing from a queue, putting messages back, and replaying to other queues. */
+/**
+ * Report the permissions that the account lacks for importing from a queue, putting messages back, and replaying to
+ * other queues.
+ */
 export async function checkSqsPermissions(
   sqs: SqsConnection,
   { queue, timeoutMs }: { readonly queue: string; readonly timeoutMs: number },

@@ -51,7 +51,7 @@ describe("Amazon SQS", () => {
     });
   });
 
-  it("long-polls an idle queue with a short visibility, extends what arrives, and stops at once", async () => {
+  it("long-polls an idle queue with a short visibility timeout, extends it on receipt, and stops immediately", async () => {
     const { open, requests } = await startSqs();
     const broker = open({ leaseMs: 600_000 });
     const subscription = broker.subscribe("t");

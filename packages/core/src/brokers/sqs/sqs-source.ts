@@ -14,7 +14,7 @@ export interface SqsSourceParts {
   readonly timeoutMs: number;
 }
 
-/** As many as one request brings or changes. */
+/** SQS's limit on the messages in one receive or batch request. */
 const PER_REQUEST = 10;
 /** The wait of a poll while the queue is busy. Such a poll is never aborted; one that finds nothing is followed by long polls. */
 const WAIT_S = 1;
@@ -22,8 +22,8 @@ const WAIT_S = 1;
 const LONG_POLL_VISIBLE_S = 5;
 
 /**
- * Receives messages of a queue. One that is handed back stays here, invisible to others: were it made visible, those behind it
- * that came along would be handed out elsewhere before it.
+ * Receives a queue's messages. A nacked message stays in the local buffer, invisible to other consumers. Making it
+ * visible would let later messages of its subject, received along with it, be dispatched ahead of it.
  */
 export function createSqsSource(inflow: Inflow, parts: SqsSourceParts): BrokerSource {
   const { use, leaseMs, timeoutMs } = parts;
@@ -77,7 +77,7 @@ export function createSqsSource(inflow: Inflow, parts: SqsSourceParts): BrokerSo
     return arrival;
   };
 
-  /** Last first, so that none is seen before those it follows. */
+  /** In reverse order, so that no message becomes visible before its successors are released too. */
   const releaseAll = async (arrivals: readonly Arrival[]): Promise<void> => {
     for (const arrival of arrivals) receipts.delete(arrival);
     for (const arrival of [...arrivals].reverse()) await arrival.release(false);
