@@ -4,18 +4,18 @@ import { describeThrown } from "../kernel/thrown.ts";
 /**
  * Why a step failed.
  *
- * - `threw`: a guard, assigner or delay threw, or gave something that cannot be kept as JSON.
- * - `unhandled_service_error`: a service failed, and no `onError` of the chart takes it now.
- * - `endless_loop`: always transitions or raised events did not come to rest.
+ * - `threw`: a guard, assigner or delay threw, or returned a value that cannot be stored as JSON.
+ * - `unhandled_service_error`: a service failed, and no active `onError` handles it.
+ * - `endless_loop`: `always` transitions or raised events never reached a stable configuration.
  */
 export type StepFailure = "threw" | "unhandled_service_error" | "endless_loop";
 
-/** A step could not be completed. Nothing of it counts; the instance stays where it was. */
+/** A step failed. It has no effect, and the instance is unchanged. */
 export class StepFailedError extends SagascopeError {
   readonly code = "STEP_FAILED";
   readonly fault = "message";
   readonly machineId: string;
-  /** The chart's own name of the event. */
+  /** The event's name in the chart. */
   readonly event: string;
   readonly reason: StepFailure;
 
@@ -29,7 +29,7 @@ export class StepFailedError extends SagascopeError {
   }
 }
 
-/** Someone outside sent an event under a name that only the engine may use. */
+/** An external event used a name that is reserved for the engine. */
 export class ReservedEventError extends SagascopeError {
   readonly code = "RESERVED_EVENT";
   readonly fault = "message";

@@ -19,59 +19,62 @@ import {
 } from "./step-record.ts";
 import type { StepResult } from "./step-result.ts";
 
-/** A step as XState made it, and the plan to make it again where it depends on the configuration alone. */
+/**
+ * The result of a step run by XState, plus a reusable plan if its control flow depends only on the configuration and
+ * event type.
+ */
 export interface InterpretedStep {
   readonly result: StepResult;
   readonly plan: StepPlan | undefined;
 }
 
 /**
- * Have XState make a step, and take down what it comes to.
+ * Run a step in XState and record its result.
  *
- * @param told - the copy of the event that XState sees
- * @throws whatever the chart's own code throws
+ * @param eventCopy - the copy of the event that XState receives
+ * @throws any error from the chart's logic
  */
 export function interpretStep(
   machine: CompiledMachine,
-  memory: StepMemory,
+  cache: StepMemory,
   event: EngineEvent,
-  told: object,
+  eventCopy: object,
   transition: (scope: AnyActorScope) => AnyMachineSnapshot,
 ): InterpretedStep {
-  const record = createStepRecord(machine, event, told);
-  const stand = machine.internals.witness;
-  const outer = stand.current;
-  stand.current = witnessOf(record);
+  const record = createStepRecord(machine, event, eventCopy);
+  const slot = machine.internals.witness;
+  const outer = slot.current;
+  slot.current = witnessOf(record);
   try {
     const next = transition(actorScope(machine, record));
     endMicrostep(record, next.context);
-    return conclude(memory, next, record);
+    return conclude(cache, next, record);
   } finally {
-    stand.current = outer;
+    slot.current = outer;
   }
 }
 
 /**
- * A snapshot as XState holds it, and where it stands. Its context is set afterwards: XState would take a part of it that looks
- * like an actor for one.
+ * Restore an XState snapshot and look up its configuration. The context is attached afterwards, because XState would
+ * treat any part of it that looks like an actor reference as one.
  */
 export function restore(
   { internals }: CompiledMachine,
-  memory: StepMemory,
+  cache: StepMemory,
   snapshot: JsonValue,
   context: object,
   scope: AnyActorScope,
 ): { readonly restored: AnyMachineSnapshot; readonly from: Configuration } {
   const bare = { ...(snapshot as JsonObject), context: {} };
   const make = () => internals.interpreter.restoreSnapshot(bare as never, scope);
-  const known = memory.find(snapshot);
+  const known = cache.find(snapshot);
   const restored = (known?.restored as AnyMachineSnapshot | undefined) ?? make();
-  const from = known ?? memory.intern(snapshot as unknown as ConfigurationParts, factsOf(restored));
+  const from = known ?? cache.intern(snapshot as unknown as ConfigurationParts, factsOf(restored));
   from.restored = restored;
   return { restored: { ...restored, context } as AnyMachineSnapshot, from };
 }
 
-/** The surroundings XState steps in: its own, except that nothing is executed, deferred or started. */
+/** An actor scope for XState in which nothing is executed, deferred or started. */
 function actorScope(machine: CompiledMachine, record: StepRecord): AnyActorScope {
   const { self } = machine.internals;
   const system = Object.create(self.system);
@@ -99,14 +102,14 @@ interface InspectedMicrostep {
 function ignore(): void {}
 
 function conclude(
-  memory: StepMemory,
+  cache: StepMemory,
   next: AnyMachineSnapshot,
   record: StepRecord,
 ): InterpretedStep {
   const nodes = next._nodes as readonly StateNodeFacts[];
   if (next.status === "done") forgetFinalExits(record, nodes.length - 1);
   const context = toJsonValue(next.context) as JsonObject;
-  const configuration = memory.intern(partsOf(next), factsOf(next));
+  const configuration = cache.intern(partsOf(next), factsOf(next));
   const result: StepResult = {
     snapshot: snapshotOf(configuration, context),
     status: next.status === "done" ? "done" : "active",
@@ -136,8 +139,8 @@ function planOf(record: StepRecord, next: Configuration, result: StepResult): St
   const isOwn = (event: object | undefined) => isOwnEvent(record, event);
   const acts = record.acts.map((act) => {
     if (act.kind === "announce" || !isOwn(act.event)) return act;
-    const { event: _own, ...unled } = act;
-    return unled;
+    const { event: _own, ...withoutEvent } = act;
+    return withoutEvent;
   });
   return {
     acts,
@@ -157,8 +160,8 @@ function planOf(record: StepRecord, next: Configuration, result: StepResult): St
 }
 
 /**
- * What `restoreSnapshot` of XState reads back, and no more. Written here rather than by XState's `getPersistedSnapshot`,
- * which keeps undefined parts that JSON does not have.
+ * Exactly the fields that XState's `restoreSnapshot` reads. Built here because XState's `getPersistedSnapshot` includes
+ * undefined values, which JSON lacks.
  */
 function partsOf(next: AnyMachineSnapshot): ConfigurationParts {
   const actors = Object.entries(next.children as Record<string, { readonly src: string }>);

@@ -1,6 +1,6 @@
 import type { PlannedEffect, StepResult } from "./step-result.ts";
 
-/** Two steps in a row as one; side effects are numbered through, so that each keeps a ref of its own. */
+/** Merge two consecutive steps into one. Side-effect actions are renumbered, so that their refs stay unique. */
 export function joinSteps(first: StepResult, second: StepResult): StepResult {
   const actions = first.effects.filter(({ kind }) => kind === "action").length;
   return {

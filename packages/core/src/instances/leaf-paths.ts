@@ -1,11 +1,11 @@
-/** The part of an XState node that says where it stands. */
+/** The fields of an XState state node that identify it. */
 export interface StateNodeFacts {
   readonly id: string;
   readonly path: readonly string[];
   readonly type: string;
 }
 
-/** Paths of the active states without active children, sorted: `steps.reserve`. */
+/** The sorted paths of the active leaf states: `steps.reserve`. */
 export function leafPaths(nodes: readonly StateNodeFacts[]): string[] {
   return nodes
     .filter(({ path, type }) => path.length > 0 && (type === "atomic" || type === "final"))

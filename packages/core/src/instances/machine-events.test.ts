@@ -2,8 +2,8 @@ import { describe, expect, it } from "vitest";
 import { ReservedEventError } from "./errors.ts";
 import { assertOutsideEvent, serviceDone, serviceFailed, timerFired } from "./machine-events.ts";
 
-describe("events of the engine", () => {
-  it("have the exact shape that XState selects transitions by", () => {
+describe("engine events", () => {
+  it("have the exact shape that XState matches transitions on", () => {
     expect(serviceDone("pay", { id: 1 })).toEqual({
       type: "xstate.done.actor.pay",
       output: { id: 1 },
@@ -17,20 +17,20 @@ describe("events of the engine", () => {
     expect(timerFired({ event: "xstate.after.5.m.a" })).toEqual({ type: "xstate.after.5.m.a" });
   });
 
-  it("counts a service that returned nothing as having returned null", () => {
+  it("use null as the output of a service that returned nothing", () => {
     expect(serviceDone("pay", undefined).output).toBeNull();
   });
 });
 
 describe("assertOutsideEvent", () => {
   it.each(["done.invoke.pay", "error.platform.pay", "xstate.done.actor.pay", "after.5", "*", ""])(
-    "refuses '%s' from outside, since it would forge the end of a service or a timer",
+    "rejects the external event '%s', which could forge a service result or a timer",
     (name) => {
       expect(() => assertOutsideEvent(name)).toThrow(ReservedEventError);
     },
   );
 
-  it("lets an event of the chart pass", () => {
+  it("accepts an ordinary chart event", () => {
     expect(() => assertOutsideEvent("PAID")).not.toThrow();
   });
 });

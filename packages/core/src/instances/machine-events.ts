@@ -3,7 +3,7 @@ import type { JsonValue } from "../kernel/json.ts";
 import type { Revival } from "../kernel/stored-value.ts";
 import { ReservedEventError } from "./errors.ts";
 
-/** An event as a chart takes it. */
+/** An event as a chart receives it. */
 export interface MachineEvent {
   readonly type: string;
   readonly payload?: JsonValue;
@@ -22,41 +22,41 @@ export interface MachineEvent {
 /** An event that a promise or callback sent before its result. */
 export type SentEvent = MachineEvent & Required<Pick<MachineEvent, "origin">>;
 
-/** Actors by serial number. */
+/** An event's receiver and sender, as actor serial numbers. */
 export interface ActorAddress {
   readonly to: number;
-  /** The callback that sent the event, which counts only while the callback runs. */
+  /** The callback that sent the event. The event is ignored once that callback has stopped. */
   readonly from?: number;
 }
 
-/** An error as JSON can keep it; an `Error` itself would be stored as `{}`. */
+/** An error in JSON form; an `Error` itself would be stored as `{}`. */
 export interface ErrorFacts {
   readonly name: string;
   readonly message: string;
   readonly code?: string | number;
-  /** The service said that retrying cannot help. */
+  /** Set if the service marked the error as non-retryable. */
   readonly nonRetryable?: true;
   /** The delay that the service asked for before its next attempt. */
   readonly retryAfterMs?: number;
 }
 
-/** An event that only the engine makes: the end of a service, or a timer. Has the exact shape XState expects. */
+/** An event that only the engine creates: a service's result or a timer. Has the exact shape that XState expects. */
 export interface EngineEvent extends MachineEvent {
   readonly actorId?: string;
   readonly output?: JsonValue;
   readonly error?: ErrorFacts;
-  /** What the service threw, which an XState machine receives as it is. */
+  /** The original thrown value, which an XState machine receives unchanged. */
   readonly thrown?: unknown;
-  /** What the service sent to an XState machine before this result. */
+  /** The events that the service sent to an XState machine before this result. */
   readonly sent?: readonly SentEvent[] | undefined;
 }
 
-/** The service behind the invoke `ref` has returned. */
+/** The event for a successful result of the invoke `ref`. */
 export function serviceDone(ref: string, output: JsonValue | undefined): EngineEvent {
   return { type: `xstate.done.actor.${ref}`, output: output ?? null, actorId: ref };
 }
 
-/** The service behind the invoke `ref` has failed for good. */
+/** The event for the final failure of the invoke `ref`. */
 export function serviceFailed(ref: string, error: ErrorFacts): EngineEvent {
   const { name, message, code, nonRetryable, retryAfterMs } = error;
   const facts = {
@@ -69,14 +69,14 @@ export function serviceFailed(ref: string, error: ErrorFacts): EngineEvent {
   return { type: `xstate.error.actor.${ref}`, error: facts, actorId: ref };
 }
 
-/** A planned timer is due. */
+/** The event for a timer that is due. */
 export function timerFired(timer: { readonly event: string }): EngineEvent {
   return { type: timer.event };
 }
 
 /**
- * Refuse an event from outside under a name of the engine: it could finish another's service call or fire a timer.
- * To be asked after any mapping from type to event.
+ * Reject an external event with a reserved name, which could forge a service's result or fire a timer. Call this after
+ * any mapping from envelope type to event name.
  *
  * @throws {ReservedEventError} if the name is reserved
  */
@@ -90,7 +90,7 @@ const CHART_NAMES: readonly (readonly [prefix: string, name: string])[] = [
   ["xstate.done.state.", "done.state."],
 ];
 
-/** The chart's own name for an event type of XState; `timers` are the chart's, by event type. */
+/** Convert an XState event type to its label in the chart. `timers` are the chart's timers, by event type. */
 export function chartEventName(
   type: string,
   timers: ReadonlyMap<string, { readonly label: string }>,

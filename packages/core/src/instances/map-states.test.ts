@@ -36,18 +36,18 @@ describe("moving a snapshot to another chart", () => {
     });
   });
 
-  it("moves a state by its own name, or by that of one above it, the nearest first", () => {
+  it("maps a state by its own path or by its nearest mapped ancestor", () => {
     expect(movedValue(["old"], { old: "deep.y" })).toEqual({ deep: "y" });
     expect(movedValue(["old.y"], { old: "deep" })).toEqual({ deep: "y" });
     expect(movedValue(["old.z"], { old: "both", "old.z": "deep.x" })).toEqual({ deep: "x" });
   });
 
-  it("enters what a compound or parallel state starts in", () => {
+  it("enters the initial children of a compound or parallel state", () => {
     expect(movedValue(["old"], { old: "deep" })).toEqual({ deep: "x" });
     expect(movedValue(["both.left.l2"])).toEqual({ both: { left: "l2", right: "r1" } });
   });
 
-  it("keeps states of several regions at once", () => {
+  it("keeps the active states of several regions", () => {
     expect(movedValue(["both.left.l2", "both.right.r2"])).toEqual({
       both: { left: "l2", right: "r2" },
     });
@@ -70,11 +70,11 @@ describe("moving a snapshot to another chart", () => {
     ],
     [["a", "deep.x"], {}, "states 'a' and 'deep.x' cannot be active at once in the target version"],
     [["a", "b"], { b: "a" }, "two active states would both become 'a'"],
-  ])("refuses %j by %j", (states, mapping, problem) => {
+  ])("rejects states %j with mapping %j", (states, mapping, problem) => {
     expect(move(states, mapping)).toEqual({ kind: "refused", problems: [problem] });
   });
 
-  it("forgets what it remembers of states that are no more", () => {
+  it("drops the history of states that no longer exist", () => {
     const remembering = {
       ...snapshot,
       historyValue: { "m.past.memory": [{ id: "m.past.p" }], "m.gone": [{ id: "m.past.p" }] },
@@ -85,7 +85,7 @@ describe("moving a snapshot to another chart", () => {
     });
   });
 
-  it("gives a snapshot that the chart goes on from", () => {
+  it("returns a snapshot that the target chart can step from", () => {
     const { snapshot: from } = runEvents(machineOf({ states: { a: {}, b: {} } }));
     const moved = moveSnapshot(TARGET, from as JsonObject, ["a"], {});
     if (moved.kind === "refused") throw new Error(moved.problems.join());

@@ -10,22 +10,22 @@ import { transitionGroupsOf } from "../charts/state-transitions.ts";
 import type { JsonObject, JsonValue } from "../kernel/json.ts";
 import { isJsonObject } from "../kernel/json.ts";
 
-/** A snapshot moved to another chart, or every reason why it cannot be. */
+/** A snapshot migrated to another chart, or all the reasons why it cannot be. */
 export type MovedSnapshot =
   | {
       readonly kind: "moved";
       readonly snapshot: JsonObject;
-      /** Where each active state went. */
+      /** The old and new path of each active state. */
       readonly states: readonly { readonly from: string; readonly to: string }[];
     }
   | { readonly kind: "refused"; readonly problems: readonly string[] };
 
 /**
- * Put a snapshot's active states into another chart, its context as it is. A state keeps its path unless the mapping names
- * it, or a state above it: `{ "steps": "phases" }` moves `steps.pay` to `phases.pay`. What the chart remembers in history
- * states that no longer exist is forgotten.
+ * Move a snapshot's active states to another chart, leaving its context unchanged. A state keeps its path unless the
+ * mapping names it or an ancestor: `{ "steps": "phases" }` moves `steps.pay` to `phases.pay`. History that refers to
+ * removed states is dropped.
  *
- * @param states - paths of the active states without active children
+ * @param states - paths of the active leaf states
  * @param mapping - old path to new path
  */
 export function moveSnapshot(
@@ -62,7 +62,7 @@ export function moveSnapshot(
   };
 }
 
-/** What the active states of a chart declare, by name: no code is needed for it. */
+/** The calls and timers that a chart's active states declare. Needs only the chart, not its logic. */
 export function declaredIn(
   chart: Chart,
   states: readonly string[],
@@ -80,7 +80,7 @@ export function declaredIn(
   };
 }
 
-/** The longest mapped path that is the state or stands above it. */
+/** Apply the longest mapping key that matches the state or one of its ancestors. */
 function mappedPath(path: string, mapping: Readonly<Record<string, string>>): string {
   const [key] = Object.keys(mapping)
     .filter((from) => isWithin(path, from))
@@ -115,7 +115,7 @@ function problemOf(index: StateIndex, from: string, to: string): readonly string
   return isEnd ? [`state '${to}' is final: send the event that leads there, or cancel`] : [];
 }
 
-/** Two states can only be active together if they first part in a parallel state. */
+/** Two states can be active together only if their least common ancestor is parallel. */
 function clashOf(states: readonly IndexedState[]): string | undefined {
   for (const [at, one] of states.entries()) {
     for (const other of states.slice(at + 1)) {
@@ -133,7 +133,7 @@ function canBothBeActive(one: IndexedState, other: IndexedState): boolean {
     state.parent === undefined ? [state] : [...lineage(state.parent), state];
   const [first, second] = [lineage(one), lineage(other)];
   const parting = first.findIndex((state, at) => second[at]?.path !== state.path);
-  // One stands above the other: both are active then, as any parent and child are.
+  // One is an ancestor of the other, so both can be active.
   if (parting < 0 || second[parting] === undefined) return true;
   return first[parting - 1]?.kind === "parallel";
 }
@@ -152,7 +152,7 @@ function nestedValueOf(states: readonly IndexedState[]): NestedValue {
   return root;
 }
 
-/** The part of a history value whose states a chart has. */
+/** The entries of a history value whose states exist in the chart. */
 export function keptHistory(chart: Chart, history: JsonValue | undefined): JsonObject {
   if (!isJsonObject(history)) return {};
   const index = indexStates(chart);

@@ -4,7 +4,7 @@ import { toJsonValue } from "../kernel/to-json-value.ts";
 import type { MachineEvent } from "./machine-events.ts";
 import type { PlannedEffect, PlannedTimer } from "./step-result.ts";
 
-/** An action as XState hands it to the executor of an actor scope. */
+/** An action as XState passes it to an actor scope's executor. */
 export interface ExecutedAction {
   readonly type: string;
   readonly info: { readonly context: object; readonly event: { readonly type: string } };
@@ -26,7 +26,7 @@ interface SpawnParams {
   readonly systemId: unknown;
 }
 
-/** Far beyond any real timer, and within what a date can hold: 100 years. */
+/** 100 years: far beyond any real timer, and within the range of `Date`. */
 const DELAY_MAX_MS = 100 * 365 * 24 * 60 * 60 * 1_000;
 
 /** The service call behind an `invoke`, or behind a `spawnChild` that names a service. */
@@ -51,7 +51,7 @@ export function planInvoke(
   };
 }
 
-/** A side effect to be run later, which only a name in `logic.actions` makes possible. */
+/** Plan a side-effect action. It must be named in `logic.actions`, so that it can be looked up and run later. */
 export function planAction(
   machine: CompiledMachine,
   action: ExecutedAction,

@@ -6,8 +6,8 @@ import { stepInstance } from "./step.ts";
 
 const service = async () => null;
 
-describe("what a snapshot stands in and waits for", () => {
-  it("are the calls and timers of its active states and of those above them, with their whole delays", () => {
+describe("a snapshot's calls and timers", () => {
+  it("come from its active states and their ancestors, with full delays", () => {
     const machine = machineOf(
       {
         context: { waits: 70 },
@@ -48,7 +48,7 @@ describe("what a snapshot stands in and waits for", () => {
     ]);
   });
 
-  it("are told by the names under which the step itself asks for them", () => {
+  it("have the same refs as those that the step planned", () => {
     const machine = machineOf(
       {
         states: {
@@ -64,7 +64,7 @@ describe("what a snapshot stands in and waits for", () => {
     expect(standing.calls.map(({ ref }) => ref)).toEqual(step.effects.map(({ ref }) => ref));
   });
 
-  it("are none at the end", () => {
+  it("are empty once the machine is done", () => {
     const machine = machineOf({
       states: { a: { on: { GO: "b" } }, b: { type: "final" } },
       after: { 500: ".a" },
@@ -77,7 +77,7 @@ describe("what a snapshot stands in and waits for", () => {
     });
   });
 
-  it("leave the snapshot as it is, and say when a delay throws", () => {
+  it("are read without mutating the snapshot, and a throwing delay is reported", () => {
     const machine = machineOf(
       { context: { n: 1 }, states: { a: { after: { bad: "b" } }, b: {} } },
       {

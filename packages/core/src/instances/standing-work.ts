@@ -10,35 +10,38 @@ import { leafPaths, type StateNodeFacts } from "./leaf-paths.ts";
 import { planTimer } from "./plan-actions.ts";
 import type { PlannedTimer } from "./step-result.ts";
 
-/** A service call that a snapshot holds. */
+/** A service call recorded in a snapshot. */
 export interface StandingCall {
   readonly ref: string;
   readonly src: string;
 }
 
-/** What an instance in one snapshot stands in and waits for. */
+/** A snapshot's active states, with the calls and timers that it waits for. */
 export interface StandingWork {
   readonly status: "active" | "done";
-  /** Paths of the active states without active children, sorted. */
+  /** The sorted paths of the active leaf states. */
   readonly states: readonly string[];
   readonly tags: readonly string[];
   readonly context: JsonObject;
-  /** The calls of the snapshot, those that an action started among them; some may be over while their state stays. */
+  /**
+   * The snapshot's calls, including those spawned by an action. A call may have finished while its state is still
+   * active.
+   */
   readonly calls: readonly StandingCall[];
   /** The services that the active states declare, whether or not they still run. */
   readonly declared: readonly ChartInvoke[];
-  /** The timers that the active states declare, each with its whole delay. */
+  /** The timers that the active states declare, each with its full delay. */
   readonly timers: readonly PlannedTimer[];
 }
 
-/** Stands for the event where a delay asks for one: nothing led here but an operator. */
+/** The placeholder event for computed delays, since an operator command has no triggering event. */
 const NO_EVENT = { type: "operator" };
 
 /**
- * Read a snapshot: where it stands and what it waits for, as its chart declares it. Pure, and takes no step: entry actions
- * do not run and nothing is announced.
+ * Read a snapshot's active states, calls and timers, as its chart declares them. Pure, and takes no step: entry actions
+ * do not run and nothing is published.
  *
- * @throws {StepFailedError} if the snapshot does not fit the chart, or a delay throws or is out of bounds
+ * @throws {StepFailedError} if the snapshot does not match the chart, or a delay throws or is out of bounds
  */
 export function standingWorkOf(machine: CompiledMachine, snapshot: JsonValue): StandingWork {
   const stored = snapshot as JsonObject;
@@ -62,7 +65,7 @@ export function standingWorkOf(machine: CompiledMachine, snapshot: JsonValue): S
     if (tree !== undefined) {
       const actors = snapshot as unknown as TreeSnapshot;
       const timers = standingTimers(tree, actors, resolved._nodes, NO_EVENT);
-      // The chart does not know the input of an actor: only an earlier call can be made again.
+      // The chart does not contain an actor's input, so a call can only be repeated from an earlier one.
       return { ...position, calls: standingCalls(tree, actors), declared: [], timers };
     }
     return {
@@ -97,7 +100,7 @@ function timersOf(machine: CompiledMachine, state: ActiveState, context: object)
     });
 }
 
-/** A delay that is no number is the name of one. */
+/** A non-numeric key is the name of a delay. */
 function delayOf({ logic }: CompiledMachine, key: string, context: object): unknown {
   if (!Number.isNaN(Number(key))) return Number(key);
   const delay = logic.delays?.[key];

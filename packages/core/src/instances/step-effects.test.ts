@@ -8,7 +8,7 @@ import { startInstance, stepInstance } from "./step.ts";
 describe("effects", () => {
   const services = { work: async () => null, other: async () => null };
 
-  it("plans the service of a state, and its result leads on", () => {
+  it("plans a state's service, and takes onDone with its result", () => {
     const machine = machineOf(
       {
         context: { got: null },
@@ -36,7 +36,7 @@ describe("effects", () => {
     expect(end).toMatchObject({ states: ["b"], context: { got: [1, 2] }, stoppedEffects: [] });
   });
 
-  it("gives a failed service's error to the chart as name and message", () => {
+  it("passes a failed service's error to the chart as name and message", () => {
     const machine = machineOf(
       {
         context: { error: null },
@@ -56,7 +56,7 @@ describe("effects", () => {
     expect(result.context).toEqual({ error: { name: "Declined", message: "no funds" } });
   });
 
-  it("stops the service of a state that is left", () => {
+  it("stops a service when its state is exited", () => {
     const machine = machineOf(
       { states: { a: { invoke: { id: "w", src: "work" }, on: { GO: "b" } }, b: {} } },
       { services },
@@ -68,7 +68,7 @@ describe("effects", () => {
     });
   });
 
-  it("plans nothing for a state that is left again in the same step", () => {
+  it("plans nothing for a state that is entered and exited in the same step", () => {
     const machine = machineOf(
       {
         states: {
@@ -88,7 +88,7 @@ describe("effects", () => {
     });
   });
 
-  it("starts a service anew when its state is re-entered", () => {
+  it("restarts a service when its state is re-entered", () => {
     const machine = machineOf(
       {
         states: {
@@ -104,7 +104,7 @@ describe("effects", () => {
     expect(result.effects.map(({ ref }) => ref)).toEqual(["w"]);
   });
 
-  it("plans side-effect actions in order, with params and the event that led to them", () => {
+  it("plans side-effect actions in order, with their params and triggering event", () => {
     const act = async () => null;
     const machine = machineOf(
       {

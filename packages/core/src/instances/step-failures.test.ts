@@ -6,7 +6,7 @@ import { serviceFailed } from "./machine-events.ts";
 import { startInstance } from "./step.ts";
 
 describe("a failed step", () => {
-  it("carries what a guard threw", () => {
+  it("includes the error that a guard threw", () => {
     const guard = () => {
       throw new RangeError("bad total");
     };
@@ -26,7 +26,7 @@ describe("a failed step", () => {
     expect(error.message).toContain("bad total");
   });
 
-  it("says when an assigner of the first step threw", () => {
+  it("reports an assigner that throws in the initial step", () => {
     const machine = machineOf(
       { states: { a: { entry: "x" } } },
       { actions: { x: assign(() => JSON.parse("{")) } },
@@ -35,7 +35,7 @@ describe("a failed step", () => {
     expect(failureOf(() => startInstance(machine))).toMatchObject({ reason: "threw" });
   });
 
-  it("says when a service failed and nothing handles it", () => {
+  it("reports an unhandled service error", () => {
     const machine = machineOf(
       { states: { a: { invoke: { id: "w", src: "w" } } } },
       { services: { w: async () => null } },
@@ -49,7 +49,7 @@ describe("a failed step", () => {
     expect(error.message).toContain("down");
   });
 
-  it("ends a chart that never comes to rest", () => {
+  it("reports an endless loop of always transitions", () => {
     const machine = machineOf({
       states: { a: { on: { GO: "b" } }, b: { always: "c" }, c: { always: "b" } },
     });
@@ -79,7 +79,7 @@ describe("a failed step", () => {
       { actions: { act: enqueueActions(({ enqueue }) => enqueue.emit({ type: "E" })) } },
       "'xstate.emit' is not in logic.actions",
     ],
-  ])("refuses %s", (_what, part, expected) => {
+  ])("rejects %s", (_what, part, expected) => {
     const machine = machineOf(
       {
         states: { a: { on: { GO: { guard: "may", actions: "act" } } } },

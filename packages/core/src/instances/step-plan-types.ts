@@ -4,18 +4,20 @@ import type { Assign } from "../charts/witness.ts";
 import type { JsonObject, JsonValue } from "../kernel/json.ts";
 import type { PlannedEffect, PlannedTimer } from "./step-result.ts";
 
-/** What of a step reads or changes the context, in order. */
+/** An operation of a step that reads or changes the context. */
 export type Act =
   | {
       readonly kind: "assign";
       readonly action: Assign;
       readonly params: unknown;
-      /** What XState made of the step's own event meanwhile, such as the end of a state; absent: the event itself. */
+      /**
+       * The internal event that triggered the assign, such as a state's done event. Absent for the step's own event.
+       */
       readonly event?: object;
     }
   | { readonly kind: "announce"; readonly announced: Announced };
 
-/** What the end of a microstep announces: its transitions, then the states it entered. */
+/** The publications at the end of a microstep: those of its transitions, then those of the states it entered. */
 export interface Announced {
   readonly transitions: readonly GraphPublication[];
   /** Sorted by id. */
@@ -23,9 +25,9 @@ export interface Announced {
 }
 
 /**
- * A step as XState once made it, for every instance that stands in the same configuration and takes an event of the same type:
- * the control flow of a statechart depends on context and payload only through guards, delays and actions that decide, and a step
- * that came past one of those has no plan. What is left to do is to run its assigns again.
+ * A recorded step that can be replayed for any instance with the same configuration and event type. A statechart's
+ * control flow depends on context and payload only through guards, delays and conditional actions, and a step that
+ * evaluated any of those gets no plan. Replaying therefore only needs to re-run the assigns.
  */
 export interface StepPlan {
   readonly acts: readonly Act[];
@@ -37,28 +39,28 @@ export interface StepPlan {
   readonly stoppedEffects: readonly string[];
   readonly timers: readonly PlannedTimer[];
   readonly stoppedTimers: readonly string[];
-  /** Its assigns are ours, which change nothing in place. */
+  /** Whether all its assigns are the engine's own, which never mutate their arguments. */
   readonly isPure: boolean;
 }
 
 export interface LedEffect {
   readonly effect: PlannedEffect;
-  /** It carries the step's own event, which is another each time. */
+  /** Whether the effect carries the step's own event, which must be substituted on each replay. */
   readonly isLedByEvent: boolean;
 }
 
 /**
- * A snapshot without its context: where an instance stands. A chart has few of them however many instances it has, and what an
- * event does to the control flow depends on nothing else.
+ * A snapshot without its context. A chart has few configurations regardless of the number of instances, so step plans
+ * are cached per configuration.
  */
 export interface Configuration {
-  /** Frozen; what a snapshot is made of beside its context. */
+  /** The snapshot's fields other than its context. Frozen. */
   readonly parts: ConfigurationParts;
   readonly states: readonly string[];
   readonly tags: readonly string[];
-  /** Steps that were seen to depend on the configuration alone, by event type. */
+  /** Cached plans by event type, for steps whose control flow depends only on the configuration. */
   readonly plans: Map<string, StepPlan>;
-  /** As XState holds it, context left out; made when first needed. */
+  /** The restored XState snapshot without its context. Created lazily. */
   restored?: object;
 }
 

@@ -17,7 +17,7 @@ const STEPS_MAX = 12;
 const WALKS = sized(12, 80);
 const TIMEOUT_MS = 120_000;
 
-/** Changes what it is given in place, as logic of users may. */
+/** Mutates its arguments, as user logic may. */
 const scribble = assign(({ context, event }: LogicArgs) => {
   context.seen.push(event.payload ?? event.output ?? event.type);
   if (event.payload !== undefined) event.payload.touched = true;
@@ -41,8 +41,8 @@ const logic = {
   },
 };
 
-/** Gives the states and transitions of a random chart something to do, by number in document order. */
-function furnished(chart: JsonObject, choices: readonly number[]): object {
+/** Adds actions and publications to a random chart's states and transitions, using `choices` in document order. */
+function withActions(chart: JsonObject, choices: readonly number[]): object {
   let at = 0;
   const next = () => choices[at++ % choices.length] ?? 0;
   const jobs = [
@@ -87,8 +87,8 @@ function furnished(chart: JsonObject, choices: readonly number[]): object {
 
 const make = (chart: object) => compileChart(parseChart(chart), logic);
 
-/** The same machine, of which nothing was learnt. */
-const unlearnt = (machine: CompiledMachine): CompiledMachine => ({ ...machine });
+/** The same machine with an empty step cache. */
+const uncached = (machine: CompiledMachine): CompiledMachine => ({ ...machine });
 
 function eventsOf(machine: CompiledMachine, payload: number): readonly EngineEvent[] {
   const refs = [...new Set(machine.consumedEvents)];
@@ -102,7 +102,7 @@ function eventsOf(machine: CompiledMachine, payload: number): readonly EngineEve
   ];
 }
 
-/** What a step comes to, whether it succeeds or not. */
+/** A step's result, or its error message. */
 function outcomeOf(step: () => StepResult): StepResult | string {
   try {
     return step();
@@ -112,7 +112,7 @@ function outcomeOf(step: () => StepResult): StepResult | string {
   }
 }
 
-/** Has the interpreter of a machine tell how often it is asked. */
+/** Counts the calls to a machine's XState interpreter. */
 function countInterpreted({ internals: { interpreter } }: CompiledMachine) {
   const counts = { interpreted: 0 };
   const transition = interpreter.transition.bind(interpreter);
@@ -123,8 +123,8 @@ function countInterpreted({ internals: { interpreter } }: CompiledMachine) {
   return counts;
 }
 
-describe("a step made by its plan", () => {
-  it("comes to what XState makes of it, in random charts with logic of all kinds", {
+describe("a step replayed from its cached plan", () => {
+  it("matches XState's result, on random charts with all kinds of logic", {
     timeout: TIMEOUT_MS,
   }, () => {
     const seen = { steps: 0, interpreted: 0, effects: 0, publications: 0 };
@@ -135,14 +135,14 @@ describe("a step made by its plan", () => {
     });
     fc.assert(
       fc.property(walks, ({ chart, furniture, choices }) => {
-        const json = furnished(chart, furniture);
+        const json = withActions(chart, furniture);
         const machine = make(json);
         const reference = make(json);
         const counts = countInterpreted(machine);
         const walk = (payload: number, isCounted: boolean) => {
           const before = counts.interpreted;
           let last = outcomeOf(() => startInstance(machine));
-          expect(last).toEqual(outcomeOf(() => startInstance(unlearnt(reference))));
+          expect(last).toEqual(outcomeOf(() => startInstance(uncached(reference))));
           for (const choice of choices) {
             if (typeof last === "string") break;
             const { snapshot } = last;
@@ -152,7 +152,7 @@ describe("a step made by its plan", () => {
             const kept = JSON.stringify(event);
             const step = outcomeOf(() => stepInstance(machine, snapshot, event));
             expect(step).toEqual(
-              outcomeOf(() => stepInstance(unlearnt(reference), snapshot, event)),
+              outcomeOf(() => stepInstance(uncached(reference), snapshot, event)),
             );
             expect([JSON.stringify(snapshot), JSON.stringify(event)]).toEqual([stored, kept]);
             if (isCounted) seen.steps += 1;
@@ -171,7 +171,7 @@ describe("a step made by its plan", () => {
       }),
       { numRuns: WALKS },
     );
-    // Walks that interpret everything, or in which nothing happens, would show nothing.
+    // Guard against a vacuous test, in which every step is interpreted or nothing happens.
     expect(seen.interpreted).toBeLessThan(seen.steps / 2);
     expect(Math.min(seen.effects, seen.publications)).toBeGreaterThan(WALKS / 2);
   });

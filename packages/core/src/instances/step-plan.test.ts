@@ -9,7 +9,7 @@ import { countOne, failureOf, machineOf } from "../testing/fixtures/step-makers.
 import { serviceDone } from "./machine-events.ts";
 import { startInstance, stepInstance } from "./step.ts";
 
-/** Counts the steps that XState makes. */
+/** Counts the steps that XState interprets. */
 function watched(machine: CompiledMachine) {
   const { interpreter } = machine.internals;
   const transition = interpreter.transition.bind(interpreter);
@@ -24,8 +24,8 @@ function watched(machine: CompiledMachine) {
 const counter = { context: { n: 0, items: [] }, states: { a: { on: { GO: { actions: "act" } } } } };
 const stored = (snapshot: JsonValue): JsonValue => JSON.parse(JSON.stringify(snapshot));
 
-describe("what was learnt of a step", () => {
-  it("serves every instance in the same configuration, wherever its snapshot comes from", () => {
+describe("a cached step plan", () => {
+  it("is reused for every instance in the same configuration, whatever the snapshot's origin", () => {
     const machine = machineOf(counter, { actions: { act: countOne } });
     const { snapshot } = startInstance(machine);
     const seen = watched(machine);
@@ -40,7 +40,7 @@ describe("what was learnt of a step", () => {
     expect(seen.interpreted).toBe(1);
   });
 
-  it("is not taken for that of a snapshot made from another, as when states are mapped", () => {
+  it("is not reused for a copied snapshot with different states, as after a migration", () => {
     const machine = machineOf({
       states: { a: { on: { GO: "b" } }, b: { on: { GO: "c" } }, c: {} },
     });
@@ -56,7 +56,7 @@ describe("what was learnt of a step", () => {
     expect(moved.states).toEqual(["c"]);
   });
 
-  it("is learnt from a stored snapshot as well", () => {
+  it("is also recorded from a stored snapshot", () => {
     const before = startInstance(machineOf(counter, { actions: { act: countOne } }));
     const machine = machineOf(counter, { actions: { act: countOne } });
     const seen = watched(machine);
@@ -68,7 +68,7 @@ describe("what was learnt of a step", () => {
     expect(seen.interpreted).toBe(1);
   });
 
-  it("is never taken for a step that a guard, a delay or a deciding action was asked about", () => {
+  it("is never used for a step that evaluated a guard, a delay or a conditional action", () => {
     const steps = {
       guard: machineOf(
         { context: { n: 0 }, states: { a: { on: { GO: { guard: "may", actions: "act" } } } } },
@@ -112,7 +112,7 @@ describe("what was learnt of a step", () => {
     expect([once, twice].map(({ timers }) => timers[0]?.delayMs)).toEqual([1_000, 2_000]);
   });
 
-  it("keeps what logic changes in place away from snapshot and event", () => {
+  it("protects the snapshot and event from mutation by logic", () => {
     const act = assign(({ context, event }: LogicArgs) => {
       context.items.push(event.payload.id);
       event.payload.touched = true;
@@ -130,7 +130,7 @@ describe("what was learnt of a step", () => {
     expect((snapshot as JsonObject).context).toEqual({ n: 0, items: [] });
   });
 
-  it("leaves results frozen all the way down, and shares what did not change", () => {
+  it("returns deeply frozen results, and shares unchanged parts", () => {
     const act = assign(vouchPure(({ event }: LogicArgs) => ({ last: event.payload })));
     const machine = machineOf(
       { ...counter, context: { last: null, big: { list: [1] } } },
@@ -150,7 +150,7 @@ describe("what was learnt of a step", () => {
     expect(big).toBe(first.context.big);
   });
 
-  it("names the failure of an assign as before", () => {
+  it("reports a failing assign the same way as an interpreted step", () => {
     const act = assign(({ event }: LogicArgs) => {
       if (event.payload === "bad") throw new Error("no such thing");
       return {};
@@ -166,7 +166,7 @@ describe("what was learnt of a step", () => {
     expect(replayed).toMatchObject({ reason: "threw", message: interpreted.message });
   });
 
-  it("refuses an actor that an assign starts only sometimes", () => {
+  it("rejects an assign that spawns an actor only for some events", () => {
     const act = assign(({ event, spawn }: LogicArgs & { spawn?: (src: string) => void }) => {
       if (event.payload === "spawn") spawn?.("work");
       return {};
@@ -182,7 +182,7 @@ describe("what was learnt of a step", () => {
     expect(failure.cause).toMatchObject({ message: expect.stringContaining("spawn()") });
   });
 
-  it("hears of a guard also when logic makes a step of its own meanwhile", () => {
+  it("is not recorded for a guarded step, even when its logic runs a nested step", () => {
     const inner = machineOf(counter, { actions: { act: countOne } });
     const act = assign(() => {
       stepInstance(inner, startInstance(inner).snapshot, { type: "GO" });
@@ -211,7 +211,7 @@ describe("what was learnt of a step", () => {
     expect(states).toEqual(["c", "b", "c"]);
   });
 
-  it("is not kept for more event types than a chart has use for", () => {
+  it("is kept only for a limited number of event types", () => {
     const machine = machineOf(counter, { actions: { act: countOne } });
     const { snapshot } = startInstance(machine);
     const seen = watched(machine);
@@ -221,7 +221,7 @@ describe("what was learnt of a step", () => {
     expect(seen.interpreted).toBe(301);
   });
 
-  it("holds what looks like an actor of XState in a context as the data that it is", () => {
+  it("treats context data that looks like an XState actor as plain data", () => {
     const machine = machineOf(counter, { actions: { act: countOne } });
     const odd = { xstate$$type: 1, id: "x" };
     const { snapshot } = startInstance(machine);
@@ -232,7 +232,7 @@ describe("what was learnt of a step", () => {
   });
 });
 
-it("a saga's steps are interpreted once, whatever the number of sagas", () => {
+it("a saga's steps are interpreted once, regardless of the number of instances", () => {
   const saga = sagaBuilder("fulfil", { startEvent: "START" })
     .step("reserve", { invoke: "reserve", compensate: "release", timeoutMs: 5_000 })
     .step("ship", { invoke: "ship" });

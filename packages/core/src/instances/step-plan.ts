@@ -9,21 +9,23 @@ import { chartEventName, type EngineEvent, type MachineEvent } from "./machine-e
 import type { Act, Announced, StepPlan } from "./step-plan-types.ts";
 import type { PlannedEffect, Publication, StepResult } from "./step-result.ts";
 
-/** What a replay starts from. A context that is frozen is one of ours, and so all the way down: parts of it may be kept. */
+/**
+ * The input of a replay. A frozen context was created by the engine and is deeply frozen, so its parts can be shared.
+ */
 export interface ReplayStart {
   readonly context: JsonObject;
   readonly event: EngineEvent & { readonly input?: JsonValue };
 }
 
-/** Whether all assigns among these were vouched for. */
+/** Whether all assigns among these are marked pure. */
 export function arePure(acts: readonly Act[]): boolean {
   return acts.every((act) => act.kind === "announce" || isVouchedPure(act.action.assignment));
 }
 
 /**
- * Make a planned step.
+ * Replay a cached step plan.
  *
- * @throws what an assign throws
+ * @throws any error from an assign
  * @throws {InvalidJsonError} if the context cannot be written as JSON
  */
 export function replay(machine: CompiledMachine, plan: StepPlan, start: ReplayStart): StepResult {
@@ -52,7 +54,7 @@ export function replay(machine: CompiledMachine, plan: StepPlan, start: ReplaySt
   };
 }
 
-/** What a microstep announces of this context; `json` writes it as JSON. */
+/** Build a microstep's publications from its context. `json` returns the context as JSON. */
 export function announce(
   { internals }: CompiledMachine,
   { transitions, states }: Announced,
@@ -83,7 +85,7 @@ function transitionPublication(
   return { type, data: toJsonValue(Object.fromEntries(data)), source: "transition" };
 }
 
-/** What led to a call or side effect, as the chart names it. */
+/** The event that triggered a call or side effect, under its name in the chart. */
 export function leadOf(
   machine: CompiledMachine,
   event: EngineEvent & { readonly input?: JsonValue },
@@ -99,24 +101,24 @@ function effectsOf(
   event: ReplayStart["event"],
 ): readonly PlannedEffect[] {
   if (effects.length === 0) return [];
-  const lead = leadOf(machine, event);
+  const trigger = leadOf(machine, event);
   return effects.map(({ effect, isLedByEvent }) =>
-    isLedByEvent ? { ...effect, event: lead } : effect,
+    isLedByEvent ? { ...effect, event: trigger } : effect,
   );
 }
 
-/** A copy for users' logic, which may change it in place. A frozen context is known to be JSON, so its strings can be shared. */
+/** A copy for user logic, which may mutate it. A frozen context is known to be JSON, so its strings can be shared. */
 export function copyContext(context: JsonObject): JsonObject {
   return Object.isFrozen(context) ? cloneJson(context) : JSON.parse(JSON.stringify(context));
 }
 
-/** The context while it changes; logic that nobody vouches for works on copies. */
+/** Tracks the context during a replay. Logic that is not marked pure works on copies. */
 function createContextRun(machine: CompiledMachine, plan: StepPlan, start: ReplayStart) {
   const { self } = machine.internals;
   const hasAssigns = plan.acts.some(({ kind }) => kind === "assign");
-  const isShielded = hasAssigns && !plan.isPure;
-  const event = isShielded ? cloneJson(start.event as never) : start.event;
-  let context = isShielded ? copyContext(start.context) : start.context;
+  const needsCopy = hasAssigns && !plan.isPure;
+  const event = needsCopy ? cloneJson(start.event as never) : start.event;
+  let context = needsCopy ? copyContext(start.context) : start.context;
   const isFrozen = Object.isFrozen(start.context);
   let written: JsonObject | undefined = isFrozen && !hasAssigns ? start.context : undefined;
 
@@ -134,7 +136,7 @@ function createContextRun(machine: CompiledMachine, plan: StepPlan, start: Repla
     },
     context: () => context,
     json(): JsonObject {
-      written ??= shareJson(context, isFrozen && !isShielded ? start.context : {});
+      written ??= shareJson(context, isFrozen && !needsCopy ? start.context : {});
       return written;
     },
   };
@@ -152,7 +154,7 @@ function changeOf(
   return Object.fromEntries(fields);
 }
 
-/** Only `spawn` inside `assign` would start anything. */
+/** Only `spawn` inside `assign` can reach this. */
 export function refuseSpawn(): never {
   throw new TypeError("spawn() inside assign() is not supported; use invoke, or spawnChild()");
 }

@@ -80,7 +80,7 @@ describe("publications", () => {
     ]);
   });
 
-  it("publishes what happens on the way through a state that is left at once, each with its context", () => {
+  it("publishes for a transient state too, with the context at each microstep", () => {
     const machine = machineOf(
       {
         context: { n: 0 },
@@ -98,7 +98,7 @@ describe("publications", () => {
     ]);
   });
 
-  it("hands over all that a step published only with its result, none when it fails [OBX-10]", () => {
+  it("publishes nothing when the step fails [OBX-10]", () => {
     const fail = () => {
       throw new Error("no");
     };

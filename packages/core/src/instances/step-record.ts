@@ -16,12 +16,12 @@ import { announce, leadOf } from "./step-plan.ts";
 import type { Act } from "./step-plan-types.ts";
 import type { PlannedEffect, PlannedTimer, Publication } from "./step-result.ts";
 
-/** What one step has come to so far. Filled while XState runs; nothing in it is executed. */
+/** The accumulated results of one step. Filled in while XState runs; nothing in it is executed. */
 export interface StepRecord {
   readonly machine: CompiledMachine;
-  /** As it was given. */
+  /** The original event. */
   readonly event: EngineEvent;
-  /** The copy of it that XState and the logic see, which logic may change. */
+  /** The copy of the event that XState and the logic receive, and that logic may mutate. */
   readonly told: object;
   readonly transitions: TakenTransition[];
   readonly entered: string[];
@@ -36,18 +36,18 @@ export interface StepRecord {
   isInitialOpen: boolean;
   readonly announcedTransitions: GraphPublication[];
   readonly announcedStates: MarkedState[];
-  /** What read or changed the context; each assign with the event it saw. */
+  /** The operations that read or changed the context, each assign with the event it saw. */
   readonly acts: Act[];
-  /** By effect: the event that XState was taking. */
+  /** The event that XState was processing when it planned each effect. */
   readonly leads: Map<PlannedEffect, object>;
-  /** Logic was asked that may answer otherwise the next time. */
+  /** Set if logic ran whose result may differ next time, so that the step cannot be cached. */
   hasDecided: boolean;
 }
 
-/** Type of the event XState starts a machine with. */
+/** The type of XState's initial event. */
 export const INIT_EVENT = "xstate.init";
 
-/** An empty record for one step of `machine` on `event`, a copy of which XState is told. */
+/** An empty record for one step of `machine`. `eventCopy` is the copy of `event` that XState receives. */
 export function createStepRecord(
   machine: CompiledMachine,
   event: EngineEvent,
@@ -75,7 +75,7 @@ export function createStepRecord(
   };
 }
 
-/** Has a record hear of the logic that XState comes past. */
+/** A witness that writes to the step's record. */
 export function witnessOf(record: StepRecord): Witness {
   return {
     assigned(action, params, event) {
@@ -88,9 +88,9 @@ export function witnessOf(record: StepRecord): Witness {
 }
 
 /**
- * Take down one action that XState wants executed.
+ * Record one action that XState asks to execute.
  *
- * @throws {TypeError} if it has no durable meaning: `sendTo`, an inline function, a delayed raise without id …
+ * @throws {TypeError} if it cannot be made durable: `sendTo`, an inline function, a delayed raise without an id …
  */
 export function recordAction(record: StepRecord, action: ExecutedAction): void {
   const mark = markOf(action.exec);
@@ -101,7 +101,7 @@ export function recordAction(record: StepRecord, action: ExecutedAction): void {
 function recordWork(record: StepRecord, action: ExecutedAction): void {
   switch (action.type) {
     case "xstate.spawnChild":
-      recordEffect(record, action, planInvoke(record.machine, action, leadTo(record, action)));
+      recordEffect(record, action, planInvoke(record.machine, action, triggerOf(record, action)));
       return;
     case "xstate.stopChild":
       stopEffect(record, action.params);
@@ -116,18 +116,18 @@ function recordWork(record: StepRecord, action: ExecutedAction): void {
       recordEffect(
         record,
         action,
-        planAction(record.machine, action, record.actionCount, leadTo(record, action)),
+        planAction(record.machine, action, record.actionCount, triggerOf(record, action)),
       );
       record.actionCount += 1;
   }
 }
 
-/** What led to an action: the step's own event, as it was given, or what XState made of it meanwhile. */
-function leadTo(record: StepRecord, { info }: ExecutedAction): MachineEvent {
+/** An action's triggering event: the step's original event, or an internal event raised during the step. */
+function triggerOf(record: StepRecord, { info }: ExecutedAction): MachineEvent {
   return leadOf(record.machine, isOwnEvent(record, info.event) ? record.event : info.event);
 }
 
-/** Whether it is the event of the step; XState makes that of a start by itself. */
+/** Whether this is the step's own event. XState creates the initial event itself, so that one is matched by type. */
 export function isOwnEvent({ told }: StepRecord, event: object | undefined): boolean {
   return event === told || (event as { type?: unknown } | undefined)?.type === INIT_EVENT;
 }
@@ -152,7 +152,7 @@ function recordMark(record: StepRecord, mark: Mark, context: object): void {
   if (mark.kind === "entered" && publishes !== undefined) record.announcedStates.push(mark.state);
 }
 
-/** A service that was planned in this same step is simply not run; one that has just ended needs no stop. */
+/** A service planned in this same step is dropped instead of stopped, and one that has just finished needs no stop. */
 function stopEffect(record: StepRecord, params: unknown): void {
   const ref = (params as { readonly id?: string } | undefined)?.id;
   if (ref === undefined) return;
@@ -163,7 +163,7 @@ function stopEffect(record: StepRecord, params: unknown): void {
   else if (ref !== record.event.actorId) record.stoppedEffects.add(ref);
 }
 
-/** XState consumes undelayed raises inside the macrostep, and treats a delay that is no number as none. */
+/** XState consumes undelayed raises inside the macrostep, and treats a non-numeric delay as no delay. */
 function recordRaise(record: StepRecord, params: RaiseParams): void {
   const declared = record.machine.internals.timers.get(params.event.type);
   if (params.delay !== undefined || declared !== undefined) {
@@ -173,12 +173,12 @@ function recordRaise(record: StepRecord, params: RaiseParams): void {
   }
 }
 
-/** A timer that was set in this same step is simply not set. */
+/** A timer planned in this same step is dropped instead of stopped. */
 export function stopTimer(record: StepRecord, ref: string): void {
   if (!record.timers.delete(ref)) record.stoppedTimers.add(ref);
 }
 
-/** A microstep has ended with this context: announce its transitions, then the states it entered, sorted by id. */
+/** At the end of a microstep, publish for its transitions, then for the states it entered, sorted by id. */
 export function endMicrostep(record: StepRecord, context: object): void {
   const { announcedTransitions, announcedStates, machine } = record;
   if (announcedTransitions.length + announcedStates.length === 0) return;
@@ -191,7 +191,10 @@ export function endMicrostep(record: StepRecord, context: object): void {
   record.publications.push(...announce(machine, announced, context, json));
 }
 
-/** A machine that ends runs the exit actions of its states last, although they stay active: take those back. */
+/**
+ * A finishing machine runs its states' exit actions last, although the states stay active. Remove those exits from the
+ * record.
+ */
 export function forgetFinalExits(record: StepRecord, activeStates: number): void {
   record.exited.length = Math.max(0, record.exited.length - activeStates);
 }

@@ -12,7 +12,7 @@ export interface PlannedEffect {
   readonly src: string;
   readonly input: JsonValue;
   readonly params?: JsonValue;
-  /** What led to it, under the chart's own name; the output or error of a service stands in its payload. */
+  /** The triggering event, under its name in the chart. A service's output or error is in its payload. */
   readonly event: MachineEvent;
   /** The context that an action of an XState machine saw; default the context at the end of the step. */
   readonly context?: JsonObject;
@@ -22,7 +22,7 @@ export interface PlannedEffect {
 
 /** A timer to be set. */
 export interface PlannedTimer {
-  /** XState's send id; one timer a ref at a time. */
+  /** XState's send id. At most one timer per ref exists at a time. */
   readonly ref: string;
   /** XState event type, for `timerFired`. */
   readonly event: string;
@@ -34,37 +34,37 @@ export interface PlannedTimer {
   readonly state: string;
 }
 
-/** An envelope to be announced: its type and data; the engine adds the rest. */
+/** An event to publish. The engine adds the other envelope attributes. */
 export interface Publication {
   readonly type: string;
   readonly data?: JsonValue;
-  /** The context field that is its whole data, if the chart names one. */
+  /** The context field used as the event's entire data, if the chart names one. */
   readonly dataFrom?: string;
   readonly source: "transition" | "state";
 }
 
-/** All that one step of an instance comes to. Plain JSON, and a pure function of machine, snapshot and event. */
+/** The result of one step of an instance. Plain JSON, and a pure function of the machine, snapshot and event. */
 export interface StepResult {
-  /** To be stored, and given back to the next step. */
+  /** The snapshot to store and pass to the next step. */
   readonly snapshot: JsonValue;
   readonly status: "active" | "done";
-  /** Paths of the active states without active children, sorted: `steps.reserve`. */
+  /** The sorted paths of the active leaf states: `steps.reserve`. */
   readonly states: readonly string[];
   readonly tags: readonly string[];
   readonly context: JsonObject;
   /** In order; empty when nothing in the chart handled the event. */
   readonly transitions: readonly TakenTransition[];
-  /** Paths entered, parents too, in order. */
+  /** The paths of the entered states in order, including parents. */
   readonly entered: readonly string[];
   readonly exited: readonly string[];
   /** To be run after the commit, in order. */
   readonly effects: readonly PlannedEffect[];
-  /** Refs of services whose state was left; some may have ended before. */
+  /** Refs of services whose state was exited; some may have finished already. */
   readonly stoppedEffects: readonly string[];
-  /** To be set after `stoppedTimers` are removed: re-entering a state stops its timer and sets it anew. */
+  /** Set these after removing `stoppedTimers`: re-entering a state stops its timer and sets it again. */
   readonly timers: readonly PlannedTimer[];
-  /** Refs of timers no longer wanted; some may have fired before. */
+  /** Refs of timers to cancel; some may have fired already. */
   readonly stoppedTimers: readonly string[];
-  /** Within each microstep those of transitions first, then of entered states, sorted by id. */
+  /** Within each microstep, transition publications come first, then those of entered states, sorted by id. */
   readonly publications: readonly Publication[];
 }

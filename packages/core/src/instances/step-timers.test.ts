@@ -5,7 +5,7 @@ import { timerFired } from "./machine-events.ts";
 import { startInstance } from "./step.ts";
 
 describe("timers", () => {
-  it("plans a timer on entry, feeds it back, and stops it on exit", () => {
+  it("plans a timer on entry, handles its event, and stops it on exit", () => {
     const machine = machineOf({
       states: { a: { after: { 5000: "b" }, on: { GO: "c" } }, b: {}, c: {} },
     });
@@ -26,7 +26,7 @@ describe("timers", () => {
     expect(runEvents(machine, { type: "GO" }).stoppedTimers).toEqual([timer?.ref]);
   });
 
-  it("asks a named delay for its time, once, rounded to whole milliseconds", () => {
+  it("evaluates a named delay and rounds it to whole milliseconds", () => {
     const machine = machineOf(
       { context: { tries: 3 }, states: { a: { after: { wait: "b" } }, b: {} } },
       { delays: { wait: ({ context }) => context.tries * 33.4 } },
@@ -35,7 +35,7 @@ describe("timers", () => {
     expect(startInstance(machine).timers).toMatchObject([{ delayMs: 100, label: "after.wait" }]);
   });
 
-  it("refuses a delay that is no time, rather than firing at once", () => {
+  it("rejects an invalid delay instead of firing immediately", () => {
     for (const bad of [Number.NaN, -1, undefined, "5"]) {
       const machine = machineOf(
         { states: { a: { after: { wait: "b" } }, b: {} } },

@@ -7,7 +7,7 @@ import { serviceDone } from "./machine-events.ts";
 import { startInstance, stepInstance } from "./step.ts";
 
 describe("a step", () => {
-  it("reports transitions, states left and entered, in order and in the chart's words", () => {
+  it("reports transitions and exited and entered states in order, with the chart's names", () => {
     const machine = machineOf(
       {
         context: { n: 0 },
@@ -30,7 +30,7 @@ describe("a step", () => {
     expect(result).toMatchObject({ states: ["p.r"], tags: ["x"], context: { n: 1 } });
   });
 
-  it("stays within a parallel state whose history it is led to from inside", () => {
+  it("stays in a parallel state after a transition from inside to its history state", () => {
     const machine = machineOf({
       states: {
         a: { on: { GO: "p" } },
@@ -53,7 +53,7 @@ describe("a step", () => {
     });
   });
 
-  it("reports no transition when nothing handles the event, and leaves all as it was", () => {
+  it("reports no transition for an unhandled event, and leaves the snapshot unchanged", () => {
     const machine = machineOf({ context: { n: 0 }, states: { a: { on: { GO: "a" } } } });
     const start = startInstance(machine);
 
@@ -63,7 +63,7 @@ describe("a step", () => {
     expect(result.snapshot).toEqual(start.snapshot);
   });
 
-  it("takes no event once the machine has ended", () => {
+  it("ignores events once the machine is done", () => {
     const machine = machineOf({ states: { a: { on: { GO: "b" } }, b: { type: "final" } } });
     const end = runEvents(machine, { type: "GO" });
 
@@ -92,7 +92,7 @@ describe("a step", () => {
     expect(snapshot).toEqual(stored);
   });
 
-  it("keeps what logic does to its context in place away from the snapshot it was given", () => {
+  it("protects its input snapshot and event from mutation by logic", () => {
     const push = assign(({ context, event }: LogicArgs) => {
       context.items.push(event.payload);
       event.payload.touched = true;
@@ -121,7 +121,7 @@ describe("a step", () => {
     expect(startInstance(without, { order: 1 }).context).toEqual({ n: 1 });
   });
 
-  it("stores an Error that logic keeps as its name and message", () => {
+  it("stores an Error in the context as its name and message", () => {
     const keep = assign(() => ({ error: new RangeError("too far") }));
     const machine = machineOf(
       { context: {}, states: { a: { entry: "keep" } } },
@@ -150,7 +150,7 @@ describe("a step", () => {
     expect(result.states).toEqual(["a.two"]);
   });
 
-  it("follows targets through ids that hold dots", () => {
+  it("resolves targets whose ids contain dots", () => {
     const machine = machineOf({
       id: "m.1",
       states: { a: { on: { GO: "#m.1.b", HOP: "#x.y" } }, b: {}, c: { id: "x.y" } },
@@ -160,7 +160,7 @@ describe("a step", () => {
     expect(runEvents(machine, { type: "HOP" }).states).toEqual(["c"]);
   });
 
-  it("reports only the transition that wins when two regions want to leave at once", () => {
+  it("reports only the winning transition when two regions' transitions conflict", () => {
     const region = (target: string) => ({
       initial: "x",
       states: { x: { on: { GO: { target: `#m.${target}` } } } },
@@ -180,7 +180,7 @@ describe("a step", () => {
     expect(result.transitions.map(({ to }) => to)).toEqual([["b"]]);
   });
 
-  it("does not take its own events for the wildcard", () => {
+  it("does not match internal events against the wildcard", () => {
     const machine = machineOf(
       { states: { a: { invoke: { id: "w", src: "w" }, on: { "*": "b" } }, b: {} } },
       { services: { w: async () => null } },

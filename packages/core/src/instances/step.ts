@@ -19,12 +19,12 @@ import { INIT_EVENT } from "./step-record.ts";
 import type { StepResult } from "./step-result.ts";
 
 const ENDLESS_LOOP = /^Infinite loop detected/;
-/** Events of types that charts do not name are not remembered one by one. */
+/** Maximum cached plans per configuration, so that arbitrary event types cannot grow the cache without bound. */
 const PLANS_MAX = 200;
 
 /**
- * The first step of an instance: enter the initial states. `input` lands in `context.input` if the chart declares that
- * field, and is otherwise seen by no one. An XState machine receives it as its `input`.
+ * The first step of an instance: enter the initial states. `input` is stored in `context.input` if the chart declares
+ * that field, and is otherwise ignored. An XState machine receives it as its `input`.
  *
  * @param subject - makes the `self.id` of an XState machine unique
  * @throws {StepFailedError} as `stepInstance` does
@@ -35,37 +35,38 @@ export function startInstance(
   subject?: string,
 ): StepResult {
   const { interpreter, initialContext, tree } = machine.internals;
-  const memory = memoryOf(machine);
+  const cache = memoryOf(machine);
   const copy = input === undefined ? undefined : cloneJson(input);
   const event: EngineEvent & { input?: JsonValue } = {
     type: INIT_EVENT,
     ...(copy === undefined ? {} : { input: copy }),
   };
-  return naming(machine, event, () => {
+  return wrapStepErrors(machine, event, () => {
     if (tree !== undefined) {
       const id = subject === undefined ? undefined : instanceIdOf(machine.id, subject);
       return stepTree(machine, tree, undefined, event, id);
     }
-    if (memory.start !== undefined) {
+    if (cache.start !== undefined) {
       const context = initialContext(copy) as JsonObject;
-      return replay(machine, memory.start, { context, event });
+      return replay(machine, cache.start, { context, event });
     }
-    const { result, plan } = interpretStep(machine, memory, event, event, (scope) => {
+    const { result, plan } = interpretStep(machine, cache, event, event, (scope) => {
       const next = interpreter.getInitialSnapshot(scope, copy);
       if (next.status === "error") throw next.error;
       return next;
     });
-    if (plan !== undefined) memory.start = plan;
+    if (plan !== undefined) cache.start = plan;
     return result;
   });
 }
 
 /**
- * One step of an instance: what the event leads to. Pure: changes nothing, runs no service, reads no clock; the same
- * machine, snapshot, event and `engineNow()` give the same result. A finished instance takes no event and comes back as it was.
+ * Compute one step of an instance. Pure: it mutates nothing, runs no service and reads no clock, so the same machine,
+ * snapshot, event and `engineNow()` give the same result. A finished instance ignores the event and is returned
+ * unchanged.
  *
- * @throws {StepFailedError} if a guard, assigner or delay throws, if a service's failure is not handled by the chart, or
- *   if the chart does not come to rest within 1,000 microsteps
+ * @throws {StepFailedError} if a guard, assigner or delay throws, if the chart does not handle a service's failure, or
+ *   if the chart does not stabilize within 1,000 microsteps
  */
 export function stepInstance(
   machine: CompiledMachine,
@@ -85,23 +86,23 @@ function stepChart(machine: CompiledMachine, snapshot: JsonValue, event: Machine
 }
 
 function stepOnce(machine: CompiledMachine, snapshot: JsonValue, event: MachineEvent): StepResult {
-  return naming(machine, event, () => {
+  return wrapStepErrors(machine, event, () => {
     const { tree } = machine.internals;
     if (tree !== undefined)
       return stepTree(machine, tree, snapshot as unknown as TreeSnapshot, event);
-    const memory = memoryOf(machine);
+    const cache = memoryOf(machine);
     const { context } = snapshot as { readonly context: JsonObject };
-    const known = memory.find(snapshot)?.plans.get(event.type);
+    const known = cache.find(snapshot)?.plans.get(event.type);
     if (known !== undefined) {
       return replay(machine, known, { context, event });
     }
-    const told = cloneJson(event as MachineEvent & JsonObject);
+    const eventCopy = cloneJson(event as MachineEvent & JsonObject);
     let plans: Map<string, StepPlan> | undefined;
-    const { result, plan } = interpretStep(machine, memory, event, told, (scope) => {
-      const { restored, from } = restore(machine, memory, snapshot, copyContext(context), scope);
+    const { result, plan } = interpretStep(machine, cache, event, eventCopy, (scope) => {
+      const { restored, from } = restore(machine, cache, snapshot, copyContext(context), scope);
       plans = from.plans;
       if (restored.status !== "active") return restored;
-      const next = machine.internals.interpreter.transition(restored, told, scope);
+      const next = machine.internals.interpreter.transition(restored, eventCopy, scope);
       if (next.status === "error") {
         throw stepFailed(machine, event, "unhandled_service_error", next.error);
       }
@@ -114,8 +115,12 @@ function stepOnce(machine: CompiledMachine, snapshot: JsonValue, event: MachineE
   });
 }
 
-/** Whatever is thrown, as the failure of a step. */
-function naming(machine: CompiledMachine, event: EngineEvent, step: () => StepResult): StepResult {
+/** Run a step, wrapping any error in a `StepFailedError`. */
+function wrapStepErrors(
+  machine: CompiledMachine,
+  event: EngineEvent,
+  step: () => StepResult,
+): StepResult {
   try {
     return step();
   } catch (error) {
