@@ -10,11 +10,11 @@ import type { SinkInUse } from "./sink-in-use.ts";
 import { createSuspicion, DEADLY_TRIES } from "./suspicion.ts";
 import type { Tally } from "./tally.ts";
 
-/** Hands pages to the sink and moves the cursor behind what was taken, never before. */
+/** Delivers pages to the sink. The cursor advances only after the sink has accepted the events. */
 export interface BatchHandover {
   /**
-   * @returns whether this worker still leads
-   * @throws what the sink threw, once the failure is noted and the policy says to wait
+   * @returns whether this worker is still the leader
+   * @throws the sink's error, after recording the failure, if the poison policy is to retry
    */
   handOn(page: FeedPage, lineage: string, tally: Tally): Promise<boolean>;
 }
@@ -30,15 +30,15 @@ export interface BatchHandoverOptions {
   readonly logger: Logger;
 }
 
-/** One batch on its way, and what the cycle knows of it. */
-interface Handing {
+/** The cycle's state for the batch in flight. */
+interface BatchState {
   readonly lineage: string;
   readonly tally: Tally;
-  /** How often the batch has failed in a row. */
+  /** Consecutive failures of the batch. */
   readonly failures: number;
 }
 
-/** What a sink left of a batch. */
+/** The part of a batch that the sink did not accept. */
 interface Leftover {
   readonly rest: readonly FeedRecord[];
   readonly refusal: Refusal;
@@ -56,10 +56,10 @@ export function createBatchHandover(options: BatchHandoverOptions): BatchHandove
     return true;
   };
 
-  /** @returns `lost`, what is left, or undefined when all of it was taken */
-  const offer = async (
+  /** @returns `lost` if the lease was lost, the unaccepted part, or undefined if the whole batch was accepted */
+  const tryDeliver = async (
     batch: readonly FeedRecord[],
-    { lineage, tally }: Handing,
+    { lineage, tally }: BatchState,
     upTo = positionOf(batch.at(-1)),
   ): Promise<"lost" | Leftover | undefined> => {
     try {
@@ -74,17 +74,17 @@ export function createBatchHandover(options: BatchHandoverOptions): BatchHandove
       if (isStalled && !refusal.counts) destination.failed(refusal.error);
       const taken = batch.slice(0, refusal.accepted);
       tally.taken(taken.length, 0);
-      const leads =
+      const isLeader =
         taken.length === 0 || (await moveTo(tally, { position: positionOf(taken.at(-1)) }));
-      return leads ? { rest: batch.slice(refusal.accepted), refusal } : "lost";
+      return isLeader ? { rest: batch.slice(refusal.accepted), refusal } : "lost";
     }
     return (await moveTo(tally, { position: upTo })) ? undefined : "lost";
   };
 
-  const leaveOut = async (
+  const deadLetterEvent = async (
     record: FeedRecord,
     error: unknown,
-    { tally, failures: attempts }: Handing,
+    { tally, failures: attempts }: BatchState,
   ): Promise<boolean> => {
     const letter = buildFeedLetter(letters, record, { error, attempts });
     const closeLetters = policy !== "block" && policy.kind === "skip";
@@ -103,38 +103,38 @@ export function createBatchHandover(options: BatchHandoverOptions): BatchHandove
     return true;
   };
 
-  /** Find the bad ones among events that were refused: whatever stands alone and is refused is left out. */
-  const split = async ({ rest, refusal }: Leftover, handing: Handing): Promise<boolean> => {
+  /** Bisect a rejected batch to find its poison events. An event that is rejected on its own is dead-lettered. */
+  const bisect = async ({ rest, refusal }: Leftover, batchState: BatchState): Promise<boolean> => {
     const [first] = rest;
     if (first === undefined) return true;
     const known = refusal.pointsAtOne || rest.length === 1;
-    if (known && !(await leaveOut(first, refusal.error, handing))) return false;
+    if (known && !(await deadLetterEvent(first, refusal.error, batchState))) return false;
     for (const part of known ? [rest.slice(1)] : halvesOf(rest)) {
-      if (part.length > 0 && !(await probe(part, handing))) return false;
+      if (part.length > 0 && !(await probe(part, batchState))) return false;
     }
     return true;
   };
 
-  const probe = async (batch: readonly FeedRecord[], handing: Handing): Promise<boolean> => {
+  const probe = async (batch: readonly FeedRecord[], batchState: BatchState): Promise<boolean> => {
     if (!(await lease.renewIfDue())) return false;
-    const left = await offer(batch, handing);
+    const left = await tryDeliver(batch, batchState);
     if (left === "lost") return false;
     if (left === undefined) return true;
     if (!left.refusal.counts) {
-      feedErrorRecord(letters, left.refusal.error, 1, left.rest); // for the log
+      feedErrorRecord(letters, left.refusal.error, 1, left.rest); // caches the masked error for the log
       throw left.refusal.error;
     }
-    return await split(left, handing);
+    return await bisect(left, batchState);
   };
 
-  const handBatch = async (page: FeedPage, lineage: string, tally: Tally): Promise<boolean> => {
-    const handing = { lineage, tally, failures: 0 };
-    const left = await offer(page.records, handing, page.scannedTo);
+  const deliverBatch = async (page: FeedPage, lineage: string, tally: Tally): Promise<boolean> => {
+    const batchState = { lineage, tally, failures: 0 };
+    const left = await tryDeliver(page.records, batchState, page.scannedTo);
     if (left === "lost") return false;
     const [first] = left?.rest ?? [];
     if (left === undefined || first === undefined) return true;
     const { refusal } = left;
-    if (refusal.accepted > 0 && refusal.error instanceof SinkTimeoutError) return true; // slow, but it moves
+    if (refusal.accepted > 0 && refusal.error instanceof SinkTimeoutError) return true; // a timeout after partial progress is not a failure
     const failures = await cursors.noteFailure(partition, {
       after: tally.cursor() ?? 0n,
       error: feedErrorRecord(letters, refusal.error, 1, left.rest),
@@ -144,41 +144,48 @@ export function createBatchHandover(options: BatchHandoverOptions): BatchHandove
     if (failures === "fenced") return false;
     const { action } = decidePoison(policy, refusal, failures);
     if (action === "wait") throw refusal.error;
-    if (action === "bisect") return await split(left, { ...handing, failures });
-    return await leaveOut(first, refusal.error, { ...handing, failures });
+    if (action === "bisect") return await bisect(left, { ...batchState, failures });
+    return await deadLetterEvent(first, refusal.error, { ...batchState, failures });
   };
 
   const suspicion = createSuspicion();
-  /** Where a leader died: each try is noted before it begins, since nobody may be left to note its end. */
-  const handSuspects = async (page: FeedPage, lineage: string, tally: Tally): Promise<boolean> => {
+  /**
+   * After a leader crash, each attempt is recorded before it starts, since another crash would prevent recording it
+   * afterwards.
+   */
+  const deliverTrackingCrashes = async (
+    page: FeedPage,
+    lineage: string,
+    tally: Tally,
+  ): Promise<boolean> => {
     const fence = lease.fence();
     const [first] = page.records;
     const suspect = suspicion.of(fence);
     if (fence === undefined || first === undefined || suspect === undefined) {
-      return await handBatch(page, lineage, tally);
+      return await deliverBatch(page, lineage, tally);
     }
     const { tries, isAlone } = suspect;
     if (tries >= DEADLY_TRIES) {
       const error = new DeadlyEventError(first.position);
       if (policy === "block") throw error;
       suspicion.end();
-      return await leaveOut(first, error, { lineage, tally, failures: tries + 1 });
+      return await deadLetterEvent(first, error, { lineage, tally, failures: tries + 1 });
     }
     const attempt = { after: tally.cursor() ?? 0n, tries: tries + 1, fence };
     if ((await cursors.noteTry(partition, attempt)) === "fenced") return false;
     const alone = { ...page, records: [first], scannedTo: positionOf(first) };
-    let leads = false;
+    let isLeader = false;
     try {
-      leads = await handBatch(isAlone ? alone : page, lineage, tally);
+      isLeader = await deliverBatch(isAlone ? alone : page, lineage, tally);
     } catch (error) {
-      suspicion.end(); // refused, and nobody died
+      suspicion.end(); // a rejection, not a crash
       throw error;
     }
     suspicion.survived(page.records.length);
-    return leads;
+    return isLeader;
   };
 
-  return { handOn: handSuspects };
+  return { handOn: deliverTrackingCrashes };
 }
 
 function positionOf(record: FeedRecord | undefined): bigint {

@@ -7,21 +7,21 @@ const deadLetter = {
   leaseMs: LEASE_MS,
 };
 
-/** Process death: the sink's call never ends, and the leader is never heard of again. */
+/** Simulates a crash: the sink's call never returns, and the leader never renews its lease. */
 const never = () => new Promise<void>(() => undefined);
 
-interface Story {
+interface CrashRun {
   readonly deaths: number;
   readonly taken: readonly number[];
   readonly scene: FeedScene;
 }
 
-/** Worker after worker leads, each until it dies of a deadly event; ends when one gets to the end. */
+/** Run successive leaders, each until a poison event crashes it, and stop when one reaches the end of the feed. */
 async function leadUntilDone(
   scene: FeedScene,
   deadly: readonly number[],
   fields: object,
-): Promise<Story> {
+): Promise<CrashRun> {
   const taken: number[] = [];
   for (let deaths = 0; ; deaths += 1) {
     if (deaths > 12) throw new Error("they die for ever");
@@ -54,8 +54,8 @@ const run = async (events: number, deadly: readonly number[], fields: object = d
   return leadUntilDone(scene, deadly, fields);
 };
 
-describe("an event that ends the process", () => {
-  it("is found and left out, and the feed goes on: a batch, a batch again, then alone [DLQ-19]", async () => {
+describe("an event that crashes the worker", () => {
+  it("is dead-lettered after crashing twice in its batch and once alone, and the feed continues [DLQ-19]", async () => {
     const { deaths, taken, scene } = await run(5, [1]);
 
     expect(deaths).toBe(3);
@@ -65,7 +65,7 @@ describe("an event that ends the process", () => {
     ]);
   });
 
-  it("is found in the middle of a batch, and harms none of its neighbours", async () => {
+  it("is isolated from the middle of a batch, and its neighbours are delivered", async () => {
     const { deaths, taken, scene } = await run(6, [4]);
 
     expect(deaths).toBeLessThanOrEqual(5);
@@ -73,7 +73,7 @@ describe("an event that ends the process", () => {
     expect(await scene.inspect.letters()).toMatchObject([{ envelopeId: "s-4-4" }]);
   });
 
-  it("is found each time there is one", async () => {
+  it("is isolated each time when there are several", async () => {
     const { taken, scene } = await run(6, [2, 5]);
 
     expect(taken).toEqual([1, 3, 4, 6]);
@@ -83,14 +83,14 @@ describe("an event that ends the process", () => {
     ]);
   });
 
-  it("stops a feed that is to block, without ending one worker after the other", async () => {
+  it("stops a feed with the `block` policy instead of crashing further workers", async () => {
     const fields = { onPoison: "block" as const, leaseMs: LEASE_MS };
     await expect(run(3, [1], fields)).rejects.toThrow("the event at position 1 crashes workers");
   });
 });
 
-describe("a leader that dies for another reason", () => {
-  it("costs no event: its batch is handed on again as it was", async () => {
+describe("a leader that crashes for another reason", () => {
+  it("causes no dead letter: its batch is delivered unchanged", async () => {
     const scene = feedScene(deadLetter);
     scene.publish(3);
     for (const workerId of ["idle-1", "idle-2", "idle-3", "idle-4"]) {
@@ -103,7 +103,7 @@ describe("a leader that dies for another reason", () => {
           source: stores.source && { ...stores.source, readPage: () => never() as never },
         }),
       });
-      void worker.cycle.runOnce(); // it leads, and dies before it hands anything on
+      void worker.cycle.runOnce(); // it becomes the leader and crashes before delivering anything
       while (scene.leader() !== workerId) await new Promise(setImmediate);
       scene.clock.advance(LEASE_MS + 1);
     }

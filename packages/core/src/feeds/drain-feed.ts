@@ -4,7 +4,6 @@ import type { FeedCursorStore, FeedPage, FeedPartition, FeedSource } from "./fee
 import type { LeaseKeeper } from "./lease-keeper.ts";
 import { createTally, type FeedCycleResult, type Tally } from "./tally.ts";
 
-/** What one cycle works with. */
 export interface DrainParts {
   readonly partition: FeedPartition;
   readonly batchSize: number;
@@ -18,19 +17,22 @@ export interface DrainParts {
   readonly logger: Logger;
 }
 
-/** One cycle: lead, read the cursor, then page by page until one is empty; each is handed on before the cursor is moved. */
+/**
+ * Run one cycle: acquire the lease, read the cursor, and deliver pages until one is empty. The cursor advances after
+ * each delivery.
+ */
 export async function drainFeed(parts: DrainParts): Promise<FeedCycleResult> {
   const { partition, source, lease, logger } = parts;
   const tally = createTally();
   if ((await lease.ensure()) === "unavailable") return tally.result("lease_unavailable");
   const lineage = await openStream(parts, tally);
   if (lineage === undefined) return tally.result("completed");
-  if (!(await findPlace(parts, tally))) return tally.result("lease_unavailable");
+  if (!(await loadCursor(parts, tally))) return tally.result("lease_unavailable");
   for (let pages = 0; !parts.isStopping(); pages += 1) {
     const page = await readPage(parts, tally);
     if (page.scannedTo === undefined) break;
-    const leads = pages === 0 || (await lease.renewIfDue());
-    if (!leads || !(await parts.handover.handOn(page, lineage, tally))) {
+    const isLeader = pages === 0 || (await lease.renewIfDue());
+    if (!isLeader || !(await parts.handover.handOn(page, lineage, tally))) {
       lease.drop();
       logger.warn("a feed's lease was lost: another worker leads", { ...partition });
       return tally.result("lease_lost");
@@ -56,11 +58,12 @@ async function openStream(
 }
 
 /**
- * Read the cursor. If it was moved under the leader, or the lease taken without its knowing, the lease is asked for once more.
+ * Read the cursor. If the read is fenced, because an operator moved the cursor or the lease was lost unnoticed, try
+ * once to reacquire the lease.
  *
- * @returns whether this worker leads
+ * @returns whether this worker is the leader
  */
-async function findPlace(
+async function loadCursor(
   { cursors, partition, lease }: DrainParts,
   tally: Tally,
 ): Promise<boolean> {

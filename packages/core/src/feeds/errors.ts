@@ -12,12 +12,12 @@ export class BatchRefusedError extends SagascopeError {
   readonly accepted: number;
 
   constructor(accepted: number, cause: unknown) {
-    super(`batch: ${accepted} event(s) taken, then ${textOf(cause)}`, { cause });
+    super(`batch: ${accepted} event(s) taken, then ${describeCause(cause)}`, { cause });
     this.accepted = accepted;
   }
 }
 
-/** The far side did not answer a batch in time. It may have taken it all the same. */
+/** The sink did not respond to a batch in time. It may still have accepted it. */
 export class SinkTimeoutError extends SagascopeError {
   readonly code = "SINK_TIMEOUT";
   readonly fault = "infrastructure";
@@ -27,7 +27,7 @@ export class SinkTimeoutError extends SagascopeError {
   }
 }
 
-/** The worker stops and no longer waits for the far side, which may have taken the batch all the same. */
+/** The worker is stopping and no longer waits for the sink, which may still have accepted the batch. */
 export class SinkAbandonedError extends SagascopeError {
   readonly code = "SINK_ABANDONED";
   readonly fault = "infrastructure";
@@ -37,7 +37,7 @@ export class SinkAbandonedError extends SagascopeError {
   }
 }
 
-/** Workers died each time they handed on one event, in the end by itself: it is not handed on again. */
+/** A poison event: it crashed workers repeatedly, even when delivered alone, so it is not delivered again. */
 export class DeadlyEventError extends SagascopeError {
   readonly code = "DEADLY_EVENT";
   readonly fault = "message";
@@ -49,7 +49,7 @@ export class DeadlyEventError extends SagascopeError {
   }
 }
 
-/** A cursor counts the positions of another stream: the feed's topic changed, or the topic was numbered anew. */
+/** A cursor refers to another stream's positions: the feed's topic changed, or the topic was renumbered. */
 export class ForeignCursorError extends SagascopeError {
   readonly code = "FOREIGN_CURSOR";
   readonly fault = "caller";
@@ -61,7 +61,7 @@ export class ForeignCursorError extends SagascopeError {
   }
 }
 
-/** What is asked for is not registered: the project's worker has not run yet, or the name is wrong. */
+/** The feed is not registered: the project's worker has not run yet, or the name is wrong. */
 export class UnknownFeedError extends SagascopeError {
   readonly code = "UNKNOWN_FEED";
   readonly fault = "caller";
@@ -71,7 +71,7 @@ export class UnknownFeedError extends SagascopeError {
   }
 }
 
-/** An operator's change of a feed was refused; the message says what has to change. */
+/** An operator's change to a feed was rejected; the message explains why. */
 export class FeedOperationRefusedError extends SagascopeError {
   readonly code = "FEED_OPERATION_REFUSED";
   readonly fault = "caller";
@@ -81,7 +81,7 @@ export class FeedOperationRefusedError extends SagascopeError {
   }
 }
 
-/** No feed that is registered reads this topic. */
+/** No registered feed reads this topic. */
 export class UnknownTopicError extends SagascopeError {
   readonly code = "UNKNOWN_TOPIC";
   readonly fault = "caller";
@@ -91,6 +91,6 @@ export class UnknownTopicError extends SagascopeError {
   }
 }
 
-function textOf(cause: unknown): string {
+function describeCause(cause: unknown): string {
   return isError(cause) ? `${cause.name}: ${cause.message}` : String(cause);
 }

@@ -1,12 +1,11 @@
-/** One partition, as far as sharing goes. */
 export interface LedPartition {
   readonly partition: number;
   readonly isLeading: boolean;
 }
 
 /**
- * Whether a worker should lead a partition, given how many of the feed's are its fair share: it keeps what it leads up to that
- * number, gives the highest ones up, and asks for more only below it.
+ * Whether a worker should lead a partition. It keeps its partitions up to its fair share, releases the highest-numbered
+ * ones beyond that, and acquires more only while below it.
  */
 export function mayLead(
   partition: number,

@@ -10,10 +10,10 @@ import {
 } from "../testing/fixtures/feed-contract-stores.ts";
 import { ForeignCursorError, UnknownFeedError } from "./errors.ts";
 
-const FAR = 638_000_000_000_000_000n; // beyond 2^53: a double would round it
+const HUGE_POSITION = 638_000_000_000_000_000n; // beyond 2^53: a double would round it
 const LEASE_MS = 30_000;
 
-/** What every `FeedCursorStore` owes a feed. */
+/** The guarantees of every `FeedCursorStore`. */
 export function feedCursorsContract(options: FeedContractOptions): void {
   describe("a cursor", () => {
     const bench = feedBench(options);
@@ -27,23 +27,23 @@ export function feedCursorsContract(options: FeedContractOptions): void {
         fence: undefined,
       });
 
-    it("is absent, never 0, before it is moved [OBX-48]", async () => {
+    it("is undefined, not 0, before its first advance [OBX-48]", async () => {
       expect(await bench().cursors.read(all)).toBeUndefined();
     });
 
-    it("never moves back, and stays where it is without an error [OBX-48][OBX-51]", async () => {
+    it("ignores a move to an equal or lower position without an error [OBX-48] [OBX-51]", async () => {
       await to(5n);
       expect(await to(5n)).toBe("moved");
       expect(await to(3n)).toBe("moved");
       expect(await bench().cursors.read(all)).toBe(5n);
     });
 
-    it("keeps every digit, and outlives whoever moved it [OBX-48][ENV-47]", async () => {
-      await to(FAR + 1n);
-      expect(await bench().under.storesOf("another").cursors.read(all)).toBe(FAR + 1n);
+    it("keeps every digit, and is visible to other workers [OBX-48] [ENV-47]", async () => {
+      await to(HUGE_POSITION + 1n);
+      expect(await bench().under.storesOf("another").cursors.read(all)).toBe(HUGE_POSITION + 1n);
     });
 
-    it("is each feed's own [OBX-48][OBX-49]", async () => {
+    it("is separate for each feed [OBX-48] [OBX-49]", async () => {
       const { under, cursors } = bench();
       await under.register(feedProject({ name: "all" }, { name: "other" }));
       await to(7n);
@@ -55,7 +55,7 @@ export function feedCursorsContract(options: FeedContractOptions): void {
       expect(await bench().cursors.read(all)).toBe(64n);
     });
 
-    it("is not moved by a leader that was replaced, nor are its letters written [LEA-17]", async () => {
+    it("fences a replaced leader's move, along with its dead letters [LEA-17]", async () => {
       const { under, cursors, leases } = bench();
       const stale = await leases.acquire(all, LEASE_MS);
       await under.passTime(LEASE_MS + 1);
@@ -74,7 +74,7 @@ export function feedCursorsContract(options: FeedContractOptions): void {
       expect(await under.letters()).toEqual([]);
     });
 
-    it("carries the letters of what was left out, closed if told so [DLQ-19]", async () => {
+    it("stores the dead letters of skipped events with the move, resolved if requested [DLQ-19]", async () => {
       const { under, cursors } = bench();
       const open = letterOf("o-1", { consumer: "all", workKey: "envelope:1", source: "feed" });
       const closed = letterOf("o-2", { consumer: "all", workKey: "envelope:2", source: "feed" });
@@ -92,31 +92,31 @@ export function feedCursorsContract(options: FeedContractOptions): void {
       ]);
     });
 
-    it("counts failures in a row at one position, and starts again at another [DLQ-19]", async () => {
+    it("counts consecutive failures at one position, and restarts the count at another [DLQ-19]", async () => {
       expect([await failure(0n), await failure(0n), await failure(3n)]).toEqual([1, 2, 1]);
     });
 
-    it("does not count an outage, and forgets the failures once it moves", async () => {
+    it("does not count an outage, and resets the failures when it advances", async () => {
       expect([await failure(0n), await failure(0n, false), await failure(0n)]).toEqual([1, 1, 2]);
       await to(1n);
       expect(await failure(1n)).toBe(1);
     });
 
-    it("of another topic is refused, and of a feed that is not registered there is none [OBX-49]", async () => {
+    it("throws for another topic or an unregistered feed [OBX-49]", async () => {
       const { cursors } = bench();
       const elsewhere = partitionOf("all", { topic: "other" });
       await expect(cursors.read(elsewhere)).rejects.toThrow(ForeignCursorError);
       await expect(cursors.read(partitionOf("nobody"))).rejects.toThrow(UnknownFeedError);
     });
 
-    it("stays where it is when the project is registered again, whatever its start says by now [OBX-53]", async () => {
+    it("keeps its position when the project is registered with another `startAt` [OBX-53]", async () => {
       const { under, cursors } = bench();
       await to(2n);
       await under.register(feedProject({ name: "all", startAt: "latest" }));
       expect(await cursors.read(all)).toBe(2n);
     });
 
-    it("of other partitions than before begins where the hindmost stood, under new tokens", async () => {
+    it("restarts from the lowest position, with new tokens, when the partition count changes", async () => {
       const { under, cursors, leases } = bench();
       const two = (partition: number) => partitionOf("all", { partition, partitions: 2 });
       await to(5n);
@@ -148,13 +148,13 @@ export function feedCursorsContract(options: FeedContractOptions): void {
       await source.advance("events");
     };
 
-    it("is the oldest event kept unless told otherwise [OBX-53]", async () => {
+    it("is the oldest retained event by default [OBX-53]", async () => {
       await publishThree();
       expect(await startOf(undefined)).toBeUndefined();
       expect(await startOf("earliest")).toBeUndefined();
     });
 
-    it("may be the end, as it was when the feed was registered first [LIM-17]", async () => {
+    it("can be the end of the topic at the feed's first registration [LIM-17]", async () => {
       await publishThree();
       expect(await startOf("latest")).toBe(3n);
       await bench().under.publish("events", numbered("a", 4));
@@ -162,12 +162,12 @@ export function feedCursorsContract(options: FeedContractOptions): void {
       expect(await startOf("latest")).toBe(3n);
     });
 
-    it("may be a position, which is handed on first", async () => {
+    it("can be a position, which is delivered first", async () => {
       await publishThree();
       expect(await startOf({ position: "2" })).toBe(1n);
     });
 
-    it("may be a time, from which nothing is left out", async () => {
+    it("can be a time, including the events recorded at that time", async () => {
       await publishThree();
       const { source } = bench();
       const page = { ...partitionOf("all"), after: 0n, limit: 9, types: undefined };
@@ -188,7 +188,7 @@ export function feedCursorsContract(options: FeedContractOptions): void {
     const all = partitionOf("all");
     const operation = { project: "contract", feed: "all", reason: "index lost", actor: "ada" };
 
-    it("puts the cursor back, so that the same events come again under the same ids, and is audited [RPL-10]", async () => {
+    it("rewinds the cursor, so that the events are redelivered with the same ids, and is audited [RPL-10]", async () => {
       const { under, source, cursors, readAll } = bench();
       await under.publish("events", numbered("a", 1), numbered("a", 2));
       await source.advance("events");
@@ -210,7 +210,7 @@ export function feedCursorsContract(options: FeedContractOptions): void {
       ]);
     });
 
-    it("stops the leader: what it had under way moves nothing", async () => {
+    it("fences the leader, so that its in-flight batch does not advance the cursor", async () => {
       const { under, source, cursors, leases } = bench();
       await source.advance("events");
       const fence = await leases.acquire(all, LEASE_MS);
@@ -231,7 +231,7 @@ export function feedCursorsContract(options: FeedContractOptions): void {
         { ...operation, to: { position: 3 } },
       ];
       for (const move of refused) await expect(under.move(move)).rejects.toThrow(/feed '/);
-      await under.move({ ...operation, to: { position: 2 } }); // the next one to come
+      await under.move({ ...operation, to: { position: 2 } }); // the next position to be assigned
       expect(await bench().cursors.read(all)).toBe(1n);
       expect(await under.audit()).toHaveLength(1);
     });

@@ -3,7 +3,7 @@ import { InvalidConfigError } from "../kernel/errors.ts";
 import { feedScene } from "../testing/fixtures/feed-scene.ts";
 import { readGolden } from "../testing/fixtures/golden.ts";
 
-/** What the golden file says of drains: the entries that can be run as they stand. */
+/** A drain scenario from the golden file that can run without adaptation. */
 interface Drain {
   readonly records: readonly number[] | number;
   readonly BatchSize?: number;
@@ -27,7 +27,7 @@ const down = () => {
 
 describe("one cycle of a feed", () => {
   it.each(drains.map((drain) => [JSON.stringify(drain), drain] as const))(
-    "drains %s as the golden file says [RLY-24][RLY-27]",
+    "drains %s as in the golden file [RLY-24] [RLY-27]",
     async (_title, drain) => {
       const count = typeof drain.records === "number" ? drain.records : drain.records.length;
       const scene = feedScene(drain.BatchSize === undefined ? {} : { batchSize: drain.BatchSize });
@@ -46,11 +46,11 @@ describe("one cycle of a feed", () => {
     },
   );
 
-  it("has the golden file's drains to go by", () => {
+  it("finds all five drain scenarios in the golden file", () => {
     expect(drains).toHaveLength(5);
   });
 
-  it("goes on behind the cursor", async () => {
+  it("resumes after the cursor", async () => {
     const scene = feedScene({ batchSize: 2 });
     scene.publish(2);
     await scene.cycle.runOnce();
@@ -62,7 +62,7 @@ describe("one cycle of a feed", () => {
     ]);
   });
 
-  it("leaves the cursor when the sink refuses, and offers the same batch again [RLY-26][RLY-25]", async () => {
+  it("keeps the cursor when the sink rejects a batch, and retries the same batch [RLY-26] [RLY-25]", async () => {
     let refusals = 1;
     const scene = feedScene({ onBatch: () => refusals-- > 0 && down() });
     scene.publish(3);
@@ -76,7 +76,7 @@ describe("one cycle of a feed", () => {
     expect(scene.batches).toEqual([[1, 2, 3]]);
   });
 
-  it("notes a batch only after the sink has taken it, never before [RLY-24][RLY-25]", async () => {
+  it("advances the cursor only after the sink has accepted the batch [RLY-24] [RLY-25]", async () => {
     const cursors: (bigint | undefined)[] = [];
     const scene = feedScene({
       batchSize: 2,
@@ -87,14 +87,14 @@ describe("one cycle of a feed", () => {
     expect(cursors).toEqual([undefined, 2n, 4n]);
   });
 
-  it("keeps what was taken when a later batch is refused", async () => {
+  it("keeps the progress of accepted batches when a later one is rejected", async () => {
     const scene = feedScene({ batchSize: 2, onBatch: (numbers) => numbers.includes(3) && down() });
     scene.publish(5);
     await expect(scene.cycle.runOnce()).rejects.toThrow("refused");
     expect(scene.db.feedCursors.rows()).toMatchObject([{ position: 2n }]);
   });
 
-  it("runs one after the other when it is asked for while it runs [RLY-32]", async () => {
+  it("serialises concurrent calls [RLY-32]", async () => {
     let inside = 0;
     let most = 0;
     const scene = feedScene({
@@ -112,20 +112,20 @@ describe("one cycle of a feed", () => {
     expect(most).toBe(1);
   });
 
-  it("begins no further batch once it is told to stop", async () => {
+  it("starts no further batch after `stop`", async () => {
     const scene = feedScene({ batchSize: 2, onBatch: () => scene.cycle.stop() });
     scene.publish(6);
     expect(await scene.cycle.runOnce()).toMatchObject({ outcome: "completed", cursor: 2n });
   });
 
-  it("moves the cursor over what is not of its types, without a batch", async () => {
+  it("advances the cursor past events of other types without calling the sink", async () => {
     const scene = feedScene({ types: ["rare"] });
     scene.publish(3);
     expect(await scene.cycle.runOnce()).toMatchObject({ batches: 0, delivered: 0, cursor: 3n });
     expect(scene.batches).toEqual([]);
   });
 
-  it("goes on behind what the sink had taken when the time was over, as that is no failure", async () => {
+  it("continues after the accepted events when the sink times out partway, without failing", async () => {
     const { BatchRefusedError, SinkTimeoutError } = await import("./errors.ts");
     let slow = true;
     const scene = feedScene({
@@ -141,13 +141,13 @@ describe("one cycle of a feed", () => {
     expect(scene.batches).toEqual([[3]]);
   });
 
-  it("refuses a store that cannot number its events, by name [OBX-47][ERR-05]", () => {
+  it("rejects a store that cannot sequence events, and names it [OBX-47] [ERR-05]", () => {
     const blind = () => feedScene({ wrapStores: (stores) => ({ ...stores, source: undefined }) });
     expect(blind).toThrow(InvalidConfigError);
     expect(blind).toThrow(/feed 'test'.*store 'memory'/);
   });
 
-  it("reports what was gone before it could be handed on, and goes on [LIM-15][EXA-17]", async () => {
+  it("logs events that were deleted before delivery, and continues [LIM-15] [EXA-17]", async () => {
     const scene = feedScene();
     scene.publish(2);
     const scarce = feedScene({

@@ -10,33 +10,34 @@ import { createLeaseKeeper, requireLeases, unleased } from "./lease-keeper.ts";
 import type { SinkInUse } from "./sink-in-use.ts";
 import type { FeedCycleResult } from "./tally.ts";
 
-/** Drives one partition of a feed by hand: for the worker's loop, a cron job, and tests. */
+/** Runs one partition of a feed on demand: for the worker's loop, cron jobs and tests. */
 export interface FeedCycle {
   /**
-   * Lead, then hand on everything there is, batch by batch, and note each batch only after the sink has taken it. Stops before
-   * the next batch when the lease is lost. Asked for while it runs, it runs again afterwards; two never overlap.
+   * Acquire the lease and deliver all available events in batches, advancing the cursor only after the sink has
+   * accepted each batch. Stops before the next batch if the lease is lost. Concurrent calls are queued and never
+   * overlap.
    *
-   * @throws whatever the sink throws, after the failure was noted; the cursor stays where it was
+   * @throws the sink's error, after recording the failure; the cursor stays before the failed events
    * @throws {StoreUnavailableError} if the store cannot be reached
-   * @throws {ForeignCursorError | UnknownFeedError} if the feed is not what is registered
+   * @throws {ForeignCursorError | UnknownFeedError} if the feed does not match its registration
    */
   runOnce(): Promise<FeedCycleResult>;
   /** Renew the lease, if it is held and due, without delivering anything. */
   keepLease(): Promise<void>;
-  /** Let others lead. May be repeated. */
+  /** Release the lease. Idempotent. */
   release(): Promise<void>;
-  /** Begin no further batch: the cycle under way ends as completed. */
+  /** Start no further batch; the running cycle ends as `completed`. */
   stop(): void;
   state(): FeedCycleState;
 }
 
-/** What became of the latest cycles, for logs and metrics. */
+/** The outcome of recent cycles, for logs and metrics. */
 export interface FeedCycleState {
   readonly isLeading: boolean;
   readonly runsWithoutLease: boolean;
-  /** Why the latest cycle failed; undefined once one went through. */
+  /** The latest cycle's error; undefined after a successful cycle. */
   readonly lastError: unknown;
-  /** Why the latest event was left out. */
+  /** The error of the most recently skipped event. */
   readonly lastSkippedError: unknown;
 }
 

@@ -14,7 +14,7 @@ const expected = (title: string): unknown => golden.find((entry) => title in ent
 
 const SECOND_MS = 1_000;
 
-/** Somebody else leads from now on: the lease ran out unnoticed. */
+/** Give the lease to another worker, as if it had expired unnoticed. */
 function takeOver(scene: FeedScene): void {
   for (const row of scene.db.feedCursors.rows()) {
     const key = `${row.project}\0${row.feed}\0${row.partition}`;
@@ -31,7 +31,7 @@ async function threeCycles(options: FeedSceneOptions): Promise<FeedScene["traffi
 }
 
 describe("the lease of a feed", () => {
-  it("is asked for by each cycle while somebody else leads, and nothing is looked at [RLY-27][LEA-16]", async () => {
+  it("is requested by each standby cycle, which reads nothing [RLY-27] [LEA-16]", async () => {
     const leader = feedScene();
     leader.publish(3);
     await leader.cycle.runOnce();
@@ -49,7 +49,7 @@ describe("the lease of a feed", () => {
     expect(standby.traffic).toEqual({ acquires: 1, renewals: 0, reads: [] });
   });
 
-  it("is unavailable to a second dispatcher even from inside the first one's publish [LEA-16]", async () => {
+  it("is unavailable to a second worker while the first is delivering [LEA-16]", async () => {
     const outcomes: string[] = [];
     const first: FeedScene = feedScene({
       onBatch: async () => {
@@ -67,12 +67,12 @@ describe("the lease of a feed", () => {
     expect({ acquires, renewals, held: 1 }).toEqual(expected("3 cycles default"));
   });
 
-  it("is renewed by each cycle where the interval is 0 [LEA-16]", async () => {
+  it("is renewed by each cycle when the interval is 0 [LEA-16]", async () => {
     const { acquires, renewals } = await threeCycles({ renewMs: 0 });
     expect({ acquires, renewals }).toEqual(expected("3 cycles, renew interval 0"));
   });
 
-  it("is renewed before each further batch where the interval is 0 [LEA-16]", async () => {
+  it("is renewed before each further batch when the interval is 0 [LEA-16]", async () => {
     const scene = feedScene({ batchSize: 1, renewMs: 0 });
     scene.publish(3);
     await scene.cycle.runOnce();
@@ -81,7 +81,7 @@ describe("the lease of a feed", () => {
     );
   });
 
-  it("is renewed by time, whatever the number of batches [LEA-16][LEA-20]", async () => {
+  it("is renewed by elapsed time, regardless of the number of batches [LEA-16] [LEA-20]", async () => {
     const scene: FeedScene = feedScene({
       batchSize: 1,
       renewMs: 50,
@@ -94,7 +94,7 @@ describe("the lease of a feed", () => {
     );
   });
 
-  it("is renewed a third of its length after the last time that it was [LEA-16]", async () => {
+  it("is renewed a third of its duration after the last renewal [LEA-16]", async () => {
     const scene = feedScene();
     await scene.cycle.runOnce();
     const renewals: number[] = [];
@@ -108,7 +108,7 @@ describe("the lease of a feed", () => {
     );
   });
 
-  it("lost on the way stops before the next batch, which is left to whoever leads now [LEA-17][RLY-27][OPS-10]", async () => {
+  it("stops the cycle before the next batch when it is lost [LEA-17] [RLY-27] [OPS-10]", async () => {
     const scene: FeedScene = feedScene({
       batchSize: 1,
       renewMs: 0,
@@ -130,7 +130,7 @@ describe("the lease of a feed", () => {
     expect(scene.log).toMatchObject([{ level: "warn", message: expect.stringContaining("lost") }]);
   });
 
-  it("lost while the sink worked moves no cursor: the batch comes again from whoever leads now [LEA-17][LEA-19]", async () => {
+  it("fences the cursor when it is lost during a delivery, leaving the batch to the new leader [LEA-17] [LEA-19]", async () => {
     const scene: FeedScene = feedScene({ onBatch: () => takeOver(scene) });
     scene.publish(3);
 
@@ -142,7 +142,7 @@ describe("the lease of a feed", () => {
     expect(scene.db.feedCursors.rows()).toMatchObject([{ position: undefined, owner: "other" }]);
   });
 
-  it("refused between cycles is asked for exactly once more [LEA-17]", async () => {
+  it("is reacquired exactly once when a renewal fails between cycles [LEA-17]", async () => {
     let refused = false;
     const scene = feedScene({
       renewMs: 0,
@@ -168,7 +168,7 @@ describe("the lease of a feed", () => {
     expect(expected("renew refused between cycles")).toEqual({ acquires: 2, outcome: "Completed" });
   });
 
-  it("taken by somebody else between cycles makes this worker a standby [LEA-17]", async () => {
+  it("makes this worker a standby when another takes it between cycles [LEA-17]", async () => {
     const scene = feedScene({ renewMs: 0 });
     await scene.cycle.runOnce();
     takeOver(scene);
@@ -176,7 +176,7 @@ describe("the lease of a feed", () => {
     expect(scene.cycle.state().isLeading).toBe(false);
   });
 
-  it("is free for others at once when it is released, which may be repeated [LEA-18]", async () => {
+  it("is available immediately after a release, which is idempotent [LEA-18]", async () => {
     const scene = feedScene();
     await scene.cycle.runOnce();
     await scene.cycle.release();
@@ -186,7 +186,7 @@ describe("the lease of a feed", () => {
     expect((await next.cycle.runOnce()).outcome).toBe("completed");
   });
 
-  it("that could not be released is renewed rather than waited for", async () => {
+  it("is renewed instead of left to expire after a failed release", async () => {
     let down = true;
     const scene = feedScene({
       wrapStores: (stores) => ({
@@ -207,13 +207,13 @@ describe("the lease of a feed", () => {
     expect(scene.traffic).toMatchObject({ acquires: 1, renewals: 1 });
   });
 
-  it("is needed: a store without leases is refused by name, and what to set is said [LEA-15][ERR-05]", () => {
+  it("is required by default: a store without leases is rejected, naming the store and the setting [LEA-15] [ERR-05]", () => {
     const without = () => feedScene({ wrapStores: (stores) => ({ ...stores, leases: undefined }) });
     expect(without).toThrow(InvalidConfigError);
     expect(without).toThrow(/requireLease of feed 'test'.*store 'memory'.*false/);
   });
 
-  it("is done without where the feed says so [LEA-15]", async () => {
+  it("is not used with `requireLease: false` [LEA-15]", async () => {
     const scene = feedScene({
       requireLease: false,
       wrapStores: (stores) => ({ ...stores, leases: undefined }),

@@ -10,7 +10,7 @@ import { UnknownFeedError } from "./errors.ts";
 
 const LEASE_MS = 30_000;
 
-/** What every `FeedLeaseStore` owes a feed. */
+/** The guarantees of every `FeedLeaseStore`. */
 export function feedLeasesContract(options: FeedContractOptions): void {
   describe("a lease", () => {
     const bench = feedBench(options);
@@ -18,27 +18,27 @@ export function feedLeasesContract(options: FeedContractOptions): void {
     const acquire = (workerId: string, partition = all) =>
       partsOf(bench().under.storesOf(workerId)).leases.acquire(partition, LEASE_MS);
 
-    it("is one worker's at a time, however many ask at once", async () => {
+    it("goes to exactly one of many concurrent workers", async () => {
       const names = Array.from({ length: 12 }, (_name, index) => `w-${index}`);
       const fences = await Promise.all(names.map((name) => acquire(name)));
       expect(fences.filter((fence) => fence !== undefined)).toHaveLength(1);
     });
 
-    it("of one feed leaves the others on its topic alone [LEA-14]", async () => {
+    it("does not affect other feeds on the same topic [LEA-14]", async () => {
       await bench().under.register(feedProject({ name: "all" }, { name: "other" }));
       expect(await acquire("first")).toBeDefined();
       expect(await acquire("second")).toBeUndefined();
       expect(await acquire("second", partitionOf("other"))).toBeDefined();
     });
 
-    it("of one partition leaves the others of its feed alone", async () => {
+    it("does not affect other partitions of the same feed", async () => {
       await bench().under.register(feedProject({ name: "all", partitions: 2 }));
       const two = (partition: number) => partitionOf("all", { partition, partitions: 2 });
       expect(await acquire("first", two(0))).toBeDefined();
       expect(await acquire("second", two(1))).toBeDefined();
     });
 
-    it("runs out when it is not renewed, and passes on under another token [LEA-18]", async () => {
+    it("expires unless renewed, and passes to another worker with a new token [LEA-18]", async () => {
       const { under, leases } = bench();
       const first = await acquire("first");
       await under.passTime(LEASE_MS - 1_000);
@@ -51,7 +51,7 @@ export function feedLeasesContract(options: FeedContractOptions): void {
       expect(first && (await leases.renew(all, first, LEASE_MS))).toBe(false);
     });
 
-    it("lasts while it is renewed, and late if nobody asked meanwhile", async () => {
+    it("lasts while renewed, and can be renewed after expiry if no other worker took it", async () => {
       const { under, leases } = bench();
       const fence = await acquire("first");
       await under.passTime(LEASE_MS - 1_000);
@@ -63,7 +63,7 @@ export function feedLeasesContract(options: FeedContractOptions): void {
       expect(await acquire("second")).toBeUndefined();
     });
 
-    it("is free at once when it is released, which may be repeated and takes nothing from others [LEA-18]", async () => {
+    it("is available immediately after a release, and a repeated release does not affect the new leader [LEA-18]", async () => {
       const { leases } = bench();
       const first = await acquire("first");
       if (first === undefined) throw new Error("nobody led, and yet it was refused");
@@ -76,14 +76,14 @@ export function feedLeasesContract(options: FeedContractOptions): void {
       expect(await leases.renew(all, first, LEASE_MS)).toBe(false);
     });
 
-    it("tells of a leader that let it run out, and of the batches begun since, until the cursor moves", async () => {
+    it("reports an expired leader and the batches started since, until the cursor advances", async () => {
       const { under, leases, cursors } = bench();
       const lapse = () => under.passTime(LEASE_MS + 1);
       const first = await acquire("first");
       expect(first?.suspectTries).toBeUndefined();
       if (first !== undefined) await leases.release(all, first);
       const second = await acquire("second");
-      expect(second?.suspectTries).toBeUndefined(); // let go, as it should be
+      expect(second?.suspectTries).toBeUndefined(); // released cleanly
       await lapse();
       const third = await acquire("third");
       expect(third?.suspectTries).toBe(0);
@@ -97,12 +97,12 @@ export function feedLeasesContract(options: FeedContractOptions): void {
       await cursors.advance(all, { position: 1n, fence: fourth });
       await lapse();
       const fifth = await acquire("fifth");
-      expect(fifth?.suspectTries).toBe(0); // somewhere else
+      expect(fifth?.suspectTries).toBe(0); // the count restarts at the new position
       if (fifth !== undefined) await leases.release(all, fifth);
-      expect((await acquire("sixth"))?.suspectTries).toBe(0); // nothing was handed on meanwhile
+      expect((await acquire("sixth"))?.suspectTries).toBe(0); // still suspected, since nothing was delivered meanwhile
     });
 
-    it("forgets a suspicion when a failure is noted: whoever notes it lives", async () => {
+    it("resets the crash count when a failure is recorded, since the leader survived", async () => {
       const { under, cursors } = bench();
       await acquire("first");
       await under.passTime(LEASE_MS + 1);
@@ -115,12 +115,12 @@ export function feedLeasesContract(options: FeedContractOptions): void {
       expect((await acquire("third"))?.suspectTries).toBe(0);
     });
 
-    it("is not given to a worker that knows another number of partitions, nor of a feed nobody knows", async () => {
+    it("is denied for a different partition count, and throws for an unknown feed", async () => {
       expect(await acquire("old", partitionOf("all", { partitions: 2 }))).toBeUndefined();
       await expect(acquire("first", partitionOf("nobody"))).rejects.toThrow(UnknownFeedError);
     });
 
-    it("of several partitions is to be shared among the workers that are alive [LIM-18]", async () => {
+    it("has a fair share of partitions that depends on the number of live workers [LIM-18]", async () => {
       const { under, leases } = bench();
       await under.register(feedProject({ name: "all", partitions: 5 }));
       expect(await leases.fairShare("all")).toBe(5);

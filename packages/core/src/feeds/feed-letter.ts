@@ -9,7 +9,7 @@ import type { Clock } from "../kernel/clock.ts";
 import { parseTagged } from "../kernel/json-text.ts";
 import type { FeedRecord } from "../projects/feed.ts";
 
-/** What letters of a feed are made with. */
+/** The dependencies for building a feed's dead letters. */
 export interface FeedLetterContext {
   readonly project: string;
   readonly feed: string;
@@ -20,7 +20,7 @@ export interface FeedLetterContext {
 
 const maskedErrors = new WeakMap<object, ErrorRecord>();
 
-/** An error as cursors and dead letters show it, without the secrets of the refused events. */
+/** An error as cursors and dead letters show it, without the secrets of the rejected events. */
 export function feedErrorRecord(
   context: FeedLetterContext,
   error: unknown,
@@ -38,12 +38,15 @@ export function feedErrorRecord(
   return masked;
 }
 
-/** For logs: the masked form of a sink's error, which may quote the events that it refused. Other errors are returned as they are. */
+/**
+ * For logs: the masked form of a sink's error, which may quote the events that it rejected. Other errors are returned
+ * unchanged.
+ */
 export function loggableError(error: unknown): unknown {
   return (error instanceof Object && maskedErrors.get(error)) || error;
 }
 
-/** The dead letter of an event that a feed leaves out: redacted for people, the original sealed. */
+/** The dead letter of an event that a feed skips: a masked record and the sealed original. */
 export function buildFeedLetter(
   context: FeedLetterContext,
   record: FeedRecord,
@@ -71,7 +74,7 @@ export function buildFeedLetter(
   );
 }
 
-/** The column is JSON; whether it is an envelope too is another matter. */
+/** The column holds valid JSON, but not necessarily a valid envelope. */
 function decodedOf(text: string): Envelope | undefined {
   try {
     return readEnvelope(text);

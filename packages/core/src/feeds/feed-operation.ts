@@ -4,11 +4,11 @@ import { FeedOperationRefusedError } from "./errors.ts";
 
 const REASON_CHARACTERS_MAX = 1_000;
 
-/** What an operator does to a feed, and why. */
+/** The target, actor and reason of an operator's change to a feed. */
 export interface FeedOperation {
   readonly project: string;
   readonly feed: string;
-  /** Kept in the audit. */
+  /** Recorded in the audit log. */
   readonly reason: string;
   readonly actor: string;
 }
@@ -32,7 +32,6 @@ export function requireReason({ feed, reason }: FeedOperation, what: "move" | "f
   );
 }
 
-/** What the audit keeps of an operation. */
 export function feedAudit(
   { project, feed, actor }: FeedOperation,
   reason: string,

@@ -19,7 +19,6 @@ export interface RunningPartition {
   readonly worker: FeedWorker;
 }
 
-/** What partitions are made of. */
 export interface PartitionParts {
   readonly project: Project;
   readonly stores: FeedStores;
@@ -31,7 +30,10 @@ export interface PartitionParts {
   readonly nowMs: () => number;
 }
 
-/** Every partition of every feed of a project; those of one feed know of each other, so as to lead no more than their share. */
+/**
+ * Create every partition of a project's feeds. The partitions of one feed can see each other, so that a worker leads no
+ * more than its fair share.
+ */
 export function createPartitions(parts: PartitionParts): readonly RunningPartition[] {
   return (parts.project.feeds ?? []).flatMap((feed, index) => {
     const settings = feedSettingsOf(feed, `feeds[${index}]`);
@@ -63,13 +65,13 @@ function createPartition(
     ...both,
     cycle,
     timers,
-    mayLead: () => isItsTurn(stores, name, siblings),
+    mayLead: () => isWithinFairShare(stores, name, siblings),
   });
   return { feed, partition, cycle, sink, worker };
 }
 
-/** A feed of one partition goes to whoever comes first. */
-async function isItsTurn(
+/** A feed with one partition goes to the first worker that asks. */
+async function isWithinFairShare(
   { leases }: FeedStores,
   { feed, partition, partitions }: FeedPartition,
   siblings: readonly RunningPartition[],

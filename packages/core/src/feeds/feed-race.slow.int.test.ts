@@ -16,7 +16,7 @@ const RACE = { producers: 6, transactionsEach: 60, subjects: 20 };
 const BATCH = 10;
 const STOP_MS = 5_000;
 const TIMINGS = { batchSize: BATCH, pollMs: 20, retryMinMs: 10, retryMaxMs: 50 };
-/** Short, so that a test does not wait long for a leader that is gone. */
+/** Short, so that tests do not wait long for a dead leader's lease to expire. */
 const SHORT_LEASE = { leaseMs: 600 };
 
 let database: TestDatabase;
@@ -34,14 +34,14 @@ beforeEach(async () => {
              sagascope.feed_position, sagascope.event`);
 });
 
-/** What came out at the far side, in the order it came. */
-interface FarSide {
+/** Records the events that the sink receives, in order. */
+interface Destination {
   readonly seen: { readonly id: string; readonly subject: string; readonly n: number }[];
   take(batch: readonly FeedRecord[]): void;
 }
 
-function farSide(): FarSide {
-  const seen: FarSide["seen"] = [];
+function createDestination(): Destination {
+  const seen: Destination["seen"] = [];
   return {
     seen,
     take: (batch) => {
@@ -79,13 +79,17 @@ async function startRunner(fields: Partial<FeedDefinition>): Promise<void> {
   await runner.start();
 }
 
-/** A worker that dies in the middle of its second batch: taken, not noted, and nothing is heard of it again. */
-async function startMortal(name: string, far: FarSide, onDeath: () => void): Promise<void> {
+/** A worker that crashes during its second batch, after the sink has accepted it and before the cursor advances. */
+async function startCrashingWorker(
+  name: string,
+  destination: Destination,
+  onDeath: () => void,
+): Promise<void> {
   let batches = 0;
   let isDead = false;
   const sink = async (batch: readonly FeedRecord[]) => {
     batches += 1;
-    far.take(batch);
+    destination.take(batch);
     if (batches < 2) return;
     isDead = true;
     onDeath();
@@ -97,7 +101,7 @@ async function startMortal(name: string, far: FarSide, onDeath: () => void): Pro
   await (await makeRunner(name, { ...SHORT_LEASE, sink }, timers)).start();
 }
 
-/** How often somebody became the leader. */
+/** How many times a lease was acquired. */
 async function leaderships(): Promise<number> {
   const { rows } = await pool.query("SELECT sum(token)::int AS sum FROM sagascope.feed_cursor");
   return rows[0].sum;
@@ -107,7 +111,7 @@ async function stopAll(): Promise<void> {
   await Promise.all(runners.splice(0).map((runner) => runner.stop(STOP_MS)));
 }
 
-/** Wait until every event was numbered and handed on, or left out. */
+/** Wait until every event has been sequenced and then delivered or skipped. */
 async function untilDone(): Promise<void> {
   await eventually("the feed to be at the end", async () => {
     const { rows } = await pool.query(`
@@ -118,67 +122,67 @@ async function untilDone(): Promise<void> {
   });
 }
 
-describe("a feed of several workers", () => {
-  it("hands everything on once and in order while producers are slow and roll back [ORD-13][OPS-11]", async () => {
-    const far = farSide();
-    const sink = async (batch: readonly FeedRecord[]) => far.take(batch);
+describe("a feed with several workers", () => {
+  it("delivers every event once and in order while producers are slow or roll back [ORD-13] [OPS-11]", async () => {
+    const destination = createDestination();
+    const sink = async (batch: readonly FeedRecord[]) => destination.take(batch);
     for (let workers = 0; workers < 3; workers += 1) await startRunner({ sink });
     const { committed } = await raceProducers({ ...RACE, pool, topic: "events" });
     await untilDone();
     await stopAll();
 
-    expect(far.seen).toHaveLength(committed);
-    expect(await judgeRace(pool, "events", far.seen)).toEqual({
+    expect(destination.seen).toHaveLength(committed);
+    expect(await judgeRace(pool, "events", destination.seen)).toEqual({
       lost: 0,
       doubled: 0,
       outOfOrder: 0,
     });
   });
 
-  it("hands everything on in order from several partitions at once [LIM-18]", async () => {
-    const far = farSide();
-    const sink = async (batch: readonly FeedRecord[]) => far.take(batch);
+  it("delivers every event in order from several concurrent partitions [LIM-18]", async () => {
+    const destination = createDestination();
+    const sink = async (batch: readonly FeedRecord[]) => destination.take(batch);
     for (let workers = 0; workers < 3; workers += 1) await startRunner({ sink, partitions: 4 });
     const { committed } = await raceProducers({ ...RACE, pool, topic: "events" });
     await untilDone();
     await stopAll();
 
-    expect(far.seen).toHaveLength(committed);
-    expect(await judgeRace(pool, "events", far.seen)).toEqual({
+    expect(destination.seen).toHaveLength(committed);
+    expect(await judgeRace(pool, "events", destination.seen)).toEqual({
       lost: 0,
       doubled: 0,
       outOfOrder: 0,
     });
   });
 
-  it("loses nothing and keeps order when leaders die with a batch taken and not noted, which alone comes twice [RLY-25][LEA-18][LEA-19]", async () => {
-    const far = farSide();
-    const mortals = 3;
+  it("loses nothing and keeps order when leaders crash before advancing the cursor, duplicating only those batches [RLY-25] [LEA-18] [LEA-19]", async () => {
+    const destination = createDestination();
+    const crashingWorkers = 3;
     let deaths = 0;
-    for (let workers = 0; workers < mortals; workers += 1) {
-      await startMortal(`mortal-${workers}`, far, () => {
+    for (let workers = 0; workers < crashingWorkers; workers += 1) {
+      await startCrashingWorker(`mortal-${workers}`, destination, () => {
         deaths += 1;
       });
     }
     const { committed } = await raceProducers({ ...RACE, pool, topic: "events" });
-    await eventually("all mortals to die", async () => deaths === mortals);
-    await startRunner({ ...SHORT_LEASE, sink: async (batch) => far.take(batch) });
+    await eventually("all mortals to die", async () => deaths === crashingWorkers);
+    await startRunner({ ...SHORT_LEASE, sink: async (batch) => destination.take(batch) });
     await untilDone();
     await stopAll();
 
-    const verdict = await judgeRace(pool, "events", far.seen);
+    const verdict = await judgeRace(pool, "events", destination.seen);
     expect(verdict).toMatchObject({ lost: 0, outOfOrder: 0 });
     expect(verdict.doubled).toBeGreaterThan(0);
     expect(verdict.doubled).toBeLessThanOrEqual((await leaderships()) * BATCH);
-    expect(far.seen).toHaveLength(committed + verdict.doubled);
+    expect(destination.seen).toHaveLength(committed + verdict.doubled);
   });
 
-  it("takes nothing back when a leader wakes up that was replaced while its sink slept [LEA-17]", async () => {
-    const far = farSide();
+  it("does not rewind the cursor when a replaced leader wakes up from a stalled sink call [LEA-17]", async () => {
+    const destination = createDestination();
     let wake: (() => void) | undefined;
     let slept = false;
     const sleepy = async (batch: readonly FeedRecord[]) => {
-      far.take(batch);
+      destination.take(batch);
       if (slept) return;
       slept = true;
       await new Promise<void>((resolve) => {
@@ -187,7 +191,7 @@ describe("a feed of several workers", () => {
     };
     await raceProducers({ ...RACE, pool, topic: "events", transactionsEach: 10 });
     const fields = { ...SHORT_LEASE, sink: sleepy };
-    // A process whose timers do not run, as one that is stopped: it notices neither time-out nor lease.
+    // Simulates a suspended process: its timers never fire, so it notices neither the timeout nor the expired lease.
     const first = await makeRunner("sleeper", fields, { after: () => () => undefined });
     const asleep = first.runOnce();
     await eventually("the first leader to fall asleep", async () => slept);
@@ -203,7 +207,7 @@ describe("a feed of several workers", () => {
     expect(await asleep).toMatchObject([{ kind: "ran", result: { outcome: "lease_lost" } }]);
     const { rows: after } = await pool.query("SELECT position FROM sagascope.feed_cursor");
     expect(after).toEqual(before);
-    const verdict = await judgeRace(pool, "events", far.seen);
+    const verdict = await judgeRace(pool, "events", destination.seen);
     expect(verdict).toMatchObject({ lost: 0, outOfOrder: 0 });
     expect(verdict.doubled).toBeGreaterThanOrEqual(BATCH);
     expect(verdict.doubled).toBeLessThanOrEqual((await leaderships()) * BATCH);

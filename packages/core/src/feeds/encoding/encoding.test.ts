@@ -26,7 +26,7 @@ const golden = readGolden<{
   readonly message_json: { readonly format: string };
 }>("statesman_vectors");
 
-const FAR = "638000000000000001"; // beyond 2^53: a double would end in 000
+const HUGE_POSITION = "638000000000000001"; // beyond 2^53: a double would round it to end in 000
 
 const record = (envelope: Envelope, fields: Partial<FeedRecord> = {}): FeedRecord => ({
   position: "7",
@@ -65,13 +65,13 @@ const change: StateChange = {
 };
 
 describe("a state change's message", () => {
-  it("is known by store, address and revision, as in the golden file [ENV-43][ENV-44]", () => {
+  it("is identified by store, address and revision, as in the golden file [ENV-43] [ENV-44]", () => {
     expect(canonicalAddress(change.address)).toBe(golden.message_id.canonical);
     expect(stateChangeId(change)).toBe(golden.message_id.messageId);
     expect(change.revision).toBe(golden.message_id.revision);
   });
 
-  it("names its format, whatever the version of the record [ENV-42]", () => {
+  it("names its format, regardless of the schema version [ENV-42]", () => {
     expect(STATE_CHANGE_FORMAT).toBe(golden.message_json.format);
     for (const schemaVersion of [1, 9]) {
       const message = JSON.parse(stateChangeJson({ ...change, schemaVersion }));
@@ -79,7 +79,7 @@ describe("a state change's message", () => {
     }
   });
 
-  it("is camelCase JSON with enums by name, and leaves out what is absent [ENV-43][ENV-46]", () => {
+  it("is camelCase JSON with enums by name, and omits absent fields [ENV-43] [ENV-46]", () => {
     expect(JSON.parse(stateChangeJson(change))).toEqual({
       format: "statesman.state-change/v1",
       messageId: "primary/app::orders/basket::default#1",
@@ -100,7 +100,7 @@ describe("a state change's message", () => {
     });
   });
 
-  it("is the same bytes as before for consumers that know no optional field [ENV-46]", () => {
+  it("keeps its other fields unchanged when optional fields are added [ENV-46]", () => {
     const full: StateChange = {
       ...change,
       fingerprint: "f",
@@ -126,17 +126,17 @@ describe("a state change's message", () => {
   });
 
   it("writes the position as a number with every digit [ENV-47]", () => {
-    const json = stateChangeJson({ ...change, globalPosition: BigInt(FAR) });
-    expect(json).toContain(`"globalPosition":${FAR},`);
-    expect(Number(FAR).toString()).not.toBe(FAR);
+    const json = stateChangeJson({ ...change, globalPosition: BigInt(HUGE_POSITION) });
+    expect(json).toContain(`"globalPosition":${HUGE_POSITION},`);
+    expect(Number(HUGE_POSITION).toString()).not.toBe(HUGE_POSITION);
   });
 
-  it("says nothing of how long a value may be kept in a cache [ENV-48]", () => {
+  it("omits cache lifetimes [ENV-48]", () => {
     const loaded = { ...change, freshUntil: "2027", serveUntil: "2028" };
     expect(stateChangeJson(loaded)).toBe(stateChangeJson(change));
   });
 
-  it("carries any bytes as they are, base64 in JSON and raw in fields [ENV-46]", () => {
+  it("carries arbitrary bytes, as base64 in JSON and raw in fields [ENV-46]", () => {
     fc.assert(
       fc.property(fc.uint8Array(), (payload) => {
         const withBytes = { ...change, payload, contentType: "application/octet-stream" };
@@ -190,7 +190,7 @@ describe("events as state changes", () => {
     });
   });
 
-  it("keep their message id wherever their position is another one [ENV-44][RPL-10]", () => {
+  it("keep their message id when their position changes [ENV-44] [RPL-10]", () => {
     const ids = ["1", "99"].map(
       (position) => encoding.encode(record(placed(), { position })).messageId,
     );
@@ -198,7 +198,7 @@ describe("events as state changes", () => {
     expect(ids[1]).toBe(ids[0]);
   });
 
-  it("of one step are told apart, although their revision is one", () => {
+  it("of one step get distinct ids despite sharing a revision", () => {
     const ids = ["a", "b"].map(
       (id) =>
         encoding.encode(record(placed({ id, machineid: "order" }), { revision: 2 })).messageId,
@@ -231,13 +231,13 @@ describe("events as state changes", () => {
     }
   });
 
-  it("refuse blank settings [CFG-11]", () => {
+  it("reject blank settings [CFG-11]", () => {
     for (const setting of ["store", "root", "payloadContentType"]) {
       expect(() => stateChangeEncoding({ [setting]: " " })).toThrow(InvalidConfigError);
     }
   });
 
-  it("are encoded up to the first that is no envelope", () => {
+  it("are encoded up to the first corrupt envelope", () => {
     const batch = [record(placed()), record(placed(), { envelope: "{}" }), record(placed())];
     const { encoded, failure } = encodeFront(encoding, batch);
     expect(encoded).toHaveLength(1);
@@ -246,7 +246,7 @@ describe("events as state changes", () => {
 });
 
 describe("events as CloudEvents", () => {
-  it("are handed on byte for byte, known by source and id", () => {
+  it("are delivered byte for byte, identified by source and id", () => {
     const sent = record(placed(), { envelope: '{"specversion":"1.0", "id":"e-1"  }' });
     const { messageId, contentType, body } = cloudEventEncoding.encode(sent);
     expect({ messageId, contentType, body }).toEqual({

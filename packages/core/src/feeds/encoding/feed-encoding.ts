@@ -1,34 +1,37 @@
 import type { FeedRecord } from "../../projects/feed.ts";
 
-/** An event in the form that a far side reads. */
+/** An event encoded for a sink. */
 export interface EncodedRecord {
-  /** What consumers tell events apart by. Follows from the event alone: the same after an export, a restore or a replay. */
+  /**
+   * The id that consumers deduplicate by. It depends only on the event, so it is stable across exports, restores and
+   * replays.
+   */
   readonly messageId: string;
   readonly contentType: string;
   /** JSON text. */
   readonly body: string;
-  /** The same, flat, for far sides that keep fields. */
+  /** The same content as flat fields, for sinks such as Redis Streams. */
   readonly fields: readonly EncodedField[];
 }
 
 /** One field: its name, and text or bytes. */
 export type EncodedField = readonly [name: string, value: string | Uint8Array];
 
-/** How events are written for a far side. */
+/** How events are encoded for a sink. */
 export interface FeedEncoding {
   /** Content type of several bodies in one JSON array. */
   readonly batchContentType: string;
-  /** @throws {EnvelopeCorruptError} if what is stored cannot be written in this form */
+  /** @throws {EnvelopeCorruptError} if the stored event cannot be encoded in this format */
   encode(record: FeedRecord): EncodedRecord;
 }
 
-/** The front of a batch that could be encoded, and why the next event could not. */
+/** The leading events of a batch that were encoded, and the error of the next one. */
 export interface EncodedFront {
   readonly encoded: readonly EncodedRecord[];
   readonly failure: { readonly error: unknown } | undefined;
 }
 
-/** Encode up to the first event that cannot be: one bad event does not hold up those before it. */
+/** Encode up to the first event that fails, so that a bad event does not block those before it. */
 export function encodeFront(encoding: FeedEncoding, batch: readonly FeedRecord[]): EncodedFront {
   const encoded: EncodedRecord[] = [];
   for (const record of batch) {

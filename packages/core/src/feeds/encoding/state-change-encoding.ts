@@ -14,7 +14,7 @@ import {
 const CONTENT_TYPE = "application/json";
 const FIRST_REVISION = 1;
 const FIRST_SCHEMA_VERSION = 1;
-/** Envelope extensions that say of themselves what a message says of its payload. */
+/** Envelope extensions that supply the message's fingerprint and serializer id. */
 const FINGERPRINT_EXTENSION = "fingerprint";
 const SERIALIZER_EXTENSION = "serializerid";
 
@@ -23,16 +23,16 @@ export interface StateChangeOptions {
   readonly store?: string;
   /** First part of every address; default `sagascope`. */
   readonly root?: string;
-  /** Of envelopes that carry no `fingerprint` extension. */
+  /** Used for envelopes without a `fingerprint` extension. */
   readonly fingerprint?: string;
-  /** Of payloads whose envelope names none; default `application/json`. */
+  /** Used for envelopes without a content type; default `application/json`. */
   readonly payloadContentType?: string;
 }
 
 /**
- * The messages of Statesman outboxes, `statesman.state-change/v1`, for services that read those. An event becomes the change of
- * `<machine>/<subject>` (`<source>/<subject>` where no machine published it); its own id is the address's partition, since one
- * step may publish several events at one revision.
+ * Encodes events as `statesman.state-change/v1`, for consumers of Statesman outboxes. An event becomes a change of
+ * `<machine>/<subject>`, or of `<source>/<subject>` if no machine published it. The event id is the address's
+ * partition, since one step may publish several events at one revision.
  *
  * @throws {InvalidConfigError} if a setting is blank
  */
@@ -54,12 +54,12 @@ export function stateChangeEncoding(options: StateChangeOptions = {}): FeedEncod
   };
 }
 
-/** @throws {EnvelopeCorruptError} if what is stored is no envelope */
+/** @throws {EnvelopeCorruptError} if the stored event is not a valid envelope */
 export function stateChangeOf(record: FeedRecord, options: StateChangeOptions): StateChange {
   const envelope = readEnvelope(record.envelope);
   const { machineid, subject = "", correlationid, causationid } = envelope;
   const payload = payloadOf(envelope, record, options);
-  const fingerprint = textOf(envelope, FINGERPRINT_EXTENSION) ?? options.fingerprint;
+  const fingerprint = extensionText(envelope, FINGERPRINT_EXTENSION) ?? options.fingerprint;
   return {
     store: options.store ?? record.topic,
     address: {
@@ -93,7 +93,7 @@ function payloadOf(
   if (envelope.data === undefined) return {};
   const named = (JSON.parse(record.envelope) as { readonly datacontenttype?: unknown })
     .datacontenttype;
-  const serializerId = textOf(envelope, SERIALIZER_EXTENSION);
+  const serializerId = extensionText(envelope, SERIALIZER_EXTENSION);
   return {
     payload: dataToBytes(envelope),
     contentType:
@@ -102,12 +102,12 @@ function payloadOf(
   };
 }
 
-function textOf(envelope: Envelope, extension: string): string | undefined {
+function extensionText(envelope: Envelope, extension: string): string | undefined {
   const value = envelope.extensions[extension];
   return value === undefined ? undefined : String(value);
 }
 
-/** `3` of `3.1.0`; a version that does not begin with a number, or none, is the first. */
+/** The major version: `3` for `3.1.0`. A missing or non-numeric version counts as 1. */
 function majorOf(version: string | undefined): number {
   const [, major] = /^(\d{1,9})/.exec(version ?? "") ?? [];
   return major === undefined ? FIRST_SCHEMA_VERSION : Number(major);

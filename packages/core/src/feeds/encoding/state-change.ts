@@ -1,20 +1,20 @@
-/** Names the wire format; moves on its own, whatever the version of the records. */
+/** The wire format's name. It is versioned independently of the records' schema version. */
 export const STATE_CHANGE_FORMAT = "statesman.state-change/v1";
 
-/** Where a piece of state lives. */
+/** The address of a piece of state. */
 export interface StateAddress {
   readonly root: string;
   readonly path: string;
   readonly partition: string;
 }
 
-/** One change of a piece of state, as services of that kind tell each other. */
+/** A state change message in Statesman's format. */
 export interface StateChange {
   readonly store: string;
   readonly address: StateAddress;
   /** Counts the changes of one address. */
   readonly revision: number;
-  /** Place in one store's feed: a transport key that means nothing in another store. */
+  /** The position in one store's feed; meaningless in another store. */
   readonly globalPosition: bigint;
   readonly occurredAt: Date;
   readonly operation: string;
@@ -23,11 +23,11 @@ export interface StateChange {
   readonly schemaVersion: number;
   readonly source: string;
   readonly fingerprint?: string;
-  /** Of the payload: absent exactly when there is none. */
+  /** The payload's content type; absent exactly when there is no payload. */
   readonly contentType?: string;
-  /** Of the payload; never guessed. */
+  /** The payload's serializer; never inferred. */
   readonly serializerId?: string;
-  /** Opaque: handed on, never read. */
+  /** Opaque: forwarded, never parsed. */
   readonly payload?: Uint8Array;
   readonly correlationId?: string;
   readonly causationId?: string;
@@ -40,7 +40,7 @@ export function canonicalAddress({ root, path, partition }: StateAddress): strin
   return `${root}::${path}::${partition}`;
 }
 
-/** What consumers key on: the same after an export, a restore or a replay, where positions are others. */
+/** The id that consumers deduplicate by. Unlike positions, it is stable across exports, restores and replays. */
 export function stateChangeId({
   store,
   address,
@@ -52,9 +52,9 @@ export function stateChangeId({
 type Member = readonly [name: string, json: string | undefined];
 
 /**
- * The message as JSON: camelCase, enums by name, what is absent left out, so that a field that comes with a later version
- * leaves older messages as they were. `globalPosition` is a JSON number with all its digits; a reader whose numbers are
- * doubles keys on `messageId`. How long a value may be served from a cache is left out on purpose: it is no property of a change.
+ * The message as JSON: camelCase, with enums by name. Absent fields are omitted, so adding an optional field does not
+ * change older messages. `globalPosition` is a JSON number with all its digits; readers that parse numbers as doubles
+ * should key on `messageId`. Cache lifetimes are omitted on purpose, since they are not part of a change.
  */
 export function stateChangeJson(change: StateChange): string {
   const members = membersOf(change).flatMap(([name, json]) =>
