@@ -13,8 +13,8 @@ import { createFeedRunner, type FeedHints } from "./feed-runner.ts";
 const POLL_MS = 1_000;
 const STOP_MS = 10_000;
 
-/** Workers of one project in one memory. */
-function house(project: ReturnType<typeof feedProject>) {
+/** A project's workers, sharing one in-memory database. */
+function setup(project: ReturnType<typeof feedProject>) {
   const clock = manualClock();
   const db = createMemoryDatabase({ clock });
   registerProject(db, project);
@@ -53,16 +53,16 @@ function house(project: ReturnType<typeof feedProject>) {
   };
 }
 
-/** Let everything run that does not wait for time. */
+/** Flush pending microtasks. */
 async function settle(): Promise<void> {
   for (let turns = 0; turns < 500; turns += 1) await Promise.resolve();
 }
 
 describe("the feeds of a project", () => {
-  it("run a cycle each when they are asked to, and lead no longer than that [RLY-32]", async () => {
+  it("run one cycle each on `runOnce`, and release their leases afterwards [RLY-32]", async () => {
     const taken: string[] = [];
     const sink = async (batch: readonly FeedRecord[]) => void taken.push(...batch.map((r) => r.id));
-    const { publish, worker, leaders } = house(
+    const { publish, worker, leaders } = setup(
       feedProject({ name: "good", sink }, { name: "idle" }),
     );
     publish(numbered("a", 1));
@@ -76,11 +76,11 @@ describe("the feeds of a project", () => {
     expect(leaders()).toEqual([undefined, undefined]);
   });
 
-  it("do not stand in each other's way when one fails", async () => {
+  it("keep running when one of them fails", async () => {
     const bad = async () => {
       throw new Error("refused");
     };
-    const { publish, worker } = house(feedProject({ name: "bad", sink: bad }, { name: "good" }));
+    const { publish, worker } = setup(feedProject({ name: "bad", sink: bad }, { name: "good" }));
     publish(numbered("a", 1));
     expect(await (await worker("first")).runOnce()).toMatchObject([
       { feed: "bad", kind: "failed", error: { message: "refused" } },
@@ -88,8 +88,8 @@ describe("the feeds of a project", () => {
     ]);
   });
 
-  it("share a feed's partitions among workers as they come and go [LIM-18]", async () => {
-    const scene = house(feedProject({ name: "split", partitions: 4, pollMs: POLL_MS }));
+  it("rebalance a feed's partitions as workers join and leave [LIM-18]", async () => {
+    const scene = setup(feedProject({ name: "split", partitions: 4, pollMs: POLL_MS }));
     const poll = async () => {
       scene.clock.advance(POLL_MS);
       await settle();
@@ -115,15 +115,15 @@ describe("the feeds of a project", () => {
     await second.stop(STOP_MS);
   });
 
-  it("are told of what is published by whoever listens, until they stop [RLY-28][RLY-30]", async () => {
-    let tell: ((topic?: string) => void) | undefined;
-    const scene = house(feedProject({ name: "all", pollMs: 20_000, retryMaxMs: 5_000 }));
+  it("wake on publish notifications, and stop listening when stopped [RLY-28] [RLY-30]", async () => {
+    let notify: ((topic?: string) => void) | undefined;
+    const scene = setup(feedProject({ name: "all", pollMs: 20_000, retryMaxMs: 5_000 }));
     const runner = await scene.worker("first", {
       listen: async (onHint) => {
-        tell = onHint;
+        notify = onHint;
         return {
           close: async () => {
-            tell = undefined;
+            notify = undefined;
           },
         };
       },
@@ -131,27 +131,27 @@ describe("the feeds of a project", () => {
     await runner.start();
     await settle();
     scene.publish(numbered("a", 1));
-    tell?.("other");
+    notify?.("other");
     await settle();
     expect(scene.db.feedCursors.rows()).toMatchObject([{ position: undefined }]);
-    tell?.("events");
+    notify?.("events");
     await settle();
     expect(scene.db.feedCursors.rows()).toMatchObject([{ position: 1n }]);
 
     await runner.stop(STOP_MS);
-    expect(tell).toBeUndefined();
+    expect(notify).toBeUndefined();
   });
 
-  it("poll where nothing can be listened to, without asking more often: a hint may be lost, an event is not [RLY-30][OPS-10][EXA-16]", async () => {
-    const scene = house(feedProject({ name: "all", pollMs: POLL_MS }));
-    let asked = 0;
-    const deaf = await scene.worker("first", {
+  it("fall back to polling when listening fails, without retrying to listen [RLY-30] [OPS-10] [EXA-16]", async () => {
+    const scene = setup(feedProject({ name: "all", pollMs: POLL_MS }));
+    let listenCalls = 0;
+    const pollingRunner = await scene.worker("first", {
       listen: async () => {
-        asked += 1;
+        listenCalls += 1;
         throw new Error("no connection");
       },
     });
-    await deaf.start();
+    await pollingRunner.start();
     await settle();
     scene.publish(numbered("a", 1));
     await settle();
@@ -159,15 +159,15 @@ describe("the feeds of a project", () => {
     scene.clock.advance(POLL_MS);
     await settle();
     expect(scene.db.feedCursors.rows()).toMatchObject([{ position: 1n }]);
-    expect(asked).toBe(1);
+    expect(listenCalls).toBe(1);
     expect(scene.lines).toEqual([
       "feeds cannot listen for new-event notifications; falling back to polling",
     ]);
-    await deaf.stop(STOP_MS);
+    await pollingRunner.stop(STOP_MS);
   });
 
-  it("say once that they poll, and once that they run without a lease [OPS-10][LEA-15]", async () => {
-    const scene = house(feedProject({ name: "all", requireLease: false }));
+  it("log once that they poll, and once that they run without a lease [OPS-10] [LEA-15]", async () => {
+    const scene = setup(feedProject({ name: "all", requireLease: false }));
     const runner = await scene.worker("first");
     await runner.start();
     await settle();

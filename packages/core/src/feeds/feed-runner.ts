@@ -9,22 +9,22 @@ import { createPartitions, type RunningPartition } from "./feed-partitions.ts";
 import type { FeedStores } from "./feed-stores.ts";
 import type { FeedCycleResult } from "./tally.ts";
 
-/** Tells that something was published. Hints get lost, and need not be true: polling stays behind them. */
+/** Notifications of new events. They may be lost or spurious; polling is the fallback. */
 export interface FeedHints {
-  /** @param onHint - told the topic, where that is known */
+  /** @param onHint - receives the topic, if it is known */
   listen(onHint: (topic?: string) => void): Promise<{ close(): Promise<void> }>;
 }
 
 /** All feeds of a project, in one process. */
 export interface FeedRunner {
-  /** Run until stopped. Where nothing can be listened to, polling has to do. */
+  /** Run until stopped. Falls back to polling if notifications are unavailable. */
   start(): Promise<void>;
   /**
-   * One cycle of each partition, one after the other: for cron jobs and tests, instead of {@link start}. Lets others lead
-   * afterwards. A partition whose cycle fails is told with its error; the others run all the same.
+   * Run one cycle of each partition in turn, then release the leases. For cron jobs and tests, instead of {@link
+   * start}. A failed cycle is returned with its error and does not stop the others.
    */
   runOnce(): Promise<readonly FeedRun[]>;
-  /** End after the batches under way, or when the deadline is over. May be repeated. */
+  /** Stop after the batches in flight, or at the deadline. Idempotent. */
   stop(deadlineMs: number): Promise<void>;
 }
 
@@ -100,7 +100,7 @@ export function createFeedRunner(options: FeedRunnerOptions): FeedRunner {
     stop: async (deadlineMs) => {
       await listening?.close();
       await Promise.all(all.map(({ worker }) => worker.stop(deadlineMs)));
-      await Promise.all(all.map(({ sink }) => sink.close())); // of those that never started
+      await Promise.all(all.map(({ sink }) => sink.close())); // covers workers that never started
     },
   };
 }

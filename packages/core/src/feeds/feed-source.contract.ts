@@ -8,12 +8,12 @@ import {
 } from "../testing/fixtures/feed-contract-stores.ts";
 import { UnknownTopicError } from "./errors.ts";
 
-/** What every `FeedSource` owes a feed. */
+/** The guarantees of every `FeedSource`. */
 export function feedSourceContract(options: FeedContractOptions): void {
   describe("a source", () => {
     const bench = feedBench(options);
 
-    it("numbers a topic from 1 on without gaps, in the order of publishing [ORD-13]", async () => {
+    it("numbers a topic from 1 without gaps, in publish order [ORD-13]", async () => {
       const { under, source, readAll } = bench();
       await under.publish("events", numbered("a", 1), numbered("b", 1));
       await under.publish("other", numbered("a", 2));
@@ -29,7 +29,7 @@ export function feedSourceContract(options: FeedContractOptions): void {
       ]);
     });
 
-    it("finds one event by its envelope's id and source, with its number, as a page has it", async () => {
+    it("finds an event by id and source, and returns the same record as a page", async () => {
       const { under, source, readAll } = bench();
       const own = numbered("b", 1);
       const foreign = numbered("b", 1, { source: "/another" });
@@ -47,7 +47,7 @@ export function feedSourceContract(options: FeedContractOptions): void {
       expect(await find("never")).toBeUndefined();
     });
 
-    it("keeps its numbers, and its lineage, while the topic grows", async () => {
+    it("keeps its positions and lineage as the topic grows", async () => {
       const { under, source, readAll } = bench();
       await under.publish("events", numbered("a", 1));
       const first = await source.advance("events");
@@ -60,7 +60,7 @@ export function feedSourceContract(options: FeedContractOptions): void {
       ]);
     });
 
-    it("numbers what was published before the first feed was there", async () => {
+    it("numbers events published before the topic's first feed was registered", async () => {
       const { under, source, readAll } = bench();
       await under.publish("other", numbered("a", 1), numbered("b", 1));
       await under.register(feedProject({ name: "all" }, { name: "later", topic: "other" }));
@@ -73,7 +73,7 @@ export function feedSourceContract(options: FeedContractOptions): void {
       expect(read.map(({ id }) => id)).toEqual(["a-1", "b-1", "a-2"]);
     });
 
-    it("hands out what was sent, byte for byte, with what names it", async () => {
+    it("returns the envelope as it was sent, with its identifying fields", async () => {
       const { under, source, readAll } = bench();
       const envelope = numbered("a", 1);
       await under.publish("events", envelope);
@@ -94,7 +94,7 @@ export function feedSourceContract(options: FeedContractOptions): void {
       expect(JSON.parse(record?.envelope ?? "")).toMatchObject({ id: "a-1", data: { n: 1 } });
     });
 
-    it("ends at an empty page, which looked nowhere", async () => {
+    it("returns an empty page without `scannedTo` at the end", async () => {
       const { under, source } = bench();
       await under.publish("events", numbered("a", 1), numbered("a", 2));
       await source.advance("events");
@@ -105,7 +105,7 @@ export function feedSourceContract(options: FeedContractOptions): void {
       expect(await page(2n)).toEqual({ records: [], scannedTo: undefined, gone: 0 });
     });
 
-    it("deals subjects out to partitions: each event once, a subject never to two", async () => {
+    it("assigns each subject to exactly one partition", async () => {
       const { under, source, readAll } = bench();
       const subjects = Array.from({ length: 12 }, (_subject, index) => `s-${index}`);
       for (const n of [1, 2]) {
@@ -126,7 +126,7 @@ export function feedSourceContract(options: FeedContractOptions): void {
       }
     });
 
-    it("says how far it looked where nothing was for this partition or of these types", async () => {
+    it("reports `scannedTo` even when no event matches the filter", async () => {
       const { under, source } = bench();
       await under.publish("events", numbered("a", 1), numbered("a", 2, { type: "rare" }));
       await source.advance("events");
@@ -139,13 +139,13 @@ export function feedSourceContract(options: FeedContractOptions): void {
       expect(none).toEqual({ records: [], scannedTo: 2n, gone: 0 });
     });
 
-    it("numbers nothing of a topic that no feed reads", async () => {
+    it("throws for a topic that no feed reads", async () => {
       await expect(bench().source.advance("other")).rejects.toThrow(UnknownTopicError);
     });
   });
 }
 
-/** A stream that is new takes a few steps to open. */
+/** A new stream needs several `advance` calls to open. */
 async function untilOpen(
   source: { advance(topic: string): Promise<{ readonly state: string }> },
   topic: string,

@@ -3,7 +3,7 @@ import { feedCursorsContract } from "./feed-cursors.contract.ts";
 import { feedLeasesContract } from "./feed-leases.contract.ts";
 import { feedSourceContract } from "./feed-source.contract.ts";
 
-/** What the stores of feeds owe them, all ports together. Call it inside a `describe` named after the implementation. */
+/** The contracts of all feed store ports. Call it inside a `describe` named after the implementation. */
 export function feedStoresContract(options: FeedContractOptions): void {
   feedSourceContract(options);
   feedCursorsContract(options);

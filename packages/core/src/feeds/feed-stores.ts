@@ -1,61 +1,66 @@
 import type { ErrorRecord, NewDeadLetter } from "../dead-letters/letter.ts";
 import type { FeedRecord } from "../projects/feed.ts";
 
-/** Names one partition of a feed of the project that the stores are for. */
+/** Identifies one partition of a feed in the stores' project. */
 export interface FeedPartition {
   readonly feed: string;
   readonly topic: string;
-  /** From 0 on. */
+  /** Zero-based. */
   readonly partition: number;
-  /** How many there are. */
+  /** The feed's partition count. */
   readonly partitions: number;
 }
 
-/** How far the numbering of a topic has come. */
+/** The progress of sequencing a topic. */
 export interface StreamState {
   /**
-   * Until what was published before the first feed is numbered, there is nothing to read: `opening` asks for another call,
-   * `blocked` for a later one, since a transaction is open that may not have seen the feed.
+   * The stream is unreadable until the events published before its first feed are numbered. `opening`: call again now.
+   * `blocked`: call again later, because an open transaction may not have seen the feed.
    */
   readonly state: "blocked" | "opening" | "open";
-  /** Something is published that cannot be numbered yet, and soon can: worth another look before long. */
+  /** Some published events cannot be numbered yet, so poll again soon. */
   readonly isHeldBack: boolean;
-  /** What the positions belong to. */
+  /** Identifies the sequence that the positions belong to. */
   readonly lineage: string;
 }
 
-/** What to read of a topic. */
+/** A request for a page of a topic. */
 export interface FeedPageRequest extends FeedPartition {
-  /** The last position that was handed on; 0 for none. */
+  /** The last delivered position; 0 for none. */
   readonly after: bigint;
   readonly limit: number;
   /** Exact envelope types; undefined for all. */
   readonly types: readonly string[] | undefined;
 }
 
-/** A piece of a topic, in order. */
+/** A page of a topic's events, in order. */
 export interface FeedPage {
   readonly records: readonly FeedRecord[];
-  /** Up to here everything for this partition is among the records; undefined when nothing follows `after`. */
+  /**
+   * `records` holds all of this partition's matching events up to this position; undefined if no events follow `after`.
+   */
   readonly scannedTo: bigint | undefined;
-  /** Events that were dropped from the store before this feed could hand them on. */
+  /** Number of events deleted from the store before this feed delivered them. */
   readonly gone: number;
 }
 
 /**
  * The events of a topic by position. Every implementation passes `feedStoresContract`.
  *
- * Positions have no gaps and keep the order of each subject; an event that commits late gets a later position, never one
- * below what somebody may have read.
+ * Positions have no gaps and keep the order of each subject. An event that commits late gets a later position, never
+ * one below a position that a reader may have seen.
  */
 export interface FeedSource {
-  /** Number what can be numbered. Any number of callers at once. @throws {UnknownTopicError} if no feed reads the topic */
+  /**
+   * Assign positions to all events that are ready. Safe for concurrent callers. @throws {UnknownTopicError} if no feed
+   * reads the topic
+   */
   advance(topic: string): Promise<StreamState>;
   readPage(request: FeedPageRequest): Promise<FeedPage>;
   /**
-   * One event by what names its envelope; undefined if it, or its position, is gone.
+   * Find an event by its envelope's id and source; undefined if the event or its position was deleted.
    *
-   * @param envelope.source - undefined: not known, the first with this id
+   * @param envelope.source - if undefined, the first event with this id matches
    */
   findRecord(
     topic: string,
@@ -63,79 +68,80 @@ export interface FeedSource {
   ): Promise<FoundRecord | undefined>;
 }
 
-/** One event of a topic, and where it belongs. */
+/** An event with its shard and lineage. */
 export interface FoundRecord {
   readonly record: FeedRecord;
-  /** The shard of its subject, of which a partition is some. */
+  /** The shard of its subject. A partition is a set of shards. */
   readonly shard: number;
   readonly lineage: string;
 }
 
-/** Proof of having led a partition since a certain moment; a stale one moves no cursor. */
+/** The fencing token of a partition's leader. A stale one cannot move the cursor. */
 export interface FeedFence {
   readonly token: string;
   /**
-   * The leader before let its lease run out: it may have died of what follows the cursor. So many batches were begun behind the cursor since the
-   * first that died there, of whose end nothing was heard; undefined where nobody died.
+   * Set if an earlier leader's lease expired, so the events after the cursor may have crashed it. Counts the batches
+   * started at this position since then that never finished. Undefined if no leader crashed.
    */
   readonly suspectTries?: number;
 }
 
-/** A cursor's next place. */
+/** A request to advance a cursor. */
 export interface CursorMove {
   readonly position: bigint;
   /** Undefined where feeds run without leases. */
   readonly fence: FeedFence | undefined;
-  /** What was left out on the way, written with the cursor or not at all. */
+  /** Dead letters of the skipped events, written atomically with the cursor. */
   readonly letters?: readonly NewDeadLetter[];
-  /** Close those letters at once. */
+  /** Store those dead letters as already resolved. */
   readonly closeLetters?: boolean;
 }
 
-/** How far each partition has come. Every implementation passes `feedStoresContract`. */
+/** Stores each partition's position. Every implementation passes `feedStoresContract`. */
 export interface FeedCursorStore {
   /**
-   * The last position handed on; undefined, never 0, before the first.
+   * The last delivered position; undefined, never 0, before the first.
    *
-   * @param fence - if given: `fenced` is returned if somebody else leads now, or the cursor was moved under the leader
+   * @param fence - if given, `fenced` is returned when another worker leads or an operator has moved the cursor
    * @throws {UnknownFeedError} if the feed is not registered
    * @throws {ForeignCursorError} if the cursor belongs to another topic or lineage
    */
   read(partition: FeedPartition, fence?: FeedFence): Promise<bigint | undefined | "fenced">;
   /**
-   * Move a cursor forward; at or below where it stands is no move and no error. Ends the row of failures.
+   * Advance a cursor and reset its consecutive failures. An equal or lower position is ignored without an error.
    *
-   * @returns `fenced` if somebody else leads now: nothing was written, letters neither
+   * @returns `fenced` if another worker leads; nothing is written then, including dead letters
    */
   advance(partition: FeedPartition, move: CursorMove): Promise<"moved" | "fenced">;
   /**
-   * Note before a batch is handed on that it is, where a leader died. Moving the cursor, and a failure that is noted, forget it.
+   * After a leader crash, record an attempt before its batch is delivered. Advancing the cursor or recording a failure
+   * clears the count.
    *
-   * @param attempt.tries - how many have been begun behind this position, with this one
-   * @returns `fenced` if somebody else leads now
+   * @param attempt.tries - the attempts started after this position, including this one
+   * @returns `fenced` if another worker leads
    */
   noteTry(
     partition: FeedPartition,
     attempt: { readonly after: bigint; readonly tries: number; readonly fence: FeedFence },
   ): Promise<"noted" | "fenced">;
   /**
-   * Count one more failure of the batch that begins behind a position.
+   * Record a failure of the batch that starts after a position.
    *
-   * @returns how many in a row there are at that position; `fenced` if somebody else leads now
+   * @returns the consecutive failures at that position; `fenced` if another worker leads
    */
   noteFailure(
     partition: FeedPartition,
     failure: {
       readonly after: bigint;
       readonly error: ErrorRecord;
-      /** An outage is shown, but not counted. */
+      /** False for an outage, which is displayed but not counted. */
       readonly counts: boolean;
       readonly fence: FeedFence | undefined;
     },
   ): Promise<number | "fenced">;
 }
 
-/** Who leads which partition. Every implementation passes `feedStoresContract`. */
+/** Leader election for feed partitions. Every implementation passes `feedStoresContract`. */
 export interface FeedLeaseStore {
   /**
    * Become the leader.
@@ -149,21 +155,21 @@ export interface FeedLeaseStore {
     leaseMs: number,
     typeFilter?: string,
   ): Promise<FeedFence | undefined>;
-  /** @returns false if somebody else leads by now */
+  /** @returns false if another worker has taken over */
   renew(partition: FeedPartition, fence: FeedFence, leaseMs: number): Promise<boolean>;
-  /** Does nothing if somebody else leads by now; may be repeated. */
+  /** Idempotent. Does nothing if another worker has taken over. */
   release(partition: FeedPartition, fence: FeedFence): Promise<void>;
-  /** How many of a feed's partitions each of the workers that are alive should lead. */
+  /** How many of a feed's partitions each live worker should lead. */
   fairShare(feed: string): Promise<number>;
 }
 
-/** Everything that feeds need of a store. */
+/** The store ports that feeds need. */
 export interface FeedStores {
-  /** For messages. */
+  /** For error messages. */
   readonly name: string;
-  /** Undefined: the store cannot number its events, and is refused. */
+  /** Undefined if the store cannot sequence events; feeds then reject it. */
   readonly source: FeedSource | undefined;
   readonly cursors: FeedCursorStore;
-  /** Undefined: the store cannot lease, and is refused unless the feed asks for no lease. */
+  /** Undefined if the store has no leases; feeds then reject it unless `requireLease` is false. */
   readonly leases: FeedLeaseStore | undefined;
 }

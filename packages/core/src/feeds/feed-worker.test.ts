@@ -23,7 +23,7 @@ interface WorkerScene extends FeedScene {
   readonly worker: FeedWorker;
 }
 
-/** A worker on a scene; it polls every half minute unless told otherwise. */
+/** A worker on a `FeedScene`; it polls every 30 seconds by default. */
 function workerScene(options: FeedSceneOptions = {}): WorkerScene {
   const definition = { name: "test", topic: "events", sink: async () => undefined };
   const fields = { leaseMs: 100 * SECOND_MS, pollMs: HALF_MINUTE_MS, ...options };
@@ -44,7 +44,7 @@ function loggerOf({ log }: FeedScene) {
   return { debug: line("debug"), info: line("info"), warn: line("warn"), error: line("error") };
 }
 
-/** Let everything run that does not wait for time. */
+/** Flush pending microtasks. */
 async function settle(): Promise<void> {
   for (let turns = 0; turns < 500; turns += 1) await Promise.resolve();
 }
@@ -54,7 +54,7 @@ const down = () => {
 };
 
 describe("a feed's worker", () => {
-  it("waits its poll interval, which is the longest an event waits [RLY-28]", async () => {
+  it("picks up a new event after its poll interval [RLY-28]", async () => {
     const scene = workerScene();
     scene.worker.start();
     await settle();
@@ -67,7 +67,7 @@ describe("a feed's worker", () => {
     expect(scene.batches).toEqual([[1]]);
   });
 
-  it("looks at once when it is hinted at, long before a poll of half a minute [RLY-28]", async () => {
+  it("polls immediately on a notification [RLY-28]", async () => {
     const scene = workerScene();
     scene.worker.start();
     await settle();
@@ -78,7 +78,7 @@ describe("a feed's worker", () => {
     expect(scene.traffic.acquires).toBe(1);
   });
 
-  it("looks again before long where something was held back, without a hint", async () => {
+  it("polls again soon after events were held back, without a notification", async () => {
     let held = true;
     const scene: WorkerScene = workerScene({
       wrapStores: (stores) => ({
@@ -107,7 +107,7 @@ describe("a feed's worker", () => {
     expect(scene.batches).toEqual([[1]]);
   });
 
-  it("runs one more cycle for a thousand hints during one, and never two at once [RLY-28]", async () => {
+  it("coalesces a thousand notifications during a cycle into one more cycle, never concurrent [RLY-28]", async () => {
     let inside = 0;
     let most = 0;
     const scene: WorkerScene = workerScene({
@@ -124,12 +124,12 @@ describe("a feed's worker", () => {
     await settle();
     await settle();
     await settle();
-    // A cycle that finds one page reads twice, the last time to see the end; one that finds none reads once.
+    // A cycle that finds a page reads twice, the second time to detect the end. An empty cycle reads once.
     expect(scene.traffic.reads).toHaveLength(3);
     expect(most).toBe(1);
   });
 
-  it("asks for the lease once a poll while it is a standby, whatever is hinted, and takes over by itself [RLY-29][LEA-18]", async () => {
+  it("requests the lease once per poll as a standby, ignores notifications, and takes over automatically [RLY-29] [LEA-18]", async () => {
     const scene = workerScene();
     const leader = feedScene({ beside: scene, workerId: "leader", leaseMs: 100 * SECOND_MS });
     await leader.cycle.runOnce();
@@ -147,7 +147,7 @@ describe("a feed's worker", () => {
     expect(scene.batches).toEqual([[1]]);
   });
 
-  it("waits longer after each failure in a row, as the golden file says, and starts over after a success [RTY-13][RLY-31]", async () => {
+  it("backs off after consecutive failures as in the golden file, and resets after a success [RTY-13] [RLY-31]", async () => {
     let failing = true;
     let offers = 0;
     const scene = workerScene({
@@ -184,12 +184,12 @@ describe("a feed's worker", () => {
     expect(offers).toBe(before + 1);
   });
 
-  it("doubles its waits at most sixteen times [RTY-13]", () => {
+  it("doubles its backoff at most 16 times [RTY-13]", () => {
     expect(feedRetryDelayMs(17, 1, 1e9)).toBe(2 ** 16);
     expect(feedRetryDelayMs(500, 1, 1e9)).toBe(2 ** 16);
   });
 
-  it("lets others lead before it waits after a failure, and says how many there were [RLY-31][OPS-10]", async () => {
+  it("releases the lease before backing off, and logs the failure count [RLY-31] [OPS-10]", async () => {
     const scene = workerScene({ onBatch: down });
     scene.publish(1);
     scene.worker.start();
@@ -204,7 +204,7 @@ describe("a feed's worker", () => {
     expect(scene.log).toHaveLength(1);
   });
 
-  it("ends after the batch under way, lets others lead, and closes its sink once [LEA-18][BRK-33]", async () => {
+  it("stops after the batch in flight, releases the lease, and closes its sink once [LEA-18] [BRK-33]", async () => {
     let closed = 0;
     let finish: (() => void) | undefined;
     const taken: number[] = [];
@@ -244,7 +244,7 @@ describe("a feed's worker", () => {
     expect(scene.db.feedCursors.rows()).toMatchObject([{ position: 1n }]);
   });
 
-  it("abandons a batch that outlasts the deadline, which then comes again", async () => {
+  it("abandons a batch that outlasts the stop deadline, which is then redelivered", async () => {
     const scene = workerScene({ onBatch: () => new Promise(() => undefined) });
     scene.publish(1);
     scene.worker.start();
@@ -253,7 +253,7 @@ describe("a feed's worker", () => {
     await settle();
     scene.clock.advance(SECOND_MS);
     await settle();
-    scene.clock.advance(SECOND_MS); // what a sink gets to say how far it came
+    scene.clock.advance(SECOND_MS); // the sink's grace period for reporting its progress
     await stopped;
 
     expect(scene.leader()).toBeUndefined();
@@ -262,7 +262,7 @@ describe("a feed's worker", () => {
     expect(await next.cycle.runOnce()).toMatchObject({ delivered: 1 });
   });
 
-  it("gives up a sink that takes too long, and says so to it", async () => {
+  it("times out a slow sink and aborts its signal", async () => {
     const aborted: unknown[] = [];
     const scene = workerScene({
       timeoutMs: 5 * SECOND_MS,

@@ -7,17 +7,17 @@ import type { FeedPartition } from "./feed-stores.ts";
 import { feedRetryDelayMs, requestedDelayMs } from "./retry-delay.ts";
 import type { SinkInUse } from "./sink-in-use.ts";
 
-/** Wait before another look for events that an open transaction held back: few are open for longer. */
+/** Polling interval while an open transaction holds events back; most transactions end sooner. */
 const HELD_BACK_MS = 50;
 
 /** Runs one partition's cycles for as long as the worker lives. */
 export interface FeedWorker {
   start(): void;
-  /** There may be something new: look now instead of at the end of the wait. Carries nothing, and may be wrong. */
+  /** Notify the worker of possible new events, so that it polls immediately. Spurious calls are harmless. */
   hint(): void;
   /**
-   * End after the batch under way; when the deadline is over that one is abandoned, and comes again. Lets the others lead, and
-   * closes the sink. May be repeated.
+   * Stop after the batch in flight, release the lease and close the sink. At the deadline the batch is abandoned, and
+   * redelivered later. Idempotent.
    */
   stop(deadlineMs: number): Promise<void>;
 }
@@ -32,31 +32,31 @@ export interface FeedWorkerOptions {
   >;
   readonly timers: Timers;
   readonly logger: Logger;
-  /** Whether it is this worker's turn to ask for the lease; default always. */
+  /** Whether this worker may request the lease; default always. */
   readonly mayLead?: () => Promise<boolean>;
 }
 
-/** How the wait before the next cycle may end early. */
+/** The wait before the next cycle, and whether a notification may end it early. */
 interface Pause {
   readonly forMs: number;
   readonly hintsEndIt: boolean;
 }
 
 /**
- * The wait between cycles is the poll interval, or less if something is known to follow; a hint only shortens it. Hints during a cycle lead to one more cycle. A worker
- * that does not lead, or whose cycle failed, waits its time out whatever is hinted.
+ * Waits the poll interval between cycles, or less if events are held back or a notification arrives. Notifications
+ * during a cycle cause one more cycle. A standby, or a worker whose cycle failed, ignores notifications.
  */
 export function createFeedWorker(options: FeedWorkerOptions): FeedWorker {
   const { cycle, sink, partition, settings, timers, logger } = options;
   let isStopping = false;
-  let isHinted = false;
+  let isNotified = false;
   let failures = 0;
   let endPause: (() => void) | undefined;
-  let hintsEndPause = false;
+  let isPauseInterruptible = false;
   let running: Promise<void> | undefined;
 
-  const turn = async (): Promise<Pause> => {
-    isHinted = false;
+  const runCycle = async (): Promise<Pause> => {
+    isNotified = false;
     try {
       if (!((await options.mayLead?.()) ?? true)) {
         await cycle.release();
@@ -76,7 +76,7 @@ export function createFeedWorker(options: FeedWorkerOptions): FeedWorker {
         });
       const requestedMs = requestedDelayMs(error);
       await waitAsLeader(requestedMs);
-      await cycle.release(); // before the backoff: another worker may fare better
+      await cycle.release(); // release before the backoff, since another worker may succeed
       const backoffMs = feedRetryDelayMs(failures, settings.retryMinMs, settings.retryMaxMs);
       return { forMs: Math.max(0, backoffMs - requestedMs), hintsEndIt: false };
     }
@@ -94,10 +94,10 @@ export function createFeedWorker(options: FeedWorkerOptions): FeedWorker {
   };
 
   const pause = ({ forMs, hintsEndIt }: Pause): Promise<void> => {
-    if (isStopping || forMs === 0 || (hintsEndIt && isHinted)) return Promise.resolve();
+    if (isStopping || forMs === 0 || (hintsEndIt && isNotified)) return Promise.resolve();
     return new Promise((resolve) => {
       const cancel = timers.after(forMs, () => endPause?.());
-      hintsEndPause = hintsEndIt;
+      isPauseInterruptible = hintsEndIt;
       endPause = () => {
         cancel();
         endPause = undefined;
@@ -107,7 +107,7 @@ export function createFeedWorker(options: FeedWorkerOptions): FeedWorker {
   };
 
   const loop = async (): Promise<void> => {
-    while (!isStopping) await pause(await turn());
+    while (!isStopping) await pause(await runCycle());
     await cycle.release();
     await sink.close().catch((error: unknown) => {
       logger.warn("a feed's sink could not be closed", { ...partition, error });
@@ -119,8 +119,8 @@ export function createFeedWorker(options: FeedWorkerOptions): FeedWorker {
       running ??= loop();
     },
     hint() {
-      isHinted = true;
-      if (hintsEndPause) endPause?.();
+      isNotified = true;
+      if (isPauseInterruptible) endPause?.();
     },
     async stop(deadlineMs) {
       isStopping = true;

@@ -2,18 +2,17 @@ import { InvalidConfigError } from "../kernel/errors.ts";
 import type { Logger } from "../kernel/logger.ts";
 import type { FeedFence, FeedLeaseStore, FeedPartition } from "./feed-stores.ts";
 
-/** Whether this worker may go on. */
 export type LeaseState = "held" | "unavailable";
 
 /** Holds the lease of one partition across cycles. */
 export interface LeaseKeeper {
-  /** Be the leader, or find out that somebody else is: renews a lease that is due, and asks for a new one at most once. */
+  /** Renew the lease if it is due, or try once to acquire it. */
   ensure(): Promise<LeaseState>;
-  /** Renew if it is time to. @returns false if the lease is lost */
+  /** @returns false if the lease is lost */
   renewIfDue(): Promise<boolean>;
-  /** Let others lead. May be repeated. Where the store cannot be reached the lease runs out, unless it is renewed before. */
+  /** Release the lease. Idempotent. If the store is unreachable, the lease expires unless it is renewed first. */
   release(): Promise<void>;
-  /** Forget the lease without a word: somebody else has it. */
+  /** Discard the lease locally, without contacting the store, because another worker holds it. */
   drop(): void;
   /** Undefined while this worker does not lead, and where feeds run without leases. */
   fence(): FeedFence | undefined;
@@ -25,7 +24,10 @@ export interface LeaseKeeperOptions {
   readonly partition: FeedPartition;
   readonly typeFilter?: string;
   readonly leaseMs: number;
-  /** Counted from the last renewal or acquisition that succeeded, not a batch or cycle: traffic grows with time alone. */
+  /**
+   * Measured from the last successful renewal or acquisition, so lease traffic depends on time and not on the number of
+   * batches or cycles.
+   */
   readonly renewMs: number;
   readonly nowMs: () => number;
   readonly logger: Logger;
@@ -39,7 +41,7 @@ export function createLeaseKeeper(options: LeaseKeeperOptions): LeaseKeeper {
   const acquire = async (): Promise<LeaseState> => {
     const askedAtMs = nowMs();
     fence = await leases.acquire(partition, leaseMs, options.typeFilter);
-    heldSinceMs = askedAtMs; // the store counts from when it was asked or later: never believe in more than there is
+    heldSinceMs = askedAtMs; // the store starts the lease no earlier than this, so its remaining time is never overestimated
     return fence === undefined ? "unavailable" : "held";
   };
 
@@ -62,7 +64,7 @@ export function createLeaseKeeper(options: LeaseKeeperOptions): LeaseKeeper {
         await leases.release(partition, fence);
         fence = undefined;
       } catch (error) {
-        heldSinceMs = Number.NEGATIVE_INFINITY; // still ours, perhaps: ask before the next batch
+        heldSinceMs = Number.NEGATIVE_INFINITY; // the lease may still be held: force a renewal before the next batch
         logger.warn("a feed's lease could not be released: it will expire", {
           error,
           ...partition,
@@ -77,7 +79,7 @@ export function createLeaseKeeper(options: LeaseKeeperOptions): LeaseKeeper {
   };
 }
 
-/** For stores without leases, where a feed says that it can do without: always the leader. */
+/** A no-op keeper for feeds with `requireLease: false`; it always reports leadership. */
 export function unleased(): LeaseKeeper {
   return {
     ensure: async () => "held",

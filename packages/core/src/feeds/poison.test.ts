@@ -16,8 +16,8 @@ const refuse = (bad: readonly number[]) => (numbers: readonly number[]) => {
   if (numbers.some((n) => bad.includes(n))) throw new Error("schema 17 is not known here");
 };
 
-describe("a batch that the sink refuses", () => {
-  it("blocks the feed for ever unless told otherwise [DLQ-19]", async () => {
+describe("a batch that the sink rejects", () => {
+  it("blocks the feed indefinitely by default [DLQ-19]", async () => {
     const scene = feedScene({ onBatch: refuse([1]) });
     scene.publish(2);
     for (let cycles = 0; cycles < 3; cycles += 1) {
@@ -27,7 +27,7 @@ describe("a batch that the sink refuses", () => {
     expect(await scene.inspect.letters()).toEqual([]);
   });
 
-  it("is left out after so many failures in a row, each event with a dead letter [DLQ-19][LIM-19]", async () => {
+  it("is skipped after the configured consecutive failures, with a dead letter per event [DLQ-19] [LIM-19]", async () => {
     const scene = feedScene({ onPoison: skipAfter(2), onBatch: refuse([1, 2]) });
     scene.publish(2);
 
@@ -45,7 +45,7 @@ describe("a batch that the sink refuses", () => {
     ]);
   });
 
-  it("counts by where it begins, whatever comes behind it meanwhile [DLQ-19]", async () => {
+  it("keeps its failure count when later events join it [DLQ-19]", async () => {
     const scene = feedScene({ onPoison: skipAfter(2), onBatch: refuse([1, 2]) });
     scene.publish(1);
     await expect(scene.cycle.runOnce()).rejects.toThrow();
@@ -53,7 +53,7 @@ describe("a batch that the sink refuses", () => {
     expect(await scene.cycle.runOnce()).toMatchObject({ skipped: 2, cursor: 2n });
   });
 
-  it("loses only its bad event, which is found by halves, and keeps its order [DLQ-19][LIM-19]", async () => {
+  it("is bisected so that only the bad event is dead-lettered, and keeps its order [DLQ-19] [LIM-19]", async () => {
     const scene = feedScene({ onPoison: deadLetterAfter(1), onBatch: refuse([5]) });
     scene.publish(8, "one");
 
@@ -65,7 +65,7 @@ describe("a batch that the sink refuses", () => {
     ]);
   });
 
-  it("loses exactly its bad events, whichever they are and however it is cut", async () => {
+  it("has exactly its bad events dead-lettered, for any bad events and batch size", async () => {
     await fc.assert(
       fc.asyncProperty(
         fc.integer({ min: 1, max: 24 }),
@@ -104,7 +104,7 @@ describe("a batch that the sink refuses", () => {
     );
   }, 60_000);
 
-  it("is known to be bad in one place where the sink says so: nothing is tried twice for it", async () => {
+  it("is not bisected when the sink identifies the bad event", async () => {
     const offered: (readonly number[])[] = [];
     const scene = feedScene({
       onPoison: deadLetterAfter(1),
@@ -121,7 +121,7 @@ describe("a batch that the sink refuses", () => {
     ]);
   });
 
-  it("is waited for while the far side is down, whatever the policy says", async () => {
+  it("is retried while the sink is down, regardless of the policy", async () => {
     const scene = feedScene({
       onPoison: skipAfter(1),
       onBatch: () => {
@@ -135,7 +135,7 @@ describe("a batch that the sink refuses", () => {
     expect(scene.db.feedCursors.rows()).toMatchObject([{ position: undefined, failures: 0 }]);
   });
 
-  it("is not taken for poison because an outage begins while its bad event is looked for", async () => {
+  it("is not dead-lettered when an outage starts during bisection", async () => {
     let offers = 0;
     const scene = feedScene({
       onPoison: deadLetterAfter(1),
@@ -149,7 +149,7 @@ describe("a batch that the sink refuses", () => {
     expect(await scene.inspect.letters()).toEqual([]);
   });
 
-  it("leaves a letter that shows nothing secret and keeps the original under seal, and an error in the log [OPS-10]", async () => {
+  it("produces a masked dead letter with a sealed original, and logs an error [OPS-10]", async () => {
     const scene = feedScene({ onPoison: deadLetterAfter(1), onBatch: refuse([1]) });
     scene.publish(1);
     await scene.cycle.runOnce();
@@ -164,7 +164,7 @@ describe("a batch that the sink refuses", () => {
     ]);
   });
 
-  it("that comes again after the feed was moved back is one more occurrence of its letter", async () => {
+  it("adds an occurrence to its dead letter when it fails again after a rewind", async () => {
     const scene = feedScene({ onPoison: deadLetterAfter(1), onBatch: refuse([1]) });
     scene.publish(1);
     await scene.cycle.runOnce();

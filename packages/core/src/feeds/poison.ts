@@ -4,19 +4,19 @@ import { SagascopeError } from "../kernel/errors.ts";
 import type { FeedPoisonPolicy, FeedRecord } from "../projects/feed.ts";
 import { BatchRefusedError } from "./errors.ts";
 
-/** How far a sink came with a batch that it did not take as a whole. */
+/** The outcome of a batch that the sink did not fully accept. */
 export interface Refusal {
-  /** Taken from the front. */
+  /** Number of leading events that were accepted. */
   readonly accepted: number;
-  /** Why the rest was not. */
+  /** Why the rest was rejected. */
   readonly error: unknown;
-  /** Whether the first event that was not taken is known to be the one that stands in the way. */
+  /** Whether the first unaccepted event is known to be the cause. */
   readonly pointsAtOne: boolean;
-  /** Whether the failure may be the events' own. An outage, or a sink that is set up wrongly, says nothing about them. */
+  /** Whether the events may have caused the failure. False for an outage or a misconfigured sink. */
   readonly counts: boolean;
 }
 
-/** Read what a sink threw. */
+/** Classify a sink's error. */
 export function refusalOf(thrown: unknown): Refusal {
   const partial = thrown instanceof BatchRefusedError;
   const error = partial ? thrown.cause : thrown;
@@ -29,14 +29,14 @@ export function refusalOf(thrown: unknown): Refusal {
   };
 }
 
-/** What to do about a batch that failed so many times in a row. */
+/** How to handle a batch after consecutive failures. */
 export type PoisonDecision =
   | { readonly action: "wait" }
   | { readonly action: "leave_out_first" }
-  /** Halve it until the bad ones stand alone. */
+  /** Halve the batch until the bad events are isolated. */
   | { readonly action: "bisect" };
 
-/** Decide. A failure that does not count is waited out, whatever the policy. */
+/** A failure that does not count is always retried, regardless of the policy. */
 export function decidePoison(
   policy: FeedPoisonPolicy,
   refusal: Refusal,

@@ -1,10 +1,10 @@
 import { exponentialDelayMs } from "../kernel/exponential-delay.ts";
 import { isError } from "../kernel/realm.ts";
 
-/** Beyond this the doubling is far above any longest wait that makes sense. */
+/** Beyond this, the delay far exceeds any sensible maximum. */
 const DOUBLINGS_MAX = 16;
 
-/** Wait after so many failed cycles in a row, in milliseconds: doubled each time, up to a longest one. */
+/** The exponential backoff after consecutive failed cycles, in milliseconds, capped at `maxMs`. */
 export function feedRetryDelayMs(failures: number, minMs: number, maxMs: number): number {
   const doubling = { baseMs: minMs, factor: 2, maxMs };
   return exponentialDelayMs(doubling, Math.min(failures, DOUBLINGS_MAX + 1));

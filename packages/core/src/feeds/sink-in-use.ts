@@ -8,19 +8,19 @@ import type {
 } from "../projects/feed.ts";
 import { BatchRefusedError, SinkAbandonedError, SinkTimeoutError } from "./errors.ts";
 
-/** How long a sink whose call was aborted has to end it. */
+/** How long a sink has to return after its call is aborted. */
 const ABORT_GRACE_MS = 500;
 
 /** A feed's sink, opened when it is first needed and closed once. */
 export interface SinkInUse {
   /**
-   * Hand a batch over, after opening the sink if need be.
+   * Deliver a batch, opening the sink first if necessary.
    *
-   * @returns how many of it the far side had already
-   * @throws {SinkTimeoutError} if it takes too long, and whatever the sink throws
+   * @returns how many of the events the destination already had
+   * @throws {SinkTimeoutError} on timeout, or the sink's own error
    */
   deliver(lineage: string, batch: readonly FeedRecord[]): Promise<number>;
-  /** Give up a call that is under way. */
+  /** Abort the call in flight. */
   abort(): void;
   close(): Promise<void>;
 }
@@ -40,7 +40,7 @@ export function createSinkInUse({ sink, context, timeoutMs, timers }: SinkInUseO
     const closing = opened;
     opened = undefined;
     if (closing === undefined) return;
-    const open = await closing.sink.catch(() => undefined); // never opened: told to whoever asked
+    const open = await closing.sink.catch(() => undefined); // a failure to open was already reported to the caller of `deliver`
     await open?.close();
   };
 
@@ -50,7 +50,7 @@ export function createSinkInUse({ sink, context, timeoutMs, timers }: SinkInUseO
     try {
       return await opened.sink;
     } catch (error) {
-      opened = undefined; // tried again by the next cycle
+      opened = undefined; // the next cycle retries
       throw error;
     }
   };
@@ -77,7 +77,7 @@ export function createSinkInUse({ sink, context, timeoutMs, timers }: SinkInUseO
   };
 }
 
-/** Whatever an aborted call throws, the reason is ours; how far it came is the sink's to know. */
+/** Replace an aborted call's error with the abort reason, keeping the progress that the sink reported. */
 function withReason(error: unknown, reason: unknown): unknown {
   return error instanceof BatchRefusedError
     ? new BatchRefusedError(error.accepted, reason)
@@ -101,8 +101,8 @@ async function openSink(
 }
 
 /**
- * What a call comes to, or its signal's reason. A sink that heeds the signal gets the time to say how far it came; one that does
- * not is left behind.
+ * The call's result, or the signal's reason. After an abort, the sink gets a grace period to report its progress and is
+ * then abandoned.
  */
 function orAborted<Result>(
   work: Promise<Result>,

@@ -1,26 +1,29 @@
 import type { FeedFence } from "./feed-stores.ts";
 
-/** A batch is tried once more as it is, then its first event alone; of whatever ends the worker again, nothing more is tried. */
+/**
+ * After a crash, the batch is retried whole and then its first event alone. If both attempts crash, that event is not
+ * retried.
+ */
 export const DEADLY_TRIES = 2;
 
-/** What is known of the events behind a cursor where a leader died. */
+/** The state of the events after a cursor where a leader crashed. */
 export interface Suspect {
-  /** Batches begun there of whose end nothing was heard. */
+  /** Batches started at this position that never finished. */
   readonly tries: number;
-  /** Whether to hand on the first event by itself. */
+  /** Whether to deliver the first event alone. */
   readonly isAlone: boolean;
 }
 
-/** What a leader remembers of how its predecessors ended. */
+/** Tracks crashes of earlier leaders to isolate a poison event. */
 export interface Suspicion {
-  /** @returns undefined where nobody died */
+  /** @returns undefined if no leader crashed */
   of(fence: FeedFence | undefined): Suspect | undefined;
-  /** What was tried ended without ending the worker. @param batch - how many events there were to be tried */
+  /** The attempt finished without a crash. @param batch - the number of events in the suspected page */
   survived(batch: number): void;
   end(): void;
 }
 
-/** One that was in a batch with others is found by handing on all of them alone. */
+/** A poison event within a batch is found by delivering each of the batch's events alone. */
 export function createSuspicion(): Suspicion {
   let token: string | undefined;
   let tries: number | undefined;

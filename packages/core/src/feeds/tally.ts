@@ -1,25 +1,25 @@
-/** What one cycle of a feed's partition came to. */
+/** The result of one cycle of a feed's partition. */
 export interface FeedCycleResult {
   /**
-   * `lease_unavailable`: somebody else leads, and nothing was looked at. `lease_lost`: somebody else took over on the way; what
-   * was handed on and not noted, they hand on again.
+   * `lease_unavailable`: another worker leads, and nothing was read. `lease_lost`: another worker took over during the
+   * cycle, and redelivers the events after the cursor.
    */
   readonly outcome: "completed" | "lease_unavailable" | "lease_lost";
-  /** Events that the sink took. */
+  /** Events that the sink accepted. */
   readonly delivered: number;
-  /** Of these, what the far side had already, as far as it says. */
+  /** Delivered events that the sink reported as duplicates. */
   readonly duplicates: number;
-  /** Batches that the sink took. */
+  /** Batches that the sink accepted. */
   readonly batches: number;
-  /** Events that were left out, each with a dead letter. */
+  /** Events that were skipped, each with a dead letter. */
   readonly skipped: number;
-  /** The last position handed on; undefined, never 0, before the first. */
+  /** The last delivered position; undefined, never 0, before the first. */
   readonly cursor: bigint | undefined;
-  /** Something is published that could not be numbered yet, since an older transaction is open: it will follow soon. */
+  /** Some published events could not be numbered yet because an older transaction is open. They will follow soon. */
   readonly isHeldBack: boolean;
 }
 
-/** Counts while a cycle runs. */
+/** The counters of a running cycle. */
 export interface Tally {
   taken(events: number, duplicates: number): void;
   batchTaken(): void;

@@ -1,7 +1,7 @@
 import type { RedisArgument } from "../../../brokers/redis-streams/redis-connection.ts";
 import type { EncodedRecord } from "../../encoding/feed-encoding.ts";
 
-/** Where entries go, and how many the stream keeps. */
+/** The destination stream and its trimming settings. */
 export interface StreamTarget {
   readonly key: string;
   readonly lineage: string;
@@ -17,11 +17,11 @@ export interface StreamEntry {
 }
 
 /**
- * Appends a batch in one step of the server, up to the first entry that it does not take: were the entries sent one by one on
- * their way, one that failed could never be added behind those after it. An id that the stream has passed is a duplicate only
- * if the entry under that id carries the same message.
+ * Appends a batch in one script, stopping at the first rejected entry. With pipelined commands, a failed entry could
+ * never be added once later ids were in the stream. An id at or below the stream's last one is a duplicate only if the
+ * entry with that id has the same message id.
  *
- * KEYS: stream, marker of its lineage. ARGV: lineage, longest length or '', '~' or '=', then for each entry its id, message
+ * KEYS: stream, lineage marker. ARGV: lineage, maximum length or '', '~' or '=', then for each entry its id, message
  * id, number of fields, and the fields.
  */
 const APPEND = `
@@ -62,7 +62,7 @@ end
 return {'ok', taken, duplicates}
 `;
 
-/** The command that appends a batch; its answer is for {@link readAppendAnswer}. */
+/** The command that appends a batch; parse its reply with {@link readAppendAnswer}. */
 export function appendCommand(
   target: StreamTarget,
   entries: readonly StreamEntry[],
@@ -74,7 +74,6 @@ export function appendCommand(
   ];
 }
 
-/** What came of a batch. */
 export type AppendAnswer =
   | { readonly kind: "ok"; readonly taken: number; readonly duplicates: number }
   | { readonly kind: "foreign"; readonly lineage: string }
@@ -88,7 +87,6 @@ export type AppendAnswer =
     }
   | { readonly kind: "error"; readonly taken: number; readonly message: string };
 
-/** Parse what the script returned. */
 export function readAppendAnswer(answer: unknown): AppendAnswer {
   const [kind, taken, ...rest] = Array.isArray(answer) ? (answer as readonly unknown[]) : [];
   const [first = "", second = "", third = ""] = rest.map(String);
@@ -104,7 +102,7 @@ export function readAppendAnswer(answer: unknown): AppendAnswer {
   }
 }
 
-/** Beside the stream, and in a cluster on the same server. */
+/** The hash tag keeps the key in the same cluster slot as the stream. */
 function lineageKeyOf(key: string): string {
   return key.includes("{") ? `${key}:lineage` : `{${key}}:lineage`;
 }

@@ -1,6 +1,6 @@
 import { SagascopeError } from "../../../kernel/errors.ts";
 
-/** Redis cannot be reached, or cannot take more just now. Never counted. */
+/** Redis is unreachable or temporarily cannot accept writes. Never counted against an event. */
 export class RedisUnavailableError extends SagascopeError {
   readonly code = "REDIS_UNAVAILABLE";
   readonly fault = "infrastructure";
@@ -10,7 +10,7 @@ export class RedisUnavailableError extends SagascopeError {
   }
 }
 
-/** The stream's key belongs to another source of positions. Going on would drop events without a word. */
+/** The stream holds positions from another source. Continuing would silently drop events. */
 export class ForeignStreamError extends SagascopeError {
   readonly code = "FOREIGN_STREAM";
   readonly fault = "caller";

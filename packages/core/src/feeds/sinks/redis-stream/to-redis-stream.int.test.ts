@@ -76,7 +76,7 @@ describe.skipIf(missing)(`a Redis stream${skipReason(missing, "a Redis server")}
   const entries = async (key = `${keyPrefix}:orders`) => (await client.xRange(key, "-", "+")) ?? [];
   const ids = async () => (await entries()).map(({ id }) => id);
 
-  it("gets an entry an event, under an id made of its position [BRK-34]", async () => {
+  it("gets one entry per event, with an id derived from its position [BRK-34]", async () => {
     const { deliver } = await openSink();
     expect(await deliver(record(1), record(2))).toEqual({ duplicates: 0 });
     expect(await ids()).toEqual(["1-0", "2-0"]);
@@ -93,14 +93,14 @@ describe.skipIf(missing)(`a Redis stream${skipReason(missing, "a Redis server")}
     });
   });
 
-  it("knows what comes again, counts it, and goes on with the batch [BRK-34][INB-22]", async () => {
+  it("counts redelivered events as duplicates, and continues with the batch [BRK-34] [INB-22]", async () => {
     const { deliver } = await openSink();
     await deliver(record(1), record(2));
     expect(await deliver(record(1), record(2), record(3))).toEqual({ duplicates: 2 });
     expect(await ids()).toEqual(["1-0", "2-0", "3-0"]);
   });
 
-  it("refuses an event where another one stands, naming both, and keeps what came before it [BRK-34]", async () => {
+  it("rejects an event whose position holds another, naming both, and accepts the events before it [BRK-34]", async () => {
     const { deliver } = await openSink();
     await deliver(record(1), record(2));
     const refused = await deliver(record(2), record(1, { id: "other" })).catch((error) => error);
@@ -113,7 +113,7 @@ describe.skipIf(missing)(`a Redis stream${skipReason(missing, "a Redis server")}
     expect(refused.cause.message).toContain("'/s#e-1' at 1-0, where '/s#other' belongs");
   });
 
-  it("refuses an event whose place was passed without it: it would be dropped without a word [BRK-34][LIM-20]", async () => {
+  it("rejects an event whose position was skipped, instead of silently dropping it [BRK-34] [LIM-20]", async () => {
     const { deliver } = await openSink();
     await deliver(record(1), record(3));
     const { cause } = await deliver(record(2)).catch((error) => error);
@@ -121,7 +121,7 @@ describe.skipIf(missing)(`a Redis stream${skipReason(missing, "a Redis server")}
     expect(await ids()).toEqual(["1-0", "3-0"]);
   });
 
-  it("belongs to one source of positions: another database's feed is refused [BRK-35]", async () => {
+  it("rejects a feed with another lineage [BRK-35]", async () => {
     await (await openSink()).deliver(record(1));
     const foreign = await openSink({}, { lineage: "lineage-2" });
     await expect(foreign.deliver(record(5))).rejects.toThrow(ForeignStreamError);
@@ -129,7 +129,7 @@ describe.skipIf(missing)(`a Redis stream${skipReason(missing, "a Redis server")}
     expect(await ids()).toEqual(["1-0"]);
   });
 
-  it("is never trimmed unless told to, and then to the length it was told [BRK-36]", async () => {
+  it("is trimmed only if `maxLength` is set [BRK-36]", async () => {
     const many = Array.from({ length: 300 }, (_entry, n) => record(n + 1));
     await (await openSink()).deliver(...many);
     expect(await ids()).toHaveLength(300);
@@ -137,7 +137,7 @@ describe.skipIf(missing)(`a Redis stream${skipReason(missing, "a Redis server")}
     expect(await ids()).toHaveLength(10);
   });
 
-  it("keeps a few more where it is trimmed roughly, which is the default [BRK-36]", async () => {
+  it("keeps extra entries with approximate trimming, the default [BRK-36]", async () => {
     const many = Array.from({ length: 300 }, (_entry, n) => record(n + 1));
     await (await openSink({ maxLength: 10 })).deliver(...many);
     const kept = (await ids()).length;
@@ -145,7 +145,7 @@ describe.skipIf(missing)(`a Redis stream${skipReason(missing, "a Redis server")}
     expect(kept).toBeLessThan(300);
   });
 
-  it("gets state changes field by field, with the payload as bytes and nothing that is absent [BRK-34][ENV-46]", async () => {
+  it("gets state changes as fields, with the payload as bytes and absent fields omitted [BRK-34] [ENV-46]", async () => {
     const { deliver } = await openSink({ encoding: stateChangeEncoding({ store: "primary" }) });
     await deliver(record(7));
     const bytes = client.withTypeMapping({ [RESP_TYPES.BLOB_STRING]: Buffer });
@@ -163,21 +163,21 @@ describe.skipIf(missing)(`a Redis stream${skipReason(missing, "a Redis server")}
     expect(Object.keys(fields)).not.toContain("serializerId");
   });
 
-  it("is one stream a partition, named after how many there are", async () => {
+  it("is separate per partition, with the partition count in its key", async () => {
     await (await openSink({}, { partition: 1, partitions: 3 })).deliver(record(4));
     await (await openSink({ stream: "named" })).deliver(record(1));
     expect((await entries(`${keyPrefix}:orders:1/3`)).map(({ id }) => id)).toEqual(["4-0"]);
     expect(await entries(`${keyPrefix}:named`)).toHaveLength(1);
   });
 
-  it("takes a position beyond 2^53 to the last digit [ENV-47]", async () => {
+  it("keeps every digit of a position beyond 2^53 [ENV-47]", async () => {
     const { deliver } = await openSink();
     const far = { ...record(1), position: "638000000000000001" };
     await deliver(far);
     expect(await ids()).toEqual(["638000000000000001-0"]);
   });
 
-  it("may be written by a client of either package, which stays open", async () => {
+  it("can be written through the caller's redis or ioredis client, which stays open", async () => {
     const other = new Redis(TEST_REDIS_URL);
     try {
       for (const [at, borrowed] of [client, other].entries()) {
@@ -193,7 +193,7 @@ describe.skipIf(missing)(`a Redis stream${skipReason(missing, "a Redis server")}
     }
   });
 
-  it("is reached through ioredis where only that is installed", async () => {
+  it("is reached through ioredis when only that is installed", async () => {
     const notFound = Object.assign(new Error("Cannot find package 'redis'"), {
       code: "ERR_MODULE_NOT_FOUND",
     });
@@ -205,7 +205,7 @@ describe.skipIf(missing)(`a Redis stream${skipReason(missing, "a Redis server")}
     await connection.close();
   });
 
-  it("that cannot take an entry is down, and no event is to blame", async () => {
+  it("reports a server error as an outage, not as the event's fault", async () => {
     await client.set(`${keyPrefix}:orders`, "a text");
     const { deliver } = await openSink();
     const refused = await deliver(record(1)).catch((error) => error);
@@ -215,7 +215,7 @@ describe.skipIf(missing)(`a Redis stream${skipReason(missing, "a Redis server")}
     expect(await deliver(record(1))).toEqual({ duplicates: 0 });
   });
 
-  it("is connected to anew once its connection broke", async () => {
+  it("reconnects after its connection breaks", async () => {
     const { deliver } = await openSink();
     await deliver(record(1));
     const list = String(await client.sendCommand(["CLIENT", "LIST", "TYPE", "normal"]));

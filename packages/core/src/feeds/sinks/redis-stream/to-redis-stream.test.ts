@@ -5,7 +5,7 @@ import { readAppendAnswer } from "./append-script.ts";
 import { RedisUnavailableError } from "./errors.ts";
 import { toRedisStream } from "./to-redis-stream.ts";
 
-/** Port 1 of this machine: nobody listens there. */
+/** No server listens on port 1. */
 const NOWHERE = "redis://127.0.0.1:1";
 
 describe("a Redis stream's settings", () => {
@@ -20,11 +20,11 @@ describe("a Redis stream's settings", () => {
     ["a blank stream", { url: NOWHERE, stream: "" }],
     ["a length of 0", { url: NOWHERE, maxLength: 0 }],
     ["half an entry", { url: NOWHERE, maxLength: 1.5 }],
-  ])("are refused with %s [CFG-11]", (_case, options) => {
+  ])("are rejected with %s [CFG-11]", (_case, options) => {
     expect(() => toRedisStream(options)).toThrow(InvalidConfigError);
   });
 
-  it("show people the stream, and no password", () => {
+  it("expose the stream name but not the password", () => {
     const sink = toRedisStream({ url: "redis://user:secret@host:6379", stream: "orders" });
     expect(JSON.stringify(sink)).toBe('{"kind":"redis stream","target":"sagascope:orders"}');
   });
@@ -36,7 +36,7 @@ describe("connecting to Redis", () => {
       Object.assign(new Error(`Cannot find package '${name}'`), { code: "ERR_MODULE_NOT_FOUND" }),
     );
 
-  it("says what to install where neither package is", async () => {
+  it("names the package to install when neither client is installed", async () => {
     const connecting = connectRedis(NOWHERE, {
       redis: absent("redis"),
       ioredis: absent("ioredis"),
@@ -45,7 +45,7 @@ describe("connecting to Redis", () => {
     await expect(connecting).rejects.toThrow("npm install redis");
   });
 
-  it("to a server that is not there is an outage, which no event is to blame for", async () => {
+  it("reports an unreachable server as an outage", async () => {
     const sink = await toRedisStream({ url: NOWHERE }).open({
       project: "p",
       feed: "f",
@@ -70,14 +70,14 @@ describe("connecting to Redis", () => {
   });
 });
 
-describe("the answer of the server", () => {
+describe("the append script's reply", () => {
   it.each([
     [["ok", 2, 1], { kind: "ok", taken: 2, duplicates: 1 }],
     [["foreign", 0, "l-2"], { kind: "foreign", lineage: "l-2" }],
     [["clash", 1, "5-0", "a", ""], { kind: "clash", taken: 1, id: "5-0", ours: "a", theirs: "" }],
     [["error", 3, "OOM"], { kind: "error", taken: 3, message: "OOM" }],
     ["strange", { kind: "error", taken: 0, message: "unknown answer" }],
-  ])("%j is understood", (answer, expected) => {
+  ])("%j is parsed", (answer, expected) => {
     expect(readAppendAnswer(answer)).toEqual(expected);
   });
 });

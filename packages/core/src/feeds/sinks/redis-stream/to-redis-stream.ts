@@ -28,14 +28,17 @@ export interface RedisStreamOptions {
   readonly client?: RedisClient;
   /** Default `sagascope`. */
   readonly keyPrefix?: string;
-  /** The stream's key is `<keyPrefix>:<stream>`, and ends in `:<partition>/<partitions>` where there are several. Default the feed's name. */
+  /**
+   * The stream's key is `<keyPrefix>:<stream>`, followed by `:<partition>/<partitions>` if the feed has several
+   * partitions. Default the feed's name.
+   */
   readonly stream?: string;
   /**
-   * Entries the stream keeps; default all. A stream that is trimmed loses what a slow reader has not read yet, and can no
-   * longer detect that a redelivered event is a duplicate.
+   * Maximum number of entries; default unlimited. Trimming removes entries that a slow reader has not read yet, and
+   * prevents detecting their redelivery as a duplicate.
    */
   readonly maxLength?: number;
-  /** Let Redis keep a few more, which is much cheaper; default true. */
+  /** Trim approximately (`~`), which is much cheaper; default true. */
   readonly approximate?: boolean;
   /** Default CloudEvents. */
   readonly encoding?: FeedEncoding;
@@ -76,7 +79,7 @@ export function toRedisStream(options: RedisStreamOptions): FeedSink {
             appendBatch(opened, target, batch, encoding),
           );
         } catch (error) {
-          if (isOutage(error) || signal.aborted) await close(); // another one for the next try
+          if (isOutage(error) || signal.aborted) await close(); // the next attempt reconnects
           throw error;
         }
       };

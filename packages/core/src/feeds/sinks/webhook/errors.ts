@@ -1,6 +1,6 @@
 import { SagascopeError } from "../../../kernel/errors.ts";
 
-/** The receiver answered that it does not take this message. Counted, as the events may be what it objects to. */
+/** The receiver rejected the message. Counted as an attempt, since the events may be the cause. */
 export class WebhookRefusedError extends SagascopeError {
   readonly code = "WEBHOOK_REFUSED";
   readonly fault = "message";
@@ -12,7 +12,7 @@ export class WebhookRefusedError extends SagascopeError {
   }
 }
 
-/** The receiver cannot be reached, or says that it is not able to just now. Never counted. */
+/** The receiver is unreachable or temporarily unavailable. Never counted against an event. */
 export class WebhookUnavailableError extends SagascopeError {
   readonly code = "WEBHOOK_UNAVAILABLE";
   readonly fault = "infrastructure";

@@ -3,7 +3,7 @@ import { InvalidConfigError } from "../../../kernel/errors.ts";
 
 const SECRET_PREFIX = "whsec_";
 const BASE64 = /^[A-Za-z0-9+/]+={0,2}$/;
-/** Bytes of a secret by the Standard Webhooks specification. */
+/** Secret length limits from the Standard Webhooks specification. */
 const SECRET_BYTES_MIN = 24;
 const SECRET_BYTES_MAX = 64;
 const ID_CHARACTERS = 32;
@@ -12,9 +12,9 @@ const ID_CHARACTERS = 32;
 export type WebhookKey = Uint8Array;
 
 /**
- * Read a secret: `whsec_` and base64 of 24 to 64 bytes; the prefix may be missing.
+ * Parse a secret: an optional `whsec_` prefix and the base64 of 24 to 64 bytes.
  *
- * @throws {InvalidConfigError} without quoting it
+ * @throws {InvalidConfigError} if it is invalid; the secret is not quoted
  */
 export function parseWebhookSecret(secret: string): WebhookKey {
   const text = secret.startsWith(SECRET_PREFIX) ? secret.slice(SECRET_PREFIX.length) : secret;
@@ -27,15 +27,15 @@ export function parseWebhookSecret(secret: string): WebhookKey {
 }
 
 /**
- * The id of a message that carries these events: the same whenever the same events are sent again. A hash, since ids of
- * events may hold the full stops that the signed text is joined by.
+ * A message id that is stable when the same events are resent. It is a hash, since event ids may contain the dots that
+ * separate the parts of the signed text.
  */
 export function webhookIdOf(messageIds: readonly string[]): string {
   const hash = createHash("sha256").update(JSON.stringify(messageIds)).digest("hex");
   return `msg_${hash.slice(0, ID_CHARACTERS)}`;
 }
 
-/** The headers of a signed message, by the Standard Webhooks specification. Several keys while one is being replaced. */
+/** The signature headers of the Standard Webhooks specification. There are several keys during a rotation. */
 export function webhookHeaders(
   keys: readonly WebhookKey[],
   message: { readonly id: string; readonly at: Date; readonly body: string },

@@ -84,7 +84,7 @@ const deliver = async (
   return sink.deliver(batch, { signal });
 };
 
-/** What a receiver does, written from the specification alone. */
+/** A receiver's verification, implemented independently from the specification. */
 function verify({ headers, body }: Received, key: Buffer): boolean {
   const signed = `${headers["webhook-id"]}.${headers["webhook-timestamp"]}.${body}`;
   const expected = `v1,${createHmac("sha256", key).update(signed).digest("base64")}`;
@@ -92,7 +92,7 @@ function verify({ headers, body }: Received, key: Buffer): boolean {
 }
 
 describe("a webhook's signature", () => {
-  it("is that of the Standard Webhooks libraries for their published example", () => {
+  it("matches the Standard Webhooks libraries' published example", () => {
     const key = parseWebhookSecret("whsec_MfKQ9r8GKYqrTwjUPD8ILPZIo2LaLaSw");
     const at = new Date(1_614_265_330_000);
     const message = { id: "msg_p5jXN8AQM9LWM0D4loKWxJek", at, body: '{"test": 2432232314}' };
@@ -103,7 +103,7 @@ describe("a webhook's signature", () => {
     });
   });
 
-  it("holds for a receiver, and not once a byte is changed or under another key", async () => {
+  it("verifies at the receiver, but not with a changed body or another key", async () => {
     await deliver([record(1)]);
     const [got] = received;
     if (got === undefined) throw new Error("nothing arrived");
@@ -112,7 +112,7 @@ describe("a webhook's signature", () => {
     expect(verify(got, randomBytes(32))).toBe(false);
   });
 
-  it("is given under both secrets while one is being replaced", async () => {
+  it("is made with both secrets during a rotation", async () => {
     const next = randomBytes(24);
     await deliver([record(1)], { secret: [SECRET, `whsec_${next.toString("base64")}`] });
     const [got] = received;
@@ -125,14 +125,14 @@ describe("a webhook's signature", () => {
     "whsec_c2hvcnQ=",
     "not base64!",
     `whsec_${randomBytes(65).toString("base64")}`,
-  ])("needs a secret of 24 to 64 bytes, which '%s' is not, and never quotes it", (secret) => {
+  ])("rejects the invalid secret '%s' without quoting it", (secret) => {
     expect(() => toWebhook({ url, secret })).toThrow(InvalidConfigError);
     expect(() => toWebhook({ url, secret })).not.toThrow(/c2hvcnQ|not base64!/);
   });
 });
 
 describe("a webhook", () => {
-  it("gets one request an event, in order, with the envelope as it was sent", async () => {
+  it("gets one request per event, in order, with the envelope unchanged", async () => {
     await deliver([record(1), record(2)], { headers: { authorization: "Bearer x" } });
     expect(received.map(({ body }) => body)).toEqual([record(1).envelope, record(2).envelope]);
     expect(received[0]?.headers).toMatchObject({
@@ -141,7 +141,7 @@ describe("a webhook", () => {
     });
   });
 
-  it("gets a batch as one array where it asks for that", async () => {
+  it('gets a batch as one array with `requests: "batch"`', async () => {
     await deliver([record(1), record(2)], { requests: "batch" });
     expect(received).toHaveLength(1);
     expect(JSON.parse(received[0]?.body ?? "").map(({ id }: { id: string }) => id)).toEqual([
@@ -151,14 +151,14 @@ describe("a webhook", () => {
     expect(received[0]?.headers["content-type"]).toBe("application/cloudevents-batch+json");
   });
 
-  it("gets state changes where it asks for those", async () => {
+  it("gets state changes when that encoding is configured", async () => {
     await deliver([record(1)], { encoding: stateChangeEncoding({ store: "primary" }) });
     expect(JSON.parse(received[0]?.body ?? "")).toMatchObject({
       format: "statesman.state-change/v1",
     });
   });
 
-  it("gets the same id whenever the same events come again, and another for others", async () => {
+  it("gets the same id for resent events, and a different id for others", async () => {
     await deliver([record(1), record(2)]);
     await deliver([record(1)]);
     const [first, second, again] = received.map(({ headers }) => headers["webhook-id"]);
@@ -167,7 +167,7 @@ describe("a webhook", () => {
     expect(first).toMatch(/^msg_[0-9a-f]{32}$/);
   });
 
-  it("that refuses an event is told how far it had come, and the event is to blame", async () => {
+  it("that rejects an event reports the accepted count, and the failure counts against the event", async () => {
     answer = ({ body }, response) =>
       void response.writeHead(body.includes("e-2") ? 422 : 200).end("no");
     const refused = await deliver([record(1), record(2), record(3)]).catch((error) => error);
@@ -178,7 +178,7 @@ describe("a webhook", () => {
   });
 
   it.each([408, 425, 429, 502, 503, 504])(
-    "that answers %i is down, which no event is to blame for",
+    "that responds with %i is treated as an outage",
     async (status) => {
       answer = (_request, response) => void response.writeHead(status).end();
       const { cause } = await deliver([record(1)]).catch((error) => error);
@@ -187,7 +187,7 @@ describe("a webhook", () => {
     },
   );
 
-  it("that cannot be reached is down", async () => {
+  it("that is unreachable is treated as an outage", async () => {
     server.closeAllConnections();
     await new Promise<void>((resolve) => server.close(() => resolve()));
     const { cause } = await deliver([record(1)]).catch((error) => error);
@@ -203,7 +203,7 @@ describe("a webhook", () => {
     expect(received).toHaveLength(1);
   });
 
-  it("that does not answer is let go when the time is over, with what it took", async () => {
+  it("that does not respond is aborted, and reports the accepted count", async () => {
     const abort = new AbortController();
     answer = ({ body }, response) => {
       if (body.includes("e-2")) abort.abort(new Error("too late"));
@@ -213,7 +213,7 @@ describe("a webhook", () => {
     expect(error).toMatchObject({ accepted: 1, cause: { code: "WEBHOOK_UNAVAILABLE" } });
   });
 
-  it("gets what could be encoded before it hears of what could not", async () => {
+  it("gets the events before an unencodable one, and then fails", async () => {
     const bad = { ...record(2), envelope: "{}" };
     const encoding = stateChangeEncoding({});
     for (const requests of ["each", "batch"] as const) {
@@ -224,12 +224,15 @@ describe("a webhook", () => {
     expect(received).toHaveLength(2);
   });
 
-  it("shows people where it goes, without what may be secret in its URL", () => {
+  it("displays its URL without the query and fragment, which may be secret", () => {
     const sink = toWebhook({ url: "https://crm.example/hook?key=s3cret#x", secret: SECRET });
     expect(sink).toMatchObject({ kind: "webhook", target: "https://crm.example/hook" });
   });
 
-  it.each(["nowhere", "ftp://host/x", "https://user:secret@host/"])("cannot go to '%s'", (bad) => {
-    expect(() => toWebhook({ url: bad, secret: SECRET })).toThrow(InvalidConfigError);
-  });
+  it.each(["nowhere", "ftp://host/x", "https://user:secret@host/"])(
+    "rejects the URL '%s'",
+    (bad) => {
+      expect(() => toWebhook({ url: bad, secret: SECRET })).toThrow(InvalidConfigError);
+    },
+  );
 });

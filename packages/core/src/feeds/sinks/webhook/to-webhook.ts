@@ -34,7 +34,6 @@ export interface WebhookOptions {
   readonly clock?: Clock;
 }
 
-/** One request. */
 interface Message {
   readonly id: string;
   readonly contentType: string;
@@ -72,7 +71,7 @@ export function toWebhook(options: WebhookOptions): FeedSink {
 
   return {
     kind: "webhook",
-    target: `${url.origin}${url.pathname}`, // what follows may be a secret
+    target: `${url.origin}${url.pathname}`, // the query and fragment may contain a secret
     open: async () => ({
       deliver: (batch, { signal }) => deliver(batch, signal),
       close: async () => undefined,
@@ -140,7 +139,7 @@ function parseRetryAfter(value: string, now: Date): number | undefined {
   return Number.isNaN(atMs) ? undefined : Math.max(0, atMs - now.getTime());
 }
 
-/** `fetch failed` says nothing; its cause does. */
+/** `fetch` reports only "fetch failed"; the reason is in its cause. */
 function reasonOf(error: unknown): string {
   const cause = isError(error) && isError(error.cause) ? error.cause : error;
   return cause instanceof Error ? cause.message : String(cause);
