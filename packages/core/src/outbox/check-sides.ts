@@ -13,17 +13,17 @@ const OPERATIONS = [
 ] as const satisfies readonly (keyof OutboxStorage)[];
 
 /**
- * See that a store can do what relays and queues ask of it. One that cannot claim would hand the same messages to each of
- * several relays, so there is no second way for it.
+ * Check that a store implements every operation that relays and queues need. There is no fallback for a store without
+ * claims, since it would give the same messages to several relays.
  *
- * @throws {InvalidConfigError} naming what is missing
+ * @throws {InvalidConfigError} naming the missing operations
  */
 export function requireStorage(storage: OutboxStorage): void {
   const missing = OPERATIONS.filter((name) => typeof storage?.[name] !== "function");
   if (missing.length > 0) throw new InvalidConfigError("storage", `lacks ${missing.join(", ")}`);
 }
 
-/** @throws {InvalidConfigError} unless there is a function to hand messages to */
+/** @throws {InvalidConfigError} unless it is a function */
 export function requireFunction(setting: string, given: unknown): void {
   if (typeof given === "function") return;
   throw new InvalidConfigError(setting, `must be a function, got ${typeof given}`);

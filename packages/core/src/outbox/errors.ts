@@ -1,6 +1,6 @@
 import { SagascopeError } from "../kernel/errors.ts";
 
-/** A message was claimed more often than its consumer allows, and never came to an end: whoever tried it died with it. */
+/** A message exceeded its delivery limit without being settled, because it crashed the consumers that handled it. */
 export class DeliveriesSpentError extends SagascopeError {
   readonly code = "DELIVERIES_SPENT";
   readonly fault = "message";
@@ -20,7 +20,7 @@ export class MessageRejectedError extends SagascopeError {
   }
 }
 
-/** A handler handed a message back on purpose, without an error of its own. */
+/** A handler nacked a message without giving an error. */
 export class MessageHandedBackError extends SagascopeError {
   readonly code = "MESSAGE_HANDED_BACK";
   readonly fault = "message";
@@ -30,7 +30,7 @@ export class MessageHandedBackError extends SagascopeError {
   }
 }
 
-/** What is asked for is not what a table of messages does; the message says what to use instead. */
+/** An outbox table does not support the operation; the message names the alternative. */
 export class NotAQueueOperationError extends SagascopeError {
   readonly code = "NOT_A_QUEUE_OPERATION";
   readonly fault = "caller";

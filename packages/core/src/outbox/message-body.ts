@@ -3,13 +3,13 @@ import { CONTENT_TYPE_HEADER, type Message } from "../envelope/messages/message.
 const JSON_TYPE = /^application\/([a-z0-9.-]+\+)?json\b/i;
 const TEXT_TYPE = /^text\//i;
 
-/** Makes of a message what its handler works with. */
+/** Decodes a message into the body that its handler receives. */
 export type DecodeBody<Body> = (message: Message) => Body;
 
 /**
- * The body as its content type says: JSON parsed, text as text, anything else as bytes.
+ * Decode by content type: JSON is parsed, text becomes a string, and anything else stays bytes.
  *
- * @throws {InvalidJsonError} if it is not what the content type says
+ * @throws {InvalidJsonError} if the body does not match its content type
  */
 export const decodeBody: DecodeBody<unknown> = (message) => {
   const type = contentTypeOf(message);

@@ -8,22 +8,22 @@ import type { Message } from "../envelope/messages/message.ts";
 import { newId } from "../kernel/ids.ts";
 import type { ClaimedRow, OutboxStorage } from "./outbox-storage.ts";
 
-/** A table of messages as a broker. */
+/** Options of {@link outboxBroker}. */
 export interface OutboxBrokerOptions extends BrokerOptions {
   readonly storage: OutboxStorage;
-  /** Write a message to the table, in a transaction of its own: `publishMessages` does. */
+  /** Write a message to the table in its own transaction, for example with `publishMessages`. */
   readonly publish: (
     message: Pick<Message, "topic" | "key" | "payload" | "headers">,
   ) => Promise<unknown>;
-  /** After this without a word from a consumer others get what it held; default 30,000. */
+  /** Lease after which a silent consumer's messages are redelivered; default 30,000. */
   readonly leaseMs?: number;
-  /** Between looks for messages; default 100. */
+  /** Polling interval; default 100. */
   readonly pollMs?: number;
 }
 
 const LEASE_MS = 30_000;
 const POLL_MS = 100;
-/** Claims of one source are told apart by their tokens; the name is for people. */
+/** For display only; claims are distinguished by their tokens. */
 const OWNER = "broker";
 
 /**
@@ -81,7 +81,7 @@ function toArrival(
   let redeliveries = row.deliveries - 1;
   const arrival: Arrival = {
     body: row.payload,
-    headers: textsOf(row.headers),
+    headers: stringHeaders(row.headers),
     details: () => ({
       rawHeaders: Object.entries(row.headers ?? {}),
       properties: { id: row.id, key: row.key },
@@ -106,8 +106,8 @@ function toArrival(
   return arrival;
 }
 
-/** Whatever a foreign sender left in the column. */
-function textsOf(headers: unknown): Readonly<Record<string, string>> {
+/** A third-party producer may have stored any JSON in the column, so keep only string values. */
+function stringHeaders(headers: unknown): Readonly<Record<string, string>> {
   const entries = Object.entries((headers ?? {}) as object).filter(
     (entry): entry is [string, string] => typeof entry[1] === "string",
   );

@@ -8,20 +8,20 @@ import {
   textsOf,
 } from "../testing/fixtures/outbox-contract-bench.ts";
 
-/** What a claim owes whoever makes it. */
+/** The guarantees of `OutboxStorage.claim`. */
 export function outboxClaimsContract(options: OutboxContractOptions): void {
   describe("a claim", () => {
     const bench = outboxBench(options);
     const numbers = (count: number) => Array.from({ length: count }, (_n, at) => `m${at}`);
 
-    it("of nothing is empty, and so is one of no topics [RLY-11]", async () => {
+    it("is empty for an empty table or an empty topic list [RLY-11]", async () => {
       const { first, addTexts } = bench();
       expect(await first.claim(claimOf("a"))).toEqual([]);
       await addTexts(["x"]);
       expect(await first.claim(claimOf("a", { topics: [] }))).toEqual([]);
     });
 
-    it("returns what was written as it was written, oldest first, with one delivery counted [LEA-01][ORD-05][ORD-10]", async () => {
+    it("returns messages unchanged, oldest first, with one delivery counted [LEA-01] [ORD-05] [ORD-10]", async () => {
       const { first, add } = bench();
       const isFree = (options.holds ?? "bytes") === "bytes";
       const bytes = isFree ? new Uint8Array([0, 0x72, 0xff]) : Buffer.from('"ä"');
@@ -47,7 +47,7 @@ export function outboxClaimsContract(options: OutboxContractOptions): void {
       expect(new Set(rows.map(({ token }) => token)).size).toBe(1);
     });
 
-    it("takes no more than its limit, and the next one goes on behind it", async () => {
+    it("takes at most its limit, and the next claim continues from there", async () => {
       const { first, addTexts } = bench();
       await addTexts(numbers(5));
       const seen: (readonly string[])[] = [];
@@ -70,7 +70,7 @@ export function outboxClaimsContract(options: OutboxContractOptions): void {
       expect(textsOf(await first.claim(claimOf("a", { topics: ["t2"], order })))).toEqual(["b"]);
     });
 
-    it("hides what it took from everyone until the lease ends, and not a moment longer [LEA-02][LEA-06][LEA-09][RLY-09]", async () => {
+    it("hides its messages from other consumers exactly until the lease expires [LEA-02] [LEA-06] [LEA-09] [RLY-09]", async () => {
       const { first, second, addTexts, passTime } = bench();
       await addTexts(["x", "y"]);
       await first.claim(claimOf("a"));
@@ -87,7 +87,7 @@ export function outboxClaimsContract(options: OutboxContractOptions): void {
       ]);
     });
 
-    it("takes its owner's own messages once more only where it says so, under a new token [LEA-01][LEA-05]", async () => {
+    it("retakes its owner's messages only with `reclaimsOwn`, under a new token [LEA-01] [LEA-05]", async () => {
       const { first, addTexts } = bench();
       await addTexts(["x"]);
       const [before] = await first.claim(claimOf("a"));
@@ -98,7 +98,7 @@ export function outboxClaimsContract(options: OutboxContractOptions): void {
       expect(after?.token).not.toBe(before?.token);
     });
 
-    it("never overlaps another, however many claim at once [RLY-11][LEA-01]", async () => {
+    it("never overlaps a concurrent claim [RLY-11] [LEA-01]", async () => {
       const { storage, addTexts } = bench();
       const ids = await addTexts(numbers(60));
       for (const order of ["strict", "loose"] as const) {
@@ -114,7 +114,7 @@ export function outboxClaimsContract(options: OutboxContractOptions): void {
       }
     });
 
-    it("of topics, one at a time, never overlaps another either [RLY-11]", async () => {
+    it("by topic never overlaps a concurrent claim [RLY-11]", async () => {
       const { storage, addTexts } = bench();
       await addTexts(numbers(40));
       const request = { limit: 7, order: "loose", topics: ["orders"] } as const;
@@ -126,7 +126,7 @@ export function outboxClaimsContract(options: OutboxContractOptions): void {
       expect(new Set(taken).size).toBe(40);
     });
 
-    it("leaves alone what was written within its visibility delay [ORD-11]", async () => {
+    it("skips messages written within the visibility delay [ORD-11]", async () => {
       const { first, addTexts, passTime } = bench();
       await addTexts(["x"]);
       const visibilityDelayMs = 5_000;

@@ -9,26 +9,32 @@ import { manualClock } from "../testing/kit/manual-clock.ts";
 import { createOutboxQueue } from "./queue/outbox-queue.ts";
 import { createOutboxRelay } from "./relay/outbox-relay.ts";
 
-const KILLER = "killer";
+const POISON = "killer";
 const DELIVERIES_MAX = 20;
-/** Each of them one crash, but for one in which only the others' turn comes, and the last, which gives the killer up. */
-const LIVES = DELIVERIES_MAX + 2;
+/**
+ * Every run crashes, except one that delivers only the other messages, and the last, which dead-letters the poison
+ * message.
+ */
+const RUNS = DELIVERIES_MAX + 2;
 
-/** One life of a process: it works on what is due until nothing is, or a message kills it. */
-type Live = (process: MortalOutbox, handle: (text: string) => Promise<void>) => Promise<unknown>;
+/** One run of a process: it handles due messages until none are left or one crashes it. */
+type RunProcess = (
+  process: MortalOutbox,
+  handle: (text: string) => Promise<void>,
+) => Promise<unknown>;
 
-/** A relay or a queue over a store of messages, one of which kills whoever tries it. */
+/** Runs relays and queues against a store that holds a poison message. */
 export function outboxCrashesContract(options: OutboxContractOptions): void {
-  describe.each<[string, Live]>([
-    ["a relay", liveAsRelay],
-    ["a queue", liveAsQueue],
-    ["a queue of two subscribers", liveAsTwoSubscribers],
-  ])("a message that kills %s whenever it is tried", (_name, live) => {
+  describe.each<[string, RunProcess]>([
+    ["a relay", runAsRelay],
+    ["a queue", runAsQueue],
+    ["a queue of two subscribers", runAsTwoSubscribers],
+  ])("a message that always crashes %s", (_name, runProcess) => {
     const bench = outboxBench(options);
 
-    it("is given up alone: its neighbours, and what comes meanwhile, are delivered", async () => {
+    it("is the only one dead-lettered: its neighbours and later messages are delivered", async () => {
       const { addTexts, storage, passTime, look } = bench();
-      const [killer = ""] = await addTexts([KILLER, "behind it"], { key: "k" });
+      const [poisonId = ""] = await addTexts([POISON, "behind it"], { key: "k" });
       const neighbours = [...(await addTexts(["a", "b", "c", "d"]))];
       neighbours.push(...(await addTexts(["e1", "e2", "e3"], { key: "e" })));
       await addTexts(["f1", "f2"], { topic: "others" });
@@ -36,37 +42,37 @@ export function outboxCrashesContract(options: OutboxContractOptions): void {
       const tries = new Map<string, number>();
       const delivered: string[] = [];
       let crashes = 0;
-      for (let life = 1; life <= LIVES; life += 1) {
+      for (let run = 1; run <= RUNS; run += 1) {
         const process = mortalOutbox(storage(), 0);
-        const ended = live(process, async (text) => {
+        const ended = runProcess(process, async (text) => {
           tries.set(text, (tries.get(text) ?? 0) + 1);
-          await Promise.resolve(); // others are begun beside it
-          if (text === KILLER) process.kill();
+          await Promise.resolve(); // let other messages start concurrently
+          if (text === POISON) process.kill();
           await process.alive(() => void delivered.push(text));
         });
         await Promise.race([ended, process.death]);
         if (process.isDead()) crashes += 1;
         await passTime(LEASE_MS);
-        if (life < LIVES) written.push(`new ${life}`);
-        if (life < LIVES) await addTexts([`new ${life}`]);
+        if (run < RUNS) written.push(`new ${run}`);
+        if (run < RUNS) await addTexts([`new ${run}`]);
         if (crashes === 3) expect(delivered).toEqual(expect.arrayContaining(["a", "b", "c", "d"]));
       }
 
       expect(crashes).toBe(DELIVERIES_MAX);
-      expect(tries.get(KILLER)).toBe(DELIVERIES_MAX);
-      expect(await look(killer)).toMatchObject({ state: "dead", attempts: 0 });
+      expect(tries.get(POISON)).toBe(DELIVERIES_MAX);
+      expect(await look(poisonId)).toMatchObject({ state: "dead", attempts: 0 });
       expect(await bench().first.stats()).toMatchObject({ pending: 0, dead: 1 });
       expect([...new Set(delivered)].sort()).toEqual(written.sort());
-      for (const [text, count] of tries) if (text !== KILLER) expect(count).toBeLessThanOrEqual(2);
+      for (const [text, count] of tries) if (text !== POISON) expect(count).toBeLessThanOrEqual(2);
       for (const id of neighbours) expect((await look(id))?.state ?? "delivered").toBe("delivered");
     });
   });
 }
 
-async function liveAsRelay(process: MortalOutbox, handle: (text: string) => Promise<void>) {
+async function runAsRelay(process: MortalOutbox, handle: (text: string) => Promise<void>) {
   const relay = createOutboxRelay<string>({
     storage: process.storage,
-    ...standing(),
+    ...frozenTime(),
     leaseMs: LEASE_MS,
     deliveriesMax: DELIVERIES_MAX,
     decode: (message) => message.json() as string,
@@ -75,8 +81,9 @@ async function liveAsRelay(process: MortalOutbox, handle: (text: string) => Prom
   await relay.drain();
 }
 
-const liveAsQueue: Live = (process, handle) => queueOf(process, handle, [["orders", "others"]]);
-const liveAsTwoSubscribers: Live = (process, handle) =>
+const runAsQueue: RunProcess = (process, handle) =>
+  queueOf(process, handle, [["orders", "others"]]);
+const runAsTwoSubscribers: RunProcess = (process, handle) =>
   queueOf(process, handle, [["others"], ["orders"]]);
 
 async function queueOf(
@@ -84,7 +91,7 @@ async function queueOf(
   handle: (text: string) => Promise<void>,
   subscribers: readonly (readonly string[])[],
 ) {
-  const queue = createOutboxQueue({ storage: process.storage, ...standing() });
+  const queue = createOutboxQueue({ storage: process.storage, ...frozenTime() });
   for (const topics of subscribers) {
     queue.subscribe<string>(topics, ({ body }) => handle(body), {
       leaseMs: LEASE_MS,
@@ -95,8 +102,8 @@ async function queueOf(
   await queue.drain();
 }
 
-/** Time stands still in a life. */
-function standing() {
+/** The clock is frozen during a run. */
+function frozenTime() {
   const clock = manualClock();
   return { timers: clock, nowMs: () => clock.now().getTime() };
 }

@@ -12,9 +12,9 @@ import { F_QUEUE, F_TIMERS } from "./presets.ts";
 
 const HOUR_MS = 3_600_000;
 
-/** What a store that takes messages for later owes those who publish and cancel them. */
+/** The guarantees of a store that supports delayed messages and timers. */
 export function outboxLaterContract(makeStorage: () => Promise<OutboxLaterUnderTest>): void {
-  describe("what is published later", () => {
+  describe("a delayed message", () => {
     let under: OutboxLaterUnderTest;
     beforeEach(async () => {
       under = await makeStorage();
@@ -29,14 +29,14 @@ export function outboxLaterContract(makeStorage: () => Promise<OutboxLaterUnderT
       ...fields,
     });
 
-    it("waits for its delay or its time by the store's clock, and others do not wait for it [OBX-35]", async () => {
+    it("waits for its delay or time by the store's clock, without blocking other messages [OBX-35]", async () => {
       const deliverAt = new Date((await under.now()).getTime() + 2 * HOUR_MS);
       await under.add({ ...contractMessage("in an hour"), delayMs: HOUR_MS });
       await under.add({ ...contractMessage("at two"), deliverAt });
       await under.add(contractMessage("now"));
       expect(await texts()).toEqual(["now"]);
       await under.passTime(HOUR_MS);
-      expect([...(await texts())].sort()).toEqual(["in an hour", "now"]); // the lease of the other is over
+      expect([...(await texts())].sort()).toEqual(["in an hour", "now"]); // the other message's lease has expired
       await under.passTime(HOUR_MS);
       expect(await texts()).toContain("at two");
     });
@@ -52,7 +52,7 @@ export function outboxLaterContract(makeStorage: () => Promise<OutboxLaterUnderT
       },
     );
 
-    it("is no message that is late: its age begins when it is due", async () => {
+    it("does not count as overdue: its age starts when it is due", async () => {
       await under.add({ ...contractMessage("later"), delayMs: HOUR_MS });
       expect(await under.storage().stats()).toEqual({
         pending: 1,
@@ -65,7 +65,7 @@ export function outboxLaterContract(makeStorage: () => Promise<OutboxLaterUnderT
       expect(oldestPendingAgeMs).toBeLessThan(HOUR_MS);
     });
 
-    it("is there once under its name: set again it is replaced, body and time [INB-21]", async () => {
+    it("is unique per timer id: setting it again replaces its body and time [INB-21]", async () => {
       expect(await under.setTimers([timer("first")])).toEqual([
         { topic: "orders", timerId: "remind-42" },
       ]);
@@ -77,7 +77,7 @@ export function outboxLaterContract(makeStorage: () => Promise<OutboxLaterUnderT
       expect([...(await texts())].sort()).toEqual(["elsewhere", "second"]);
     });
 
-    it("with the preset of faststream stays as it is while it waits or is worked on, and may be set anew then [INB-21]", async () => {
+    it("with the faststream preset is not replaced while pending or in flight, but can be set again afterwards [INB-21]", async () => {
       await under.setTimers([timer("first", { delayMs: 0 })], F_TIMERS);
       expect(await under.setTimers([timer("again")], F_TIMERS)).toEqual([]);
       const rows = await claim();
@@ -88,7 +88,7 @@ export function outboxLaterContract(makeStorage: () => Promise<OutboxLaterUnderT
       expect(await texts()).toEqual(["anew"]);
     });
 
-    it("may be set for the next time by whoever works on it, and then is not settled with this one [INB-21]", async () => {
+    it("can be rescheduled by its handler, and completing the current claim keeps the new timer [INB-21]", async () => {
       await under.setTimers([timer("tick 1", { delayMs: 0 })]);
       const rows = await claim();
       await under.setTimers([timer("tick 2")]);
@@ -98,7 +98,7 @@ export function outboxLaterContract(makeStorage: () => Promise<OutboxLaterUnderT
       expect(await claim()).toMatchObject([{ deliveries: 1, attempts: 0 }]);
     });
 
-    it("can be cancelled while it waits, and no longer once somebody has it or died over it [OBX-35]", async () => {
+    it("can be cancelled while it waits, but not while it is claimed, even after the lease expires [OBX-35]", async () => {
       await under.setTimers([timer("a", { timerId: "a" }), timer("b", { timerId: "b" })]);
       expect(await under.cancelTimers("others", ["a"])).toEqual([]);
       expect(await under.cancelTimers("orders", ["none", "a", "a"])).toEqual(["a"]);
@@ -115,7 +115,7 @@ export function outboxLaterContract(makeStorage: () => Promise<OutboxLaterUnderT
       expect(await texts()).toEqual([]);
     });
 
-    it("keeps one timer of a name, however many set it at once [INB-21]", async () => {
+    it("keeps one timer per id under concurrent sets [INB-21]", async () => {
       const timers = Array.from({ length: 5 }, (_n, at) => timer("x", { timerId: `t${at}` }));
       await Promise.all(
         Array.from({ length: 8 }, (_n, at) =>
@@ -133,7 +133,7 @@ export function outboxLaterContract(makeStorage: () => Promise<OutboxLaterUnderT
       ["a key, whose messages would wait with it", { key: "order-42" }, "key"],
       ["an empty name", { timerId: "" }, "timerId"],
     ])(
-      "is refused with %s, and nothing of the call is written [OBX-35]",
+      "is rejected with %s, and the call writes nothing [OBX-35]",
       async (_case, change, setting) => {
         const call = async () =>
           under.setTimers([timer("fine", { timerId: "f" }), timer("x", change)]);

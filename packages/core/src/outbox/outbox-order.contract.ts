@@ -6,7 +6,7 @@ import {
   textsOf,
 } from "../testing/fixtures/outbox-contract-bench.ts";
 
-/** What strict order means, and loose order does not. */
+/** The guarantees of strict order, compared with loose order. */
 export function outboxOrderContract(options: OutboxContractOptions): void {
   describe("strict order", () => {
     const bench = outboxBench(options);
@@ -16,18 +16,18 @@ export function outboxOrderContract(options: OutboxContractOptions): void {
       await bench().addTexts(["o1"], { key: "other" });
     };
 
-    it("hands out several messages of a key in one claim, in the order they were written [ORD-06]", async () => {
+    it("returns several messages of a key in one claim, in write order [ORD-06]", async () => {
       await addKeys();
       expect(textsOf(await bench().first.claim(claimOf("a")))).toEqual(["k1", "k2", "k3", "o1"]);
     });
 
-    it("holds back what follows a message that is claimed, while other keys go on [ORD-08]", async () => {
+    it("blocks a key's later messages while one is claimed, but not other keys [ORD-08]", async () => {
       await addKeys();
       expect(textsOf(await bench().first.claim(claimOf("a", { limit: 1 })))).toEqual(["k1"]);
       expect(textsOf(await bench().second.claim(claimOf("b")))).toEqual(["o1"]);
     });
 
-    it("holds back what follows a message that waits for its next try, while other keys go on [ORD-07][ORD-08]", async () => {
+    it("blocks a key's later messages while one awaits a retry, but not other keys [ORD-07] [ORD-08]", async () => {
       const { first, passTime } = bench();
       await addKeys();
       const [head] = await first.claim(claimOf("a", { limit: 1 }));
@@ -38,7 +38,7 @@ export function outboxOrderContract(options: OutboxContractOptions): void {
       expect(textsOf(await first.claim(claimOf("a")))).toEqual(["k1", "k2", "k3"]);
     });
 
-    it("comes to what other keys have far behind a message that waits, each key in its order [ORD-07][ORD-08]", async () => {
+    it("reaches other keys' messages behind a blocked key's long backlog, each in order [ORD-07] [ORD-08]", async () => {
       const { first, second, addTexts } = bench();
       await addTexts(["h1", ...Array.from({ length: 60 }, (_n, at) => `h${at + 2}`)], {
         key: "hot",
@@ -61,7 +61,7 @@ export function outboxOrderContract(options: OutboxContractOptions): void {
       expect(found.toSorted()).toEqual(["a1", "a2", "a3", "alone", "b1", "b2"]);
     });
 
-    it("lets the followers of a message that is given up carry on [ORD-09]", async () => {
+    it("unblocks a key once its first message is dead-lettered [ORD-09]", async () => {
       const { first } = bench();
       await addKeys();
       const [head] = await first.claim(claimOf("a", { limit: 1 }));
@@ -78,7 +78,7 @@ export function outboxOrderContract(options: OutboxContractOptions): void {
       expect(textsOf(await second.claim(claimOf("b")))).toEqual(["x2"]);
     });
 
-    it("is not kept by a claim that asks for loose order [ORD-02][ORD-08]", async () => {
+    it("is not enforced for a claim with loose order [ORD-02] [ORD-08]", async () => {
       await addKeys();
       await bench().first.claim(claimOf("a", { limit: 1 }));
       expect(textsOf(await bench().second.claim(claimOf("b", { order: "loose" })))).toEqual([
@@ -86,7 +86,7 @@ export function outboxOrderContract(options: OutboxContractOptions): void {
       ]);
     });
 
-    it("never has two hold messages of one key, however many claim and settle at once [ORD-08]", async () => {
+    it("never lets two concurrent consumers hold messages of one key [ORD-08]", async () => {
       const { storage, addTexts } = bench();
       const keys = ["k0", "k1", "k2"];
       for (let n = 0; n < 12; n += 1) {

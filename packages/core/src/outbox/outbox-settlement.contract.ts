@@ -8,7 +8,7 @@ import {
 } from "../testing/fixtures/outbox-contract-bench.ts";
 import type { GivenUp } from "./outbox-storage.ts";
 
-/** How a claim ends, and that it ends only under its token. */
+/** The ways to settle a claim, each of which requires its token. */
 export function outboxSettlementContract(options: OutboxContractOptions): void {
   describe("settling", () => {
     const bench = outboxBench(options);
@@ -27,7 +27,7 @@ export function outboxSettlementContract(options: OutboxContractOptions): void {
       isResolved: false,
     });
 
-    it("nothing is 0 [OBX-22]", async () => {
+    it("an empty list returns 0 [OBX-22]", async () => {
       const { first } = bench();
       const nothing = [
         ...[first.complete([]), first.handBack([], 1), first.retry([]), first.deadLetter([])],
@@ -36,7 +36,7 @@ export function outboxSettlementContract(options: OutboxContractOptions): void {
       expect(await first.renew([], 1)).toEqual([]);
     });
 
-    it("as delivered is for good, and counts once [OBX-22][RLY-01]", async () => {
+    it("as delivered is final, and counts once [OBX-22] [RLY-01]", async () => {
       const { first, passTime, look } = bench();
       const { id, row } = await claimOne();
       expect(await first.complete([row])).toBe(1);
@@ -46,7 +46,7 @@ export function outboxSettlementContract(options: OutboxContractOptions): void {
       expect((await look(id))?.state ?? "delivered").toBe("delivered");
     });
 
-    it("as handed back counts nothing, and the message is due after the delay [ORD-07]", async () => {
+    it("as released counts no attempt or delivery, and the message is due after the delay [ORD-07]", async () => {
       const { first, passTime } = bench();
       const { row } = await claimOne();
       expect(await first.handBack([row], 0)).toBe(1);
@@ -59,7 +59,7 @@ export function outboxSettlementContract(options: OutboxContractOptions): void {
       expect(await first.claim(claimOf("a"))).toMatchObject([{ deliveries: 1, attempts: 0 }]);
     });
 
-    it("as failed counts an attempt, keeps the error, and tells how long it has been failing [LEA-11][RTY-10]", async () => {
+    it("as failed counts an attempt, keeps the error, and reports how long the message has been failing [LEA-11] [RTY-10]", async () => {
       const { first, passTime, look } = bench();
       const { id, row } = await claimOne();
       const failure = { delayMs: 4_000, error: "RangeError: first", counts: true };
@@ -85,7 +85,7 @@ export function outboxSettlementContract(options: OutboxContractOptions): void {
       expect(await first.claim(claimOf("a"))).toMatchObject([{ attempts: 0, deliveries: 1 }]);
     });
 
-    it("as given up takes the message out and leaves a dead letter with its error [RTY-12]", async () => {
+    it("as dead-lettered removes the message and stores a dead letter with its error [RTY-12]", async () => {
       const { first, passTime, look } = bench();
       const { id, row } = await claimOne();
       expect(await first.deadLetter([letterOf(row)])).toBe(1);
@@ -94,7 +94,7 @@ export function outboxSettlementContract(options: OutboxContractOptions): void {
       expect(await look(id)).toMatchObject({ state: "dead", attempts: 1, lastError: "gave up" });
     });
 
-    it("is refused to whoever lost the message to another, whatever it wants [LEA-04][LEA-08][LEA-12]", async () => {
+    it("is fenced in every form once another consumer has claimed the message [LEA-04] [LEA-08] [LEA-12]", async () => {
       const { first, second, passTime, look } = bench();
       const { id, row } = await claimOne();
       await passTime(LEASE_MS);
@@ -110,7 +110,7 @@ export function outboxSettlementContract(options: OutboxContractOptions): void {
       expect(stolen && (await second.complete([stolen]))).toBe(1);
     });
 
-    it("is refused to an earlier claim of the same owner: a name is no fence [LEA-03][LEA-08]", async () => {
+    it("is fenced for an earlier claim of the same owner [LEA-03] [LEA-08]", async () => {
       const { first, passTime } = bench();
       const { row: early } = await claimOne();
       await passTime(LEASE_MS);
@@ -119,7 +119,7 @@ export function outboxSettlementContract(options: OutboxContractOptions): void {
       expect(late && (await first.complete([late]))).toBe(1);
     });
 
-    it("of many is done for those that are still held", async () => {
+    it("a batch affects only the messages that are still held", async () => {
       const { first, second, addTexts, passTime } = bench();
       await addTexts(["x", "y", "z"]);
       const rows = await first.claim(claimOf("a"));
@@ -128,14 +128,14 @@ export function outboxSettlementContract(options: OutboxContractOptions): void {
       expect(await first.complete(rows)).toBe(2);
     });
 
-    it("is possible after the lease ended, as long as nobody else has the message", async () => {
+    it("succeeds after the lease expired, unless another consumer has claimed the message", async () => {
       const { first, passTime } = bench();
       const { row } = await claimOne();
       await passTime(2 * LEASE_MS);
       expect(await first.complete([row])).toBe(1);
     });
 
-    it("can be put off by renewing, which tells what is still held", async () => {
+    it("can be postponed by renewing, which returns the messages still held", async () => {
       const { first, second, addTexts, passTime } = bench();
       await addTexts(["x", "y"]);
       const rows = await first.claim(claimOf("a"));

@@ -1,88 +1,90 @@
-/** Proof of one claim of one message; a later claim of the same message has another token, and this one is worth nothing then. */
+/** Proof of one claim of a message. A later claim has a new token, which invalidates this one. */
 export interface Receipt {
   readonly id: string;
   readonly token: string;
 }
 
-/** In which order messages of one key are handed out. */
+/** The order in which messages of one key are dispatched. */
 export type OutboxOrder =
-  /** One after another, also where several consumers claim: what is behind a message that is claimed or waits, waits with it. */
+  /**
+   * In order, across all consumers. A message that is claimed or awaiting a retry blocks the later messages of its key.
+   */
   | "strict"
-  /** As they come. */
+  /** No order is guaranteed. */
   | "loose";
 
-/** What to claim. */
+/** The parameters of a claim. */
 export interface ClaimRequest {
-  /** Who claims: told to people, and never a fence. */
+  /** The claimant's name, for display; never used as a fencing token. */
   readonly owner: string;
   readonly limit: number;
   readonly leaseMs: number;
   readonly order: OutboxOrder;
   /** Exact topics; undefined for all. An empty list claims nothing. */
   readonly topics?: readonly string[];
-  /** Leave alone what was written less long ago than this; default 0. */
+  /** Skip messages written within this time; default 0. */
   readonly visibilityDelayMs?: number;
-  /** Take what this owner holds already once more, under a new token: for one that was started anew under its old name. */
+  /** Also reclaim this owner's current messages, under a new token. For a process that restarts with the same name. */
   readonly reclaimsOwn?: boolean;
 }
 
-/** A message as a store holds it, claimed. Nothing in it is trusted: `readClaimed` looks at it before a handler does. */
+/** A claimed message as stored. It is untrusted: `readClaimed` validates it before a handler sees it. */
 export interface ClaimedRow extends Receipt {
   readonly topic: string;
-  /** Messages of one key stay in order; null for one that stands alone. */
+  /** Messages of one key stay in order; null for an unordered message. */
   readonly key: string | null;
   readonly payload: Uint8Array;
-  /** As it is stored; text to text if all is well. */
+  /** As stored; normally a map of strings. */
   readonly headers: unknown;
-  /** Tries that ended in an error. */
+  /** Failed attempts. */
   readonly attempts: number;
-  /** Claims, this one included: more than tries if somebody died over it. */
+  /** Claims, including this one. Crashes increase it without increasing `attempts`. */
   readonly deliveries: number;
   readonly createdAt: Date;
-  /** Milliseconds since the first try that failed; 0 if none has. */
+  /** Milliseconds since the first failed attempt; 0 if there is none. */
   readonly failingForMs: number;
 }
 
-/** A try that failed, to be repeated. */
+/** A failed attempt that is to be retried. */
 export interface FailedTry {
   readonly receipt: Receipt;
   readonly delayMs: number;
-  /** For people. */
+  /** For display. */
   readonly error: string;
-  /** Whether it counts as an attempt: an outage of something else does not. */
+  /** Whether it counts as an attempt; an outage does not. */
   readonly counts: boolean;
 }
 
-/** Why a message was given up. */
+/** Why a message was dead-lettered. */
 export type OutboxLetterReason =
-  /** Its tries are used up. */
+  /** It has used all its attempts. */
   | "max_attempts"
-  /** It was handed out too often without coming to an end. */
+  /** It was delivered too often without being settled. */
   | "max_deliveries"
   /** It cannot be read. */
   | "corrupt"
-  /** A handler refused it for good. */
+  /** A handler rejected it permanently. */
   | "rejected";
 
-/** A message that is given up. */
+/** A message to dead-letter. */
 export interface GivenUp {
   readonly receipt: Receipt;
   readonly reason: OutboxLetterReason;
-  /** For people. */
+  /** For display. */
   readonly error: string;
-  /** Whether its last try counts as an attempt. */
+  /** Whether the last failure counts as an attempt. */
   readonly counts: boolean;
-  /** Nobody has to look at it. */
+  /** Store the dead letter as resolved, so that it needs no operator action. */
   readonly isResolved: boolean;
 }
 
-/** What a store holds, for people and alarms. */
+/** A store's counts, for dashboards and alerts. */
 export interface OutboxStats {
-  /** Not delivered and not given up, claimed or not. */
+  /** Messages neither delivered nor dead-lettered, including claimed ones. */
   readonly pending: number;
   /** Undefined when nothing is pending. */
   readonly oldestPendingAgeMs: number | undefined;
-  /** Given up, and not resolved. */
+  /** Unresolved dead letters. */
   readonly dead: number;
 }
 
@@ -94,14 +96,14 @@ export interface OutboxStats {
  */
 export interface OutboxStorage {
   /**
-   * Lease messages that are due, oldest first, and count one more delivery of each. May return fewer than there are. Safe
-   * for concurrent callers: no two get the same message, and with strict order no two hold messages of one key. Each call
+   * Lease due messages, oldest first, and count a delivery of each. May return fewer than are available. Safe for
+   * concurrent callers: no two get the same message, and with strict order no two hold messages of one key. Each call
    * has one new token.
    */
   claim(request: ClaimRequest): Promise<readonly ClaimedRow[]>;
   /** Extend leases. @returns those still held; the others are lost */
   renew(receipts: readonly Receipt[], leaseMs: number): Promise<readonly Receipt[]>;
-  /** Delivered: never claimed again. */
+  /** Mark as delivered; the messages are never claimed again. */
   complete(receipts: readonly Receipt[]): Promise<number>;
   /** Release without an attempt: due again after the delay, as if never claimed. */
   handBack(receipts: readonly Receipt[], delayMs: number): Promise<number>;
@@ -111,11 +113,13 @@ export interface OutboxStorage {
   deadLetter(letters: readonly GivenUp[]): Promise<number>;
   /** @param topics - default all */
   stats(topics?: readonly string[]): Promise<OutboxStats>;
-  /** Remove delivered messages that were written longer ago than this; never any other. @returns how many */
+  /**
+   * Delete delivered messages that were written more than `olderThanMs` ago, and no others. @returns the number deleted
+   */
   purge(olderThanMs: number): Promise<number>;
 }
 
-/** Tells that something may be there to claim. Hints get lost, and need not be true: polling stays behind them. */
+/** Notifications that messages may be available. They may be lost or spurious; polling is the fallback. */
 export interface OutboxWakeUps {
   listen(onWake: () => void): Promise<{ close(): Promise<void> }>;
 }

@@ -5,12 +5,12 @@ import {
   outboxBench,
 } from "../testing/fixtures/outbox-contract-bench.ts";
 
-/** What a store tells of itself, and how it gets rid of what is over. */
+/** The guarantees of `stats` and `purge`. */
 export function outboxUpkeepContract(options: OutboxContractOptions): void {
   describe("upkeep", () => {
     const bench = outboxBench(options);
 
-    it("tells how much is pending, since when, and how much is dead [OBX-44]", async () => {
+    it("reports the pending count, the oldest pending age and the dead letter count [OBX-44]", async () => {
       const { first, addTexts, passTime } = bench();
       expect(await first.stats()).toEqual({ pending: 0, oldestPendingAgeMs: undefined, dead: 0 });
       await addTexts(["x"]);
@@ -32,7 +32,7 @@ export function outboxUpkeepContract(options: OutboxContractOptions): void {
       expect(await first.stats(["other"])).toMatchObject({ pending: 1, dead: 0 });
     });
 
-    it("counts no dead letter that nobody has to look at [OBX-44]", async () => {
+    it("does not count resolved dead letters [OBX-44]", async () => {
       const { first, addTexts } = bench();
       await addTexts(["x"]);
       const [x] = await first.claim(claimOf("a"));
@@ -42,7 +42,7 @@ export function outboxUpkeepContract(options: OutboxContractOptions): void {
       expect(await first.stats()).toEqual({ pending: 0, oldestPendingAgeMs: undefined, dead: 0 });
     });
 
-    it("purges delivered messages that are old, and nothing else [OBX-43][OBX-21]", async () => {
+    it("purges only old delivered messages [OBX-43] [OBX-21]", async () => {
       const { first, addTexts, passTime, look } = bench();
       const ids = await addTexts(["delivered", "dead", "pending"]);
       const [delivered, dead] = await first.claim(claimOf("a", { limit: 2 }));
@@ -57,7 +57,7 @@ export function outboxUpkeepContract(options: OutboxContractOptions): void {
       await first.complete([last]);
 
       const kept = (await look(delivered.id)) !== undefined;
-      expect(await first.purge(50_000)).toBe(kept ? 1 : 0); // 0 where delivered messages are not kept
+      expect(await first.purge(50_000)).toBe(kept ? 1 : 0); // 0 if the store does not keep delivered messages
       const states = await Promise.all([...ids, young ?? ""].map(look));
       expect(states.map((stored) => stored?.state)).toEqual([
         ...[undefined, "dead", "pending", kept ? "delivered" : undefined],

@@ -20,7 +20,7 @@ interface TraceStep {
   readonly seconds?: number;
 }
 
-/** Plays a step on one table; whoever holds a message has its latest receipt. */
+/** Replays trace steps against one table, tracking each message's latest receipt. */
 function player() {
   const clock = manualClock();
   const outbox = createMemoryOutbox({ clock });
@@ -61,8 +61,8 @@ function player() {
   };
 }
 
-describe("a table of messages", () => {
-  it("goes through the trace of claims, releases and marks of the system it takes over from [LEA-01][LEA-02][LEA-03][LEA-04][OBX-22]", async () => {
+describe("an outbox table", () => {
+  it("matches the golden trace of claims, releases and completions [LEA-01] [LEA-02] [LEA-03] [LEA-04] [OBX-22]", async () => {
     const { steps } = readGolden<{ readonly steps: readonly TraceStep[] }>("outbox_lease_trace");
     const play = player();
     for (const [at, step] of steps.entries()) {
@@ -71,7 +71,7 @@ describe("a table of messages", () => {
     expect(steps.length).toBeGreaterThan(20);
   });
 
-  it("is handed on once each by two relays, of which one lets go of what it held [EXA-02][RLY-08]", async () => {
+  it("delivers each message once across two relays, when one releases its claim [EXA-02] [RLY-08]", async () => {
     const { add, outbox, relay, published } = relayBench();
     add(Array.from({ length: 10 }, (_n, at) => at));
     const a = { owner: "A", limit: 4, leaseMs: 30_000, order: "loose" } as const;
@@ -85,16 +85,16 @@ describe("a table of messages", () => {
 });
 
 describe("presets", () => {
-  it("are settings that can be used", () => {
+  it("are valid settings", () => {
     for (const preset of [X_RELAY, T_RELAY]) expect(relaySettingsOf(preset)).toEqual(preset);
     for (const preset of [F_QUEUE, F_QUEUE_LATER]) expect(queueSettingsOf(preset)).toEqual(preset);
   });
 
-  it("of xstate-statemachine relay a hundred messages under half a minute's lease [CFG-02]", () => {
+  it("of xstate-statemachine relay 100 messages under a 30-second lease [CFG-02]", () => {
     expect(X_RELAY).toMatchObject({ batchSize: 100, leaseMs: 30_000, onFailure: "stop" });
   });
 
-  it("of txoutbox are its defaults [CFG-08][RTY-11]", () => {
+  it("of txoutbox match its defaults [CFG-08] [RTY-11]", () => {
     const { config_defaults: theirs } = readGolden<{
       readonly config_defaults: Readonly<Record<string, number>>;
     }>("txoutbox_vectors");
@@ -117,7 +117,7 @@ describe("presets", () => {
     expect(Math.max(...delays.map(Number))).toBeLessThanOrEqual(1_250);
   });
 
-  it("of faststream-outbox are its defaults, first and later [CFG-06][CFG-07][RTY-09]", () => {
+  it("of faststream-outbox match its original and later defaults [CFG-06] [CFG-07] [RTY-09]", () => {
     const { subscriber_defaults_010: theirs } = readGolden<{
       readonly subscriber_defaults_010: Readonly<Record<string, unknown>>;
     }>("faststream_vectors");
@@ -127,7 +127,7 @@ describe("presets", () => {
       min_fetch_interval_s: F_QUEUE.poll.minMs / 1_000,
       max_fetch_interval_s: F_QUEUE.poll.maxMs / 1_000,
       release_stuck_timeout_s: F_QUEUE.leaseMs / 1_000,
-      release_stuck_interval_s: "timeout/2", // nothing has to be released: a lease that is over is over
+      release_stuck_interval_s: "timeout/2", // no release step is needed, since leases expire on their own
       max_deliveries: Number.isFinite(F_QUEUE.deliveriesMax) ? F_QUEUE.deliveriesMax : null,
       retry_strategy: F_QUEUE.retry({ attempts: 1, error: 0, failingForMs: 0 }) ?? null,
       graceful_timeout_s: F_QUEUE.gracefulMs / 1_000,
