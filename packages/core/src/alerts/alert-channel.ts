@@ -1,31 +1,33 @@
-/** How alerts can be told. */
+/** The kinds of notification channel. */
 export const CHANNEL_KINDS = ["webhook", "slack", "email"] as const;
 export type ChannelKind = (typeof CHANNEL_KINDS)[number];
 
-/** Where alerts go, as whoever sends them needs it. */
+/** A notification channel, including the secrets needed to send to it. */
 export type AlertChannel = WebhookChannel | SlackChannel | EmailChannel;
 
-/** A POST of {@link AlertMessage} as JSON, signed. */
+/** A signed POST of {@link AlertMessage} as JSON. */
 export interface WebhookChannel {
   readonly kind: "webhook";
   readonly url: string;
-  /** The key of the signature. Secret. */
+  /** The signing key. Secret. */
   readonly secret: string;
 }
 
-/** A POST of `{"text": …}`, which Slack, Mattermost and others take. */
+/** A POST of `{"text": …}`, which Slack, Mattermost and others accept. */
 export interface SlackChannel {
   readonly kind: "slack";
-  /** Whoever knows it can post. Secret. */
+  /** Secret, because anyone who knows the URL can post to it. */
   readonly url: string;
 }
 
-/** A mail, handed to an SMTP server. */
+/** An email, sent through an SMTP server. */
 export interface EmailChannel {
   readonly kind: "email";
   readonly host: string;
   readonly port: number;
-  /** `tls` from the first byte, or `starttls`, which is required then; `none` is for servers in one's own house. */
+  /**
+   * `tls` is implicit TLS; `starttls` requires the upgrade to succeed; `none` is for servers on an internal network.
+   */
   readonly security: "tls" | "starttls" | "none";
   readonly user?: string;
   /** Secret. */
@@ -34,10 +36,10 @@ export interface EmailChannel {
   readonly to: readonly string[];
 }
 
-/** What somebody is told. Nothing in it comes from an envelope's data. */
+/** The content of a notification. It never includes envelope data. */
 export interface AlertMessage {
   readonly kind: "raised" | "recovered" | "test";
-  /** The alert; absent from a test. */
+  /** Absent from a test notification. */
   readonly alertId?: string;
   readonly rule: string;
   readonly signal?: string;
@@ -49,7 +51,7 @@ export interface AlertMessage {
   readonly recoveredAt?: string;
 }
 
-/** One line for people: `[raised] mail: 3 new dead letters`. */
+/** A one-line summary: `[raised] mail: 3 new dead letters`. */
 export function lineOf({ kind, summary }: AlertMessage): string {
   return `[${kind}] ${summary}`;
 }

@@ -1,15 +1,17 @@
 /**
- * What can be watched, each of one thing at a time:
+ * The signals that a rule can monitor. Each is measured per machine, consumer, project or input:
  *
- * - `new-letter`: letters of a consumer that are open and came, or came back, within the last five minutes
- * - `stuck-compensation`: instances of a machine that are undoing and that no call and no timer will move
- * - `overdue`: instances of a machine that are older than the timeouts of their chart add up to, or past a timer
- * - `oldest-waiting`: age in seconds of the oldest delivery of a project that could be handled and is not
- * - `no-worker`: projects without a worker that is alive (1 or 0)
- * - `failed-sagas`: sagas of a machine that failed within the last hour, in groups whose share has risen within the last five minutes
+ * - `new-letter`: a consumer's open dead letters that were created, or recurred, within the last five minutes
+ * - `stuck-compensation`: a machine's compensating instances that have no call or timer to advance them
+ * - `overdue`: a machine's instances that are older than the sum of their chart's timeouts, or have an overdue timer
+ * - `oldest-waiting`: the age in seconds of a project's oldest delivery that is ready but not yet handled
+ * - `no-worker`: 1 if a project has no live worker, otherwise 0
+ * - `failed-sagas`: a machine's sagas that failed within the last hour, in groups whose failure rate rose within the
+ *   last five minutes
  * - `source-failing`: seconds for which no worker has been able to read a dead-letter source or an intake
- * - `compensation-ratio`: which share of a machine's instances that ended within the last hour was compensated (0 to 1), once
- *   {@link RATIO_ENDED_MIN} ended
+ * - `compensation-ratio`: the compensated share (0 to 1) of a machine's instances that ended within the last hour, once
+ *   at least
+ *   {@link RATIO_ENDED_MIN} have ended
  */
 export const ALERT_SIGNALS = [
   "new-letter",
@@ -24,35 +26,38 @@ export const ALERT_SIGNALS = [
 
 export type AlertSignal = (typeof ALERT_SIGNALS)[number];
 
-/** A ratio of fewer says nothing. */
+/** The smallest sample for which a ratio is meaningful. */
 export const RATIO_ENDED_MIN = 10;
 
-/** Hours in which nobody is told; what is raised meanwhile is told at their end, if it still holds. */
+/**
+ * Hours during which no notifications are sent. An alert raised in that time is sent when they end, if it is still
+ * active.
+ */
 export interface QuietHours {
-  /** `22:00`, in the zone. */
+  /** Such as `22:00`, in `zone`. */
   readonly from: string;
-  /** `07:00`; before `from`, it is the next day's. */
+  /** Such as `07:00`. A time earlier than `from` means the next day. */
   readonly to: string;
-  /** A time zone of the IANA database: `Europe/Berlin`. */
+  /** An IANA time zone, such as `Europe/Berlin`. */
   readonly zone: string;
 }
 
-/** What is watched, and who is told. */
+/** A signal to monitor, and the channels to notify. */
 export interface AlertRule {
   readonly id: string;
   readonly name: string;
   readonly signal: AlertSignal;
-  /** From this value on. */
+  /** The alert is raised at or above this value. */
   readonly threshold: number;
-  /** Only this machine, consumer or project. */
+  /** Restricts the rule to this machine, consumer or project. */
   readonly machineId: string | undefined;
-  /** Ids of channels. */
+  /** Channel ids. */
   readonly channels: readonly string[];
   readonly quiet: QuietHours | undefined;
   readonly enabled: boolean;
 }
 
-/** One signal of one machine, consumer or project, as it is now; what is not read is zero. */
+/** The current value of one signal for one machine, consumer or project. A missing reading means zero. */
 export interface AlertReading {
   readonly signal: AlertSignal;
   readonly subject: string;
@@ -65,6 +70,6 @@ export interface OpenAlert {
   readonly ruleId: string;
   readonly subject: string;
   readonly value: number;
-  /** How long the rule has been kept again, in ms; undefined: it is broken. */
+  /** How long the value has been back below the threshold, in ms; undefined while the rule is still breached. */
   readonly silentMs: number | undefined;
 }

@@ -2,46 +2,46 @@ import type { AlertChannel, AlertMessage } from "./alert-channel.ts";
 import type { AlertReading, AlertRule, OpenAlert } from "./alert-rule.ts";
 import type { AlertChange } from "./plan-alerts.ts";
 
-/** What has to be told to a channel, taken by whoever sends it now. */
+/** A pending notification, claimed by the process that is sending it. */
 export interface ClaimedNotice {
   readonly id: string;
   readonly channelId: string;
-  /** Counts this try. */
+  /** Includes the current attempt. */
   readonly attempts: number;
   readonly message: AlertMessage;
-  /** Undefined: the channel is gone. */
+  /** Undefined if the channel has been deleted. */
   readonly channel: AlertChannel | undefined;
-  /** Why the channel's secrets cannot be had; undefined: they can. */
+  /** Why the channel's secrets cannot be decrypted; undefined if they can. */
   readonly problem: string | undefined;
 }
 
-/** How a try to tell ended. `again` comes after a wait. */
+/** The outcome of an attempt to send a notification. `again` schedules a retry after `delayMs`. */
 export type NoticeOutcome =
   | { readonly kind: "sent" }
   | { readonly kind: "again"; readonly error: string; readonly delayMs: number }
   | { readonly kind: "gave up"; readonly error: string };
 
-/** Everything that watching needs of a store. */
+/** The storage port for alert evaluation and notification. */
 export interface AlertStore {
   /**
-   * Take or keep the lease under which one process evaluates.
+   * Acquire or renew the lease that lets a single process evaluate rules.
    *
-   * @returns whether it is this one's
+   * @returns whether `owner` holds the lease
    */
   lead(owner: string, leaseMs: number): Promise<boolean>;
-  /** Let go of the lease. */
+  /** Release the lease. */
   resign(owner: string): Promise<void>;
   rules(): Promise<readonly AlertRule[]>;
   readings(): Promise<readonly AlertReading[]>;
   open(): Promise<readonly OpenAlert[]>;
   /**
-   * Write what becomes of alerts and what has to be told, in one transaction. An alert that somebody else raised meanwhile is not
-   * raised again.
+   * Write alert changes and their notifications in one transaction. An alert that another process has raised in the
+   * meantime is not raised again.
    */
   apply(owner: string, changes: readonly AlertChange[], now: Date): Promise<void>;
-  /** Notices that are due, hidden from others for a while. */
+  /** Claim due notifications, hiding them from other processes for `hideMs`. */
   claimNotices(limit: number, hideMs: number): Promise<readonly ClaimedNotice[]>;
   settleNotice(id: string, outcome: NoticeOutcome): Promise<void>;
-  /** Forget alerts that recovered and notices that ended so long ago. */
+  /** Delete recovered alerts and finished notifications older than `keepMs`. */
   forget(keepMs: number): Promise<number>;
 }

@@ -1,12 +1,12 @@
 import { plural } from "../kernel/plural.ts";
 import type { AlertSignal } from "./alert-rule.ts";
 
-/** What an alert says in one line. It names machines and numbers, and nothing of what envelopes hold. */
+/** An alert's one-line summary. It contains names and numbers, never envelope data. */
 export function summaryOf(signal: AlertSignal, subject: string, value: number): string {
-  return WORDS[signal](subject, value);
+  return SUMMARIES[signal](subject, value);
 }
 
-const WORDS: Readonly<Record<AlertSignal, (subject: string, value: number) => string>> = {
+const SUMMARIES: Readonly<Record<AlertSignal, (subject: string, value: number) => string>> = {
   "new-letter": (subject, value) => `${subject}: ${plural(value, "new dead letter")}`,
   "stuck-compensation": (subject, value) =>
     `${subject}: ${plural(value, "instance")} stuck while compensating`,

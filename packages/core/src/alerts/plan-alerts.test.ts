@@ -28,7 +28,7 @@ const open = (over: Partial<OpenAlert> = {}): OpenAlert => ({
 });
 
 describe("planAlerts", () => {
-  it("raises one for each subject that reaches the threshold [OPS-01]", () => {
+  it("raises an alert for each subject that reaches the threshold [OPS-01]", () => {
     const changes = planAlerts([rule()], [reading(3), reading(2, "order"), reading(9, "shop")], []);
     expect(changes.map((change) => change.kind === "raise" && change.summary)).toEqual([
       "mail: 3 new dead letters",
@@ -36,26 +36,26 @@ describe("planAlerts", () => {
     ]);
   });
 
-  it("listens to no other signal, and where a rule names a machine, to no other", () => {
+  it("ignores other signals, and other machines if the rule names one", () => {
     const other: AlertReading = { ...reading(9), signal: "overdue" };
     expect(planAlerts([rule({ machineId: "order" })], [reading(9), other], [])).toEqual([]);
   });
 
-  it("raises nothing twice, and keeps the value of what stands", () => {
+  it("does not raise an open alert again, but updates its value", () => {
     expect(planAlerts([rule()], [reading(3)], [open()])).toEqual([]);
     expect(planAlerts([rule()], [reading(5)], [open()])).toEqual([
       { kind: "update", id: "a-1", value: 5, summary: "mail: 5 new dead letters" },
     ]);
   });
 
-  it("lets an alert recover only after it was silent for a while", () => {
+  it("recovers an alert only after it has stayed below the threshold for RECOVER_AFTER_MS", () => {
     const at = (silentMs: number | undefined) => planAlerts([rule()], [], [open({ silentMs })]);
     expect(at(undefined)).toEqual([{ kind: "silence", id: "a-1" }]);
     expect(at(RECOVER_AFTER_MS - 1)).toEqual([]);
     expect(at(RECOVER_AFTER_MS)).toMatchObject([{ kind: "recover", id: "a-1" }]);
   });
 
-  it("takes what comes back meanwhile for the same alert", () => {
+  it("keeps the same alert if the rule is breached again before it recovers", () => {
     const [change] = planAlerts([rule()], [reading(3)], [open({ silentMs: 30_000 })]);
     expect(change).toMatchObject({ kind: "update", id: "a-1" });
   });
@@ -63,7 +63,7 @@ describe("planAlerts", () => {
   it.each([
     ["switched off", [rule({ enabled: false })]],
     ["deleted", []],
-  ])("lets alerts of a rule that was %s recover at once", (_what, rules) => {
+  ])("immediately recovers the alerts of a rule that was %s", (_what, rules) => {
     expect(planAlerts(rules, [reading(9)], [open()])).toEqual([
       { kind: "recover", id: "a-1", rule: undefined },
     ]);

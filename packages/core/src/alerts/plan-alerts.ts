@@ -1,10 +1,13 @@
 import type { AlertReading, AlertRule, OpenAlert } from "./alert-rule.ts";
 import { summaryOf } from "./alert-words.ts";
 
-/** A rule is kept for so long before its alert is over: what comes and goes is told once. */
+/**
+ * How long a value must stay below the threshold before its alert recovers, so that a flapping signal notifies only
+ * once.
+ */
 export const RECOVER_AFTER_MS = 60_000;
 
-/** What becomes of alerts. */
+/** A change to the set of open alerts. */
 export type AlertChange =
   | {
       readonly kind: "raise";
@@ -19,13 +22,13 @@ export type AlertChange =
       readonly value: number;
       readonly summary: string;
     }
-  /** Kept again, since now. */
+  /** The value has just dropped below the threshold. */
   | { readonly kind: "silence"; readonly id: string }
   | { readonly kind: "recover"; readonly id: string; readonly rule: AlertRule | undefined };
 
 /**
- * Compare rules with what was read and with the alerts that stand. One alert stands for a rule and a subject, however often it
- * is evaluated; a rule that is gone or switched off lets its alerts recover at once.
+ * Compare rules with the current readings and the open alerts. There is one alert per rule and subject, however often
+ * it is evaluated. The alerts of a deleted or disabled rule recover immediately.
  */
 export function planAlerts(
   rules: readonly AlertRule[],
@@ -34,7 +37,7 @@ export function planAlerts(
 ): readonly AlertChange[] {
   const watched = rules.filter(({ enabled }) => enabled);
   const broken = watched.flatMap((rule) =>
-    readings.filter((reading) => breaks(rule, reading)).map((reading) => ({ rule, reading })),
+    readings.filter((reading) => isBreached(rule, reading)).map((reading) => ({ rule, reading })),
   );
   const raised = broken
     .filter(
@@ -57,7 +60,7 @@ export function planAlerts(
   return [...raised, ...changed];
 }
 
-function breaks(rule: AlertRule, reading: AlertReading): boolean {
+function isBreached(rule: AlertRule, reading: AlertReading): boolean {
   return (
     reading.signal === rule.signal &&
     reading.value >= rule.threshold &&

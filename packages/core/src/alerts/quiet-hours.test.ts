@@ -12,17 +12,17 @@ describe("quietForMs", () => {
     ["2026-08-22T04:59:30Z", minutes(0.5)],
     ["2026-08-22T05:00:00Z", 0],
     ["2026-01-21T05:30:00Z", minutes(30)], // winter time
-  ])("over midnight, at %s", (at, expected) => {
+  ])("returns the remaining time of quiet hours that span midnight, at %s", (at, expected) => {
     expect(quietForMs(night, new Date(at))).toBe(expected);
   });
 
-  it("within a day", () => {
+  it("handles quiet hours within one day", () => {
     const lunch = { from: "12:00", to: "13:00", zone: "UTC" };
     expect(quietForMs(lunch, new Date("2026-08-21T12:15:00Z"))).toBe(minutes(45));
     expect(quietForMs(lunch, new Date("2026-08-21T13:00:00Z"))).toBe(0);
   });
 
-  it("is nothing where there are none", () => {
+  it("returns 0 if there are no quiet hours", () => {
     expect(quietForMs(undefined, new Date())).toBe(0);
   });
 });
@@ -33,12 +33,12 @@ describe("checkQuietHours", () => {
     [{ ...night, to: "7" }, "quiet.to"],
     [{ ...night, to: "22:00" }, "quiet.to"],
     [{ ...night, zone: "Europe/Nowhere" }, "quiet.zone"],
-  ])("names what cannot be used: %j", (quiet, setting) => {
+  ])("names the invalid setting in %j", (quiet, setting) => {
     expect(() => checkQuietHours(quiet)).toThrow(InvalidConfigError);
     expect(() => checkQuietHours(quiet)).toThrow(setting);
   });
 
-  it("lets through what can", () => {
+  it("accepts valid quiet hours", () => {
     expect(checkQuietHours(night)).toBe(night);
   });
 });

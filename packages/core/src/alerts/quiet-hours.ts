@@ -5,7 +5,7 @@ const CLOCK = /^([01]\d|2[0-3]):([0-5]\d)$/;
 const DAY_MINUTES = 24 * 60;
 const MINUTE_MS = 60_000;
 
-/** @throws {InvalidConfigError} naming what is no time of day or no time zone */
+/** @throws {InvalidConfigError} naming the invalid time of day or time zone */
 export function checkQuietHours(quiet: QuietHours): QuietHours {
   for (const name of ["from", "to"] as const) {
     if (!CLOCK.test(quiet[name])) {
@@ -23,7 +23,7 @@ export function checkQuietHours(quiet: QuietHours): QuietHours {
   return quiet;
 }
 
-/** How long to wait before somebody is told, in ms: nothing outside of quiet hours, else until they end. */
+/** How long to delay a notification, in ms: until quiet hours end, or 0 outside them. */
 export function quietForMs(quiet: QuietHours | undefined, now: Date): number {
   if (quiet === undefined) return 0;
   const minute = minuteOfDay(now, quiet.zone);

@@ -2,20 +2,20 @@ import { describe, expect, it } from "vitest";
 import { ALERT_SIGNALS } from "./alert-rule.ts";
 import { EVALUATE_MS, raisedWithinMs } from "./raised-within.ts";
 
-/** What is promised. */
+/** The documented maximum alert latency. */
 const PROMISED_MS = 30_000;
-/** What a database may take for the lease and for reading the signals: far more than a healthy one does. */
+/** The allowance for the lease and signal queries; far more than a healthy database needs. */
 const DATABASE_MS = 5_000;
 
 describe("an alert", () => {
   it.each(ALERT_SIGNALS)(
-    "of %s is raised and handed on within the half minute that is promised, even if its leader dies [OPS-01]",
+    "for %s is raised and sent within the promised 30 s, even if the leader dies [OPS-01]",
     (signal) => {
       expect(raisedWithinMs(signal) + DATABASE_MS).toBeLessThan(PROMISED_MS);
     },
   );
 
-  it("is looked for often enough that two looks fit into what is promised, whatever the signal", () => {
+  it("is raised within the promised time for every signal, with one evaluation interval to spare", () => {
     const slowest = Math.max(...ALERT_SIGNALS.map(raisedWithinMs));
     expect(slowest + EVALUATE_MS).toBeLessThan(PROMISED_MS);
   });

@@ -1,18 +1,21 @@
 import type { AlertSignal } from "./alert-rule.ts";
 
-/** Between evaluations, from the end of one to the begin of the next. */
+/** The pause from the end of one evaluation to the start of the next. */
 export const EVALUATE_MS = 5_000;
-/** A leader that is not heard of for three evaluations is replaced. */
+/** A leader that misses three evaluations is replaced. */
 export const LEAD_LEASE_MS = 3 * EVALUATE_MS;
 
-/** A step's calls and timers are written with it, but an event may be on its way. */
+/**
+ * A grace period before a compensation counts as stuck. A step's calls and timers are committed with it, but an event
+ * may still be in flight.
+ */
 export const SETTLE_MS = 5_000;
-/** Past this, work that is due is late; less is the pace of polling. */
+/** Due work counts as late after this long; shorter delays are normal polling latency. */
 export const LATE_MS = 5_000;
-/** A worker that said nothing for so long is taken for dead. */
+/** A worker that has sent no heartbeat for this long is considered dead. */
 export const WORKER_ALIVE_MS = 15_000;
 
-/** How long something is so before its signal says it. */
+/** How long a condition must hold before its signal reports it. */
 const SIGNAL_DELAYS_MS = {
   "new-letter": 0,
   "stuck-compensation": SETTLE_MS,
@@ -20,13 +23,14 @@ const SIGNAL_DELAYS_MS = {
   "oldest-waiting": 0,
   "no-worker": WORKER_ALIVE_MS,
   "compensation-ratio": 0,
-  "failed-sagas": 0, // from when a worker has grouped them
-  "source-failing": 0, // from a worker's report
+  "failed-sagas": 0, // counted from when a worker groups the failures
+  "source-failing": 0, // counted from a worker's report
 } as const satisfies Readonly<Record<AlertSignal, number>>;
 
 /**
- * The longest that it takes until an alert is raised and handed to its channels, besides what the database takes to answer: whoever led
- * died just as it came to be so; another process, which has just looked, has to wait until the lease is over.
+ * The worst-case time until an alert is raised and sent to its channels, excluding database latency. In that case the
+ * leader dies just as the condition begins, and another process, which has just polled, must wait for the lease to
+ * expire.
  */
 export function raisedWithinMs(signal: AlertSignal): number {
   return Math.max(SIGNAL_DELAYS_MS[signal], LEAD_LEASE_MS) + EVALUATE_MS;

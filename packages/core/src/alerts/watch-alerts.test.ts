@@ -4,8 +4,8 @@ import type { AlertReading } from "./alert-rule.ts";
 import type { AlertStore, ClaimedNotice } from "./alert-store.ts";
 import { beginLook, outcomeOfFailure, RETRY_DELAYS_MS } from "./watch-alerts.ts";
 
-describe("a notice that could not be told", () => {
-  it("is tried again, later each time", () => {
+describe("a notification that could not be sent", () => {
+  it("is retried with increasing delays", () => {
     const delays = RETRY_DELAYS_MS.map((_delay, at) => {
       const outcome = outcomeOfFailure(at + 1, "no");
       return outcome.kind === "again" ? outcome.delayMs : 0;
@@ -14,7 +14,7 @@ describe("a notice that could not be told", () => {
     expect(delays).toEqual([...delays].sort((one, other) => one - other));
   });
 
-  it("is given up after the last wait", () => {
+  it("is abandoned after the last retry", () => {
     expect(outcomeOfFailure(RETRY_DELAYS_MS.length + 1, "no")).toEqual({
       kind: "gave up",
       error: "no",
@@ -22,10 +22,10 @@ describe("a notice that could not be told", () => {
   });
 });
 
-describe("a look at alerts", () => {
+describe("an alert evaluation", () => {
   const letters = (subject: string): AlertReading => ({ signal: "new-letter", subject, value: 1 });
 
-  it("waits for no channel: the next one raises and tells while one does not answer", async () => {
+  it("does not wait for channels: the next evaluation raises and sends while one channel hangs", async () => {
     const { store, due, settled } = fakeStore();
     let answer = (): void => undefined;
     const never = new Promise<void>((resolve) => {
@@ -83,7 +83,7 @@ describe("a look at alerts", () => {
     } as ClaimedNotice;
   }
 
-  /** Reads one more subject at each look. */
+  /** A store whose readings gain one subject at each evaluation. */
   function fakeStore() {
     const due: ClaimedNotice[] = [];
     const settled: string[] = [];

@@ -5,16 +5,19 @@ import { planAlerts } from "./plan-alerts.ts";
 import { LEAD_LEASE_MS } from "./raised-within.ts";
 
 const NOTICES_MAX = 20;
-/** Longer than one try may take, so that nobody sends beside another. */
-const HIDE_MS = 60_000;
-const KEEP_MS = 90 * 86_400_000;
+/** Longer than one attempt can take, so that two processes never send a notification concurrently. */
+const VISIBILITY_TIMEOUT_MS = 60_000;
+const RETENTION_MS = 90 * 86_400_000;
 
-/** Waits after the first, second, … try that failed; then the notice is given up. Two hours in all. */
+/**
+ * The delays after the first, second, … failed attempt, after which the notification is abandoned. About two hours in
+ * total.
+ */
 export const RETRY_DELAYS_MS: readonly number[] = [
   5_000, 15_000, 60_000, 300_000, 900_000, 1_800_000, 3_600_000,
 ];
 
-/** Tells a channel; throws what went wrong, without anything secret in the message. */
+/** Sends a notification to a channel. On failure it throws an error whose message contains no secrets. */
 export type SendAlert = (
   channel: AlertChannel,
   message: AlertMessage,
@@ -23,13 +26,13 @@ export type SendAlert = (
 
 export interface AlertWatchOptions {
   readonly store: AlertStore;
-  /** Names this process. */
+  /** Identifies this process as the lease owner. */
   readonly owner: string;
   readonly send: SendAlert;
   readonly logger: Logger;
 }
 
-/** How many things one look did. */
+/** What one evaluation did. */
 export interface AlertLook {
   readonly leads: boolean;
   readonly changes: number;
@@ -37,8 +40,8 @@ export interface AlertLook {
 }
 
 /**
- * Look once: evaluate all rules if this process leads, and tell what is due. Whatever dies between the two is made up for by the
- * next look of any process, since what has to be told is written with the alert.
+ * Run one evaluation: if this process is the leader, evaluate all rules and send the due notifications. Notifications
+ * are stored with their alert, so after a crash between the two steps the next evaluation by any process sends them.
  */
 export async function lookAtAlerts(
   options: AlertWatchOptions,
@@ -50,9 +53,11 @@ export async function lookAtAlerts(
 }
 
 /**
- * The same without waiting for whoever is told: a channel that does not answer holds up no other one and not the next look.
+ * Run one evaluation without waiting for its notifications, so that an unresponsive channel delays neither other
+ * channels nor the next evaluation.
  *
- * @returns what was done, and `told`, which settles once each notice was told or put off, and never rejects
+ * @returns the counts, and `sending`, which resolves once every notification has been sent or rescheduled, and never
+ *   rejects
  */
 export async function beginLook(
   options: AlertWatchOptions,
@@ -67,18 +72,18 @@ export async function beginLook(
   const readings = rules.some(({ enabled }) => enabled) ? await store.readings() : [];
   const changes = planAlerts(rules, readings, open);
   if (changes.length > 0) await store.apply(owner, changes, now);
-  await store.forget(KEEP_MS);
-  const notices = await store.claimNotices(NOTICES_MAX, HIDE_MS);
-  const told = tellAll(options, notices);
+  await store.forget(RETENTION_MS);
+  const notices = await store.claimNotices(NOTICES_MAX, VISIBILITY_TIMEOUT_MS);
+  const told = sendAll(options, notices);
   return { leads: true, changes: changes.length, notices: notices.length, told };
 }
 
-/** What could not be settled is due again once it is not hidden any more. */
-async function tellAll(
+/** A notification whose outcome could not be recorded becomes due again when its claim expires. */
+async function sendAll(
   options: AlertWatchOptions,
   notices: readonly ClaimedNotice[],
 ): Promise<void> {
-  const told = await Promise.allSettled(notices.map((notice) => tell(options, notice)));
+  const told = await Promise.allSettled(notices.map((notice) => sendAndSettle(options, notice)));
   for (const each of told) {
     if (each.status === "fulfilled") continue;
     options.logger.warn("could not record the result of an alert notification", {
@@ -87,8 +92,8 @@ async function tellAll(
   }
 }
 
-async function tell(options: AlertWatchOptions, notice: ClaimedNotice): Promise<void> {
-  const outcome = await tryToTell(options, notice);
+async function sendAndSettle(options: AlertWatchOptions, notice: ClaimedNotice): Promise<void> {
+  const outcome = await attemptSend(options, notice);
   const { id, channelId, attempts } = notice;
   if (outcome.kind !== "sent") {
     options.logger.warn("could not send an alert notification", {
@@ -102,7 +107,7 @@ async function tell(options: AlertWatchOptions, notice: ClaimedNotice): Promise<
   await options.store.settleNotice(id, outcome);
 }
 
-async function tryToTell(
+async function attemptSend(
   { send }: AlertWatchOptions,
   notice: ClaimedNotice,
 ): Promise<NoticeOutcome> {
@@ -118,7 +123,7 @@ async function tryToTell(
   }
 }
 
-/** A try that failed is followed by another, later each time, until there were enough. */
+/** Retry a failed attempt after the next delay in `RETRY_DELAYS_MS`, or stop retrying once they are used up. */
 export function outcomeOfFailure(attempts: number, error: string): NoticeOutcome {
   const delayMs = RETRY_DELAYS_MS[attempts - 1];
   return delayMs === undefined ? { kind: "gave up", error } : { kind: "again", error, delayMs };

@@ -5,20 +5,23 @@ import { type LetterCapture, MESSAGE_CHARACTERS_MAX } from "./capture.ts";
 import type { NewDeadLetter } from "./letter.ts";
 import { type MessageOrigin, packMessage } from "./stored-message.ts";
 
-/** What came and cannot be stored. */
+/** Received input that cannot be stored as an envelope. */
 export interface UnreadableFacts {
   readonly project: string;
   readonly topic: string;
-  /** Where it came from, for people. */
+  /** A description of its origin, for display. */
   readonly source: string;
   readonly error: unknown;
-  /** Its secrets are masked where the error quotes them. */
+  /** Related data, whose secrets are masked if the error quotes them. */
   readonly known?: unknown;
   readonly bytes: number;
   readonly at: Date;
 }
 
-/** The dead letter of something that is no envelope, with its size and error. {@link withSealedMessage} adds the content. */
+/**
+ * The dead letter for input that is not a valid envelope, with its size and error. {@link withSealedMessage} adds the
+ * content.
+ */
 export function unreadableLetter(facts: UnreadableFacts, capture: LetterCapture): NewDeadLetter {
   const { project, topic, source, error, bytes, at } = facts;
   const { name = "Error", message = String(error) } = (error ?? {}) as Partial<Error>;
@@ -48,7 +51,7 @@ export function unreadableLetter(facts: UnreadableFacts, capture: LetterCapture)
   );
 }
 
-/** Redaction rules cannot be applied to an unknown format, so these parts are masked whole until they are unsealed. */
+/** Redaction rules cannot be applied to an unknown format, so these parts are fully masked until they are unsealed. */
 const MASKED = { body: "***", rawHeaders: "***", properties: "***" };
 
 /** The dead letter with the whole message sealed in it; undefined if there is no seal key. */

@@ -5,9 +5,10 @@ import { sendEmail } from "./send-email.ts";
 import { webhookHeaders } from "./sign-webhook.ts";
 
 /**
- * Sends alerts over the network. Private addresses are refused, but for the hosts that whoever runs the process allows.
+ * Create a sender that delivers alerts over the network. Private addresses are refused, except for hosts that the
+ * operator allows.
  *
- * @param hosts - host names or addresses, as `SAGASCOPE_ALERT_HOSTS` lists them
+ * @param hosts - host names or addresses, as listed in `SAGASCOPE_ALERT_HOSTS`
  */
 export function createAlertSender(hosts: readonly string[]): SendAlert {
   const allowed = new Set(hosts.map((host) => host.toLowerCase()));

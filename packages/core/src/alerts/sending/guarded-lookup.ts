@@ -3,17 +3,16 @@ import { lookup as resolveName } from "node:dns/promises";
 import { isIP } from "node:net";
 import { isPrivateAddress } from "./private-addresses.ts";
 
-/** Resolves a host name. */
 type ResolveHost = (host: string) => Promise<readonly LookupAddress[]>;
 
 const resolveHost: ResolveHost = (host) => resolveName(host, { all: true });
 
 /**
- * The addresses of a host, each of them checked: an alert must not be a way to reach what only this machine can. Whoever connects
- * uses these addresses and resolves nothing again, so that a name cannot answer otherwise the second time.
+ * Resolve a host and check every address, so that an alert cannot be used to reach an internal network (SSRF). Callers
+ * must connect to these addresses without resolving the name again, which prevents DNS rebinding.
  *
  * @param allowedHosts - hosts that may be private, in lower case
- * @throws {Error} if the host has a private address and is not allowed to
+ * @throws {Error} if the host has a private address and is not in `allowedHosts`
  */
 export async function addressesOf(
   host: string,

@@ -6,10 +6,10 @@ import { addressesOf } from "./guarded-lookup.ts";
 const TIMEOUT_MS = 10_000;
 
 /**
- * POST a JSON text. Redirects are not followed: they could lead anywhere. The address itself is never part of an error, since it
- * may hold a token.
+ * POST a JSON text. Redirects are not followed, because they would bypass the address check. Errors never include the
+ * URL, because it may contain a token.
  *
- * @throws {Error} saying what went wrong: a private address, no answer in 10 s, or a status other than 2xx
+ * @throws {Error} for a private address, no response within 10 s, or a status other than 2xx
  */
 export async function postJson(
   url: URL,
@@ -45,7 +45,7 @@ function send(
         headers: { ...headers, "content-type": "application/json", "content-length": length },
       },
       (answer) => {
-        answer.destroy(); // what it says does not matter, and may be endless
+        answer.destroy(); // The response body is not needed, and may be unbounded.
         resolve(answer.statusCode ?? 0);
       },
     );

@@ -1,6 +1,6 @@
 import { BlockList, isIP } from "node:net";
 
-/** Networks that only machines of one's own house are in: loopback, private, link-local (and so the metadata of clouds), and what is reserved. */
+/** Non-public networks: loopback, private, link-local (which includes cloud metadata services) and reserved ranges. */
 const PRIVATE_V4: readonly (readonly [string, number])[] = [
   ["0.0.0.0", 8],
   ["10.0.0.0", 8],
@@ -27,7 +27,10 @@ const blocked = new BlockList();
 for (const [network, prefix] of PRIVATE_V4) blocked.addSubnet(network, prefix, "ipv4");
 for (const [network, prefix] of PRIVATE_V6) blocked.addSubnet(network, prefix, "ipv6");
 
-/** Whether an address is not of the public internet. What is no address is taken for private. IPv4 in IPv6's clothes is told. */
+/**
+ * Whether an address is outside the public internet. An invalid address counts as private. IPv4-mapped IPv6 addresses
+ * are checked as IPv4.
+ */
 export function isPrivateAddress(address: string): boolean {
   const family = isIP(address);
   if (family === 0) return true;

@@ -6,10 +6,10 @@ import { addressesOf } from "./guarded-lookup.ts";
 const TIMEOUT_MS = 10_000;
 
 /**
- * Hand a mail to the channel's SMTP server.
+ * Send an email through the channel's SMTP server.
  *
- * @throws {MissingExtraError} without nodemailer
- * @throws {Error} saying what the server said; never the password
+ * @throws {MissingExtraError} if nodemailer is not installed
+ * @throws {Error} with only the host and error code, never the server's reply or the password
  */
 export async function sendEmail(
   channel: EmailChannel,
@@ -39,7 +39,7 @@ export async function sendEmail(
       from: channel.from,
       to: [...channel.to],
       subject: `Sagascope ${lineOf(message)}`,
-      text: textOf(message),
+      text: emailBody(message),
       messageId: `<${noticeId}@sagascope>`,
     });
   } catch (error) {
@@ -50,7 +50,7 @@ export async function sendEmail(
   }
 }
 
-function textOf({ summary, rule, raisedAt, recoveredAt }: AlertMessage): string {
+function emailBody({ summary, rule, raisedAt, recoveredAt }: AlertMessage): string {
   return [
     summary,
     "",

@@ -25,7 +25,7 @@ interface Seen {
   readonly body: string;
 }
 
-/** A server that answers with a status and keeps what it was sent. */
+/** A server that responds with a fixed status and records its requests. */
 async function startReceiver(status: number, headers: Record<string, string> = {}) {
   const seen: Seen[] = [];
   const server = createHttpServer(async (request, response) => {
@@ -41,7 +41,7 @@ async function startReceiver(status: number, headers: Record<string, string> = {
 }
 
 describe("a webhook", () => {
-  it("is signed over its time and body, so that a receiver knows it", async () => {
+  it("is signed over its timestamp and body, so that a receiver can verify it", async () => {
     const receiver = await startReceiver(204);
     const channel = { kind: "webhook", url: receiver.url, secret: SECRET } as const;
     await createAlertSender(["127.0.0.1"])(channel, MESSAGE, "42");
@@ -54,19 +54,16 @@ describe("a webhook", () => {
     expect(JSON.parse(body)).toEqual(MESSAGE);
   });
 
-  it.each([500, 302])(
-    "fails on an answer of %i, and says nothing of the address",
-    async (status) => {
-      const receiver = await startReceiver(status, { location: "http://127.0.0.1:1/elsewhere" });
-      const channel = { kind: "webhook", url: receiver.url, secret: SECRET } as const;
-      await expect(createAlertSender(["127.0.0.1"])(channel, MESSAGE, "42")).rejects.toThrow(
-        `'127.0.0.1' answered ${status}`,
-      );
-      expect(receiver.seen).toHaveLength(1);
-    },
-  );
+  it.each([500, 302])("fails on status %i, without revealing the URL", async (status) => {
+    const receiver = await startReceiver(status, { location: "http://127.0.0.1:1/elsewhere" });
+    const channel = { kind: "webhook", url: receiver.url, secret: SECRET } as const;
+    await expect(createAlertSender(["127.0.0.1"])(channel, MESSAGE, "42")).rejects.toThrow(
+      `'127.0.0.1' answered ${status}`,
+    );
+    expect(receiver.seen).toHaveLength(1);
+  });
 
-  it("is not sent into a private network unless that is allowed", async () => {
+  it("is not sent to a private address unless the host is allowed", async () => {
     const receiver = await startReceiver(200);
     const channel = { kind: "webhook", url: receiver.url, secret: SECRET } as const;
     await expect(createAlertSender([])(channel, MESSAGE, "42")).rejects.toThrow(/private network/);
@@ -75,7 +72,7 @@ describe("a webhook", () => {
 });
 
 describe("a Slack-compatible webhook", () => {
-  it("gets one line of text", async () => {
+  it("receives one line of text", async () => {
     const receiver = await startReceiver(200);
     await createAlertSender(["127.0.0.1"])({ kind: "slack", url: receiver.url }, MESSAGE, "1");
     expect(receiver.seen.map(({ body }) => JSON.parse(body))).toEqual([
@@ -84,7 +81,7 @@ describe("a Slack-compatible webhook", () => {
   });
 });
 
-/** As much of a mail server as it takes to be handed a mail. */
+/** A minimal SMTP server that accepts or refuses a message. */
 async function startMailServer(refuse = false) {
   const lines: string[] = [];
   const server = createServer((socket: Socket) => {
@@ -111,7 +108,7 @@ async function startMailServer(refuse = false) {
   return { lines, port: (server.address() as AddressInfo).port };
 }
 
-describe("a mail", () => {
+describe("an email", () => {
   const channelTo = (port: number) =>
     ({
       kind: "email",
@@ -122,7 +119,7 @@ describe("a mail", () => {
       to: ["one@example.com", "two@example.com"],
     }) as const;
 
-  it("is handed to the server for each of those it is for", async () => {
+  it("is sent to the server for each recipient", async () => {
     const { lines, port } = await startMailServer();
     await createAlertSender(["127.0.0.1"])(channelTo(port), MESSAGE, "7");
     expect(lines).toEqual(
@@ -135,7 +132,7 @@ describe("a mail", () => {
     );
   });
 
-  it("fails when the server does not take it, without repeating what the server said", async () => {
+  it("fails when the server rejects it, without quoting the server's reply", async () => {
     const { port } = await startMailServer(true);
     const sending = createAlertSender(["127.0.0.1"])(channelTo(port), MESSAGE, "7");
     await expect(sending).rejects.toThrow(/^'127\.0\.0\.1' rejected the email: EENVELOPE$/);
@@ -154,7 +151,7 @@ describe("addresses", () => {
     expect(isPrivateAddress(address)).toBe(false);
   });
 
-  it("are all checked: one private one among them is enough", async () => {
+  it("are all checked, and a single private one is enough to refuse the host", async () => {
     const resolve = async () => [
       { address: "93.184.216.34", family: 4 },
       { address: "10.0.0.1", family: 4 },

@@ -1,9 +1,9 @@
 import { createHmac } from "node:crypto";
 
 /**
- * The headers by which a receiver knows that a webhook is ours and not an old one sent again: the signature is HMAC-SHA256, in hex,
- * of the timestamp (seconds since 1970), a dot and the body as it was sent. `x-sagascope-id` is the same for each try of one
- * notice.
+ * The headers that let a receiver verify a webhook's origin and reject replays. The signature is the hex HMAC-SHA256 of
+ * the timestamp (Unix seconds), a dot and the body as sent. `x-sagascope-id` is the same for every attempt of one
+ * notification.
  */
 export function webhookHeaders(
   secret: string,
