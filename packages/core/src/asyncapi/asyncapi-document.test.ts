@@ -27,7 +27,7 @@ const CASES = readGolden<AsyncapiCase[]>("charts");
 const SOUND = CASES.filter(({ known_upstream_defect }) => !known_upstream_defect);
 const SAGAS = readGolden<{ name: string; chart: JsonObject }[]>("sagas");
 
-/** Upstream names its own product there. */
+/** The golden files come from the upstream project, which puts its own name in the description. */
 function withoutDescription(document: JsonObject): JsonObject {
   const { description: _description, ...info } = document.info as JsonObject;
   return { ...document, info };
@@ -55,7 +55,7 @@ describe("asyncapiDocument", () => {
   });
 
   it.each(SOUND.filter(({ asyncapi_options }) => asyncapi_options !== undefined))(
-    "describes $name with a server, topics and title of one's own [API-01, API-03]",
+    "describes $name with a custom server, topics and title [API-01, API-03]",
     (golden) => {
       const document = asyncapiDocument(parseChart(golden.chart), optionsOf(golden));
 
@@ -65,7 +65,7 @@ describe("asyncapiDocument", () => {
     },
   );
 
-  it("gives the same text for the same chart, compiled or not [API-01]", () => {
+  it("produces the same text for the same chart, compiled or not [API-01]", () => {
     const chart = parseChart(CASES[0]?.chart);
     const text = JSON.stringify(asyncapiDocument(chart));
 
@@ -120,7 +120,7 @@ describe("asyncapiDocument", () => {
   );
 
   it(
-    "is refused by the validator once its version is broken, so validity says something",
+    "is rejected by the validator once corrupted, which shows that validation works",
     async () => {
       const document = asyncapiDocument(parseChart(CASES[0]?.chart));
 
@@ -132,7 +132,7 @@ describe("asyncapiDocument", () => {
   );
 
   it(
-    "stays valid with routes: a channel a topic, the routes' own types, and no address for what nothing brings",
+    "stays valid with routes: one channel per topic, the routes' types, and no address for unrouted events",
     async () => {
       const document = asyncapiDocument(parseChart(ROUTED), {
         routes: [
@@ -152,7 +152,7 @@ describe("asyncapiDocument", () => {
     VALIDATION_TIMEOUT_MS,
   );
 
-  it("calls the inbound channel as ever when all routes come from one topic", () => {
+  it("keeps the channel name 'inbound' when all routes come from one topic", () => {
     const routes = ["PAY", "CANCEL", "EXPIRE"].map((event) => ({
       topic: "commands",
       type: `shop.${event}`,

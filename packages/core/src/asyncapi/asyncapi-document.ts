@@ -13,8 +13,8 @@ import { machineDirections } from "./machine-directions.ts";
 import { operationsOf } from "./operations.ts";
 
 /**
- * Describe what a machine consumes and publishes as an AsyncAPI document. Made from the chart and the options alone, in
- * the chart's own order, so that equal charts give equal documents. Browser-safe.
+ * Describe what a machine consumes and publishes as an AsyncAPI document. The result depends only on the chart and the
+ * options, and follows the chart's order, so equal charts produce equal documents. Browser-safe.
  */
 export function asyncapiDocument(
   source: Chart | { readonly chart: Chart },

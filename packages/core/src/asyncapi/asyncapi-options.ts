@@ -5,10 +5,10 @@ import type { JsonObject } from "../kernel/json.ts";
 export const ASYNCAPI_VERSIONS = ["3.0.0", "3.1.0"] as const;
 /** One of {@link ASYNCAPI_VERSIONS}. */
 export type AsyncapiVersion = (typeof ASYNCAPI_VERSIONS)[number];
-/** The version that documents follow unless another is asked for: the one that most tools read. */
+/** The default AsyncAPI version, chosen because most tools support it. */
 export const ASYNCAPI_VERSION: AsyncapiVersion = "3.0.0";
 
-/** A broker as AsyncAPI describes it: `host` and `protocol` at least. */
+/** An AsyncAPI server object, with at least `host` and `protocol`. */
 export interface AsyncapiServer extends JsonObject {
   readonly host: string;
   readonly protocol: string;
@@ -25,7 +25,7 @@ export interface InboundRoute {
 export type BrokerEndpoint = TopicLayout & {
   readonly topic: string;
   readonly action: "receive" | "send";
-  /** The only event types that it carries; default all. */
+  /** Restricts the event types that it carries; default all. */
   readonly types?: readonly string[];
   /** The name of its server, unless the project declares one for the protocol. */
   readonly server?: string;
@@ -34,41 +34,41 @@ export type BrokerEndpoint = TopicLayout & {
   readonly routingKey?: string;
   /** Set if a message is the event's data alone. */
   readonly contentType?: "application/json";
-  /** For such a message: where the event's attributes are, and the headers among those places. */
+  /** For such a message: where each event attribute is located, and which headers are used for them. */
   readonly attributes?: Readonly<Record<string, string>>;
   readonly headers?: readonly string[];
-  /** Set if a function of the application maps the messages, so that their form is unknown. */
+  /** Set if an application function maps the messages, so that their format is unknown. */
   readonly encoding?: "custom";
 };
 
-/** What documents of any kind may say beyond charts. */
+/** Options common to machine and system documents. */
 export interface DocumentOptions {
   /** Default: {@link ASYNCAPI_VERSION}. */
   readonly version?: AsyncapiVersion;
   /** Brokers by name. */
   readonly servers?: Readonly<Record<string, AsyncapiServer>>;
-  /** Whether channels, operations and messages say how they stand on the servers' protocols. Default: no. */
+  /** Whether channels, operations and messages include bindings for the servers' protocols. Default: false. */
   readonly withBindings?: boolean;
   /** The source of the names in bindings. A topic without an endpoint is not on a broker. */
   readonly endpoints?: readonly BrokerEndpoint[];
-  /** JSON Schemas of the data by envelope type; they go before those of a chart's own `meta.schemas`. */
+  /** JSON Schemas of the data by envelope type. They take precedence over a chart's own `meta.schemas`. */
   readonly schemas?: Readonly<Record<string, JsonObject>>;
-  /** What is said of the whole. */
+  /** The document's description. */
   readonly description?: string;
 }
 
-/** What a machine's document says beyond the chart. */
+/** Options for a machine's document. */
 export interface AsyncapiOptions extends DocumentOptions {
-  /** Short for one of `servers`, called `default`. */
+  /** Shorthand for an entry named `default` in `servers`. */
   readonly server?: AsyncapiServer;
-  /** Where commands come in. Default: the machine id. */
+  /** The topic that commands arrive on. Default: the machine id. */
   readonly inboundTopic?: string;
   /**
-   * What really brings the machine its events. With it there is one inbound channel a topic, messages carry the routes'
-   * own types, and events that nothing brings stand on a channel without an address.
+   * The routes that deliver the machine's events. If set, there is one inbound channel per topic, messages use the
+   * routes' types, and unrouted events are listed on a channel without an address.
    */
   readonly routes?: readonly InboundRoute[];
-  /** Where publications go. Default: `events`. */
+  /** The topic that the machine publishes to. Default: `events`. */
   readonly outboundTopic?: string;
   /** Default: `<machine> events`. */
   readonly title?: string;

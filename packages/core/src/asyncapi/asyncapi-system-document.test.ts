@@ -59,7 +59,7 @@ const at = (document: JsonObject, path: string): unknown =>
   path.split("/").reduce<unknown>((value, key) => (value as JsonObject)?.[key], document);
 
 describe("asyncapiSystemDocument", () => {
-  it("has a channel a topic, an operation for each machine and way, and one message a type", () => {
+  it("has one channel per topic, one operation per machine and direction, and one message per type", () => {
     const document = systemDocumentOf(defineProject(SHOP));
 
     expect(
@@ -83,7 +83,7 @@ describe("asyncapiSystemDocument", () => {
     expect(document.info).toMatchObject({ title: "shop system", version: "1.0.0" });
   });
 
-  it("shows each subscriber with its title and description, on the HTTP endpoint, and leaves out what is hidden [API-11]", () => {
+  it("shows each subscriber with its title and description on the HTTP endpoint, and omits hidden machines [API-11]", () => {
     const document = systemDocumentOf(defineProject(SHOP));
     expect(document.servers).toMatchObject({ http: { pathname: "/api/events/" } });
     expect(at(document, "operations/order_receive_commands")).toMatchObject({
@@ -101,7 +101,7 @@ describe("asyncapiSystemDocument", () => {
     expect(Object.keys(without.operations as JsonObject)).toEqual(["payment_receive_events"]);
   });
 
-  it("points from the message to the declared schema, and within the schema to itself", () => {
+  it("references the declared schema from the message, and rewrites the schema's internal references", () => {
     const document = systemDocumentOf(defineProject(SHOP));
 
     expect(at(document, "components/messages/order.placed/payload/allOf/1")).toMatchObject({
@@ -113,7 +113,7 @@ describe("asyncapiSystemDocument", () => {
     });
   });
 
-  it("gives the same text for the same project", () => {
+  it("produces the same text for the same project", () => {
     expect(JSON.stringify(systemDocumentOf(on("kafka")))).toBe(
       JSON.stringify(systemDocumentOf(on("kafka"))),
     );
@@ -146,7 +146,7 @@ describe("asyncapiSystemDocument", () => {
   });
 
   it.each(["3.0.0", "3.1.0"] as const)(
-    "validates as AsyncAPI %s with the official parser on every broker, as the machines' own documents do [API-07]",
+    "validates as AsyncAPI %s with the official parser for every broker, as do the machine documents [API-07]",
     async (version) => {
       const servers = Object.fromEntries(
         ["kafka", "amqp", "nats", "redis", "sqs", "postgresql"].map((protocol) => [

@@ -16,7 +16,7 @@ import { operationsOf } from "./operations.ts";
 
 const NONE_IN_PROJECT = "none in this project";
 
-/** A machine as a system's document shows it. */
+/** A machine in a system document. */
 export interface SystemMachine {
   readonly chart: Chart;
   readonly routes: readonly InboundRoute[];
@@ -25,16 +25,16 @@ export interface SystemMachine {
   readonly description?: string;
 }
 
-/** A service of other people that publishes on a topic. */
+/** An external service that publishes on a topic. */
 export interface SystemObserver {
   readonly name: string;
   readonly topic: string;
   readonly types?: readonly string[];
 }
 
-/** What a system consists of. */
+/** The machines, topics and observers that a system document describes. */
 export interface AsyncapiSystem extends DocumentOptions {
-  /** The project. */
+  /** The project's name. */
   readonly name: string;
   /** Default: `<name> system`. */
   readonly title?: string;
@@ -45,17 +45,17 @@ export interface AsyncapiSystem extends DocumentOptions {
   readonly observers?: readonly SystemObserver[];
 }
 
-/** What passes through one topic, by whom. */
-type Passage = Direction & { readonly machine: SystemMachine };
+/** One machine's messages on one topic, in one direction. */
+type MachineFlow = Direction & { readonly machine: SystemMachine };
 
 /**
- * Describe a whole project as one AsyncAPI document: a channel a topic, an operation for each machine and way, one message
- * a type whoever sends or takes it. Events that no route brings stand in their machine's own document only. Equal
- * projects give equal documents. Browser-safe.
+ * Describe a whole project as one AsyncAPI document: one channel per topic, one operation per machine and direction,
+ * and one message per type, shared by its producers and consumers. Unrouted events appear only in their machine's own
+ * document. Equal projects produce equal documents. Browser-safe.
  */
 export function asyncapiSystemDocument(system: AsyncapiSystem): JsonObject {
   const bindings = bindingsFor(system);
-  const passages = system.machines.flatMap((machine) => passagesOf(machine, system));
+  const passages = system.machines.flatMap((machine) => machineFlows(machine, system));
   const messages = messagesOf(passages, system);
   const keys = keysByType(messages);
   const topics = [...new Set([...system.topics, ...passages.map(({ address }) => `${address}`)])];
@@ -123,7 +123,7 @@ function infoOf({ name, title, apiVersion, description }: AsyncapiSystem): JsonO
   };
 }
 
-function passagesOf(machine: SystemMachine, system: AsyncapiSystem): Passage[] {
+function machineFlows(machine: SystemMachine, system: AsyncapiSystem): MachineFlow[] {
   const { chart, routes, outboundTopic } = machine;
   const options = { routes, outboundTopic, schemas: system.schemas ?? {} };
   return machineDirections(chart, options)
@@ -135,9 +135,12 @@ function typesOf({ messages }: Direction): string[] {
   return [...messages.values()].map(({ type }) => type);
 }
 
-/** One message a type, as its sender describes it; what only comes in or is observed, as its taker does. */
+/**
+ * One message per type, as its producer describes it. A type that is only received or observed uses its consumer's
+ * description.
+ */
 function messagesOf(
-  passages: readonly Passage[],
+  passages: readonly MachineFlow[],
   { observers = [], schemas = {} }: AsyncapiSystem,
 ): ReadonlyMap<string, Message> {
   const found = new Map<string, Message>();
@@ -181,7 +184,7 @@ function operationWords({ chart, title, description }: SystemMachine): JsonObjec
 
 function topicWords(
   topic: string,
-  passages: readonly Passage[],
+  passages: readonly MachineFlow[],
   observers: readonly SystemObserver[],
 ): string {
   const of = (action: Direction["action"]) =>

@@ -14,7 +14,7 @@ import { asyncapiSystemDocument } from "./asyncapi-system-document.ts";
 import { loadAsyncapiSchema, validateAsyncapi } from "./validate-asyncapi.ts";
 
 const CHARTS = sized(70, 120);
-/** The parser takes most of a second for each, so it sees some of them; the schemas it goes by see all. */
+/** The parser takes most of a second per document, so it checks only a sample; the JSON Schemas check them all. */
 const EACH_FOR_PARSER = 12;
 
 const name = fc.oneof(
@@ -63,8 +63,8 @@ const publication = fc.oneof(
   name,
 );
 
-describe("documents of charts of any shape", () => {
-  it(`validate against the official schemas, ${CHARTS} of them, whatever they are called, routed and declared [API-07]`, async () => {
+describe("documents of random charts", () => {
+  it(`validate against the official schemas, for ${CHARTS} charts with arbitrary names, routes and schemas [API-07]`, async () => {
     const check = Object.fromEntries(
       await Promise.all(
         ASYNCAPI_VERSIONS.map(async (version) => {
@@ -98,7 +98,9 @@ describe("documents of charts of any shape", () => {
   });
 });
 
-/** A random chart under another name; its own stands in its targets too, which a dot would cut. */
+/**
+ * Rename a random chart. Its id also appears in its targets, where a dot would split the path, so dots are replaced.
+ */
 function named(chart: JsonObject, id: string): JsonObject {
   const text = JSON.stringify(id.replaceAll(".", "-")).slice(1, -1);
   return JSON.parse(
@@ -108,7 +110,7 @@ function named(chart: JsonObject, id: string): JsonObject {
   ) as JsonObject;
 }
 
-/** Random charts publish nothing; this one does, on an event of its own. */
+/** Random charts publish nothing, so add an event that does. */
 function withPublication(chart: JsonObject, publish: unknown): JsonObject {
   const on = { ...(chart.on as JsonObject | undefined), SAY: { meta: { publish } } };
   return { ...chart, on } as JsonObject;

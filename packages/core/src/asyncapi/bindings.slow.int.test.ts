@@ -34,10 +34,10 @@ const EVENT = JSON.stringify({
   type: "asked",
   subject: "a",
 });
-/** FNV-1a of the subject, which the document's sharding rule asks for. */
+/** The FNV-1a hash of the subject, as the document's sharding rule requires. */
 const SUBJECT_HASH = 0xe40c292c;
 
-/** Every name that a client gets comes from the generated document. */
+/** The test clients take every name from the generated document. */
 async function documented(broker: Broker, protocol: string) {
   const [from, to] = [newTopic(), newTopic()];
   const document = systemDocumentOf(

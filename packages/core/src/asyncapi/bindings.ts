@@ -3,7 +3,7 @@ import type { AsyncapiServer, BrokerEndpoint, DocumentOptions } from "./asyncapi
 
 type Action = BrokerEndpoint["action"];
 
-/** How a channel, operation or message stands on a broker, under its protocol's name. */
+/** Builds the channel, operation and message bindings for one protocol. */
 interface ProtocolBindings {
   readonly protocols: readonly string[];
   readonly name: string;
@@ -12,12 +12,12 @@ interface ProtocolBindings {
   message?(): JsonObject;
 }
 
-/** Where two envelopes of one subject are kept in order: the same on every broker that has a word for it. */
+/** The message key that keeps one subject's envelopes in order. It is the same on every broker that has such a key. */
 const KEY = { type: "string", description: "The envelope's subject, which keeps its order." };
 const SHARDING =
   "addresses[FNV-1a (32 bits) of the subject in UTF-8, modulo the number of addresses]";
 
-/** Versions are the newest that the specification's own schemas know. */
+/** Each `bindingVersion` is the newest that the specification's own schemas support. */
 const PROTOCOLS: readonly ProtocolBindings[] = [
   {
     protocols: ["kafka", "kafka-secure"],
@@ -55,14 +55,14 @@ export function bindingNameOf(protocol: string): string | undefined {
   return PROTOCOLS.find(({ protocols }) => protocols.includes(protocol.toLowerCase()))?.name;
 }
 
-/** The bindings of the protocols that the servers speak; nothing where none are asked for. */
+/** The bindings for the servers' protocols; empty unless `withBindings` is set. */
 export interface Bindings {
   channel(address: string | null, action?: Action): JsonObject;
   operation(action: Action, address: string | null): JsonObject;
   message(): JsonObject;
 }
 
-/** Bindings for a document's servers. Each part gives `{ bindings }`, or nothing. */
+/** Bindings for a document's servers. Each method returns `{ bindings }`, or an empty object. */
 export function bindingsFor(options: DocumentOptions): Bindings {
   const servers: readonly AsyncapiServer[] = Object.values(options.servers ?? {});
   const spoken = PROTOCOLS.filter(
@@ -85,7 +85,7 @@ export function bindingsFor(options: DocumentOptions): Bindings {
   return {
     channel: (address, action) =>
       named((protocol): JsonObject | undefined => {
-        // Without a project, only Kafka's name is known: its adapter uses the topic's own by default.
+        // Without a project, only the Kafka topic is known, because that adapter uses the topic's name by default.
         if (options.endpoints === undefined && protocol.name === "kafka" && address !== null)
           return { topic: address, bindingVersion: "0.5.0" };
         const all = endpointsOf(protocol, address, action);
@@ -115,7 +115,7 @@ function endpointObject({
   };
 }
 
-/** An existing exchange, or queues behind the default exchange. The standard binding has room for only one queue name. */
+/** An existing exchange, or queues behind the default exchange. The standard binding allows only one queue name. */
 function amqpTarget({ exchange, addresses, vhost }: BrokerEndpoint): JsonObject {
   if (exchange !== undefined)
     return { is: "routingKey", exchange: { name: exchange, ...(vhost && { vhost }) } };

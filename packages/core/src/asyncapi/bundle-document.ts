@@ -131,7 +131,7 @@ async function copyReference(
     state.links.push({ target: { source, path }, at, node });
     return node;
   }
-  // Nested schemas share one copy, which also ends recursion.
+  // Nested schemas share one copy, which also terminates recursion.
   const earlier = state.copies.find(
     (each) =>
       each.source === source &&

@@ -2,7 +2,7 @@ import type { JsonObject } from "../kernel/json.ts";
 
 const TEXT = { type: "string" };
 
-/** JSON Schema of the envelope that every message shares: CloudEvents 1.0 with the extensions this system uses. */
+/** The JSON Schema of the envelope that every message shares: CloudEvents 1.0 with Sagascope's extensions. */
 export function cloudEventSchema(): JsonObject {
   return {
     type: "object",

@@ -26,7 +26,7 @@ interface Change extends AsyncapiOptions {
   readonly sends?: readonly string[];
 }
 
-/** A payment that takes `pay` and `cancel` and sends `paid`, as it is or changed. */
+/** The document of a payment machine that receives `pay` and `cancel` and sends `paid`, with optional changes. */
 function payment({ takes = ["pay", "cancel"], sends = ["paid"], ...options }: Change = {}) {
   const chart = parseChart({
     id: "payment",
@@ -129,7 +129,7 @@ describe("compareDocuments", () => {
       paid(money({ note: { type: "string" } })),
       "paid data.note no longer has 'maxLength'",
     ],
-  ])("finds %s breaking", (_name, change, line) => {
+  ])("classifies %s as breaking", (_name, change, line) => {
     expect(lines(change)).toContain(`breaking: ${line}`);
   });
 
@@ -168,7 +168,7 @@ describe("compareDocuments", () => {
       "pay data.note changed its 'description'",
     ],
     ["another title", { title: "Money" }, "changed its title"],
-  ])("finds %s compatible", (_name, change, line) => {
+  ])("classifies %s as compatible", (_name, change, line) => {
     expect(lines(change)).toEqual([`compatible: ${line}`]);
   });
 
@@ -194,7 +194,7 @@ describe("compareDocuments", () => {
       { withBindings: true },
       "topic commands has different broker bindings",
     ],
-  ])("cannot judge %s", (_name, change, line) => {
+  ])("classifies %s as unclear", (_name, change, line) => {
     const before = payment(pay(money({ note: { type: "string", maxLength: 80, pattern: "^a" } })));
     const from = line.includes("pattern") ? before : payment();
     const found = compareDocuments(from, payment(change));
@@ -206,7 +206,7 @@ describe("compareDocuments", () => {
     expect(countChanges(found)).toMatchObject({ breaking: 0 });
   });
 
-  it("names where a change is nested, and what stood there before and after", () => {
+  it("reports the path of a nested change, with the old and new values", () => {
     const nested = (price: JsonObject): JsonObject => ({
       type: "object",
       properties: { lines: { type: "array", items: { $ref: "#/definitions/line" } } },
@@ -228,7 +228,7 @@ describe("compareDocuments", () => {
     });
   });
 
-  it("comes to an end where schemas refer to themselves", () => {
+  it("terminates on recursive schemas", () => {
     const tree: JsonObject = {
       type: "object",
       properties: {
@@ -246,7 +246,7 @@ describe("compareDocuments", () => {
     expect(found.length).toBeLessThan(10);
   });
 
-  it("finds nothing between a document and itself, whatever the schema", () => {
+  it("finds no changes between a document and itself, for any schema", () => {
     fc.assert(
       fc.property(fc.object({ maxDepth: 4 }), (schema) => {
         const document = payment(pay(JSON.parse(JSON.stringify(schema)) as JsonObject));

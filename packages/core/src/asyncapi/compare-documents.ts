@@ -4,18 +4,21 @@ import { compareSchemas, type SchemaEffect } from "../schemas/compare-schemas.ts
 import { hasCurrentFormat, inFormerFormat } from "./document-format.ts";
 import { type Outline, type OutlineMessage, outlineOf } from "./outline.ts";
 
-/** Whether those on the other side notice: they break, they do not, or it cannot be told by looking. */
+/**
+ * How a change affects producers and consumers: it breaks them, it does not, or that cannot be determined
+ * automatically.
+ */
 export type ChangeClass = "breaking" | "compatible" | "unclear";
 
 /** One difference between two documents. */
 export interface DocumentChange {
   readonly class: ChangeClass;
-  /** What it is about: a message's type, a server's name, a channel's address; empty for the whole. */
+  /** What changed: a message's type, a server's name or a channel's address; empty for the document itself. */
   readonly about: string;
   readonly direction: "receives" | "sends" | undefined;
-  /** Where in it, as in `data.total`; empty for all of it. */
+  /** The field within it, such as `data.total`; empty for the whole item. */
   readonly path: string;
-  /** In words: `is required now`. */
+  /** A description, such as `is now required`. */
   readonly what: string;
   readonly before: JsonValue | undefined;
   readonly after: JsonValue | undefined;
@@ -24,10 +27,11 @@ export interface DocumentChange {
 const ORDER: readonly ChangeClass[] = ["breaking", "unclear", "compatible"];
 
 /**
- * What a change of a schema means to others. Who sends us something must not be refused what was taken before; who reads what
- * we send must not find what could not be there before, nor miss what always was.
+ * How a schema change is classified, by direction. For a received message, everything accepted before must still be
+ * accepted. For a sent message, consumers must not see values that were impossible before, or lose fields that were
+ * always present.
  */
-const MEANING: Readonly<
+const CLASS_BY_EFFECT: Readonly<
   Record<OutlineMessage["direction"], Readonly<Record<SchemaEffect, ChangeClass>>>
 > = {
   receives: {
@@ -48,13 +52,15 @@ const MEANING: Readonly<
   },
 };
 
-/** Words of a schema that look changed both ways need a reader: these cannot be judged. */
-const UNJUDGED = /^has a different /;
+/**
+ * Matches keywords whose change may be either wider or narrower, such as a different pattern. These need manual review.
+ */
+const NEEDS_REVIEW = /^has a different /;
 
 /**
- * Every difference between two AsyncAPI 3 documents of one machine, system or service, the breaking ones first. Pure and
- * deterministic. `@asyncapi/diff` compares the text of documents and calls most changes of a schema unclassified, since it
- * does not ask which way a message goes.
+ * Every difference between two AsyncAPI 3 documents of one machine, system or service, breaking ones first. Pure and
+ * deterministic. `@asyncapi/diff` is not used because it compares text and ignores message direction, so it leaves most
+ * schema changes unclassified.
  */
 export function compareDocuments(before: JsonObject, after: JsonObject): DocumentChange[] {
   const [one, other] = comparableOutlines(before, after);
@@ -83,7 +89,7 @@ function comparableOutlines(before: JsonObject, after: JsonObject): readonly [Ou
   return isUpgrade ? [former, current] : [current, former];
 }
 
-/** How many of each class. */
+/** The number of changes in each class. */
 export function countChanges(
   changes: readonly DocumentChange[],
 ): Readonly<Record<ChangeClass, number>> {
@@ -163,7 +169,7 @@ function* compareMessages(one: Rooted, other: Rooted): Generator<DocumentChange>
   }
 }
 
-/** The same type the same way: on the same topic, else where it was moved to. */
+/** The message with the same type and direction: on the same topic, or else on the topic that it moved to. */
 function counterpart(
   { type, direction, topic }: OutlineMessage,
   messages: readonly OutlineMessage[],
@@ -177,7 +183,7 @@ function gone({ type, direction, topic }: OutlineMessage): DocumentChange {
   return { ...change("breaking", type, what, topic, undefined), direction };
 }
 
-/** From a topic to none, or from none to one: before, nothing could come; afterwards nothing can. */
+/** Gaining a topic is compatible, because no message could arrive before. Losing or changing a topic is breaking. */
 function moved(before: OutlineMessage, after: OutlineMessage): DocumentChange {
   const { type, direction } = before;
   const found = before.topic === null ? "compatible" : "breaking";
@@ -217,7 +223,9 @@ function* compareMessage(
     );
     for (const { path, effect, what, before: was, after: is } of changes) {
       const judged =
-        effect === "unclear" && UNJUDGED.test(what) ? "unclear" : MEANING[direction][effect];
+        effect === "unclear" && NEEDS_REVIEW.test(what)
+          ? "unclear"
+          : CLASS_BY_EFFECT[direction][effect];
       yield {
         class: judged,
         about: type,

@@ -2,19 +2,22 @@ import type { Chart } from "../charts/chart.ts";
 import type { JsonObject, JsonValue } from "../kernel/json.ts";
 import { sanitiseKey } from "./message-keys.ts";
 
-/** Schemas of data that somebody wrote down, by envelope type or by the chart's event. */
+/** Explicitly declared data schemas, keyed by envelope type or by chart event. */
 export type DeclaredSchemas = Readonly<Record<string, JsonObject>>;
 
-/** Keys whose values are data, in which `$ref` is only a word. */
+/** Keys whose values are literal data, in which `$ref` is not a reference. */
 const DATA_KEYS = new Set(["const", "enum", "default", "example", "examples"]);
 
-/** What a chart declares in `meta.schemas`, and what is declared outside of it, which goes first. */
+/** Merge a chart's `meta.schemas` with schemas declared outside the chart, which take precedence. */
 export function declaredSchemas(chart: Chart, outside: DeclaredSchemas = {}): DeclaredSchemas {
   const own = chart.meta?.schemas;
   return { ...(isObject(own) ? (own as DeclaredSchemas) : {}), ...outside };
 }
 
-/** The schema declared for a type, else for the event it becomes; as a part of a message. */
+/**
+ * The schema declared for the first of `names` that has one (the type, then its event), as fields to spread into a
+ * message.
+ */
 export function schemaFor(
   schemas: DeclaredSchemas,
   ...names: readonly string[]
@@ -24,22 +27,23 @@ export function schemaFor(
   return declared === undefined ? {} : { declared };
 }
 
-/** The key of a type's schema among a document's. */
+/** The key of a type's schema in `components.schemas`. */
 export function schemaKey(type: string): string {
   return `${sanitiseKey(type)}.data`;
 }
 
 /**
- * A schema as it stands among a document's components: what it refers to within itself is looked for in the document, so
- * that the way there has to be written out; names that would move it elsewhere are left out.
+ * Prepare a schema for embedding in a document's components. Its internal references would resolve against the document
+ * root, so they are rewritten to full paths. `$id` and `$schema` are removed, because they would change how it
+ * resolves.
  */
 export function embeddedSchema(schema: JsonObject, key: string): JsonObject {
   const { $schema: _dialect, $id: _id, ...own } = schema;
-  return moved(own, `#/components/schemas/${key}`) as JsonObject;
+  return rebaseRefs(own, `#/components/schemas/${key}`) as JsonObject;
 }
 
-function moved(value: JsonValue, root: string): JsonValue {
-  if (Array.isArray(value)) return value.map((item) => moved(item, root));
+function rebaseRefs(value: JsonValue, root: string): JsonValue {
+  if (Array.isArray(value)) return value.map((item) => rebaseRefs(item, root));
   if (!isObject(value)) return value;
   return Object.fromEntries(
     Object.entries(value).map(([key, inner]) => {
@@ -47,7 +51,7 @@ function moved(value: JsonValue, root: string): JsonValue {
       if (key === "$ref" && typeof inner === "string" && inner.startsWith("#")) {
         return [key, `${root}${inner.slice(1)}`];
       }
-      return [key, moved(inner, root)];
+      return [key, rebaseRefs(inner, root)];
     }),
   );
 }

@@ -14,8 +14,8 @@ export function hasCurrentFormat(document: JsonObject): boolean {
 const SHARED_FIELDS = "action addresses group vhost stream consumers field".split(" ");
 
 /**
- * Reduce two outlines of different formats to what both can say. The current format describes more of an unchanged project, and
- * that is not a change for its producers or consumers.
+ * Reduce two outlines of different formats to the information that both can express. The current format describes more
+ * of an unchanged project, and that is not a change for its producers or consumers.
  */
 export function inFormerFormat(
   former: Outline,

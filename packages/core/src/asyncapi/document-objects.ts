@@ -9,7 +9,7 @@ import type { Message } from "./message.ts";
 /** Media type of a structured CloudEvent. */
 const CONTENT_TYPE = "application/cloudevents+json";
 
-/** What any document begins with. */
+/** The top-level fields common to every document. */
 export function documentHead(
   info: JsonObject,
   version: AsyncapiVersion = ASYNCAPI_VERSION,
@@ -23,7 +23,7 @@ export function documentHead(
   };
 }
 
-/** A channel and the messages that pass through it, by their keys. */
+/** A channel object that references its messages by key. */
 export function channelObject(
   channel: {
     readonly address: string | null;
@@ -113,7 +113,7 @@ function messageObject(message: Message, bindings: Bindings): JsonObject {
   };
 }
 
-/** A pointer into the same document. */
+/** A `$ref` into the same document. */
 export function reference(path: string): JsonObject {
   return { $ref: `#/${path}` };
 }

@@ -17,7 +17,7 @@ export function pathOf(ref: string): Path {
     .map((key) => decoded(key).replaceAll("~1", "/").replaceAll("~0", "~"));
 }
 
-/** Whether `path` is `prefix` or leads through it. */
+/** Whether `path` equals `prefix` or begins with it. */
 export function startsWith(path: Path, prefix: Path): boolean {
   return prefix.every((key, index) => path[index] === key);
 }

@@ -4,10 +4,10 @@ import type { JsonObject } from "../kernel/json.ts";
 import { withoutBrokerHosts } from "./generated-servers.ts";
 import { outlineOf } from "./outline.ts";
 
-/** What a document is about. */
+/** What a document describes. */
 export type DocumentKind = "machine" | "system" | "import";
 
-/** That a message of a type passes through a topic, and which way. */
+/** A message type that is sent or received on a topic. */
 export interface Passage {
   readonly topic: string;
   readonly type: string;
@@ -25,7 +25,10 @@ export interface DocumentRecord {
   readonly passages: readonly Passage[];
 }
 
-/** Name a document for the store: equal ones of one chart version are one row. */
+/**
+ * Build a document's stored record. Equal documents of one chart version have the same `contentHash`, and so share a
+ * row.
+ */
 export function documentRecord(
   kind: DocumentKind,
   name: string,

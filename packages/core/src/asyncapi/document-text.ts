@@ -4,10 +4,10 @@ import { toJsonValue } from "../kernel/to-json-value.ts";
 import { inThread } from "./document-thread.ts";
 import { InvalidDocumentError } from "./errors.ts";
 
-/** How a document is written down. */
+/** A document's serialization format. */
 export type DocumentFormat = "json" | "yaml";
 
-/** The largest text that is read: many times the largest document seen in the wild. */
+/** The maximum input size; many times that of the largest real document seen. */
 export const DOCUMENT_BYTES_MAX = 2 * 1_048_576;
 export const DEPTH_MAX = 100;
 export const PARTS_MAX = 200_000;
@@ -20,7 +20,7 @@ const YAML_OPTIONS = {
   maxAliasCount: 10_000,
 } as const;
 
-/** A document as text, ended by a line break. The same document always gives the same text. */
+/** Serialize a document, with a trailing newline. The output is deterministic. */
 export function documentText(document: JsonObject, format: DocumentFormat): string {
   return format === "yaml"
     ? stringify(document, { aliasDuplicateObjects: false })
@@ -28,9 +28,9 @@ export function documentText(document: JsonObject, format: DocumentFormat): stri
 }
 
 /**
- * Read a document that anybody may have written, as JSON or YAML: size before parse, shape before use.
+ * Parse an untrusted JSON or YAML document. Its size is checked before parsing, and its shape before use.
  *
- * @throws {InvalidDocumentError} naming the field where one is to blame
+ * @throws {InvalidDocumentError} naming the invalid field, if there is one
  */
 export function parseDocumentText(text: string): JsonObject {
   requireSize(text);
@@ -92,7 +92,7 @@ function refuseSyntax(cause: unknown): never {
   throw new InvalidDocumentError("", `is neither JSON nor YAML: ${problem}`, { cause });
 }
 
-/** Breadth first, so that a deep document cannot overflow the stack before it is found to be one. */
+/** Breadth-first, so that an overly deep document is rejected before it can overflow the stack. */
 export function requireShape(root: object): void {
   let level: readonly (readonly [path: string, value: object])[] = [["", root]];
   let parts = 0;

@@ -1,6 +1,6 @@
 import { SagascopeError } from "../kernel/errors.ts";
 
-/** A text is not an AsyncAPI document that can be used; `field` is the path within it, empty for the whole. */
+/** A text is not a usable AsyncAPI document. `field` is the path of the problem, or empty for the whole document. */
 export class InvalidDocumentError extends SagascopeError {
   readonly code = "INVALID_DOCUMENT";
   readonly fault = "caller";

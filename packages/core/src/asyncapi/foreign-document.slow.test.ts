@@ -9,7 +9,7 @@ const SIMPLE = "asyncapi: 3.0.0\ninfo: {title: Mail, version: '1'}\nchannels: {}
 const REMOTE_REFERENCE = /\$ref["']?:\s+(?:>-\s+)?["']?https?:/g;
 
 describe("readForeignDocument", () => {
-  it.each(asyncapiExamples())("reads the example $file and takes it apart", async (each) => {
+  it.each(asyncapiExamples())("reads and outlines the example $file", async (each) => {
     const { document, notFetched } = await readForeignDocument(each.text);
     const { title, messages, channels } = outlineOf(document);
 
@@ -21,7 +21,7 @@ describe("readForeignDocument", () => {
     expect(parseDocumentText(documentText(document, "yaml"))).toEqual(document);
   });
 
-  it("says where a document is wrong", async () => {
+  it("names the invalid field of a document", async () => {
     const reading = readForeignDocument(
       SIMPLE.replace("channels: {}", "channels: {a: {address: 5}}"),
     );
@@ -42,11 +42,11 @@ describe("readForeignDocument", () => {
     ["is more than 100 levels deep", `{"a":${"[".repeat(50_000)}${"]".repeat(50_000)}}`],
     ["has more than 200000 parts", JSON.stringify({ a: Array.from({ length: 200_001 }, () => 0) })],
     ["info.__proto__ is a reserved name", '{"asyncapi":"3.0.0","info":{"__proto__":{"a":1}}}'],
-  ])("refuses what is hostile or foreign: %s", async (problem, text) => {
+  ])("rejects hostile or unsupported input: %s", async (problem, text) => {
     await expect(readForeignDocument(text)).rejects.toThrow(problem);
   });
 
-  it("fetches nothing, and keeps where the rest is", async () => {
+  it("does not fetch remote references, and records them", async () => {
     const text = `${SIMPLE.replace("channels: {}", "channels: {a: {address: a, messages: {m: {payload: {$ref: 'http://127.0.0.1:9/x.json'}}}}}")}`;
     const { document, notFetched } = await readForeignDocument(text);
     expect(notFetched).toEqual([
@@ -55,7 +55,7 @@ describe("readForeignDocument", () => {
     expect(JSON.stringify(document)).toContain('"x-not-fetched":"http://127.0.0.1:9/x.json"');
   });
 
-  it("is not kept busy by a hostile pattern", async () => {
+  it("does not hang on a pattern with catastrophic backtracking", async () => {
     const payload = { type: "string", pattern: "^(a+)+$" };
     const examples = [{ payload: `${"a".repeat(40)}!` }];
     const text = JSON.stringify({

@@ -10,16 +10,16 @@ import { locateProblem, writtenPath } from "./locate-problem.ts";
 import { selfContained } from "./self-contained.ts";
 import type { AsyncapiProblem } from "./validate-asyncapi.ts";
 
-/** A document of somebody else, fit to be kept and shown. */
+/** An external service's document, safe to store and display. */
 export interface ForeignDocument {
   readonly document: JsonObject;
-  /** What it points at and nobody fetched, by path. */
+  /** The external references that were not fetched, with their paths. */
   readonly notFetched: readonly { readonly path: string; readonly ref: string }[];
   /** The other local files that were included. */
   readonly files?: readonly string[];
 }
 
-/** Checks a document; given by tests. */
+/** Validates a document; injectable for tests. */
 type Validate = (document: JsonObject) => Promise<readonly AsyncapiProblem[]>;
 
 const validateInThread: Validate = (document) => inThread("validate", JSON.stringify(document));
@@ -86,7 +86,7 @@ async function conversionError(reason: string, bundle: Bundle, validate: Validat
 }
 
 async function findProblem(document: JsonObject, validate: Validate, isConverted = false) {
-  // Without examples: the validator would match them against patterns, and a hostile pattern takes hours.
+  // Examples are removed because the validator would match them against patterns, and a hostile pattern can take hours.
   const problems = await validate(withoutExamples(document) as JsonObject);
   const paths = isConverted ? problems.map(({ field }) => writtenPath(document, field)) : [];
   const renamed = paths.filter((path) => keepBindingAsExtension(document, path));

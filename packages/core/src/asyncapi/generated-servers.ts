@@ -18,7 +18,7 @@ export function httpServer(topics: readonly string[]): AsyncapiServer {
   };
 }
 
-/** Where the events of a topic are if no broker carries it. */
+/** The server for a topic that no broker carries. */
 export const OUTBOX_SERVER: AsyncapiServer = {
   host: "database",
   protocol: "postgresql",
@@ -38,7 +38,7 @@ const UNKNOWN_HOST = {
   variables: { host: { description: "The broker's host and port in your deployment." } },
 };
 
-/** The document without the hosts that came from brokers' URLs: for its hash, and for readers who are not signed in. */
+/** The document without the hosts taken from broker URLs. Used for its hash, and for readers who are not signed in. */
 export function withoutBrokerHosts(document: JsonObject): JsonObject {
   return changeServers(document, "broker", UNKNOWN_HOST);
 }

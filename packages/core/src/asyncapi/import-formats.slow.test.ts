@@ -110,7 +110,7 @@ describe("importing AsyncAPI", { timeout: 120_000 }, () => {
     await expect(readSplit("a: 1")).rejects.toThrow("'parts.yaml#/server', which does not exist");
   });
 
-  it("notes the parts of a missing file", async () => {
+  it("lists references to a missing file as not fetched", async () => {
     expect((await readSplit()).notFetched).toHaveLength(3);
   });
 

@@ -16,18 +16,18 @@ import {
 } from "./message.ts";
 import { assignMessageKeys, sanitiseKey } from "./message-keys.ts";
 
-/** A topic, what passes through it, and which way. */
+/** A machine's messages on one topic, in one direction. */
 export interface Direction {
   readonly channel: string;
   readonly operation: string;
   readonly action: "receive" | "send";
-  /** Null: not known, as AsyncAPI 3.0 puts it. */
+  /** Null means unknown, as in AsyncAPI 3.0. */
   readonly address: string | null;
   readonly description: string;
   readonly messages: ReadonlyMap<string, Message>;
 }
 
-/** What a machine takes and sends, one entry a topic and way; those that carry nothing are left out. */
+/** The messages that a machine receives and sends, one entry per topic and direction. Empty entries are omitted. */
 export function machineDirections(chart: Chart, options: AsyncapiOptions): Direction[] {
   const schemas = declaredSchemas(chart, options.schemas);
   const publications = firstOfEachType(publicationsOf(chart)).map((spec) =>
@@ -55,7 +55,7 @@ function inboundOf(
   return [inbound(chart, "", inboundTopic ?? chart.id, messagesByKey("consume", messages))];
 }
 
-/** One channel a topic, and one without an address for what nothing brings. */
+/** One channel per topic, plus one without an address for unrouted events. */
 function routedInbound(
   chart: Chart,
   routes: readonly InboundRoute[],

@@ -3,8 +3,8 @@ import type { JsonObject, JsonValue } from "../kernel/json.ts";
 const MASK = "***";
 
 /**
- * A redacted value in the shape of its original: what was masked keeps its type, so that an example with a hidden number is
- * still an example of its schema. Nothing of what was masked shows.
+ * A redacted value in the shape of its original. Masked values keep their type, so that an example with a hidden number
+ * still matches its schema. No masked content is revealed.
  */
 export function maskedLike(original: JsonValue, redacted: JsonValue): JsonValue {
   if (Array.isArray(original)) {

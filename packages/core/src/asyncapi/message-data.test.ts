@@ -17,7 +17,7 @@ const dataOf = (schemas: Readonly<Record<string, JsonObject>>) => {
 };
 
 describe("messageData", () => {
-  it("says who describes the data", () => {
+  it("reports the origin of the data's schema", () => {
     expect(dataOf({}).map(({ origin }) => origin)).toEqual(["any", "named"]);
     expect(dataOf({ went: { type: "object" } }).map(({ origin }) => origin)).toEqual([
       "any",
@@ -25,7 +25,7 @@ describe("messageData", () => {
     ]);
   });
 
-  it("lists fields as a reader meets them, nested ones under their own", () => {
+  it("lists fields in reading order, with nested fields after their parent", () => {
     const line = { type: "object", required: ["sku"], properties: { sku: { type: "string" } } };
     const [go] = dataOf({
       GO: {
@@ -74,7 +74,7 @@ describe("messageData", () => {
     expect(fields.map((each) => each.meaning)).toEqual([meaning]);
   });
 
-  it("shows a schema that refers to itself once, and cuts one without end", () => {
+  it("shows a recursive schema once, and truncates a very large one", () => {
     const [tree] = dataOf({
       GO: { type: "object", properties: { left: { $ref: "#" }, right: { $ref: "#" } } },
     });

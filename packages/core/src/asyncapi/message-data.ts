@@ -5,37 +5,37 @@ import type { OutlineMessage } from "./outline.ts";
 
 /** One field of a message's data, in reading order. */
 export interface DataField {
-  /** As changes name it: `data.lines[].price`. */
+  /** In the notation used by document changes: `data.lines[].price`. */
   readonly path: string;
   readonly name: string;
-  /** How far it is nested; 0 for the data's own. */
+  /** The nesting depth; 0 for top-level fields. */
   readonly depth: number;
   readonly type: string;
   readonly isRequired: boolean;
-  /** What it means and may be, in words; may be empty. */
+  /** Its description and constraints as text; may be empty. */
   readonly meaning: string;
 }
 
-/** What a message carries, as far as its document says. */
+/** A message's data, as its document describes it. */
 export interface MessageData {
   /**
-   * Who says so: somebody `declared` it, it was `inferred` from real envelopes, the chart only `named` the fields, or `any`
-   * object will do.
+   * The source of the schema: explicitly `declared`, `inferred` from real envelopes, only the fields `named` by the
+   * chart, or `any` object.
    */
   readonly origin: "declared" | "inferred" | "named" | "any";
-  /** Whether it stands in an envelope's `data`, or is the whole payload. */
+  /** Whether the data is an envelope's `data`, as opposed to the whole payload. */
   readonly isEnvelope: boolean;
   /** The description of the schema as a whole. */
   readonly description?: string;
   readonly fields: readonly DataField[];
-  /** There are more than are listed. */
+  /** Whether `fields` was truncated. */
   readonly isCut: boolean;
 }
 
 const FIELDS_MAX = 300;
 const DEPTH_MAX = 6;
 
-/** Lay out what a message carries as a table of fields. Pure; a schema that refers to itself is shown once. */
+/** Flatten a message's data into a table of fields. Pure; a recursive schema is shown once. */
 export function messageData(
   document: JsonObject,
   message: Pick<OutlineMessage, "payload" | "dataSchema">,

@@ -1,14 +1,14 @@
-/** What AsyncAPI allows in the key of a message, an operation or a channel. */
+/** Matches characters that AsyncAPI does not allow in the key of a message, operation or channel. */
 const NOT_ALLOWED = /[^A-Za-z0-9_.-]/g;
 
-/** A name as AsyncAPI allows it in a key: anything else becomes `_`. */
+/** Replace characters that AsyncAPI does not allow in a key with `_`. */
 export function sanitiseKey(name: string): string {
   return name.replace(NOT_ALLOWED, "_");
 }
 
 /**
- * One key a name, in the same order, all different. A name that is allowed as it is keeps its own; one whose sanitised
- * form is taken gets a number, `GO_NOW_2`, so that no message is lost.
+ * A unique key for each name, in the same order. A name that is already valid is its own key. If a sanitised name is
+ * taken, it gets a numeric suffix (`GO_NOW_2`), so that no message is lost.
  */
 export function assignMessageKeys(names: readonly string[]): string[] {
   const taken = new Set(names.filter((name) => sanitiseKey(name) === name));

@@ -8,23 +8,23 @@ import { assignMessageKeys } from "./message-keys.ts";
 
 /** One message of a document. */
 export interface Message {
-  /** What its key is made from. */
+  /** The name that its key is derived from. */
   readonly name: string;
   readonly type: string;
   readonly summary: string;
-  /** Of the data, as far as the chart tells. */
+  /** The data's schema, as far as it can be derived from the chart. */
   readonly data: JsonObject;
-  /** Of the data, where somebody declared it. */
+  /** The data's declared schema, if any. */
   readonly declared?: JsonObject;
-  /** Of a request's command or reply: the attributes that it must have, with their descriptions. */
+  /** For a request's command or reply: its required attributes, with their descriptions. */
   readonly attributes?: Readonly<Record<string, string>>;
-  /** Of a request's command: the chart's events that answer it. */
+  /** For a request's command: the chart events that are replies to it. */
   readonly replies?: readonly string[];
-  /** Of a reply: its event in the chart, which a route may give another type. */
+  /** For a reply: its event in the chart, which may differ from the routed type. */
   readonly replyEvent?: string;
 }
 
-/** A message as the command of a request or a reply to one; unchanged if it is neither. */
+/** Add request details to a message that is a request's command or reply. Any other message is returned unchanged. */
 export function withRequest(
   message: Message,
   name: string,
@@ -60,7 +60,7 @@ export function withRequest(
   };
 }
 
-/** An event by the type of its default route. */
+/** The message for a chart event, with the type of its default route. */
 export function commandMessage(chart: Chart, event: string, schemas: DeclaredSchemas): Message {
   const requests = requestsOf(chart);
   if (replyTypesOf(requests).includes(event))
@@ -75,7 +75,7 @@ export function commandMessage(chart: Chart, event: string, schemas: DeclaredSch
   };
 }
 
-/** What a route brings, by its own type. */
+/** The message that a route delivers, with the route's type. */
 export function routedMessage(
   { type, event }: Pick<InboundRoute, "type" | "event">,
   schemas: DeclaredSchemas,
@@ -89,7 +89,7 @@ export function routedMessage(
   };
 }
 
-/** What a chart publishes, with the fields that it names. */
+/** The message for a chart's publication, with the fields that it names. */
 export function publicationMessage(
   { type, event, from, fields }: PublicationSpec,
   schemas: DeclaredSchemas,
@@ -105,7 +105,7 @@ export function publicationMessage(
   };
 }
 
-/** The first of each type, which describes it. */
+/** Keep only the first item of each type. */
 export function firstOfEachType<Typed extends { readonly type: string }>(
   all: readonly Typed[],
 ): Typed[] {
@@ -113,7 +113,7 @@ export function firstOfEachType<Typed extends { readonly type: string }>(
   return all.filter(({ type }) => !types.has(type) && types.add(type));
 }
 
-/** Messages under the keys they get in a document. */
+/** Messages by their keys in a document. */
 export function messagesByKey(verb: string, messages: readonly Message[]): Map<string, Message> {
   const keys = assignMessageKeys(messages.map(({ name }) => name));
   return new Map(messages.map((message, at) => [`${verb}.${keys[at]}`, message]));

@@ -2,16 +2,18 @@ import type { Direction } from "./machine-directions.ts";
 import type { Message } from "./message.ts";
 
 /** A direction with only some of its messages. */
-export type Operation<Way extends Direction> = Way & {
-  /** Of the operation that sends one command of a request step. */
-  readonly request?: { readonly command: string; readonly reply: Way };
+export type Operation<Way extends Direction> = Flow & {
+  /** Set on the operation that sends one command of a request step. */
+  readonly request?: { readonly command: string; readonly reply: Flow };
 };
 
 /**
  * The operations of one machine: one per direction, and one per command that has replies. A `reply` names a single channel, so a
  * command whose replies arrive on several stays in the operation of its direction.
  */
-export function operationsOf<Way extends Direction>(directions: readonly Way[]): Operation<Way>[] {
+export function operationsOf<Way extends Direction>(
+  directions: readonly Flow[],
+): Operation<Flow>[] {
   return directions.flatMap((direction) => {
     const requests = [...direction.messages.values()].flatMap((message) => {
       const reply = replyTo(message, directions);
@@ -28,8 +30,8 @@ export function operationsOf<Way extends Direction>(directions: readonly Way[]):
 
 function replyTo<Way extends Direction>(
   { replies = [] }: Message,
-  directions: readonly Way[],
-): Way | undefined {
+  directions: readonly Flow[],
+): Flow | undefined {
   const [first, ...others] = directions
     .filter(({ action }) => action === "receive")
     .map((way) => only(way, ({ replyEvent }) => replies.some((type) => type === replyEvent)))
@@ -37,7 +39,7 @@ function replyTo<Way extends Direction>(
   return others.length === 0 ? first : undefined;
 }
 
-function only<Way extends Direction>(direction: Way, isKept: (message: Message) => boolean): Way {
+function only<Way extends Direction>(direction: Flow, isKept: (message: Message) => boolean): Flow {
   const messages = new Map([...direction.messages].filter(([, message]) => isKept(message)));
   return { ...direction, messages };
 }

@@ -19,7 +19,7 @@ export interface OutlineServer {
 /** A channel of a document. */
 export interface OutlineChannel {
   readonly key: string;
-  /** Null where it is not known. */
+  /** Null if unknown. */
   readonly address: string | null;
   readonly description: string | undefined;
   readonly bindings: JsonObject;
@@ -27,33 +27,33 @@ export interface OutlineChannel {
   readonly directions: readonly ("receives" | "sends")[];
 }
 
-/** A message on a channel, one way. */
+/** A message on one channel, in one direction. */
 export interface OutlineMessage {
-  /** Tells it from every other of the document, and is its address on a page. */
+  /** Unique within the document; also its anchor on a page. */
   readonly key: string;
   readonly direction: "receives" | "sends";
   readonly channel: string;
   readonly topic: string | null;
-  /** What an envelope of it carries as its type, as far as the document says; else the message's name. */
+  /** Its envelope type, if the document specifies one; otherwise the message's name. */
   readonly type: string;
   readonly title: string;
   readonly summary: string;
   readonly contentType: string;
   /** Operations that carry it. */
   readonly operations: readonly string[];
-  /** Who takes or sends it, where the document says: the tags of its operations. */
+  /** Its consumers or producers, from the tags of its operations. */
   readonly parties: readonly string[];
   readonly payload: JsonValue | undefined;
   readonly headers: JsonValue | undefined;
-  /** Name among the schemas, where the data has one of its own. */
+  /** The key of its data's schema in `components.schemas`, if it has one. */
   readonly dataSchema: string | undefined;
   readonly examples: readonly JsonValue[];
-  /** Where it travels as plain JSON instead of as a CloudEvent, as a sentence. */
+  /** A sentence that describes where it is sent as plain JSON instead of as a CloudEvent. */
   readonly plainJson: string | undefined;
   readonly bindings: JsonObject;
 }
 
-/** A document taken apart, for pages, comparison and the map. */
+/** A normalised view of a document, for pages, comparison and the map. */
 export interface Outline {
   readonly asyncapi: string;
   readonly title: string;
@@ -65,7 +65,7 @@ export interface Outline {
   readonly schemas: JsonObject;
 }
 
-interface Passage {
+interface OperationMessage {
   readonly direction: "receives" | "sends";
   readonly channel: string;
   readonly operation: string;
@@ -77,13 +77,13 @@ interface Passage {
 }
 
 /**
- * Take an AsyncAPI 3 document apart, ours or anybody's. What is missing or odd is left out, never an error: whether a
- * document holds is for the validator to say.
+ * Build the outline of a generated or imported AsyncAPI 3 document. Missing or malformed parts are skipped without an
+ * error; validation is the validator's job.
  */
 export function outlineOf(document: JsonObject): Outline {
   const info = partOf(document.info);
   const components = partOf(document.components);
-  const passages = passagesOf(document);
+  const passages = operationMessages(document);
   const channels = partOf(document.channels);
   return {
     asyncapi: text(document.asyncapi) ?? "",
@@ -120,8 +120,8 @@ export function outlineOf(document: JsonObject): Outline {
   };
 }
 
-/** Each message of each operation; one without a list carries all of its channel's. */
-function passagesOf(document: JsonObject): Passage[] {
+/** Each message of each operation. An operation without a `messages` list carries all messages of its channel. */
+function operationMessages(document: JsonObject): OperationMessage[] {
   return Object.entries(partOf(document.operations)).flatMap(([name, source]) => {
     const operation = partOf(resolved(document, source));
     const channel = keyOf(operation.channel, "#/channels/");
@@ -141,8 +141,8 @@ function passagesOf(document: JsonObject): Passage[] {
   });
 }
 
-function messagesOf(document: JsonObject, passages: readonly Passage[]): OutlineMessage[] {
-  const groups = new Map<string, Passage[]>();
+function messagesOf(document: JsonObject, passages: readonly OperationMessage[]): OutlineMessage[] {
+  const groups = new Map<string, OperationMessage[]>();
   for (const passage of passages) {
     const id = JSON.stringify([passage.direction, passage.channel, passage.message]);
     groups.set(id, [...(groups.get(id) ?? []), passage]);
@@ -160,7 +160,10 @@ function messagesOf(document: JsonObject, passages: readonly Passage[]): Outline
   });
 }
 
-function messageOf(document: JsonObject, group: readonly Passage[]): OutlineMessage | undefined {
+function messageOf(
+  document: JsonObject,
+  group: readonly OperationMessage[],
+): OutlineMessage | undefined {
   const [first] = group;
   if (first === undefined) return undefined;
   const channel = partOf(resolved(document, partOf(document.channels)[first.channel]));
@@ -194,7 +197,7 @@ function messageOf(document: JsonObject, group: readonly Passage[]): OutlineMess
   };
 }
 
-/** A payload may be a schema, or one with its format beside it. */
+/** A payload is either a schema or a `{ schemaFormat, schema }` wrapper. */
 function schemaOf(found: JsonValue | undefined, source: JsonValue | undefined) {
   const { schemaFormat, schema } = partOf(found);
   return schemaFormat === undefined ? source : schema;
@@ -204,7 +207,7 @@ function constantOf(document: JsonObject, schema: JsonValue | undefined): string
   return text(flattened(document, schema).const);
 }
 
-/** The name at the end of a reference that begins so. */
+/** The key that follows `prefix` in a `$ref`. */
 function keyOf(source: JsonValue | undefined, prefix: string): string | undefined {
   const reference = text(partOf(source).$ref);
   if (reference?.startsWith(prefix) !== true) return undefined;

@@ -2,14 +2,14 @@ import { isJsonObject, type JsonObject, type JsonValue } from "../kernel/json.ts
 import { followPointer, partOf } from "../schemas/resolve-schema.ts";
 import { type Path, pathOf, pointerOf } from "./document-path.ts";
 
-/** Formats of schemas that pages can show. */
+/** The schema formats that pages can display. */
 const SCHEMA_FORMATS = /^application\/(vnd\.aai\.asyncapi|schema)(\+json|\+yaml)?(;|$)/;
 const IN_SCHEMA = /\/(?:payload|headers)\/|^#\/components\/schemas\//;
 const SERVER = /^#(?:\/components)?\/servers\/[^/]+$/;
 const OPERATION = /^#(?:\/components)?\/operations\/[^/]+$/;
-/** Places that take a reference and nothing else. */
+/** Locations that accept only a reference. */
 const LINK = /\/(?:messages|servers)\/\d+$|\/reply\/channel$/;
-/** Places where a note would not be valid. */
+/** Locations where a note would not be valid. */
 const NO_NOTE =
   /\/(?:correlationId|externalDocs|reply|reply\/address|bindings(?:\/[^/]+)?|(?:security|tags|examples)\/\d+)$|^#(?:\/components)?\/(?:operations|securitySchemes|correlationIds|externalDocs|tags|replies|replyAddresses|\w+Bindings)\/[^/]+$/;
 
@@ -56,7 +56,7 @@ function replacement(
 ): JsonObject | undefined {
   const isStructure = !IN_SCHEMA.test(place);
   if (isStructure && NO_NOTE.test(place)) return undefined;
-  if (followPointer(root, ref) !== undefined) return { $ref: ref }; // its target becomes the note
+  if (followPointer(root, ref) !== undefined) return { $ref: ref }; // Its target is replaced by the note.
   if (isStructure && LINK.test(place)) return undefined;
   const note = { description: `Defined elsewhere: ${external}`, "x-not-fetched": external };
   if (!SERVER.test(place)) return note;

@@ -10,13 +10,13 @@ const passages = [
 ];
 
 describe("servicesOf", () => {
-  it("tells who publishes what where", () => {
+  it("lists the types that each service publishes, per topic", () => {
     expect(servicesOf([{ name: "Mail", passages }])).toEqual([
       { name: "Mail", topic: "mail", types: ["mail.sent", "mail.bounced"] },
     ]);
   });
 
-  it("gives the choreography a service to name", () => {
+  it("lets the choreography link a documented service", () => {
     const chart = parseChart({ id: "order", initial: "a", states: { a: { on: { MAILED: "a" } } } });
     const { links, unsaid } = choreographyOf({
       machines: [{ chart, topic: "orders" }],

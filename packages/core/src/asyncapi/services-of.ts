@@ -1,13 +1,13 @@
 import type { Passage } from "./document-record.ts";
 
-/** What a service outside is known to publish on a topic: the shape of an observer, for the choreography. */
+/** The types that an external service publishes on a topic, in the observer shape that the choreography uses. */
 export interface DocumentedService {
   readonly name: string;
   readonly topic: string;
   readonly types: readonly string[];
 }
 
-/** Read from imported documents who publishes what where, one entry a service and topic. */
+/** Extract the published types from imported documents, one entry per service and topic. */
 export function servicesOf(
   documents: readonly { readonly name: string; readonly passages: readonly Passage[] }[],
 ): DocumentedService[] {

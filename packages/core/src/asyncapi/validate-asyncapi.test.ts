@@ -25,7 +25,7 @@ const missing = (packageName: string) => async () => {
 };
 
 describe("validateAsyncapi", () => {
-  it("finds nothing wrong with a document of ours, and names the field where one was broken by hand [API-08][TRB-33]", {
+  it("accepts a generated document, and names the invalid field of a corrupted one [API-08] [TRB-33]", {
     timeout: VALIDATION_TIMEOUT_MS,
   }, async () => {
     const broken = async (change: JsonObject) =>
@@ -49,7 +49,7 @@ describe("validateAsyncapi", () => {
 });
 
 describe("loadAsyncapiSchema", () => {
-  it("gives the schema of the version that documents are written in [API-09]", async () => {
+  it("returns the schema of the default AsyncAPI version [API-09]", async () => {
     const schema = await loadAsyncapiSchema();
 
     expect(ASYNCAPI_VERSION).toBe("3.0.0");

@@ -6,9 +6,9 @@ const PARSER_PACKAGE: string = "@asyncapi/parser";
 const SPECS_PACKAGE: string = "@asyncapi/specs";
 const ERROR_SEVERITY = 0;
 
-/** One thing that is wrong with a document. */
+/** One validation error in a document. */
 export interface AsyncapiProblem {
-  /** Dotted, as in `channels.inbound.address`; empty for the whole. */
+  /** A dotted path, such as `channels.inbound.address`; empty for the whole document. */
   readonly field: string;
   readonly problem: string;
 }
@@ -31,11 +31,11 @@ interface AsyncapiSpecs {
   readonly default: { readonly schemas: Readonly<Record<string, JsonObject>> };
 }
 
-/** Loads an optional package; given by tests. */
+/** Loads an optional package; injectable for tests. */
 type Load<Package> = () => Promise<Package>;
 
 /**
- * Check a document against AsyncAPI, offline. Empty when it holds.
+ * Validate a document against the AsyncAPI specification, offline. Returns an empty list if it is valid.
  *
  * @throws {MissingExtraError} naming the command to run, if the package `@asyncapi/parser` is not installed
  */
@@ -63,12 +63,12 @@ export async function loadAsyncapiSchema(
   return specs.schemas[version] ?? {};
 }
 
-const made = new WeakMap<AsyncapiParser, InstanceType<AsyncapiParser["Parser"]>>();
+const parserCache = new WeakMap<AsyncapiParser, InstanceType<AsyncapiParser["Parser"]>>();
 
-/** Made once: it compiles the rules and schemas of every version, which takes most of a second. */
+/** The parser is cached, because it compiles the rules and schemas of every version, which takes most of a second. */
 function parserOf(parsers: AsyncapiParser): InstanceType<AsyncapiParser["Parser"]> {
-  const parser = made.get(parsers) ?? new parsers.Parser();
-  made.set(parsers, parser);
+  const parser = parserCache.get(parsers) ?? new parsers.Parser();
+  parserCache.set(parsers, parser);
   return parser;
 }
 

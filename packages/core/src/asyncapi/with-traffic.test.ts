@@ -45,7 +45,7 @@ describe("withTraffic", () => {
     redact,
   );
 
-  it("infers data that nobody declared from real envelopes, and says so", () => {
+  it("infers a schema for undeclared data from real envelopes, and marks it as inferred", () => {
     expect(
       at(described, "components/messages/consume.pay/payload/allOf/1/properties/data"),
     ).toEqual({
@@ -64,7 +64,7 @@ describe("withTraffic", () => {
     );
   });
 
-  it("gives masked examples that fit, and still validates", async () => {
+  it("adds masked examples that match the schema, and still validates", async () => {
     const examples = at(described, "components/messages/consume.pay/examples") as JsonObject[];
     expect(examples.map(({ payload }) => (payload as JsonObject).data)).toEqual([
       { total: 5, password: 0, note: "hi" },
@@ -75,7 +75,7 @@ describe("withTraffic", () => {
     expect(await validateAsyncapi(described)).toEqual([]);
   });
 
-  it("changes nothing where nothing was seen", () => {
+  it("leaves the document unchanged if there are no samples", () => {
     expect(withTraffic(document, [], redact)).toEqual(document);
   });
 });

@@ -5,21 +5,22 @@ import { listOf, partOf } from "../schemas/resolve-schema.ts";
 import { maskedLike } from "./masked-like.ts";
 import { type OutlineMessage, outlineOf } from "./outline.ts";
 
-/** A real envelope that went through a topic. */
+/** A real envelope recorded on a topic. */
 export interface TrafficSample {
   readonly topic: string;
   readonly type: string;
   readonly envelope: JsonObject;
 }
 
-/** Examples that a message gets. */
+/** The most examples per message. */
 const EXAMPLES_MAX = 2;
 
 /**
- * A document of ours with what was seen of its messages: data that nobody declared gets the schema that all samples fit, marked
- * `x-inferred`, and messages get examples. The samples may hold secrets: schemas tell names and types only, examples are masked.
+ * Enrich a generated document with recorded traffic. Undeclared data gets a schema that fits all samples, marked
+ * `x-inferred`, and messages get examples. Samples may contain secrets, so schemas reveal only names and types, and
+ * examples are masked.
  *
- * @param samples - the newest of each message first
+ * @param samples - newest first for each message
  */
 export function withTraffic(
   document: JsonObject,
@@ -64,7 +65,7 @@ function described(
   };
 }
 
-/** The payload with a schema in the place of the data that the chart does not describe. */
+/** The payload with an inferred schema for the data that the chart does not describe. */
 function inferred(message: JsonObject, seen: readonly TrafficSample[]): JsonValue | undefined {
   const payload = partOf(message.payload);
   const [envelope, own] = listOf(payload.allOf);

@@ -58,7 +58,7 @@ describe("a project's document", () => {
     ]);
   });
 
-  it("can hide the brokers' hosts, and name the console's", () => {
+  it("can hide the broker hosts, and set the console's URL", () => {
     const shown = withConsoleUrl(withoutBrokerHosts(document), "https://sagas.example");
     expect(outlineOf(shown).servers.map(({ protocol, host }) => `${protocol} ${host}`)).toEqual([
       "https sagas.example",
@@ -139,6 +139,6 @@ describe("a document of an earlier release", () => {
   });
 });
 
-it("takes no host from a URL whose password is not escaped", () => {
+it("does not extract a host from a URL with an unescaped password", () => {
   expect(serverOf("rabbitmq", { url: "amqp://ada:12/34@rabbit" })?.host).toBeUndefined();
 });

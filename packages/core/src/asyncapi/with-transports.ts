@@ -7,7 +7,7 @@ import { reference } from "./document-objects.ts";
 import { GENERATED, httpServer, OUTBOX_SERVER } from "./generated-servers.ts";
 import { type OutlineChannel, type OutlineMessage, outlineOf, PLAIN_JSON_OF } from "./outline.ts";
 
-/** Complete a project's document with how its messages travel: each channel's servers, and the plain JSON form of messages. */
+/** Add transport details to a project's document: each channel's servers, and the plain JSON form of messages. */
 export function withTransports(
   document: JsonObject,
   endpoints: readonly BrokerEndpoint[],
@@ -28,7 +28,10 @@ export function withTransports(
   return { ...head, servers, ...rest, channels: Object.fromEntries(placed), ...FORMAT };
 }
 
-/** A declared server stands for every broker of its protocol. One whose protocol no intake or relay uses serves all channels. */
+/**
+ * A declared server represents every broker of its protocol. If no intake or relay uses that protocol, it serves all
+ * channels.
+ */
 function planServers(
   given: JsonObject,
   channels: readonly OutlineChannel[],
@@ -65,7 +68,7 @@ function planServers(
   return { servers, namesOf };
 }
 
-/** The name, with a number if it is taken. */
+/** The name, with a numeric suffix if it is taken. */
 export function unusedName(name: string, taken: readonly string[], number = 1): string {
   const candidate = number === 1 ? name : `${name}-${number}`;
   return taken.includes(candidate) ? unusedName(name, taken, number + 1) : candidate;

@@ -21,7 +21,7 @@ const document = asyncapiDocument(chart, {
 const site = docsSite([{ kind: "machine", name: "payment", document }]);
 
 describe("docsSite", () => {
-  it("has a page, JSON and YAML for each document, and an index that leads there", () => {
+  it("has a page, JSON and YAML for each document, and an index that links to them", () => {
     expect([...site.keys()]).toEqual([
       "index.html",
       "style.css",
@@ -33,7 +33,7 @@ describe("docsSite", () => {
     expect(JSON.parse(site.get("machine/payment.json") ?? "")).toEqual(document);
   });
 
-  it("shows integration events and commands with their fields, each with a link of its own [API-10]", () => {
+  it("shows integration events and commands with their fields and anchors [API-10]", () => {
     const page = site.get("machine/payment.html") ?? "";
     expect(page).toContain("<h2>Integration events</h2>");
     expect(page.indexOf("payment.captured")).toBeGreaterThan(0);
@@ -41,7 +41,7 @@ describe("docsSite", () => {
     expect(page).toContain("<td><code>data.total</code></td><td>integer</td><td>required</td>");
   });
 
-  it("links to nothing that is not there, and to nowhere else", () => {
+  it("has no broken or external links", () => {
     for (const [path, text] of site) {
       if (!path.endsWith(".html")) continue;
       for (const [, href = ""] of text.matchAll(/href="([^"]*)"/g)) {
@@ -51,7 +51,7 @@ describe("docsSite", () => {
     }
   });
 
-  it("takes whatever stands in a document for text", () => {
+  it("escapes all document content", () => {
     const evil = `"><script>alert(1)</script>`;
     const bad = { ...document, info: { title: evil, version: evil, description: evil } };
     const pages = docsSite([{ kind: "import", name: evil, document: bad }], evil);
@@ -61,7 +61,7 @@ describe("docsSite", () => {
     expect([...pages.keys()].join()).not.toMatch(/[<>"]/);
   });
 
-  it("keeps two apart whose names make one file", () => {
+  it("uses separate files for documents whose sanitised names collide", () => {
     const both = docsSite([
       { kind: "import", name: "a b", document },
       { kind: "import", name: "a_b", document },

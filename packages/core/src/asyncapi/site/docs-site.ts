@@ -13,14 +13,14 @@ import {
 import { type Html, html } from "./html.ts";
 import { SITE_STYLE } from "./site-style.ts";
 
-/** A document that gets a page. */
+/** A document that gets its own page. */
 export interface SiteDocument {
   readonly kind: DocumentKind;
   readonly name: string;
   readonly document: JsonObject;
 }
 
-/** A site as files by their paths: `index.html`, `machine/payment.html`. */
+/** A site's file contents by path, such as `index.html` and `machine/payment.html`. */
 export type DocsSite = ReadonlyMap<string, string>;
 
 const GROUPS = [
@@ -35,8 +35,9 @@ interface Page extends SiteDocument {
 }
 
 /**
- * Lay documents out as a site that can be hosted anywhere: plain files with relative links, without scripts, with nothing from
- * elsewhere. Pure: equal documents give equal files. Everything in a document is text to it, never HTML.
+ * Render documents as a static site that can be hosted anywhere: plain files with relative links, no scripts and no
+ * external resources. Pure: equal documents produce equal files. All document content is escaped, never treated as
+ * HTML.
  */
 export function docsSite(documents: readonly SiteDocument[], title = "AsyncAPI"): DocsSite {
   const files = assignMessageKeys(documents.map(({ kind, name }) => `${kind}/${name}`));

@@ -10,12 +10,12 @@ const ORIGINS = {
   any: "any object: no fields are declared",
 } as const satisfies Record<MessageData["origin"], string>;
 
-/** The address of a message on its page. */
+/** A message's anchor on its page. */
 export function anchorOf({ key }: Pick<OutlineMessage, "key">): string {
   return `message-${key}`;
 }
 
-/** What is sent or received, each message with its data and an example. */
+/** A section of sent or received messages, each with its data and an example. */
 export function messagesSection(
   document: JsonObject,
   title: string,
@@ -56,7 +56,7 @@ function fieldsTable({ fields, origin, description, isCut }: MessageData): Html 
 ${rows}</tbody></table></div>${isCut ? html`<p class="sub">Only the first fields are shown.</p>` : ""}`;
 }
 
-/** The topics and what passes through them. */
+/** A section of topics and their messages. */
 export function channelsSection({ channels, messages }: Outline): Html | string {
   if (channels.length === 0) return "";
   const rows = channels.map(({ key, address, description, bindings }) => {
@@ -74,7 +74,6 @@ export function channelsSection({ channels, messages }: Outline): Html | string 
 ${rows}</tbody></table></div></section>`;
 }
 
-/** The brokers. */
 export function serversSection({ servers }: Outline): Html | string {
   if (servers.length === 0) return "";
   const rows = servers.map(
@@ -86,7 +85,6 @@ export function serversSection({ servers }: Outline): Html | string {
 ${rows}</tbody></table></div></section>`;
 }
 
-/** The schemas that messages share. */
 export function schemasSection({ schemas }: Outline): Html | string {
   const entries = Object.entries(schemas);
   if (entries.length === 0) return "";

@@ -1,4 +1,4 @@
-/** Text that is HTML already; everything else is escaped when it is laid into a page. */
+/** Trusted HTML. Any other value is escaped when it is interpolated into a page. */
 export interface Html {
   readonly html: string;
 }
@@ -13,7 +13,7 @@ const ESCAPES: Readonly<Record<string, string>> = {
 
 type Part = Html | string | number | undefined | false | readonly (Html | string)[];
 
-/** Lay values into HTML: what is not {@link Html} is escaped, so that no document can bring a script along. */
+/** A template tag that escapes every value that is not {@link Html}, so that a document cannot inject a script. */
 export function html(texts: TemplateStringsArray, ...parts: readonly Part[]): Html {
   const last = texts.length - 1;
   return {

@@ -1,4 +1,4 @@
-/** The look of the pages: both themes, no script, nothing from elsewhere. */
+/** The site's stylesheet, with light and dark themes and no external resources. */
 export const SITE_STYLE = `:root { color-scheme: light dark; --bg: #fff; --ink: #16181d; --ink-2: #565d6b; --line: #dfe2e8; --tint: #f4f5f8; --link: #1d4fd8; }
 @media (prefers-color-scheme: dark) { :root { --bg: #101216; --ink: #eceef2; --ink-2: #a3abba; --line: #2b303a; --tint: #181b21; --link: #8fb0ff; } }
 * { box-sizing: border-box; }
