@@ -3,7 +3,7 @@ import { outboundTopicOf, type Project } from "../projects/define-project.ts";
 import { type Choreography, choreographyOf } from "./choreography.ts";
 
 /**
- * The choreography of a project as its definition stands.
+ * The choreography that a project's definition declares.
  *
  * @throws {InvalidChartError} if a chart is malformed
  */

@@ -14,7 +14,7 @@ const route = (type: string, machineId: string, event: string, topic = "events")
   event,
 });
 
-/** order.placed → payment.captured → order.completed: back to the order, but not round again. */
+/** order.placed → payment.captured → order.completed: the chain returns to the order but does not repeat. */
 const order = machine("order", {
   open: { on: { PLACE: { target: "placed", meta: { publish: "order.placed" } } } },
   placed: { on: { PAID: { target: "done", meta: { publish: "order.completed" } } } },
@@ -45,24 +45,24 @@ const echo = (id: string, says: string, target = "on") =>
     on: { on: { HEARD: { target, reenter: true, meta: { publish: says } } } },
     off: { type: "final" },
   });
-const circle = (pongTarget?: string) => ({
+const pingPong = (pongTarget?: string) => ({
   machines: [echo("ping", "ping.said"), echo("pong", "pong.said", pongTarget)],
   routes: [route("pong.said", "ping", "HEARD"), route("ping.said", "pong", "HEARD")],
 });
 
 describe("choreographyOf", () => {
-  it("links machines by what one publishes and the other is routed [CHO-06]", () => {
+  it("links a machine that publishes a type to the machine that it is routed to [CHO-06]", () => {
     expect(choreographyOf(shop).links).toEqual([
       { from: "order", to: "payment", topic: "events", type: "order.placed", event: "ORDERED" },
       { from: "payment", to: "order", topic: "events", type: "payment.captured", event: "PAID" },
     ]);
   });
 
-  it("calls no conversation a circle that moves on each time", () => {
+  it("does not report a cycle for a conversation that advances at each step", () => {
     expect(choreographyOf(shop).cycles).toEqual([]);
   });
 
-  it("names what nobody takes, what nobody says, and what its machine does not know", () => {
+  it("lists types without a consumer, routes without a producer, and routes that their machine does not handle", () => {
     const found = choreographyOf({
       ...shop,
       routes: [...shop.routes, route("order.placed", "order", "NEVER")],
@@ -72,8 +72,8 @@ describe("choreographyOf", () => {
     expect(found.unhandled).toEqual([route("order.placed", "order", "NEVER")]);
   });
 
-  it("finds machines that feed each other without end [CHO-07][TRB-29][LIM-09]", () => {
-    expect(choreographyOf(circle()).cycles).toEqual([
+  it("finds machines that trigger each other endlessly [CHO-07] [TRB-29] [LIM-09]", () => {
+    expect(choreographyOf(pingPong()).cycles).toEqual([
       {
         isEndless: true,
         links: [
@@ -84,11 +84,11 @@ describe("choreographyOf", () => {
     ]);
   });
 
-  it("tells a circle that a final state ends from an endless one [TRB-29]", () => {
-    expect(choreographyOf(circle("off")).cycles).toMatchObject([{ isEndless: false }]);
+  it("distinguishes a cycle that a final state ends from an endless one [TRB-29]", () => {
+    expect(choreographyOf(pingPong("off")).cycles).toMatchObject([{ isEndless: false }]);
   });
 
-  it("knows that a finished instance does not listen, not even at its root", () => {
+  it("treats a finished instance as handling no events, even at its root", () => {
     const once = {
       chart: parseChart({
         id: "once",
@@ -104,7 +104,7 @@ describe("choreographyOf", () => {
     ]);
   });
 
-  it("takes what an observed service is known to publish as said, and links it", () => {
+  it("links an observed service as the producer of its declared types", () => {
     const routes = [
       ...shop.routes,
       route("parcel.lost", "order", "PLACE", "parcels"),
@@ -119,7 +119,7 @@ describe("choreographyOf", () => {
     expect(unheard).toEqual(choreographyOf(shop).unheard);
   });
 
-  it("takes an observed service of which no types are known to say what nobody else says", () => {
+  it("assumes that an observed service without declared types publishes the types that have no other producer", () => {
     const routes = [...shop.routes, route("parcel.lost", "order", "PLACE")];
     const carrier = { name: "carrier", topic: "events" };
     const { links, unsaid } = choreographyOf({ ...shop, routes, observers: [carrier] });
@@ -129,7 +129,7 @@ describe("choreographyOf", () => {
     ]);
   });
 
-  it("sees through a machine's own calls, timers and tagged states", () => {
+  it("follows a machine's own calls, timers and tagged states", () => {
     const slow = machine("slow", {
       idle: { on: { HEARD: "waiting" } },
       waiting: { after: { 1000: "checking" } },
@@ -143,7 +143,7 @@ describe("choreographyOf", () => {
     expect(cycles).toMatchObject([{ isEndless: true, links: [{ from: "slow", to: "slow" }] }]);
   });
 
-  it("waits for an event of somebody else before it goes on", () => {
+  it("does not report a cycle that needs an external event to continue", () => {
     const gated = machine("gated", {
       idle: { on: { HEARD: "held" } },
       held: { on: { RELEASE: { target: "idle", meta: { publish: "gated.said" } } } },
@@ -155,7 +155,7 @@ describe("choreographyOf", () => {
     expect(cycles).toEqual([]);
   });
 
-  it("takes wildcards for what they are, and the default name where a route gives none", () => {
+  it("matches wildcards, and uses the default event name if a route has none", () => {
     const listener = machine("listener", { on: { on: { "order.*": "on", X: "on" } } });
     const { links, unhandled } = choreographyOf({
       machines: [order, listener],
@@ -168,7 +168,7 @@ describe("choreographyOf", () => {
     expect(unhandled).toEqual([]);
   });
 
-  it("keeps topics apart, and leaves out routes of machines it does not know", () => {
+  it("distinguishes topics, and ignores routes of unknown machines", () => {
     const { links, unsaid } = choreographyOf({
       machines: [order, payment],
       routes: [
@@ -180,7 +180,7 @@ describe("choreographyOf", () => {
     expect(unsaid).toMatchObject([{ topic: "elsewhere" }]);
   });
 
-  it("gives one circle for each knot", () => {
+  it("reports one cycle per strongly connected component", () => {
     const ring = ["a", "b", "c"].map((id, at, all) =>
       echo(id, `${id}.said to ${all[(at + 1) % all.length]}`),
     );
@@ -188,9 +188,9 @@ describe("choreographyOf", () => {
       route("a.said to b", "b", "HEARD"),
       route("b.said to c", "c", "HEARD"),
       route("c.said to a", "a", "HEARD"),
-      ...circle().routes,
+      ...pingPong().routes,
     ];
-    const { cycles } = choreographyOf({ machines: [...ring, ...circle().machines], routes });
+    const { cycles } = choreographyOf({ machines: [...ring, ...pingPong().machines], routes });
     expect(cycles.map(({ links }) => links.length)).toEqual([3, 2]);
   });
 });

@@ -6,72 +6,74 @@ import { defaultEventName } from "../envelope/event-names.ts";
 import { findCycles } from "./find-cycles.ts";
 import { handles, type Response, responseTo } from "./responses.ts";
 
-/** A machine as far as others have to do with it. */
+/** A machine's chart and outbound topic. */
 export interface ChoreographyMachine {
   readonly chart: Chart;
-  /** Where it publishes. */
+  /** The topic that it publishes to. */
   readonly topic: string;
 }
 
-/** Hands envelopes of one type on one topic to a machine. */
+/** Delivers envelopes of one type on one topic to a machine. */
 export interface ChoreographyRoute {
   readonly topic: string;
   readonly type: string;
   /** Machine id. */
   readonly machine: string;
-  /** The chart's event; default: the type's own. */
+  /** The chart's event; by default derived from the type. */
   readonly event?: string;
 }
 
-/** A service of other people that publishes on a topic. */
+/** An external service that publishes on a topic. */
 export interface ChoreographyObserver {
   readonly name: string;
   readonly topic: string;
-  /** What it is known to publish; default anything. */
+  /** The types that it publishes; default any. */
   readonly types?: readonly string[];
 }
 
-/** One machine tells another something. */
+/** An event type that flows from a producer to a consumer. */
 export interface ChoreographyLink {
   /** A machine, or an observed service. */
   readonly from: string;
   readonly to: string;
   readonly topic: string;
   readonly type: string;
-  /** What the receiving chart calls it. */
+  /** The event's name in the receiving chart. */
   readonly event: string;
-  /** Of a saga's request step: a `command` leads to the service that it names, and a `reply` comes from it. */
+  /**
+   * Set for a saga's request step: a `command` goes to the service that the step names, and a `reply` comes from it.
+   */
   readonly request?: "command" | "reply";
 }
 
-/** Something that leads back to itself. */
+/** A chain of links that triggers itself. */
 export interface ChoreographyCycle {
-  /** In order: each link is taken because of the one before it, the first because of the last. */
+  /** In order: each link is triggered by the previous one, and the first by the last. */
   readonly links: readonly ChoreographyLink[];
   /**
-   * Nothing in the charts ends it: every machine on it may come to handle its event again. Guards may still end it. Else
-   * each instance goes round a limited number of times.
+   * True if nothing in the charts ends the cycle, because every machine on it can handle its event again; guards may
+   * still end it. If false, each instance goes round a limited number of times.
    */
   readonly isEndless: boolean;
 }
 
-/** Who tells whom what, as charts and routes declare it. */
+/** The flow of events between producers and consumers, as charts and routes declare it. */
 export interface Choreography {
   readonly links: readonly ChoreographyLink[];
   readonly cycles: readonly ChoreographyCycle[];
-  /** Published, and no route takes it: for others, or forgotten. */
+  /** Published types that no route consumes: either meant for external consumers, or overlooked. */
   readonly unheard: readonly {
     readonly machine: string;
     readonly topic: string;
     readonly type: string;
   }[];
-  /** Routed, and neither a machine nor an observed service publishes it: it has to come from outside. */
+  /** Routes whose type no machine or observed service publishes, so it must come from an external producer. */
   readonly unsaid: readonly ChoreographyRoute[];
-  /** Routed to a machine whose chart has no transition on it: each one would be a dead letter. */
+  /** Routes to a machine whose chart has no transition on the event, so every such envelope would be dead-lettered. */
   readonly unhandled: readonly ChoreographyRoute[];
 }
 
-/** A route with what its machine may do about what comes by it. */
+/** A route, with its machine's possible response to the routed event. */
 interface Hop {
   readonly route: ChoreographyRoute;
   readonly event: string;
@@ -80,8 +82,8 @@ interface Hop {
 }
 
 /**
- * Read the choreography from charts, routes and what is observed. Pure and browser-safe; routes of machines not given are
- * left out.
+ * Derive the choreography from charts, routes and observers. Pure and browser-safe. Routes to machines that are not
+ * listed are ignored.
  */
 export function choreographyOf(project: {
   readonly machines: readonly ChoreographyMachine[];
@@ -91,44 +93,49 @@ export function choreographyOf(project: {
   const machines = new Map(project.machines.map((machine) => [machine.chart.id, machine]));
   const graphs = new Map(project.machines.map(({ chart }) => [chart.id, chartGraph(chart)]));
   const routes = project.routes.filter(({ machine }) => machines.has(machine));
-  const said = project.machines.flatMap(({ chart, topic }) =>
+  const published = project.machines.flatMap(({ chart, topic }) =>
     [...new Set(publicationsOf(chart).map(({ type }) => type))].map((type) => ({
       machine: chart.id,
       topic,
       type,
     })),
   );
-  const isSaid = (route: ChoreographyRoute) => said.some((what) => takes(route, what));
+  const isPublished = (route: ChoreographyRoute) =>
+    published.some((what) => matchesRoute(route, what));
   const requested = project.machines.flatMap((machine) => requestLinks(machine, routes));
   const others = routes.filter(
     (route) =>
       !requested.some(
-        (link) => link.request === "reply" && link.to === route.machine && takes(route, link),
+        (link) =>
+          link.request === "reply" && link.to === route.machine && matchesRoute(route, link),
       ),
   );
   const observed = (project.observers ?? []).flatMap((observer) =>
     others
-      .filter((route) => mayPublish(observer, route, isSaid(route)))
+      .filter((route) => mayPublish(observer, route, isPublished(route)))
       .map((route) => ({ observer, route })),
   );
   return {
     links: [
-      ...said.flatMap((what) =>
-        routes.filter((route) => takes(route, what)).map((route) => linkOf(what.machine, route)),
+      ...published.flatMap((what) =>
+        routes
+          .filter((route) => matchesRoute(route, what))
+          .map((route) => linkOf(what.machine, route)),
       ),
       ...observed.map(({ observer, route }) => linkOf(observer.name, route)),
       ...requested,
     ],
     cycles: cyclesOf(routes.map((route) => hopOf(route, machines, graphs))),
-    unheard: said.filter((what) => !routes.some((route) => takes(route, what))),
+    unheard: published.filter((what) => !routes.some((route) => matchesRoute(route, what))),
     unsaid: others.filter(
-      (route) => !isSaid(route) && !observed.some((observation) => observation.route === route),
+      (route) =>
+        !isPublished(route) && !observed.some((observation) => observation.route === route),
     ),
     unhandled: routes.filter((route) => !handles(graphOf(graphs, route), eventOf(route))),
   };
 }
 
-/** The commands of a saga's requests, and the replies that a route brings; each link once. */
+/** The links for the commands of a saga's requests and for their routed replies, without duplicates. */
 function requestLinks(
   { chart, topic }: ChoreographyMachine,
   routes: readonly ChoreographyRoute[],
@@ -146,20 +153,20 @@ function requestLinks(
   return [...new Map(links.map((link) => [JSON.stringify(link), link])).values()];
 }
 
-function takes(
+function matchesRoute(
   route: ChoreographyRoute,
   what: { readonly topic: string; readonly type: string },
 ): boolean {
   return route.topic === what.topic && route.type === what.type;
 }
 
-/** A service whose types are not declared is taken to publish what nobody else does. */
+/** A service without declared types is assumed to publish the types that no machine publishes. */
 function mayPublish(
   { topic, types }: ChoreographyObserver,
   route: ChoreographyRoute,
-  isSaid: boolean,
+  isPublished: boolean,
 ): boolean {
-  return route.topic === topic && (types?.includes(route.type) ?? !isSaid);
+  return route.topic === topic && (types?.includes(route.type) ?? !isPublished);
 }
 
 function cyclesOf(hops: readonly Hop[]): readonly ChoreographyCycle[] {

@@ -1,7 +1,4 @@
-/**
- * One shortest circle through each knot of a graph: each group of nodes that can all reach each other gives one, and so does
- * a node that leads to itself.
- */
+/** One shortest cycle for each strongly connected component of a graph, including a node with an edge to itself. */
 export function findCycles<Node>(
   nodes: readonly Node[],
   nextOf: (node: Node) => readonly Node[],
@@ -13,7 +10,7 @@ export function findCycles<Node>(
     const cycle = shortestCycle(node, nextOf);
     if (cycle === undefined) continue;
     cycles.push(cycle);
-    for (const member of knotOf(node, nodes, nextOf)) settled.add(member);
+    for (const member of connectedComponentOf(node, nodes, nextOf)) settled.add(member);
   }
   return cycles;
 }
@@ -44,8 +41,8 @@ function pathTo<Node>(end: Node, start: Node, cameFrom: ReadonlyMap<Node, Node>)
   return path;
 }
 
-/** All nodes that the node reaches and that reach it. */
-function knotOf<Node>(
+/** The node's strongly connected component. */
+function connectedComponentOf<Node>(
   node: Node,
   nodes: readonly Node[],
   nextOf: (node: Node) => readonly Node[],

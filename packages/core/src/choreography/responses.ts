@@ -3,22 +3,22 @@ import { transitionEventType } from "../charts/graph.ts";
 import { matchesEvent } from "../charts/matches-event.ts";
 import { PUBLISH_TAG } from "../charts/publish-declaration.ts";
 
-/** What a machine may do about an event, as its chart declares it. */
+/** How a machine may respond to an event, according to its chart. */
 export interface Response {
-  /** Types it may publish before any other event comes: at once, or after its own calls and timers. */
+  /** The types that it may publish before any other event arrives: immediately, or after its own calls and timers. */
   readonly publishes: readonly string[];
-  /** It may come to handle the event again. */
+  /** Whether it may be able to handle the event again. */
   readonly repeats: boolean;
 }
 
 /** Whether a chart has a transition on an event, by name or by wildcard. */
 export function handles(graph: ChartGraph, event: string): boolean {
-  return graph.transitions.some((transition) => answers(transition, event));
+  return graph.transitions.some((transition) => handlesEvent(transition, event));
 }
 
-/** Read a machine's response from its chart. Guards are taken to hold: what may happen counts. */
+/** Derive a machine's response from its chart. Guards are assumed to pass, so every possible path counts. */
 export function responseTo(graph: ChartGraph, event: string): Response {
-  const first = graph.transitions.filter((transition) => answers(transition, event));
+  const first = graph.transitions.filter((transition) => handlesEvent(transition, event));
   const before = withFollowers(graph, first, ({ kind }) => kind !== "event");
   const ever = withFollowers(graph, first, () => true);
   return {
@@ -27,7 +27,7 @@ export function responseTo(graph: ChartGraph, event: string): Response {
   };
 }
 
-/** The transitions, and all that may be taken from where they lead. */
+/** The given transitions, and all transitions reachable from their targets. */
 function withFollowers(
   graph: ChartGraph,
   first: readonly GraphTransition[],
@@ -43,7 +43,7 @@ function withFollowers(
   return [...found];
 }
 
-/** States a transition enters: its targets, what surrounds them and what they begin with. */
+/** The states that transitions enter: their targets, with ancestors and initial descendants. */
 function enteredBy(
   graph: ChartGraph,
   transitions: readonly GraphTransition[],
@@ -58,7 +58,7 @@ function enteredBy(
   );
 }
 
-/** In a final state of the chart itself nothing is listened to any more, not even by the root. */
+/** In a top-level final state an instance handles no more events, not even at the root. */
 function endsInstance(graph: ChartGraph, path: string): boolean {
   return graph.states.some(
     (state) => state.path === path && state.kind === "final" && state.parent === "",
@@ -86,6 +86,6 @@ function publicationsOf(graph: ChartGraph, transition: GraphTransition): readonl
   return transition.to.length === 0 ? announced : [...announced, ...tagged];
 }
 
-function answers({ kind, event: pattern }: GraphTransition, event: string): boolean {
+function handlesEvent({ kind, event: pattern }: GraphTransition, event: string): boolean {
   return kind === "event" && matchesEvent(event, pattern);
 }

@@ -32,15 +32,16 @@ export interface CodeAbstraction {
   context(context: unknown): unknown;
 }
 
-/** What a guard is given. */
+/** A guard's arguments. */
 interface GuardArgs {
   readonly context?: Fields;
   readonly event?: { readonly type: string };
 }
 
 /**
- * @param owner - a `child` may run several times, each with its own context, so its guards keep no answer for later steps. The
- *   assigners of a `saga` are the builder's own, and always write the same fields.
+ * @param owner - a `child` may run several times, each with its own context, so its guard results are not carried over
+ *   to later
+ *   steps. The assigners of a `saga` are the builder's own, and always write the same fields.
  */
 export function abstractCode(
   choices: GuardChoices,
@@ -68,7 +69,7 @@ export function abstractCode(
       const seen = observe(given as Code, args, params);
       if (seen.unknown === "none") return seen.result;
       const text = String(JSON.stringify(params));
-      // Unknown parameters look alike, although they may come from any field or event.
+      // Unknown parameters are indistinguishable, although they may come from any field or event.
       const isVague = text.includes(UNKNOWN);
       const isOfEvent = seen.hasReadEvent || isVague;
       const key = [id, text, isVague && idOf(paramsCode), isOfEvent && args.event?.type].join(" ");
@@ -126,8 +127,8 @@ export function abstractCode(
   }
 
   /**
-   * What a function assigns; undefined if it may write any field. Of the new values only numbers stay exact, so that a counter beside
-   * a stored error still ends its loop, and a growing list does not.
+   * The fields that a function assigns; undefined if it may write any field. Only numbers keep their exact new values,
+   * so that a counter next to a stored error still ends its loop, while a growing list does not create new states.
    */
   function computedChange(
     code: Code,
@@ -167,7 +168,7 @@ export function abstractCode(
     };
   }
 
-  /** A branch inside `enqueueActions` cannot be forced, unless it asks `check`. */
+  /** A branch inside `enqueueActions` cannot be forced, unless it calls `check`. */
   function collect(given: Code): Code {
     return (args, params) => {
       const { enqueue, check } = args as { enqueue: (action: unknown) => void; check: Code };
@@ -205,7 +206,7 @@ export function abstractCode(
       const { result, unknown } = seen;
       const fields = generalFields(given, seen);
       if (unknown === "none" || (fields !== undefined && !isUnknown(fields.type ?? UNKNOWN))) {
-        // A forwarded event still comes from outside.
+        // A forwarded event still counts as external.
         if (result === args.event) return result;
         const isOpen = fields !== undefined && unknown === "used" && UNKNOWN in fields;
         return note(isOpen ? { ...openContext(fields), type: fields.type } : (fields ?? result));
@@ -256,7 +257,7 @@ export function abstractCode(
     return { ...given, params };
   }
 
-  /** Literals beside the fields that come from the input are kept. */
+  /** Literal fields are kept, even next to fields that come from the input. */
   function context(given: unknown): unknown {
     if (typeof given !== "function") return given;
     return (args: object) => {

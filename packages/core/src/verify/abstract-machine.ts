@@ -28,13 +28,13 @@ export function abstractLogic(
   return { ...logic, ...named, actions, ...pausePolicy(logic, choices) } as MachineLogic;
 }
 
-/** A user's own policy may test anything about an error, so it is taken both ways. */
+/** A custom policy may test anything about an error, so both results are explored. */
 function pausePolicy({ pauseOn }: MachineLogic, choices: GuardChoices): MachineLogic {
   if (pauseOn === undefined || pauseOn === pauseLogic("programming-error").pauseOn) return {};
   return { pauseOn: () => choices.decide("pauseOn", "pauseOn", { fields: [], lasts: false }) };
 }
 
-/** The data of a request's command decides nothing in its saga. */
+/** The data of a request's command does not affect the saga's control flow. */
 function commandActions(chart: Chart) {
   return Object.fromEntries(
     requestsOf(chart).map(({ dataField }) => [dataField, assign({ [dataField]: {} })]),

@@ -10,8 +10,8 @@ const SOURCES: readonly (readonly [owner: object, name: string])[] = [
 let onCurrentRead: (() => void) | undefined;
 
 /**
- * Run synchronous code, and report each time that it reads the system clock or a random number. The globals are wrapped only while it
- * runs, and return what they always do. A nested call takes the reports for its duration.
+ * Run synchronous code, and report each time that it reads the system clock or a random number. The globals are wrapped
+ * only while it runs, and return their usual values. During a nested call, only that call's `onRead` is notified.
  */
 export function watchAmbientReads<Result>(onRead: () => void, run: () => Result): Result {
   const outer = onCurrentRead;

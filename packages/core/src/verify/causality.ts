@@ -11,8 +11,9 @@ import { eventOf, publishersOf, routesOf, sourceOf } from "./event-sources.ts";
 export type Exchanged = readonly string[];
 
 /**
- * When the project's other machines can send an event to an instance. An answer cannot come before its request, and a machine that
- * has published "captured" cannot go back and publish "declined". It reads their charts only, and takes every guard both ways.
+ * Determines when the project's other machines can send an event to an instance. A reply cannot come before its
+ * request, and a machine that has published "captured" cannot go back and publish "declined". It reads only their
+ * charts, and assumes that every guard can pass or fail.
  */
 export interface Causality {
   canArrive(event: string, exchanged: Exchanged): boolean;
@@ -51,7 +52,7 @@ export function causalityOf(project: Project, self: MachineDefinition): Causalit
   const publishable = memo((key): ReadonlySet<string> => {
     const marks = new Set(JSON.parse(key) as Exchanged);
     const types = new Set<string>();
-    // A lane is ordered: whatever follows an event that is also routed to this instance arrives after it.
+    // A lane is ordered: if an event is also routed to this instance, any event that follows from it arrives after it.
     const isSettled = (type: string) => !ownTypes.has(type) || marks.has(`got ${type}`);
     const isAvailable = (type: string) =>
       marks.has(`sent ${type}`) || (types.has(type) && isSettled(type));
@@ -66,7 +67,7 @@ export function causalityOf(project: Project, self: MachineDefinition): Causalit
     return types;
   });
 
-  /** Whether the only publisher of a type has already published one after which it cannot. */
+  /** Whether a type's only publisher has already published another type that rules it out. */
   const isExcluded = memo((key): boolean => {
     const [route, earlier] = JSON.parse(key) as [Route, string];
     const [publisher, ...others] = publishersOf(project, route);
@@ -116,7 +117,7 @@ function peerOf(definition: MachineDefinition): Peer {
   return { definition, chart, graph: chartGraph(chart), publications };
 }
 
-/** What a machine can publish with these events, without going past a publication that is not settled. */
+/** The types that a machine can publish with these events, without going past a publication that is not settled. */
 function publishedBy(
   { graph, publications }: Peer,
   canTake: (event: string) => boolean,

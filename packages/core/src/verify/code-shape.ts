@@ -1,8 +1,9 @@
 import { CONDITION } from "../sagas/conditions.ts";
 
 /**
- * What a function's source shows about its result. A run on stand-ins follows one branch, and `===` or a truth test on a stand-in cannot
- * be observed, so only the source can show that there is no other branch. Source that is not understood counts as branching.
+ * What a function's source reveals about its result. A run on proxies for unknown data follows one branch, and `===` or
+ * a truthiness test on a proxy cannot be observed, so only the source can show that there is no other branch. Source
+ * that is not understood counts as branching.
  */
 export interface CodeShape {
   /** It compares, branches or loops. */
@@ -58,7 +59,10 @@ function readShape(source: string): CodeShape {
   };
 }
 
-/** Remove comments and the content of strings. `?.` and `??` are no tests: they pass an unknown value on. */
+/**
+ * Remove comments and the content of strings. `?.` and `??` do not count as tests, because they propagate an unknown
+ * value.
+ */
 function simplify(source: string): string {
   return source
     .replace(COMMENT_OR_STRING, (found) => {

@@ -15,7 +15,7 @@ interface CallNames {
 /** Which calls have effects, and which undo them. */
 export interface Declarations {
   readonly settings: VerifySettings;
-  /** The name under which the ledger keeps a call; undefined if its effect is not tracked. */
+  /** The call's name in the ledger; undefined if its effect is not tracked. */
   nameOf(call: CallNames): string | undefined;
   /** By compensation: the names of the calls that it undoes. */
   readonly undoes: ReadonlyMap<string, readonly string[]>;

@@ -10,8 +10,9 @@ import type { MachineDefinition, Route } from "../projects/project.ts";
 import type { Alphabet } from "./list-moves.ts";
 
 /**
- * Where an event comes from. `outside`: the project says so, and it can arrive at any time. `machines`: only machines of the project
- * publish it. `default`: it has only the route that every event gets when the project lists none.
+ * Where an event comes from. `outside`: the project declares an external producer, so it can arrive at any time.
+ * `machines`: only machines of the project publish it. `default`: it has only the route that every event gets when the
+ * project lists none.
  */
 export type EventSource = "outside" | "machines" | "default" | "none";
 
@@ -27,7 +28,7 @@ export function routesOf({ routes }: Project, machine: string, event: string): r
 
 const published = new WeakMap<MachineDefinition, ReadonlySet<string>>();
 
-/** The machines that publish what a route takes. */
+/** The machines that publish the type that a route consumes. */
 export function publishersOf({ machines }: Project, route: Route): readonly MachineDefinition[] {
   return machines.filter((machine) => {
     const types =
@@ -60,7 +61,7 @@ function routeSource(project: Project, route: Route): EventSource {
   if (schedules.some((one) => "topic" in one && one.topic === topic && one.type === type))
     return "outside";
   if (publishersOf(project, route).length > 0) {
-    // With a key of its own, the event may come from any number of instances.
+    // With a custom instance key, the event may come from any number of instances.
     const hasKey = route.keyFrom ?? topics.find((one) => one.name === topic)?.keyFrom;
     return hasKey === undefined ? "machines" : "outside";
   }

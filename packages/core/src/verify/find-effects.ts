@@ -65,7 +65,7 @@ function leftFix({ saga }: Model, { isConfirmed, isReported }: Entry, isSilent: 
 function appliedTwice(model: Model, node: Node): readonly Defect[] {
   const { saga, declared } = model;
   const { ledger } = node.world;
-  // A saga reports the first attempt when the second one starts, and may still compensate the second.
+  // A saga dead-letters the first attempt when the second one starts, and may still compensate the second.
   if (saga !== undefined && !hasEnded(node)) return [];
   return ledger.flatMap(({ name, status }, at): Defect[] => {
     const copies = ledger
@@ -135,7 +135,7 @@ function withoutRetry(model: Model, nodes: readonly Node[], name: string): reado
   ];
 }
 
-/** Each node that these lead to, with the last edge of a shortest path to it. */
+/** Each node reachable from `starts`, with the last edge of a shortest path to it. */
 function reachableFrom(starts: readonly Node[]): ReadonlyMap<Node, Edge | undefined> {
   const reached = new Map<Node, Edge | undefined>(starts.map((node) => [node, undefined]));
   for (const { edges = [] } of reached.keys()) {

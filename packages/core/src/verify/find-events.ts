@@ -23,7 +23,7 @@ interface Scope {
   readonly sources: ReadonlyMap<string, EventSource>;
 }
 
-/** Waits that nothing answers, and events that arrive too early or too late. */
+/** Waits that no event can end, and events that arrive too early or too late. */
 export function* findEventDefects(
   project: Project,
   model: Model,
@@ -40,7 +40,7 @@ export function* findEventDefects(
   return defects;
 }
 
-/** Breadth first over the searched states. `next` gives the phase after an edge, or undefined not to follow it. */
+/** Walk the searched states breadth-first. `next` returns the phase after an edge, or undefined to skip the edge. */
 function* walk<Phase extends string>(
   { root, causality }: Scope,
   phase: Phase,
@@ -104,7 +104,7 @@ function* unansweredWaits(scope: Scope): Pausable<readonly Defect[]> {
     const missing = awaited.filter((event) => !canCome(event));
     const isForever = missing.length === awaited.length && node.world.timers.length === 0;
     const needed = missing.filter((event) => isForever || continuesSaga(model, node, event));
-    // An event that one path rules out may serve another.
+    // An event that is ruled out on one path may still arrive on another.
     const reported =
       needed.length > 0 ? needed : missing.filter((one) => sources.get(one) !== "machines");
     if (reported.length === 0) return [];
@@ -129,7 +129,7 @@ function isMarkOf({ causality }: Scope, event: string, mark: string): boolean {
   return causality.after([], event, []).includes(mark);
 }
 
-/** Whether a saga needs this event to go on with its steps or their compensation. */
+/** Whether a saga needs this event to continue its steps or their compensation. */
 function continuesSaga({ saga }: Model, { edges = [] }: Node, event: string): boolean {
   const isSuccess = ({ transitions: [first] }: Edge) =>
     first?.actions.some((name) => name === "sagaReceive" || name === "sagaCompensated");
@@ -137,9 +137,9 @@ function continuesSaga({ saga }: Model, { edges = [] }: Node, event: string): bo
 }
 
 /**
- * The course of an event's first arrival. Before it: `expected`, or after its wait has ended, `overdue` if the wait was for this
- * event alone and `unwanted` otherwise. After it: `deferred`; `missed` if it was ignored, and the instance has only gone on by itself
- * since; `overtaken` if there were failures or other events too.
+ * The phases around an event's first arrival. Before it: `expected`, or once its wait has ended, `overdue` if the wait
+ * was for this event alone and `unwanted` otherwise. After it: `deferred`; `missed` if it was ignored and the instance
+ * has since advanced only by itself; `overtaken` if there were failures or other events too.
  */
 type Course = "expected" | "overdue" | "unwanted" | "deferred" | "missed" | "overtaken";
 

@@ -54,7 +54,7 @@ function hasCallback({ world }: Node): boolean {
   return world.calls.some(({ call }) => isCallback(call));
 }
 
-/** A node that this one leads to, and that every node after it leads back to. */
+/** A node reachable from this one, to which all of its own successors lead back. */
 function cycleAfter(start: Node, leadingTo: (targets: readonly Node[]) => Set<Node>): Node {
   const before = leadingTo([start]);
   const after = new Set([start]);

@@ -20,9 +20,9 @@ export interface Defect {
 }
 
 /**
- * One finding for each id and severity, most severe first. A warning adds nothing to a silent finding with its id.
+ * One finding for each id and severity, most severe first. A warning is dropped if a silent finding has the same id.
  *
- * @param defects - of those with one id and severity, the one with the shortest path comes first
+ * @param defects - among those with the same id and severity, the one with the shortest path comes first
  */
 export function findingsOf(
   defects: readonly Defect[],

@@ -10,8 +10,8 @@ import { UNKNOWN } from "./unknown-data.ts";
 import type { OpenCall, World } from "./world.ts";
 
 /**
- * A `forEach` is one call of its chart, and the stores count its items. Items do not affect each other, so two stand for all: when the
- * step fails, the first has succeeded and the second has failed.
+ * A `forEach` is one call of its chart, and the stores count its items. Items do not affect each other, so two
+ * represent all of them: when the step fails, the first has succeeded and the second has failed.
  */
 const FAILING_ITEM = 1;
 
@@ -47,8 +47,8 @@ export function planWithItems(
 }
 
 /**
- * The ledger key of an item with an unknown outcome. The step's compensation passes over such an item, unless the step has
- * `compensateOnFailure`, so it gets the key by which its dead letter names it.
+ * The ledger key of an item with an unknown outcome. The step's compensation skips such an item, unless the step has
+ * `compensateOnFailure`, so the item gets the key that its dead letter uses.
  */
 export function failedItemKey({ runtime }: Model, call: OpenCall, subject: string): string {
   return itemGroupOf(runtime, call.src)?.compensation?.isOnFailure

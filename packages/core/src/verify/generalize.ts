@@ -10,10 +10,10 @@ import {
 
 type Fields = Record<string, unknown>;
 
-/** The result of one run, with every part unknown that other data could have changed. */
+/** Generalize the result of one run: every part that other data could have changed becomes unknown. */
 export function generalValue(code: object, seen: Observation): unknown {
   if (isExact(code, seen)) return seen.result;
-  return generalFields(code, seen) ?? forgetResultOf(code, seen.result);
+  return generalFields(code, seen) ?? toUnknownResult(code, seen.result);
 }
 
 /** {@link generalValue} for an object; undefined if other data could have given it other keys. */
@@ -26,7 +26,7 @@ export function generalFields(code: object, seen: Observation): Fields | undefin
   return mapValues(result, (part, key) => {
     const shape = fields.get(key) ?? "exact";
     const isKept = shape === "exact" || (shape === "straight" && unknown === "copied");
-    return isKept ? part : forgetResultOf(code, part);
+    return isKept ? part : toUnknownResult(code, part);
   });
 }
 
@@ -44,7 +44,7 @@ function isExact(code: object, { unknown }: Observation): boolean {
   return unknown === "none" || (unknown === "copied" && shapeOf(code).isStraight);
 }
 
-/** A new actor stays. An existing one may have been chosen from several. */
-function forgetResultOf(code: object, value: unknown): unknown {
+/** A newly spawned actor is kept. An existing one becomes unknown, because it may have been chosen from several. */
+function toUnknownResult(code: object, value: unknown): unknown {
   return shapeOf(code).spawn === "none" ? unknownValue() : toUnknown(value);
 }

@@ -1,6 +1,6 @@
 import type { PathStep } from "./report.ts";
 
-/** The way that a guard went, which holds until one of the context fields that it read is assigned. */
+/** A guard's assumed result, which holds until one of the context fields that it read is assigned. */
 interface Assumption {
   readonly passes: boolean;
   readonly fields: readonly string[];
@@ -11,14 +11,14 @@ interface Assumption {
 /** By guard and parameters. */
 export type Assumptions = ReadonlyMap<string, Assumption>;
 
-/** One way through a step. */
+/** One path through a step. */
 export interface Branch<Result> {
   readonly result: Result;
   readonly guards: PathStep["guards"];
   readonly assumptions: Assumptions;
 }
 
-/** The guards of one step are combined in at most this many ways. */
+/** The most combinations of guard results explored for one step. */
 const BRANCHES_MAX = 1_024;
 
 /** Decides the guards that depend on unknown data, and collects what the search learns from running user code. */
@@ -37,7 +37,7 @@ export class GuardChoices {
     this.#passesMax = passesMax;
   }
 
-  /** Run a step once for each combination of the guards that it asks. */
+  /** Run a step once for each combination of results of the guards that it evaluates. */
   branches<Result>(assumptions: Assumptions, step: () => Result): readonly Branch<Result>[] {
     const branches: Branch<Result>[] = [];
     this.#script = [];
@@ -68,7 +68,7 @@ export class GuardChoices {
     return passes;
   }
 
-  /** Drop the assumptions that depend on these context fields; undefined stands for all fields. */
+  /** Drop the assumptions that depend on these context fields; undefined means all fields. */
   assigned(fields: readonly string[] | undefined): void {
     for (const [key, assumption] of this.#assumptions) {
       if (assumption.fields.some((field) => fields?.includes(field) ?? true))

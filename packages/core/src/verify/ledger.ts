@@ -23,12 +23,15 @@ export type Ledger = readonly Entry[];
 export interface AppliedCall {
   readonly name: string;
   readonly key: string;
-  /** Of a saga's compensation: the key to undo. */
+  /** For a saga's compensation, the key to undo. */
   readonly stepKey?: string | undefined;
   readonly isConfirmed: boolean;
 }
 
-/** Two entries of a kind show that something happened twice. More would only keep a loop from ending. */
+/**
+ * Two equal entries are enough to show that something happened twice. More would keep the search from terminating on a
+ * loop.
+ */
 const COPIES_MAX = 2;
 
 /** The ledger after a call has taken effect. */

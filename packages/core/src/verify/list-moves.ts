@@ -15,7 +15,7 @@ import type { OpenCall, World } from "./world.ts";
 /** What can arrive from outside the instance. */
 export interface Alphabet {
   readonly events: readonly string[];
-  /** Those of them whose routes may create the instance. */
+  /** The events whose routes may create the instance. */
   readonly starting: readonly string[];
 }
 
@@ -48,7 +48,8 @@ export function listMoves(
     instance.status === "active" &&
     isDeferred(runtime.compiled.internals.deferrals, instance.states, event) &&
     !accepts(model, instance.states, event);
-  // Using a deferred event equals its arrival at that moment, so one at a time is enough to find those that are never used.
+  // Using a deferred event is equivalent to its arrival at that moment, so deferring one at a time is enough to find
+  // those that are never used.
   const isRedundant = (event: string) =>
     (isReduced ? deferred.length > 0 : deferred.includes(event)) && wouldBeKept(event);
   const arrivals = (event: string): readonly Move[] => {
@@ -81,8 +82,8 @@ export function listMoves(
 }
 
 /**
- * With `keyPerAttempt`, a saga goes on although an attempt with an unknown outcome stays in place. That does not affect its other steps,
- * so one such step on a path is enough.
+ * With `keyPerAttempt`, a saga continues although an attempt with an unknown outcome stays in place. That does not
+ * affect its other steps, so one such step per path is enough.
  */
 function abandonsSecondStep(
   { saga, runtime }: Model,
@@ -101,10 +102,10 @@ function abandonsSecondStep(
 /**
  * The running steps of a saga's `parallel` stage, while all are in their first attempt.
  *
- * These steps share no data and do not interrupt each other, so their order does not matter. What becomes of one step's effect depends
- * only on its own attempts, on whether any step failed, and on cancellation. It is therefore enough that each step in turn is the last
- * one running, and meets every failure, timer and event then. Letting either of the first two succeed reaches each such state, and
- * visits a quadratic number of states instead of an exponential one.
+ * These steps share no data and do not interrupt each other, so their order does not matter. The fate of one step's
+ * effect depends only on its own attempts, on whether any step failed, and on cancellation. It is therefore enough that
+ * each step in turn is the last one running, and is then exposed to every failure, timer and event. Letting either of
+ * the first two succeed reaches each such state, and visits a quadratic number of states instead of an exponential one.
  */
 function parallelStepsOf({ saga, runtime }: Model, { calls }: World): readonly OpenCall[] {
   const stages = runtime.graph.states.filter(({ kind }) => kind === "parallel");
@@ -128,7 +129,7 @@ function callMove(call: OpenCall, result: CallResult): Move {
   return { stimulus: { kind: "call", name: call.ref, result }, call };
 }
 
-/** Whether an active state has a transition on an event, whatever its guard says. */
+/** Whether an active state has a transition on an event, ignoring guards. */
 export function accepts({ runtime }: Model, states: readonly string[], event: string): boolean {
   return runtime.graph.transitions.some(
     (one) => one.kind === "event" && matchesEvent(event, one.event) && isActive(one.from, states),

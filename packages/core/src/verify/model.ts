@@ -38,7 +38,7 @@ const CONDITIONS_MAX = 2;
 const NOW = new Date("2000-01-01T00:00:00Z");
 
 /**
- * @throws {InvalidChartError} if the chart does not fit its logic
+ * @throws {InvalidChartError} if the chart does not match its logic
  * @throws {InvalidProjectError} if the machine's `verify` settings name something that it does not have
  */
 export function modelOf(project: string, definition: MachineDefinition, isReduced: boolean): Model {

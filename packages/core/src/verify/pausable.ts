@@ -3,7 +3,7 @@ export type Pausable<Result> = Generator<undefined, Result>;
 
 const SLICE_MS = 10;
 
-/** Run it without a pause. */
+/** Run pausable work to completion, synchronously. */
 export function finish<Result>(work: Pausable<Result>): Result {
   for (;;) {
     const { done, value } = work.next();
@@ -12,7 +12,7 @@ export function finish<Result>(work: Pausable<Result>): Result {
 }
 
 /**
- * Run it in slices of 10 ms, so that it does not block the event loop.
+ * Run pausable work in slices of 10 ms, so that it does not block the event loop.
  *
  * @throws the signal's reason, once it aborts
  */

@@ -9,7 +9,10 @@ export type FindingKind =
   | "lost_event"
   | "unanswered_wait";
 
-/** Most severe first. `silent`: nothing reports it. `warning`: the same, but it may be intended. `dead_letter`: an operator is told. */
+/**
+ * Most severe first. `silent`: nothing reports the problem. `warning`: also unreported, but it may be intended.
+ * `dead_letter`: a dead letter reports it to an operator.
+ */
 export const SEVERITIES = ["silent", "warning", "dead_letter"] as const;
 
 export type Severity = (typeof SEVERITIES)[number];
@@ -30,7 +33,7 @@ export type PathStep = Stimulus & {
   readonly states: readonly string[];
   /** Ids of the transitions taken, as in `chartGraph`. */
   readonly transitions: readonly string[];
-  /** Guards that depend on unknown data, and the way that they went. */
+  /** Guards that depend on unknown data, and their assumed results. */
   readonly guards: readonly { readonly name: string; readonly passes: boolean }[];
   /** Running calls whose state the step left. */
   readonly interrupted: readonly { readonly call: string; readonly tookEffect: boolean }[];

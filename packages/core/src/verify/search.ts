@@ -77,7 +77,7 @@ export function hasEnded({ world: { instance, calls } }: Node): boolean {
   return instance !== undefined && instance.status !== "active" && calls.every((one) => one.isDead);
 }
 
-/** Whether only an event or a timer can move the instance. */
+/** Whether only an event or a timer can advance the instance. */
 export function isWaiting({ world: { instance, calls } }: Node): boolean {
   return instance?.status === "active" && calls.length === 0;
 }

@@ -25,11 +25,11 @@ export interface Move {
   readonly stimulus: Stimulus;
   readonly call?: OpenCall;
   readonly timer?: OpenTimer;
-  /** Of a reply: the request that it answers. */
+  /** For a reply, the request that it answers. */
   readonly requestId?: string;
 }
 
-/** What the planner made of a move. */
+/** The planner's result for a move. */
 export interface Outcome extends Move, Pick<PathStep, "guards" | "interrupted"> {
   readonly isForEach: boolean;
   readonly transitions: readonly TakenTransition[];
@@ -53,7 +53,10 @@ function errorOf(Class: ErrorConstructor, facts: object): Error {
   return Object.assign(new Class(UNKNOWN), facts, { stack: undefined });
 }
 
-/** Plan a move with the production planner, and apply its commit. There is one result for each way that unknown facts can go. */
+/**
+ * Plan a move with the production planner, and apply its commit. There is one result for each possible combination of
+ * unknown facts.
+ */
 export function takeMove(model: Model, world: World, move: Move): readonly [Outcome, World][] {
   const work = workOf(model, move);
   const loaded = { instance: () => world.instance, receipt: () => undefined };

@@ -23,7 +23,7 @@ type Args = LogicArgs & {
 
 interface Parts {
   readonly context?: object;
-  /** They run when the charge succeeds. */
+  /** Actions that run when the charge succeeds. */
   readonly actions?: unknown;
   /** The state after the charge. */
   readonly deciding?: object;
@@ -199,7 +199,7 @@ describe("verify finds the failure behind", () => {
 });
 
 describe("a saga's condition on the environment", () => {
-  it("goes both ways", () => {
+  it("is explored as both true and false", () => {
     const saga = sagaBuilder("m")
       .step("insure", { invoke: never, when: () => process.env.NO_SUCH_SWITCH === "1" })
       .step("ship", undoable)

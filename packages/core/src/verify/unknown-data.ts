@@ -6,10 +6,12 @@ import { shapeOf } from "./code-shape.ts";
 /** Marks data that the search cannot know. An object with this key may have any other field; a text that contains it is unknown. */
 export const UNKNOWN = "sagascope$unknown";
 
-/** Ends a loop that follows unknown data forever. */
+/** Bounds a loop that would follow unknown data forever. */
 const READS_MAX = 10_000;
 
-/** Stands for an input, an event's data or a call's result. It is JSON, so the engine stores it like any value. */
+/**
+ * A placeholder for an input, an event's data or a call's result. It is JSON, so the engine stores it like any value.
+ */
 export function unknownValue(): JsonObject {
   return { [UNKNOWN]: true };
 }
@@ -38,7 +40,7 @@ interface Watch {
   reads: number;
 }
 
-/** The value behind each stand-in; undefined for an unknown one. */
+/** The value behind each proxy; undefined for an unknown one. */
 const originals = new WeakMap<object, object | undefined>();
 
 /**
@@ -119,7 +121,7 @@ export function mapValues<Value>(
   return Object.fromEntries(Object.entries(record ?? {}).map(([key, one]) => [key, map(one, key)]));
 }
 
-/** Replace the stand-ins in a value, and remove them from `leaves`. Parts without one keep their identity. */
+/** Replace the proxies in a value, and remove them from `leaves`. Parts without a proxy keep their identity. */
 export function settle(value: unknown, leaves?: Set<object>): unknown {
   if (Object(value) !== value) return value;
   if (originals.has(value as object)) {
@@ -185,7 +187,7 @@ function viewOf(
   return view;
 }
 
-/** A stand-in that permits every operation, so that the code runs to its end and shows which fields it writes. */
+/** A proxy that permits every operation, so that the code runs to its end and shows which fields it writes. */
 function anything(watch: Watch): object {
   watch.reads += 1;
   if (watch.reads > READS_MAX) throw new RangeError("endless loop over unknown data");

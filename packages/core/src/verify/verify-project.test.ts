@@ -114,7 +114,7 @@ describe("verify raises no alarm for", () => {
   });
 });
 
-describe("verify takes both ways", () => {
+describe("verify explores both results of", () => {
   const branching = chartOf({
     charging: call("charge", { target: "deciding", actions: "note" }, "alarm"),
     deciding: { always: [{ guard: "holds", target: "done" }, "failed"] },
@@ -190,7 +190,7 @@ describe("the sources of events", () => {
       projectOf(waiting, {}, { routes: routes.map((one) => ({ ...one, topic: "commands" })) }),
       [],
     ],
-  ])("judges a wait with %s", (_title, project, alarms) => {
+  ])("checks a wait with %s", (_title, project, alarms) => {
     expect(alarmsOf(project)).toEqual(alarms);
   });
 
@@ -208,13 +208,13 @@ describe("the sources of events", () => {
   }
   const awaiting = { on: { answered: "done" } };
 
-  it("knows that an answer cannot arrive before its request", () => {
+  it("assumes that a reply cannot arrive before its request", () => {
     const states = { shipping: call("ship", publish("awaiting", "asked"), "failed"), awaiting };
 
     expect(alarmsOf(conversation(states))).toEqual([]);
   });
 
-  it("finds an answer that can overtake a call", () => {
+  it("finds a reply that can overtake a call", () => {
     const states = {
       asking: { always: publish("shipping", "asked") },
       shipping: call("ship", "awaiting", "failed"),
@@ -251,7 +251,7 @@ describe("assertVerified", () => {
     expect(() => assertVerified(accepting, { failOn: "dead_letter" })).toThrow("effect_left:ship");
   });
 
-  it("fails a search that reached its limit, without calling the rest stuck", () => {
+  it("fails a search that reached its limit, without reporting unexplored states as stuck", () => {
     const endless = projectOf(
       chartOf({ counting: { on: { ADD: { actions: "count" }, END: "done" } } }),
       { externalEvents: ["ADD", "END"] },
@@ -263,7 +263,7 @@ describe("assertVerified", () => {
     expect(assertVerified(endless, { statesMax: 50, allowBounded: true })[0]?.findings).toEqual([]);
   });
 
-  it("calls a search bounded if code branches where it cannot follow, and runs no side effect", () => {
+  it("reports a search as bounded if code branches in a way that it cannot follow, and runs no side effect", () => {
     const ran: string[] = [];
     const machine = createMachine({
       id: "m",

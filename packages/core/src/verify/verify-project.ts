@@ -14,7 +14,7 @@ import { finish, type Pausable } from "./pausable.ts";
 import type { Finding, MachineVerification } from "./report.ts";
 import { hasEnded, type Node, type SearchOptions, search, statesOf } from "./search.ts";
 
-/** The states of one machine after which a search stops. */
+/** The default limit on states searched per machine. */
 const DEFAULT_STATES_MAX = 20_000;
 
 export interface VerifyOptions {

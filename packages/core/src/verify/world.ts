@@ -7,7 +7,7 @@ import type { Assumptions } from "./guard-choices.ts";
 import type { Entry, Ledger } from "./ledger.ts";
 import type { Model } from "./model.ts";
 
-/** A call that has not ended. A dead one waits for an operator. */
+/** A call that has not ended. A dead-lettered one waits for an operator. */
 export type OpenCall = EffectWrite & { readonly isDead?: true };
 
 /** A pending timer, with the refs of those that are certainly due before it. */
@@ -33,11 +33,16 @@ export const EMPTY_WORLD: World = {
   isReported: false,
 };
 
-/** Fields of a saga's context that its chart never reads to decide, and those that it no longer reads once it has left its steps. */
+/**
+ * Fields of a saga's context that never affect its transitions, and those that no longer do once it has left its steps.
+ */
 const UNREAD = /^(error|failures|attempt_.*_delay_ms)$/;
 const UNREAD_AFTER_STEPS = /^(error|failures|attempt_.*)$/;
 
-/** Equal for worlds with the same future. It leaves out revisions and serial numbers, which only name things. */
+/**
+ * A key that is equal for worlds with the same future. It omits revisions and serial numbers, which are only
+ * identifiers.
+ */
 export function keyOf(model: Model, world: World): string {
   const { instance, calls, timers, ledger, assumptions, isReported } = world;
   if (instance === undefined) return "";
@@ -54,7 +59,7 @@ export function keyOf(model: Model, world: World): string {
   const labelOf = (ref: string) => timers.find((timer) => timer.ref === ref)?.label;
   return [
     instance.phase,
-    textOf(model.saga === undefined ? chartState(snapshot) : sagaState(instance)),
+    stableStringify(model.saga === undefined ? chartState(snapshot) : sagaState(instance)),
     calls.map(({ ref, isDead }) => (isDead ? `${ref} dead` : ref)).sort(),
     timers.map(({ state, label, after }) => `${state} ${label} ${after.map(labelOf)}`).sort(),
     entries,
@@ -86,15 +91,15 @@ function chartState(actor: JsonValue | undefined): JsonValue {
       valuesOf(children).map(([id, one]) => [id, chartState(one.snapshot)]),
     ),
     delayed: valuesOf(delayed)
-      .map(([, { event }]) => textOf(event))
+      .map(([, { event }]) => stableStringify(event))
       .sort(),
   };
 }
 
 /** Independent of the order of keys, and several times faster than `canonicalJson`. */
-function textOf(value: JsonValue | undefined): string {
+function stableStringify(value: JsonValue | undefined): string {
   if (typeof value !== "object" || value === null) return String(JSON.stringify(value));
-  if (Array.isArray(value)) return `[${value.map(textOf)}]`;
-  const fields = Object.entries(value).map(([key, part]) => `${key}:${textOf(part)}`);
+  if (Array.isArray(value)) return `[${value.map(stableStringify)}]`;
+  const fields = Object.entries(value).map(([key, part]) => `${key}:${stableStringify(part)}`);
   return `{${fields.sort()}}`;
 }
