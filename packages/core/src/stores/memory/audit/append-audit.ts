@@ -3,7 +3,6 @@ import type { AuditEntry } from "../../../ports/step-commit.ts";
 import type { MemoryDatabase } from "../memory-database.ts";
 import { keyOf } from "../table.ts";
 
-/** Append to the audit chain. */
 export function appendAudit(db: MemoryDatabase, entries: readonly AuditEntry[]): void {
   for (const entry of entries) {
     const rows = db.audit.rows();

@@ -25,9 +25,10 @@ import { writeReceipt } from "./write-receipt.ts";
 import { endFiredTimer, writeTimers } from "./write-timers.ts";
 
 /**
- * Write commits of different lanes in one transaction. What led to them ends first and must be found as it was left.
+ * Write commits of different lanes in one transaction. The work that caused them is settled first, and must be
+ * unchanged since it was read.
  *
- * @throws {CommitConflictError} if part of a commit no longer fits; then nothing was written
+ * @throws {CommitConflictError} if any part of a commit conflicts; nothing is written in that case
  */
 export function commitSteps(
   db: MemoryDatabase,

@@ -5,14 +5,20 @@ import type { CommandRow } from "../rows.ts";
 
 type Of<Kind> = Extract<Settlement, { readonly kind: Kind }>;
 
-/** A replay happens once: only a running command can be finished. What an edit put in may be secret, and is not kept. */
+/**
+ * Only a running command can be finished, so a replay takes effect once. The `edit` parameter may contain secrets, so
+ * it is deleted.
+ */
 export function finishCommand(db: MemoryDatabase, finished: Of<"command-finished">): boolean {
   const result = jsonCopy(finished.result);
   const { edit: _notKept, ...parameters } = db.commands.get(finished.commandId)?.parameters ?? {};
   return update(db, finished.commandId, { status: finished.status, result, parameters });
 }
 
-/** A replayed call is on its way: the command stays open, shows what is known, and needs no lease, since the call has one. */
+/**
+ * Record progress while a replayed call is in flight. The command stays open, and needs no lease because the call has
+ * one.
+ */
 export function noteCommandProgress(
   db: MemoryDatabase,
   { commandId, progress }: Of<"effect-again" | "command-waits">,
@@ -20,7 +26,7 @@ export function noteCommandProgress(
   return update(db, commandId, { result: jsonCopy(progress) });
 }
 
-/** The call that a command started again has ended. */
+/** Finish a command once the call that it retried has ended. */
 export function concludeCommand(
   db: MemoryDatabase,
   concluded: Omit<Of<"command-concluded">, "kind">,

@@ -1,9 +1,9 @@
 import { CommitConflictError } from "../../../ports/errors.ts";
 
 /**
- * Do something to every item, each of which must find its row.
+ * Apply `act` to every item; it returns whether the item's row was found.
  *
- * @throws {CommitConflictError} if one does not
+ * @throws {CommitConflictError} if any row was not found
  */
 export function requireAll<Item>(
   what: string,

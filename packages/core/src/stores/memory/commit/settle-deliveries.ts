@@ -5,13 +5,13 @@ import { keyOf } from "../table.ts";
 
 type Of<Kind> = Extract<Settlement, { readonly kind: Kind }>;
 
-/** @returns whether it was there, and its shard still under the token it was read with */
+/** @returns whether the delivery existed, and its shard still had the fencing token that it was read with */
 export function endDelivery(db: MemoryDatabase, settlement: Of<"delivery-done">): boolean {
   const row = fencedDelivery(db, settlement.deliveryId, settlement.fence);
   return row !== undefined && db.deliveries.remove(keyOf(row.id));
 }
 
-/** Back to waiting. */
+/** Reschedule a delivery for a retry. */
 export function putDeliveryBack(db: MemoryDatabase, settlement: Of<"delivery-retry">): boolean {
   const row = fencedDelivery(db, settlement.deliveryId, settlement.fence);
   if (row === undefined) return false;

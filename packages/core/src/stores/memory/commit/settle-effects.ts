@@ -9,10 +9,10 @@ type Of<Kind> = Extract<Settlement, { readonly kind: Kind }>;
 type Ended = Of<"effect-done"> | Of<"effect-failed" | "effect-dead">;
 
 const STATUS = { "effect-done": "done", "effect-failed": "failed", "effect-dead": "dead" } as const;
-/** A call that gave up can still be tried again by an operator, unless its state is left. */
+/** A dead-lettered call can still be retried by an operator, so it must also be cancelled when its state is exited. */
 const CANCELLABLE: ReadonlySet<EffectStatus> = new Set(["pending", "dead"]);
 
-/** Only a pending call with the token of its lease can end. */
+/** A call can be settled only while it is pending and its lease token matches. */
 export function endEffect(db: MemoryDatabase, ended: Ended): boolean {
   const row = db.effects.get(ended.effectId);
   if (row?.status !== "pending" || String(row.token) !== ended.token) return false;
@@ -29,7 +29,7 @@ export function endEffect(db: MemoryDatabase, ended: Ended): boolean {
   return true;
 }
 
-/** A call that gave up starts over under the same idempotency key. Its command waits for how it ends. */
+/** Restart a dead-lettered call with the same idempotency key. Its command waits for the outcome. */
 export function startEffectAgain(db: MemoryDatabase, again: Of<"effect-again">): boolean {
   const row = db.effects.get(again.effectId);
   if (row?.status !== "dead") return false;
@@ -46,7 +46,7 @@ export function startEffectAgain(db: MemoryDatabase, again: Of<"effect-again">):
   return true;
 }
 
-/** End a call from outside, in the status it was found in. */
+/** Cancel a call for an operator, provided that its status has not changed since it was read. */
 export function cutEffect(db: MemoryDatabase, cut: Of<"effect-cut">): boolean {
   const row = db.effects.get(cut.effectId);
   if (row?.status !== cut.status) return false;
@@ -74,13 +74,15 @@ export function withdrawEffects(db: MemoryDatabase, commit: StepCommit): void {
   }
 }
 
-/** A call that has a dead letter stays in its queue, for its replay. */
+/** A dead-lettered call stays in its queue, so that it can be replayed. */
 export function withdrawEffect(db: MemoryDatabase, row: EffectRow): void {
   if (row.status !== "pending") return;
   putEffect(db, { ...row, queue: WITHDRAWN_QUEUE, dueAtMs: Math.min(row.dueAtMs, db.nowMs()) });
 }
 
-/** End the open calls of states that were left; a call already on its way comes back as a late result. */
+/**
+ * Cancel the open calls of exited states. The result of a call that is already in flight is recorded as a late result.
+ */
 export function cancelEffects(
   db: MemoryDatabase,
   lane: { readonly machineId: string; readonly subject: string },
@@ -96,7 +98,7 @@ export function cancelEffects(
       CANCELLABLE.has(row.status);
     if (!isMeant) continue;
     putEffect(db, { ...row, status: "cancelled" });
-    // A replay that had it tried again is over with it.
+    // A replay command that retried this call is concluded too.
     if (row.commandId !== undefined) {
       concludeCommand(db, { commandId: row.commandId, outcome: "cancelled" });
     }

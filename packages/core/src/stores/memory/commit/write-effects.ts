@@ -7,7 +7,7 @@ import type { MemoryWorker } from "../memory-worker.ts";
 import type { EffectRow } from "../rows.ts";
 import { shardOf } from "../shard-of.ts";
 
-/** @returns the calls, leased to this worker, their first try counted */
+/** @returns the unqueued calls, leased to this worker, with their first attempt counted */
 export function writeEffects(
   db: MemoryDatabase,
   worker: MemoryWorker,

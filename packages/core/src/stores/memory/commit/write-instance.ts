@@ -5,9 +5,9 @@ import type { MemoryWorker } from "../memory-worker.ts";
 import { keyOf } from "../table.ts";
 
 /**
- * Compare-and-set: a revision that moved meanwhile writes nothing.
+ * Compare-and-set on the instance's revision.
  *
- * @throws {CommitConflictError} if the instance moved or appeared meanwhile
+ * @throws {CommitConflictError} if the instance was changed or created concurrently
  */
 export function writeInstance(
   db: MemoryDatabase,
@@ -35,7 +35,7 @@ export function writeInstance(
   });
 }
 
-/** The step's line in the timeline. */
+/** Write the step's history row. */
 export function writeHistory(
   db: MemoryDatabase,
   { workerId }: MemoryWorker,

@@ -8,12 +8,12 @@ import type { MemoryDatabase } from "../memory-database.ts";
 import type { LetterRow } from "../rows.ts";
 import { keyOf } from "../table.ts";
 
-/** Where a letter is kept. */
+/** A dead letter's key in its table. */
 export function letterKey(letter: Pick<LetterRow, "project" | "consumer" | "workKey">): string {
   return keyOf(letter.project, letter.consumer, letter.workKey);
 }
 
-/** The same work given up again is one more occurrence of its letter, which opens again. */
+/** If the same work is dead-lettered again, its dead letter gains an occurrence and is reopened. */
 export function writeLetter(db: MemoryDatabase, given: NewDeadLetter): void {
   const letter = withWorkKeyOfSubject(db, given);
   const key = letterKey(letter);
@@ -54,7 +54,7 @@ function withWorkKeyOfSubject(db: MemoryDatabase, letter: NewDeadLetter): NewDea
   return isOwn ? own : letter;
 }
 
-/** What an occurrence replaces only if it was sealed for this dead letter's id. */
+/** The fields that a new occurrence replaces only if it was sealed for this dead letter's id. */
 function messageOf({
   envelope,
   redactedPaths,
@@ -64,7 +64,7 @@ function messageOf({
   return { envelope, redactedPaths, sealed, sealKeyId };
 }
 
-/** What every further occurrence changes. */
+/** The fields that every new occurrence replaces. */
 function seenAgain(letter: NewDeadLetter): Partial<LetterRow> {
   const { reason, chartId, machineVersion, structureHash, revision, states } = letter;
   const { attempts, fingerprint, causeTitle, snapshot } = letter;
@@ -83,8 +83,8 @@ function seenAgain(letter: NewDeadLetter): Partial<LetterRow> {
 }
 
 /**
- * A dead letter of a chart state carries the errors of every service call of the instance that failed, oldest first; a group fails
- * after its items. Its own errors come last, unless they are those of such a call.
+ * A chart state's dead letter includes the errors of all the instance's failed service calls, oldest first; a group
+ * fails after its items. Its own errors come last, unless they duplicate those of such a call.
  */
 function errorsOf(db: MemoryDatabase, letter: NewDeadLetter): readonly ErrorRecord[] {
   if (letter.source !== "state") return letter.errors;
@@ -107,7 +107,7 @@ function errorsOf(db: MemoryDatabase, letter: NewDeadLetter): readonly ErrorReco
   return [...failed.flatMap((effect) => effect.errors), ...own].slice(-LETTER_ERRORS_MAX);
 }
 
-/** Close a letter whose replay came through, or that somebody dealt with. */
+/** Resolve a dead letter that was replayed successfully, or that an operator handled. */
 export function resolveLetter(
   db: MemoryDatabase,
   resolved: {
@@ -124,7 +124,7 @@ export function resolveLetter(
   );
 }
 
-/** Close the letter of a service call that was tried again and answered, or ended by an operator. */
+/** Resolve the dead letter of a service call that succeeded on retry, or that an operator cancelled. */
 export function resolveLettersOfEffect(
   db: MemoryDatabase,
   project: string,

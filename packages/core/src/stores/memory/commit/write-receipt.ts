@@ -4,9 +4,9 @@ import type { MemoryDatabase } from "../memory-database.ts";
 import { keyOf } from "../table.ts";
 
 /**
- * Keep the proof that an envelope was handled. A receipt that has expired no longer answers and is replaced.
+ * Record that an envelope was handled. An expired receipt is replaced.
  *
- * @throws {CommitConflictError} if its key is already answered for
+ * @throws {CommitConflictError} if an unexpired receipt has the same key
  */
 export function writeReceipt(db: MemoryDatabase, receipt: Receipt | undefined): void {
   if (receipt === undefined) return;

@@ -5,7 +5,7 @@ import type { MemoryWorker } from "../memory-worker.ts";
 import { shardOf } from "../shard-of.ts";
 import { keyOf } from "../table.ts";
 
-/** The revision tells the timer that fired from one set again under the same name. */
+/** The revision distinguishes the timer that fired from a later one with the same ref. */
 export function endFiredTimer(
   db: MemoryDatabase,
   { machineId, subject }: StepCommit,
@@ -15,7 +15,7 @@ export function endFiredTimer(
   return db.timers.get(key)?.revision === fired.revision && db.timers.remove(key);
 }
 
-/** Take back the timers of states that were left, then set those of states that were entered. */
+/** Cancel the timers of exited states, then set those of entered states. */
 export function writeTimers(
   db: MemoryDatabase,
   { project }: MemoryWorker,

@@ -3,7 +3,11 @@ import { appendAudit } from "../audit/append-audit.ts";
 import { letterKey } from "../commit/write-letters.ts";
 import type { MemoryDatabase } from "../memory-database.ts";
 
-/** Delete the letters of a project whose time is over. @returns how many */
+/**
+ * Delete a project's dead letters that are past their retention.
+ *
+ * @returns the number deleted
+ */
 export function purgeLetters(
   db: MemoryDatabase,
   project: string,

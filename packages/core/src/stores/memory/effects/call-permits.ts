@@ -7,9 +7,9 @@ import type { EffectRow, PermitRow } from "../rows.ts";
 import { keyOf } from "../table.ts";
 
 /**
- * Give permits to as many of a service's calls as its limits allow. Keys take turns.
+ * Grant permits to as many of a service's calls as its limits allow. Keys are served round-robin.
  *
- * @param due - its claimable calls, oldest first
+ * @param due - the service's claimable calls, oldest first
  */
 export function admitCalls(
   db: MemoryDatabase,
@@ -74,7 +74,7 @@ export function admitCalls(
   });
 }
 
-/** Renew or end a permit. */
+/** Renew or release a permit. */
 export function reportPermit(
   db: MemoryDatabase,
   worker: MemoryWorker,
@@ -90,7 +90,7 @@ export function reportPermit(
   });
 }
 
-/** The permit that came with a claim whose answer was lost. */
+/** The permit that was granted with a claim whose response was lost. */
 export function findPermitId(db: MemoryDatabase, { id, leasedBy }: EffectRow): string | undefined {
   const permit = db.permits
     .rows()

@@ -22,14 +22,14 @@ export function memoryEffectStore(db: MemoryDatabase, worker: MemoryWorker): Eff
     const row = db.effects.get(id);
     return row?.status === "pending" ? row : undefined;
   };
-  const mine = (id: string): EffectRow | undefined => {
+  const findOwnCall = (id: string): EffectRow | undefined => {
     const row = pending(id);
     return row?.leasedBy === worker.workerId ? row : undefined;
   };
 
   const lease = (row: EffectRow): EffectRecord => {
     const claimed = {
-      ...begun(db, row),
+      ...withNewAttempt(db, row),
       token: row.token + 1,
       leasedBy: worker.workerId,
       leasedUntilMs: db.nowMs() + worker.effectLeaseMs,
@@ -63,12 +63,12 @@ export function memoryEffectStore(db: MemoryDatabase, worker: MemoryWorker): Eff
     queueCalls: async (calls) =>
       db.transaction(() => {
         for (const { id, token, queue, timerRef = "" } of calls) {
-          const row = mine(id);
+          const row = findOwnCall(id);
           if (row === undefined || String(row.token) !== token) continue;
           const key = keyOf(row.machineId, row.subject, timerRef);
           const timer = db.timers.get(key);
           if (timer !== undefined) db.timers.put(key, { ...timer, callRef: row.ref });
-          putEffect(db, { ...freed(row), queue, attempts: Math.max(0, row.attempts - 1) });
+          putEffect(db, { ...withoutLease(row), queue, attempts: Math.max(0, row.attempts - 1) });
         }
       }),
 
@@ -79,7 +79,7 @@ export function memoryEffectStore(db: MemoryDatabase, worker: MemoryWorker): Eff
 
     saveProgress: async ({ id, token }, progress) =>
       db.transaction(() => {
-        const row = mine(id);
+        const row = findOwnCall(id);
         if (row === undefined || String(row.token) !== token) return false;
         putEffect(db, { ...row, progress: JSON.stringify(progress) });
         return true;
@@ -114,7 +114,7 @@ export function memoryEffectStore(db: MemoryDatabase, worker: MemoryWorker): Eff
 
     markAlone: async (effectId, alone) =>
       db.transaction(() => {
-        const row = mine(effectId);
+        const row = findOwnCall(effectId);
         if (row !== undefined) putEffect(db, { ...row, alone });
         return row !== undefined;
       }),
@@ -122,7 +122,7 @@ export function memoryEffectStore(db: MemoryDatabase, worker: MemoryWorker): Eff
     renewEffects: async (ids) =>
       db.transaction(() =>
         ids.filter((id) => {
-          const row = mine(id);
+          const row = findOwnCall(id);
           if (row === undefined) return false;
           putEffect(db, { ...row, leasedUntilMs: db.nowMs() + worker.effectLeaseMs });
           return true;
@@ -134,7 +134,7 @@ export function memoryEffectStore(db: MemoryDatabase, worker: MemoryWorker): Eff
         const row = pending(effect.id);
         if (row === undefined || String(row.token) !== effect.token) return;
         const dueAtMs = db.nowMs() + (row.queue === WITHDRAWN_QUEUE ? 0 : delayMs);
-        putEffect(db, { ...freed(row), dueAtMs, errors });
+        putEffect(db, { ...withoutLease(row), dueAtMs, errors });
         addCounts(db, row.machineId, { callsRetried: 1 });
       }),
 
@@ -154,11 +154,11 @@ export function memoryEffectStore(db: MemoryDatabase, worker: MemoryWorker): Eff
     releaseEffects: async (ids, delayMs = 0, interruption = undefined) =>
       db.transaction(() => {
         for (const id of ids) {
-          const row = mine(id);
+          const row = findOwnCall(id);
           if (row === undefined) continue;
           const attempts = Math.max(0, row.attempts - 1);
           const errors = interruption === undefined ? row.errors : [...row.errors, interruption];
-          putEffect(db, { ...freed(row), attempts, errors, dueAtMs: db.nowMs() + delayMs });
+          putEffect(db, { ...withoutLease(row), attempts, errors, dueAtMs: db.nowMs() + delayMs });
         }
       }),
   };
@@ -169,7 +169,7 @@ function inQueuesOf(services: readonly ServiceLimit[]): (row: EffectRow) => bool
   return ({ queue }) => ranges.some(({ first }) => queue?.startsWith(first));
 }
 
-/** Due calls nobody holds, soonest first. */
+/** Due calls without a live lease, earliest first. */
 function claimable(db: MemoryDatabase, project: string): readonly EffectRow[] {
   const nowMs = db.nowMs();
   return db.openEffects
@@ -204,8 +204,11 @@ function heldIn(
     );
 }
 
-/** One more try. A lease that ran out stands for a worker that died: its try counts only if the call was alone. */
-function begun(db: MemoryDatabase, row: EffectRow): EffectRow {
+/**
+ * Count a new attempt. An expired lease means that a worker died; that uses up an attempt only if the call was running
+ * alone.
+ */
+function withNewAttempt(db: MemoryDatabase, row: EffectRow): EffectRow {
   if (row.leasedBy === undefined) return { ...row, attempts: row.attempts + 1 };
   const died = { ...row, deaths: row.deaths + 1, alone: false };
   if (!row.alone) return died;
@@ -219,6 +222,6 @@ function withAnswer(late: JsonObject | undefined, answer: JsonObject): JsonObjec
   return { ...late, more: [...(Array.isArray(more) ? more : []), answer] };
 }
 
-function freed(row: EffectRow): EffectRow {
+function withoutLease(row: EffectRow): EffectRow {
   return { ...row, alone: false, leasedBy: undefined, leasedUntilMs: undefined };
 }

@@ -5,7 +5,7 @@ import { keyOf } from "../table.ts";
 
 export const PAUSED_DUE_AT_MS = Date.parse(PAUSED_DUE_AT);
 
-/** Write a call's row, and keep it among the open ones for as long as it can still be run or cancelled. */
+/** Write a call's row, and keep it in `openEffects` while it can still be run or cancelled. */
 export function putEffect(db: MemoryDatabase, row: EffectRow): void {
   const key = keyOf(row.id);
   const wasLeased = db.effects.get(key)?.leasedBy !== undefined;

@@ -4,7 +4,7 @@ import type { MemoryDatabase } from "../memory-database.ts";
 import type { EffectRow } from "../rows.ts";
 import { keyOf } from "../table.ts";
 
-/** A call as the engine knows it; what it is given is a copy. */
+/** Convert a row to the engine's record. The call data is a copy. */
 export function toEffectRecord(db: MemoryDatabase, row: EffectRow): EffectRecord {
   const instance = db.instances.get(keyOf(row.machineId, row.subject));
   return {
