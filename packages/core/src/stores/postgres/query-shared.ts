@@ -10,8 +10,9 @@ interface Execution {
 const executionsOf = new WeakMap<PoolNotifier, Map<string, Execution>>();
 
 /**
- * Run an idempotent statement with one parameter. On a pool, concurrent calls with the same operation and key share one execution and
- * its rows. Nothing is cached: that execution starts after each of them was made, so it sees every earlier commit.
+ * Run an idempotent statement with one parameter. On a pool, concurrent calls with the same operation and key share one
+ * execution and its rows. Nothing is cached: the execution starts after all of those calls were made, so it sees every
+ * earlier commit.
  */
 export function queryShared<Row extends object>(
   sql: Sql,
@@ -27,7 +28,7 @@ export function queryShared<Row extends object>(
   if (latest?.hasStarted === false) return latest.rows as Promise<readonly Row[]>;
 
   const run = async (): Promise<readonly Row[]> => {
-    // Requests arrive in bursts, so wait for the rest of this turn even if nothing is in flight.
+    // Requests arrive in bursts, so wait for the end of this event loop turn even if nothing is in flight.
     await (latest?.rows.catch(() => undefined) ??
       new Promise<void>((resolve) => setImmediate(resolve)));
     execution.hasStarted = true;

@@ -117,7 +117,7 @@ describe("a preview of the history", () => {
     expect(onCall).not.toHaveBeenCalled();
   });
 
-  it("finds exactly the instances that a changed guard sends elsewhere", async () => {
+  it("finds exactly the instances whose path a changed guard alters", async () => {
     expect(await history({ limit: 80 })).toMatchObject({
       affected: 2,
       groups: [
@@ -134,7 +134,7 @@ describe("a preview of the history", () => {
     });
   });
 
-  it("sees a call that would charge 500 instead of 5", async () => {
+  it("detects a call that would charge 500 instead of 5", async () => {
     expect((await history({ factor: 100 })).groups).toMatchObject([
       {
         kind: "calls",
@@ -144,7 +144,7 @@ describe("a preview of the history", () => {
     ]);
   });
 
-  it("sees changed items of a forEach", async () => {
+  it("detects changed items of a forEach", async () => {
     expect((await history({ seat: "B" })).groups).toMatchObject([
       {
         kind: "calls",
@@ -154,7 +154,7 @@ describe("a preview of the history", () => {
     ]);
   });
 
-  it("sees changed timers: declared, pending and fired ones", async () => {
+  it("detects changes to declared, pending and fired timers", async () => {
     expect(await titles({ reviewTimeoutMs: 1_000 })).toEqual([
       "3 would set the timer 'after.1000' instead of 'after.3600000'",
     ]);
@@ -164,7 +164,7 @@ describe("a preview of the history", () => {
     ]);
   });
 
-  it("sees changed events, retry policies, pause policies and routes", async () => {
+  it("detects changed events, retry policies, pause policies and routes", async () => {
     expect(await titles({ paidEvent: "order.settled" })).toEqual([
       "4 would publish 'order.settled' instead of 'order.paid'",
     ]);
@@ -179,7 +179,7 @@ describe("a preview of the history", () => {
     ]);
   });
 
-  it("lets neither a new context field nor a renamed state hide a later difference", async () => {
+  it("still detects a later difference after a new context field or a renamed state", async () => {
     expect((await history({ addsField: true, paidEvent: "order.settled" })).groups).toMatchObject([
       { instances: 7, isFirst: true, title: "would store different values: 'context.tags'" },
       { instances: 4, isFirst: false, kind: "events" },
@@ -220,7 +220,7 @@ describe("a preview of the history", () => {
 });
 
 describe("a preview of the dead letters", () => {
-  it("predicts which would succeed, after the earlier ones of their subject", async () => {
+  it("predicts which would succeed, applying their subject's earlier ones first", async () => {
     const report = await letters({ isFixed: true }, TEST_SEAL_KEYS);
     // The second event of broken-twice finds its order placed already.
     expect(report).toMatchObject({
@@ -239,7 +239,7 @@ describe("a preview of the dead letters", () => {
     expect(await letters({}, TEST_SEAL_KEYS)).toMatchObject({ wouldSucceed: 0, wouldFail: 5 });
   });
 
-  it("does not predict one whose masked original it cannot open", async () => {
+  it("does not predict a masked dead letter whose original it cannot decrypt", async () => {
     expect(await letters({ isFixed: true })).toMatchObject({
       wouldSucceed: 3,
       unpredictableBy: { sealed: 1 },
@@ -304,7 +304,7 @@ describe("a preview after retention, replays and erasure", () => {
     });
   });
 
-  it("leaves out an erased subject, also from a group that is saved after the erasure", async () => {
+  it("omits an erased subject, even from a group saved after the erasure", async () => {
     const sql = fromPgPool(database.pool);
     const deploy = previewProject({ factor: 100 });
     const { found } = await previewHistory(await prepare(deploy), {

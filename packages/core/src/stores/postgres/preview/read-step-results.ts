@@ -6,7 +6,10 @@ import type { Sql } from "../sql.ts";
 const SEQ_MAX = "9223372036854775807";
 const RANGES = "unnest($2::text[], $3::int[], $4::int[]) AS k (subject, first, last)";
 
-/** The calls that the steps made, and those whose results caused them. A `forEach` may have any number of items, so it is cut at 100. */
+/**
+ * The calls that the steps made, and those whose results caused the steps. A `forEach` may have any number of items, so
+ * only the first 100 are read.
+ */
 const LIST_CALLS = `
   SELECT ${EFFECT_COLUMNS}, e.output, (e.items -> 'total')::int AS "itemCount" FROM sagascope.effect e
   WHERE e.id = ANY ($5::bigint[] || ARRAY(
@@ -49,7 +52,7 @@ interface Position {
 }
 
 interface Step extends Position, Pick<RecordedStep, "atMs" | "causeKind" | "causeId"> {
-  /** When its instance started, as the server wrote it. */
+  /** When its instance started, in the server's text format. */
   readonly startedAt: string;
   readonly causeSeq: string | null;
   /** The envelope that caused it, if that is still stored. */
@@ -66,7 +69,7 @@ type Results = Pick<RecordedStep, "effect" | "calls" | "items" | "published" | "
 /**
  * Read the calls, published events and pending timers of a machine's steps.
  *
- * @param steps - by subject and revision
+ * @param steps - sorted by subject and revision
  * @returns the results of each of those steps
  */
 export async function readStepResults(
@@ -128,7 +131,7 @@ export async function readStepResults(
   };
 }
 
-/** By subject: the time from which its events are known to be stored. */
+/** For each subject, the time since which all its events are known to be stored. */
 async function readKeptSince(
   sql: Sql,
   steps: readonly Step[],

@@ -66,7 +66,7 @@ export async function savePreview(
   return id;
 }
 
-/** Undefined if the id names none, or it has expired. */
+/** Undefined if there is no such preview or it has expired. */
 export async function findSavedPreview(sql: Sql, id: string): Promise<SavedPreview | undefined> {
   type Row = SavedPreview & { readonly filter: Pick<SavedPreview, "event" | "title"> };
   const [row] = await sql.query<Row>("find saved preview", FIND, [id]);

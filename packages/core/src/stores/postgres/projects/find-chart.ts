@@ -3,7 +3,7 @@ import { unknownVersion } from "../../../operations/unknown-version.ts";
 import type { ChartRecord } from "../../../ports/records.ts";
 import type { Sql } from "../sql.ts";
 
-/** What {@link toChartRecord} reads of `machine_version v`. */
+/** The columns of `machine_version v` that {@link toChartRecord} reads. */
 export const CHART_COLUMNS = `
   v.id, v.machine_id AS "machineId", v.version, v.structure_hash AS "structureHash", v.chart, v.fingerprints,
   (SELECT c.chart FROM sagascope.machine_version c WHERE c.id = v.upgrade_chart_id) AS "chartAtUpgrade"`;
@@ -27,7 +27,9 @@ export async function findChart(sql: Sql, chartId: number): Promise<ChartRecord 
   return row && toChartRecord(row);
 }
 
-/** The chart of a machine that was registered last under a version's name: a chart may change without a new name. */
+/**
+ * The machine's most recently registered chart with this version name. A chart can change without getting a new name.
+ */
 export async function findVersion(
   sql: Sql,
   machineId: string,

@@ -19,7 +19,6 @@ export interface Registration {
   release(): Promise<void>;
 }
 
-/** Settings of {@link keepRegistered}. */
 export interface RegistrationOptions {
   readonly logger: Logger;
   /** How long no worker of a newer revision must have run before this one becomes current; default 30 s. */
@@ -29,10 +28,11 @@ export interface RegistrationOptions {
 }
 
 /**
- * `registerProject` for a long-running process. Until it is released, no older revision of the project can become current; and
- * its own becomes current when the workers of all newer ones are gone, which is how a rollback takes effect.
+ * `registerProject` for a long-running process. Until the registration is released, no older revision of the project
+ * can become current. Its own revision becomes current once the workers of all newer ones are gone, which is how a
+ * rollback takes effect.
  *
- * @throws what `registerProject` throws
+ * @throws the same errors as `registerProject`
  */
 export async function keepRegistered(
   pool: SqlPool,

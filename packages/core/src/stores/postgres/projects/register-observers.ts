@@ -4,13 +4,13 @@ import { toArrayLiteral } from "../statement.ts";
 
 const DELETE_OBSERVERS = "DELETE FROM sagascope.observer WHERE project = $1";
 
-/** $5 holds one array literal for each observer, since arrays of different lengths do not stand in an array. */
+/** $5 holds one array literal per observer, because a multidimensional array cannot have rows of different lengths. */
 const INSERT_OBSERVERS = `
   INSERT INTO sagascope.observer (project, name, topic, source, types)
   SELECT $1, o.name, o.topic, o.source, o.types::text[]
   FROM unnest($2::text[], $3::text[], $4::text[], $5::text[]) AS o (name, topic, source, types)`;
 
-/** Replace what a project observes, so that the console can name it. */
+/** Replace a project's stored observers, so that the console can name them. */
 export async function registerObservers(
   sql: Sql,
   { name: project, observers }: Project,

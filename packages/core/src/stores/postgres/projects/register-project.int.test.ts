@@ -32,8 +32,8 @@ const observed = async () => {
   return rows;
 };
 
-describe("registering what a project observes", () => {
-  it("keeps names, sources and types as they are written, however odd", async () => {
+describe("registering a project's observers", () => {
+  it("stores names, sources and types verbatim, including special characters", async () => {
     const types = ['say "hi"', "a,b", "{c}", "d\\e"];
     await register("shop", [
       { name: "carrier", topic: "parcels", source: "/carrier", types },
@@ -45,7 +45,7 @@ describe("registering what a project observes", () => {
     ]);
   });
 
-  it("replaces what it observed before, and leaves other projects alone", async () => {
+  it("replaces the previous observers, and leaves other projects alone", async () => {
     await register("press", [{ name: "mail", topic: "letters" }]);
     await register("shop", [{ name: "till", topic: "events" }]);
     expect((await observed()).map(({ project, name }) => [project, name])).toEqual([
@@ -56,7 +56,7 @@ describe("registering what a project observes", () => {
     expect((await observed()).map(({ name }) => name)).toEqual(["till"]);
   });
 
-  it("makes the topic known, and each envelope on it an event without a delivery", async () => {
+  it("declares the topic, whose envelopes are stored without deliveries", async () => {
     await register("shop", [{ name: "carrier", topic: "parcels" }]);
     expect(await findTopic(fromPg(database.pool), "parcels")).toMatchObject({ project: "shop" });
     const envelope = createEnvelope({ type: "parcel.scanned", source: "/c", subject: "p-1" });
@@ -69,7 +69,7 @@ describe("registering what a project observes", () => {
   });
 });
 
-it("registers where each machine publishes, and again where that changed", async () => {
+it("registers each machine's outbound topic, and updates it when it changes", async () => {
   const publishing = (topic: string | undefined) =>
     registerProject(
       fromPgPool(database.pool),
@@ -95,7 +95,7 @@ it("registers where each machine publishes, and again where that changed", async
   expect(await stored()).toEqual([{ topic: "letters" }]);
 });
 
-describe("registering what a project masks", () => {
+describe("registering a project's redaction rules", () => {
   const machine = (id: string, settings: Partial<MachineDefinition> = {}): MachineDefinition => ({
     chart: { id, initial: "a", states: { a: {} } },
     logic: {},
@@ -110,7 +110,7 @@ describe("registering what a project masks", () => {
     (await readDisplayRedaction(fromPg(database.pool))).of(machineId).redact(value).value;
   const DATA = { lot: "L-1", bin: "B-1", password: "p" };
 
-  it("lets everybody who holds the database mask by it, and replaces what it said before", async () => {
+  it("makes them available to any database client, and replaces the previous rules", async () => {
     await registerMasked({
       machines: [machine("stock", { redactKeys: ["lot"] }), machine("bins")],
     });
@@ -122,7 +122,7 @@ describe("registering what a project masks", () => {
     expect(await shownOf("stock", DATA)).toEqual({ ...DATA, bin: "***", password: "***" });
   });
 
-  it("keeps the rule of a machine that is gone, since its instances are still there", async () => {
+  it("keeps a removed machine's rule, because its instances still exist", async () => {
     await registerMasked({ machines: [machine("leaver", { redactKeys: ["lot"] })] });
     await registerMasked({ machines: [] });
     expect(await shownOf("leaver", DATA)).toEqual({ ...DATA, lot: "***", password: "***" });

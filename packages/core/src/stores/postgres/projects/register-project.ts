@@ -28,7 +28,7 @@ const INSERT_SHARDS = `
   SELECT $1, s FROM generate_series(0, $2::int - 1) s
   ON CONFLICT DO NOTHING`;
 
-/** One registration at a time, so that two workers that start together agree. */
+/** Serializes registrations, so that workers that start together reach the same result. */
 const LOCK_REGISTRY = "SELECT pg_advisory_xact_lock(727073, 3)";
 
 const INSERT_VERSION = `
@@ -51,9 +51,9 @@ const SET_CURRENT = `
   RETURNING 1`;
 
 /**
- * Register a project: its chart versions, topics, routes, observers, redaction rules, feeds, documents and shards. May be
- * repeated. While a worker of a newer revision is running, that revision stays current and only the chart versions are stored.
- * A process that keeps running uses `keepRegistered`.
+ * Register a project: its chart versions, topics, routes, observers, redaction rules, feeds, documents and shards.
+ * Idempotent. While a worker of a newer revision is running, that revision stays current and only the chart versions
+ * are stored. Long-running processes use `keepRegistered`.
  *
  * @returns this project's version of each machine
  * @throws {InvalidChartError} if a chart is malformed

@@ -20,7 +20,7 @@ const INSERT_SUBSCRIPTIONS = `
   RETURNING 1`;
 
 /**
- * Replace a project's subscriptions. Deliveries that already wait keep the sink they were written for.
+ * Replace a project's subscriptions. Pending deliveries keep their original sink.
  *
  * @throws {InvalidProjectError} if another project subscribes under the same name
  */

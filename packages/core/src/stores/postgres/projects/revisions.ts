@@ -38,7 +38,7 @@ const SET_CURRENT = `
   )
   UPDATE sagascope.project_revision SET is_current = (hash = $2) WHERE project = $1 AND is_current <> (hash = $2)`;
 
-/** Number a revision that is new. The caller holds the registry lock. */
+/** Assign a number to the revision if it is new. The caller holds the registry lock. */
 export async function recordRevision(sql: Sql, { project, hash }: Revision): Promise<void> {
   await sql.query("record revision", INSERT_REVISION, [project, hash]);
 }
@@ -57,12 +57,12 @@ export async function renewRevision(
   return status;
 }
 
-/** Mark the revision whose declarations were just written. */
+/** Mark as current the revision whose declarations were just written. */
 export async function setCurrentRevision(sql: Sql, { project, hash }: Revision): Promise<void> {
   await sql.query("set current revision", SET_CURRENT, [project, hash]);
 }
 
-/** End the lease of a worker that stops. */
+/** Release a stopping worker's lease. */
 export async function releaseRevision(sql: Sql, holder: string): Promise<void> {
   await sql.query("release revision", "DELETE FROM sagascope.revision_lease WHERE holder = $1", [
     holder,

@@ -13,12 +13,12 @@ import { writeJob } from "./write-job.ts";
 const IS_DUE = `j.project = $1 AND j.id <> ALL ($2::text[]) AND (j.state = 'running' OR j.open > 0
   OR j.id = ANY (ARRAY(SELECT DISTINCT sent_job_id FROM sagascope.dead_letter WHERE ${UNCOUNTED})))`;
 
-/** As a rule there is no job: then one statement says so, and no transaction is begun. */
+/** Usually no job is due. This check then avoids starting a transaction. */
 const HAS_JOBS = `
   SELECT 1 FROM sagascope.replay_job j
   WHERE ${IS_DUE} LIMIT 1`;
 
-/** Whoever looks at it has it until the end of the transaction; others pass it over. */
+/** The row lock gives one worker the job until the transaction ends; others skip it. */
 const TAKE_JOB = `
   SELECT ${JOB_COLUMNS}
   FROM sagascope.replay_job j JOIN sagascope.letter_selection s ON s.no = j.selection_no
@@ -30,7 +30,7 @@ const NOTIFY = `
   SELECT pg_notify('sagascope_change', '{"d":1}'),
          CASE WHEN $1::text IS NOT NULL THEN pg_notify('${COMMANDS_CHANNEL}', $1) END`;
 
-/** Look at one job: see what ended, decide, hand letters out. */
+/** Advance one job: record finished items, decide what to do next, and dispatch more items. */
 export async function advanceJob(
   pool: SqlPool,
   worker: Claimant & { readonly project: string },
@@ -78,7 +78,7 @@ async function advance(
   return claimed.length === 0 ? advanced : { ...advanced, claimed };
 }
 
-/** What a job did by itself. */
+/** The audit entry for a state change that the job made automatically. */
 function changeAudit(
   { id, counts, outcomes, sends }: ReplayJobRecord,
   { state, why }: JobDecision,

@@ -9,11 +9,14 @@ import { appendAudit } from "../audit/append-audit.ts";
 import type { Sql, SqlPool } from "../sql.ts";
 import { COMMANDS_CHANNEL } from "../workers/channels.ts";
 
-/** Locks the job: no worker hands letters out meanwhile. */
+/** Locks the job, so that no worker dispatches items meanwhile. */
 const FIND_JOB =
   'SELECT no, project, state, dry_run AS "dryRun" FROM sagascope.replay_job WHERE id = $1 FOR UPDATE';
 
-/** Who lets a paused job go on has seen what failed: it counts from here, and the canary is over. */
+/**
+ * An operator who resumes a job has seen its failures, so the failure count restarts and the canary is marked as
+ * passed.
+ */
 const CHANGE = `
   UPDATE sagascope.replay_job
   SET state = $2, why = $3, canary_passed = canary_passed OR $2 = 'running',
@@ -24,7 +27,7 @@ const CHANGE = `
       finished_at = CASE WHEN $2 = 'cancelled' THEN clock_timestamp() END
   WHERE no = $1`;
 
-/** What no worker has taken yet is taken back, and is ready again. */
+/** Deletes commands that no worker has claimed, and makes their items ready again. */
 const WITHDRAW = `
   WITH withdrawn AS (
     DELETE FROM sagascope.operator_command c USING sagascope.replay_item i

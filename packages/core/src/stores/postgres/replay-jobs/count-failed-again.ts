@@ -5,7 +5,10 @@ import { holdBack, type Turn } from "./pass-turns.ts";
 
 const BATCH = 2_000;
 
-/** Dead letters that were imported again after a job sent them, until that job has counted them. The condition of an index. */
+/**
+ * Dead letters that were imported again after a job sent them, and that the job has not counted yet. Matches a partial
+ * index's predicate.
+ */
 export const UNCOUNTED = "sent_job_id IS NOT NULL AND occurrences > sent_occurrence";
 
 /**

@@ -6,7 +6,7 @@ import { judgeRestarts } from "./judge-restarts.ts";
 import { holdBack, passTurns } from "./pass-turns.ts";
 import { updateItems } from "./update-items.ts";
 
-/** A command that is gone was taken away by somebody: nobody knows what came of it. */
+/** If a command was deleted, its outcome is unknown and is recorded as `lost`. */
 const LIST_ENDED = `
   SELECT i.ordinal, i.lane, i.turn, coalesce(c.status, 'failed') AS status,
          coalesce(c.result ->> 'outcome', c.status, 'lost') AS outcome, ${WITHOUT_CONSUMER} AS "withoutConsumer",
@@ -28,12 +28,12 @@ interface EndedRow {
   readonly turn: number;
   readonly status: string;
   readonly outcome: string;
-  /** Of an imported message. */
+  /** Set only for an imported message. */
   readonly source: string | null;
   readonly withoutConsumer: number;
 }
 
-/** Note which of the letters under way have ended; the next of their subjects may go, or are held back. */
+/** Record which in-flight items have ended, and release or hold back the next items of their subjects. */
 export async function endItems(
   sql: Sql,
   jobNo: number,

@@ -4,7 +4,7 @@ import { GROUPED_SAMPLE } from "../dead-letters/cause-sql.ts";
 import { type CauseSample, titleCauses } from "../dead-letters/title-causes.ts";
 import type { Sql } from "../sql.ts";
 
-/** Describing more letters than this would keep somebody waiting who only wants to see what they chose. */
+/** Summarizing a larger selection would make its preview too slow. */
 const DESCRIBED_MAX = 100_000;
 const KINDS_MAX = 50;
 const SAMPLE_MAX = 5;
@@ -23,7 +23,7 @@ const FIND_SELECTION = `
          ${named(`s.excluded_ids[1:${EXCLUDED_MAX}]`)} AS excluded
   FROM sagascope.letter_selection s WHERE id = $1 AND machine_id IS NULL`;
 
-/** Whatever is deleted by now is in none of the kinds. */
+/** Dead letters deleted since the freeze are not counted in any kind. */
 const LIST_KINDS = `
   SELECT l.fingerprint, ${GROUPED_SAMPLE} AS sample, l.consumer,
          l.source, count(*)::int AS letters
@@ -36,7 +36,7 @@ const COUNT_REASONS = `
   FROM sagascope.letter_selection_item i JOIN sagascope.dead_letter l ON l.id = i.letter_id
   WHERE i.selection_no = $1 GROUP BY l.reason`;
 
-/** Letters of one cause, machine and source. */
+/** Dead letters with the same cause, consumer and source. */
 export interface SelectionKind {
   readonly fingerprint: string;
   readonly causeTitle: string;

@@ -5,7 +5,7 @@ import type { Sql, SqlPool } from "../sql.ts";
 import { freezeInstances, type InstanceSelection } from "./freeze-instances.ts";
 import { freezeSelection } from "./freeze-selection.ts";
 
-/** Which job to retry, and who asks. */
+/** The job to retry, and the requesting actor. */
 export interface RetryRequest {
   readonly jobId: string;
   readonly actor: string;

@@ -33,7 +33,7 @@ export interface InstanceSelection {
   readonly hash: string;
 }
 
-/** Each instance is a lane of its own. */
+/** Each instance gets its own lane. */
 const FREEZE = `
   WITH made AS (
     INSERT INTO sagascope.letter_selection
@@ -54,11 +54,12 @@ const FIND = `
   FROM sagascope.letter_selection s WHERE id = $1 AND machine_id IS NOT NULL AND purpose <> 'preview'`;
 
 /**
- * Freeze instances and an action for a job. Only the selection is written. The job skips an instance that has taken a step since.
+ * Freeze instances and an action for a job. Only the selection is written. The job skips an instance that has taken a
+ * step since.
  *
- * @param request.filter - what the targets were found by, kept for people to read
- * @throws {OperationRefusedError} if the action is malformed, the machine is unknown, the action or the filter names an unknown
- *   `version`, or there are too many targets
+ * @param request.filter - the filter that found the targets, stored for display
+ * @throws {OperationRefusedError} if the action is malformed, the machine is unknown, the action or the filter names an
+ *   unknown `version`, or there are too many targets
  */
 export async function freezeInstances(
   sql: SqlPool,

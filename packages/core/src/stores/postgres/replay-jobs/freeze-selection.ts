@@ -11,9 +11,9 @@ import { LONG_STATEMENT } from "./long-statement.ts";
 import { wouldSucceedIn } from "./would-succeed.ts";
 
 /**
- * One statement, so one view of the letters: count, hash and ids are of the same set. `captured_at` is compared as well, since
- * a letter may have been captured before this statement began and be seen only later: then it is simply not in. Imported
- * messages without a subject are unrelated, so each has a lane of its own.
+ * One statement uses one snapshot, so the count, hash and ids describe the same set. `captured_at` is also compared
+ * with the cut-off. A dead letter that was captured before this statement but commits later is simply not included.
+ * Imported messages without a subject are unrelated, so each gets its own lane.
  */
 const FREEZE = `
   WITH found AS MATERIALIZED (
@@ -56,10 +56,10 @@ const FREEZE = `
   FROM made`;
 
 /**
- * Freeze and summarize the dead letters that match a filter, by default for a replay; see `SelectionPurpose`.
- * Only the selection is written.
+ * Freeze and summarize the dead letters that match a filter, by default for a replay; see `SelectionPurpose`. Only the
+ * selection is written.
  *
- * @throws {ReplayRefusedError} if the filter cannot be used
+ * @throws {ReplayRefusedError} if the filter is invalid
  */
 export async function freezeSelection(
   sql: SqlPool,
@@ -95,6 +95,6 @@ export async function freezeSelection(
     await tx.query("allow a long statement", LONG_STATEMENT);
     return tx.query<LetterSelection>("freeze selection", FREEZE, values);
   });
-  if (row === undefined) throw new Error("a selection was not written"); // an INSERT of one row
+  if (row === undefined) throw new Error("a selection was not written"); // unreachable: the INSERT always returns one row
   return row;
 }

@@ -28,8 +28,11 @@ const PICK_INSTANCES = `
   FROM (SELECT ctid AS address, * FROM sagascope.replay_item WHERE job_no = $1 AND state = 'ready' ORDER BY ordinal LIMIT $2) i
   JOIN sagascope.letter_selection s ON s.no = (SELECT selection_no FROM sagascope.replay_job WHERE no = $1)`;
 
-/** What is not skipped becomes a command like any other. Those of the shards `$12` are written as claimed by worker `$11`. */
-const handOutText = (pick: string): string => `
+/**
+ * Each item that is not skipped becomes an ordinary command. Commands for the shards in `$12` are inserted as already
+ * claimed by worker `$11`.
+ */
+const dispatchText = (pick: string): string => `
   WITH picked AS MATERIALIZED (
     SELECT p.*, CASE WHEN is_open THEN ($3::text[])[row_number() OVER (ORDER BY ordinal)] END AS command_id,
            sagascope.shard_of(subject) AS shard, is_open AND sagascope.shard_of(subject) = ANY ($12::smallint[]) AS is_claimed
@@ -50,8 +53,8 @@ const handOutText = (pick: string): string => `
          machine_id AS "machineId", subject
   FROM picked ORDER BY ordinal`;
 
-const HAND_OUT_LETTERS = handOutText(PICK_LETTERS);
-const HAND_OUT_INSTANCES = handOutText(PICK_INSTANCES);
+const DISPATCH_LETTERS = dispatchText(PICK_LETTERS);
+const DISPATCH_INSTANCES = dispatchText(PICK_INSTANCES);
 
 /** The worker that advances a job, and the shards whose commands it runs itself. */
 export interface Claimant {
@@ -66,22 +69,22 @@ interface PickedRow extends Turn, Pick<CommandRecord, "id" | "target" | "paramet
   readonly subject: string;
 }
 
-interface HandedOut {
+interface Dispatched {
   readonly job: ReplayJobRecord;
   readonly handedOut: number;
   readonly claimed: readonly CommandRecord[];
 }
 
-/** Give the next letters to the workers. */
+/** Dispatch the job's next items as commands. */
 export async function handOut(
   sql: Sql,
   jobNo: number,
   job: ReplayJobRecord,
   limit: number,
   claimant: Claimant,
-): Promise<HandedOut> {
+): Promise<Dispatched> {
   if (limit <= 0) return { job, handedOut: 0, claimed: [] };
-  const text = isBulkAction(job.kind) ? HAND_OUT_INSTANCES : HAND_OUT_LETTERS;
+  const text = isBulkAction(job.kind) ? DISPATCH_INSTANCES : DISPATCH_LETTERS;
   const picked = await sql.query<PickedRow>("hand letters out", text, [
     jobNo,
     limit,

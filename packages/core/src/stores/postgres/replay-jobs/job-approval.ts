@@ -5,7 +5,7 @@ import type { JobSettings } from "../../../ports/replay-jobs.ts";
 import { type Approved, claimApproval } from "../approvals/claim-approval.ts";
 import type { Sql } from "../sql.ts";
 
-/** A real job changes what a later one would do, so a dry run from before its end does not count. */
+/** A real job changes what a later one would do, so a dry run from before it ended does not count. */
 const LIST_DRY_RUNS = `
   SELECT d.id FROM sagascope.replay_job d JOIN sagascope.letter_selection s ON s.no = d.selection_no
   WHERE s.id = $1 AND d.dry_run AND d.state = 'done' AND d.force = $2
