@@ -1,7 +1,7 @@
 import type { JobKind, JobState, ReplayJobRecord } from "../../../ports/replay-jobs.ts";
 import { fromStoredOutcomes } from "./stored-outcomes.ts";
 
-/** Of `replay_job j` and its `letter_selection s`. */
+/** Columns of `replay_job j` and its `letter_selection s`. */
 export const JOB_COLUMNS = `
   j.no, j.id, j.kind, s.id AS selection_id, j.project, j.state, j.why, j.dry_run, j.force, j.reason, j.actor, j.canary,
   j.canary_passed, j.rate, j.parallel, j.pause_share, j.letters, j.handed_out, j.open, j.succeeded, j.failed, j.held,
@@ -10,7 +10,6 @@ export const JOB_COLUMNS = `
    FROM unnest(j.sent_sources) AS n (name) LEFT JOIN sagascope.letter_source o ON o.project = j.project AND o.name = n.name) AS watched_ms,
   extract(epoch FROM clock_timestamp() - j.rate_at)::double precision * 1000 AS unused_ms`;
 
-/** One row of {@link JOB_COLUMNS}. */
 export interface JobRow {
   readonly no: number;
   readonly id: string;
@@ -45,7 +44,7 @@ export interface JobRow {
   readonly watched_ms: number | null;
 }
 
-/** A job as the code that decides sees it. */
+/** Convert a row to the record that `decideJob` takes. */
 export function toJobRecord(row: JobRow): ReplayJobRecord {
   const { outcomes, withoutConsumer } = fromStoredOutcomes(row.outcomes);
   return {

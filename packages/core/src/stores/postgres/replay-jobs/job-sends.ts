@@ -5,13 +5,13 @@ import type { Sql } from "../sql.ts";
 import { UNCOUNTED } from "./count-failed-again.ts";
 import { fromStoredOutcomes } from "./stored-outcomes.ts";
 
-/** Of `replay_job j`. `hasUncounted` covers the moment between an import and the job's next poll. */
+/** Columns of `replay_job j`. `hasUncounted` covers the gap between an import and the job's next poll. */
 export const SEND_COLUMNS = `
   j.canary_wait_ms AS "canaryWaitMs", j.sent, j.failed_again AS "failedAgain", j.last_sent_at AS "lastSentAt",
   j.sent_sources AS "sentSources",
   j.sent > 0 AND EXISTS (SELECT FROM sagascope.dead_letter WHERE ${UNCOUNTED} AND sent_job_id = j.id) AS "hasUncounted"`;
 
-/** What a job shows of the imported messages that it sent. */
+/** The status of the imported messages that a job sent. */
 export interface JobSends {
   readonly canaryWaitMs?: number;
   /** The imported messages among `succeeded`, which for them means only that the broker confirmed them. */
@@ -22,7 +22,9 @@ export interface JobSends {
   readonly withoutConsumer?: number;
   /** The status of those of `sent` that have not failed again. */
   readonly replay?: SendStatus;
-  /** While the job waits for failures of its canary or of its last messages: the earliest time at which that ends. */
+  /**
+   * Set while the job watches for failures of its canary or last messages: the earliest time at which that wait ends.
+   */
   readonly waitsUntil?: Date;
 }
 

@@ -25,10 +25,11 @@ interface RunRow extends RestartedRun {
 }
 
 /**
- * Of the items whose restart command has ended, those whose outcome is known. A saga that was only restarted stays in flight, like
- * a replayed service call, so the canary, the failure limit and the concurrency limit all wait for it.
+ * Filter the items whose restart command has ended to those whose outcome is known. A saga that was only restarted
+ * stays in flight, like a replayed service call, so the canary, the failure limit and the concurrency limit all wait
+ * for it.
  *
- * @returns also whether all of them have been undecided for some time
+ * @returns the items, and whether all the sagas have been undecided for some time
  */
 export async function judgeRestarts<
   Item extends { readonly ordinal: number; readonly outcome: string },

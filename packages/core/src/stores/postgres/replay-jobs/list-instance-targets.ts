@@ -12,7 +12,7 @@ import type { Sql } from "../sql.ts";
 export interface InstanceTargetFilter {
   readonly machine: string;
   readonly version?: string;
-  /** Includes the states inside it. */
+  /** Includes its child states. */
   readonly state?: string;
   readonly phase?: InstancePhase;
   /** A searchable field, and its whole value. */
@@ -27,7 +27,7 @@ export interface InstanceTargetFilter {
   readonly from?: string;
 }
 
-/** One more than a selection holds, so that freezing can refuse it. */
+/** Reads one more than a selection can hold, so that freezing can detect the overflow. */
 const LIST_TARGETS = `
   SELECT i.subject, i.revision FROM sagascope.instance i
   WHERE i.chart_id = ANY (ARRAY(

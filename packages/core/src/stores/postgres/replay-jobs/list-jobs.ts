@@ -22,7 +22,7 @@ const VIEW_COLUMNS = `
 const FROM =
   "FROM sagascope.replay_job j JOIN sagascope.letter_selection s ON s.no = j.selection_no";
 
-/** After the job whose id is given. */
+/** `$2` is the id of the job after which the page starts. */
 const LIST_JOBS = `
   SELECT ${VIEW_COLUMNS} ${FROM}
   WHERE ($2::text IS NULL OR (j.created_at, j.id) < (SELECT created_at, id FROM sagascope.replay_job WHERE id = $2))
@@ -45,12 +45,12 @@ const WHY_OF_INSTANCE = `
          WHERE d.subject = i.subject AND d.machine_id = c.target ->> 'machineId' AND d.last_seen_at >= c.requested_at
          ORDER BY d.last_seen_at LIMIT 1) END`;
 
-/** Of an item that succeeded: what is compensated, and every warning. */
+/** For a successful item: its compensation details and all warnings. */
 const NOTES = `
   SELECT string_agg(k ->> 'detail', '; ') FROM json_array_elements(c.result -> 'checks') k
   WHERE i.state = 'succeeded' AND (k ->> 'name' = 'Compensation' OR k ->> 'ok' = 'false')`;
 
-/** Also before the job has counted it, and for a duplicate, whose message another item sent. */
+/** True even before the job has counted the failure, and for a duplicate whose message another item sent. */
 const HAS_FAILED_AGAIN = `(i.failed_again_at IS NOT NULL OR i.sent_at IS NOT NULL AND NOT c.dry_run
   AND (l.sent_command_id = i.command_id OR i.outcome = 'duplicate')
   AND (l.occurrences > l.sent_occurrence OR ${COVERING_REPLAY_FAILED})) IS TRUE`;
@@ -72,7 +72,7 @@ const itemsText = (condition: string) => `
   WHERE i.job_no = (SELECT no FROM sagascope.replay_job WHERE id = $1) AND i.ordinal > $2 AND ${condition}
   ORDER BY i.ordinal LIMIT $3`;
 
-/** Each in the words of one of the table's partial indexes. */
+/** Each condition matches the predicate of one of the table's partial indexes. */
 const ITEM_CONDITIONS = {
   all: "true",
   notThrough: "(i.state IN ('failed', 'held', 'skipped') OR i.failed_again_at IS NOT NULL)",
@@ -124,10 +124,10 @@ export interface ReplayJobView extends JobSends {
   readonly cutOffAt: Date;
   readonly subjects: number;
   readonly leftOut: Readonly<Record<string, number>>;
-  /** Of a job on instances, whose `letters` count instances: their machine, and the masked action. */
+  /** For a job on instances, where `letters` counts instances: their machine and the masked action. */
   readonly machineId?: string | null;
   readonly action?: JsonObject | null;
-  /** Of a dry run of dead letters that has stopped, when it is read by id. */
+  /** Set when a stopped dry run of dead letters is read by id. */
   readonly summary?: DryRunSummary;
 }
 
@@ -151,11 +151,11 @@ export interface ReplayItemView {
   readonly reason?: string | null;
   /** What produced the dead letter; `external` for an imported message, whose `consumer` is its source. */
   readonly source?: string | null;
-  /** Of an item that succeeded: what is compensated, and its warnings. */
+  /** For a successful item: its compensation details and warnings. */
   readonly notes?: string | null;
-  /** Of an imported message: when it was sent or, in a dry run, checked. */
+  /** For an imported message: when it was sent or, in a dry run, checked. */
   readonly sentAt?: Date | null;
-  /** Of an imported message that was sent. Its `state` stays `succeeded`. */
+  /** Set for an imported message that was sent. Its `state` stays `succeeded`. */
   readonly replay?: SendStatus;
 }
 

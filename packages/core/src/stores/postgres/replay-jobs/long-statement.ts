@@ -1,5 +1,5 @@
 /**
- * For statements over a whole selection, which may be a million letters: the connection they come over may be one that gives every
- * statement some seconds. Holds until the end of the transaction.
+ * For statements over a whole selection, which may hold a million dead letters, on connections whose statement timeout
+ * may be only seconds. Lasts until the transaction ends.
  */
 export const LONG_STATEMENT = "SET LOCAL statement_timeout = '10min'";

@@ -5,7 +5,7 @@ import { fromPgPool } from "../sql.ts";
 import { freezeSelection } from "./freeze-selection.ts";
 import { startReplayJob } from "./start-job.ts";
 
-/** Notes what limit holds while a row is written. */
+/** Records the statement timeout in effect when a row is written. */
 const NOTE_LIMITS = `
   CREATE TABLE public.noted (place text, statement_timeout text);
   CREATE FUNCTION public.note_limit() RETURNS trigger LANGUAGE plpgsql AS $$ BEGIN
@@ -21,14 +21,14 @@ describe("statements over a whole selection", () => {
     database = await createTestDatabase();
     await database.pool.query(NOTE_LIMITS);
     pool = new pg.Pool({ connectionString: database.url, statement_timeout: 10_000 });
-    pool.on("error", () => undefined); // the drop ends sessions that are still closing
+    pool.on("error", () => undefined); // dropping the database terminates sessions that are still closing
   });
   afterAll(async () => {
     await pool.end();
     await database.drop();
   });
 
-  it("may take longer than others of a console's connections, and nothing after them may", async () => {
+  it("get a longer timeout than the console's, which does not leak to later statements", async () => {
     const sql = fromPgPool(pool);
     const request = { project: "shop", filter: {}, actor: "mara" };
     const { id: selectionId, hash } = await freezeSelection(sql, request);

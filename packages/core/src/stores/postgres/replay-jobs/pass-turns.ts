@@ -10,19 +10,23 @@ const HOLD_BACK = `${updateItems("state = 'held'", TURNS, "m.lane = k.lane AND m
     AND found.state IN ('blocked', 'ready')
   RETURNING i.ordinal`;
 
-/** A letter's place among those of its subject. */
+/** An item's position among the items of its subject. */
 export interface Turn {
   readonly lane: number;
   readonly turn: number;
 }
 
-/** The letter that follows each of these is ready. */
+/** Mark the item that follows each of these as ready. */
 export async function passTurns(sql: Sql, jobNo: number, turns: readonly Turn[]): Promise<void> {
   if (turns.length === 0) return;
   await sql.query("pass turns", PASS_TURNS, [jobNo, ...columnsOf(turns)]);
 }
 
-/** No later letter of these subjects is replayed. @returns how many there were */
+/**
+ * Hold back all later items of these subjects, so that they are not replayed.
+ *
+ * @returns the number held back
+ */
 export async function holdBack(sql: Sql, jobNo: number, turns: readonly Turn[]): Promise<number> {
   if (turns.length === 0) return 0;
   return (await sql.query("hold letters back", HOLD_BACK, [jobNo, ...columnsOf(turns)])).length;

@@ -9,7 +9,7 @@ import { appendAudit } from "../audit/append-audit.ts";
 import type { SqlPool } from "../sql.ts";
 import { COMMANDS_CHANNEL } from "../workers/channels.ts";
 
-/** What a rate earned before it was changed is not made up for at the new one. */
+/** Changing the rate resets `rate_at`, so allowance accrued at the old rate is not spent at the new one. */
 const SET_PACE = `
   UPDATE sagascope.replay_job
   SET parallel = coalesce($2, parallel), rate = CASE WHEN $3 THEN $4::double precision ELSE rate END,

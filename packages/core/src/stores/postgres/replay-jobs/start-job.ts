@@ -21,14 +21,14 @@ import { LONG_STATEMENT } from "./long-statement.ts";
 
 const FIND_SELECTION = `
   SELECT project, purpose, letters, hash, machine_id AS "machineId", action, filter FROM sagascope.letter_selection WHERE id = $1`;
-/** Retention, too, changes the hash of a selection that it begins to take away. */
+/** Retention also changes a selection's hash when it starts deleting the selection. */
 const ANOTHER_HASH = "replay-job: the selection's hash does not match: preview it again";
-/** Of a selection, the real one that is under way. */
+/** The selection's unfinished job, excluding dry runs. */
 const FIND_RUNNING = `
   SELECT j.id, j.actor FROM sagascope.replay_job j JOIN sagascope.letter_selection s ON s.no = j.selection_no
   WHERE s.id = $1 AND j.state IN ('running', 'paused') AND NOT j.dry_run`;
 
-/** The rate begins one letter's worth back, so that the first goes at once. */
+/** `rate_at` starts one item's interval in the past, so that the first item is dispatched immediately. */
 const START = `
   WITH job AS (
     INSERT INTO sagascope.replay_job (id, selection_no, project, kind, state, dry_run, force, reason, actor, canary,
@@ -54,7 +54,7 @@ interface Selection {
   readonly hash: string;
 }
 
-/** What only a selection of instances has. */
+/** Columns that only a selection of instances has. */
 interface InstanceColumns {
   readonly machineId: string | null;
   readonly action: JsonObject | null;

@@ -22,9 +22,9 @@ interface Row {
 
 /** What the reports of a bulk dry run have in common. */
 export interface DryRunSummary {
-  /** How many of the job's first dead letters it covers. */
+  /** The number of dead letters summarized, from the start of the job. */
   readonly letters: number;
-  /** Of the dead letters that passed, most frequent first. */
+  /** Warnings of the dead letters that passed, most frequent first. */
   readonly warnings: readonly { readonly text: string; readonly count: number }[];
   /** Distinct warnings that are not listed. */
   readonly moreWarnings: number;

@@ -1,8 +1,8 @@
 import type { Sql } from "../sql.ts";
 
 /**
- * A query for the ids of the open dead letters that a bulk dry run predicts to succeed. It can predict only an envelope's step:
- * a service, a destination or another consumer decides on the rest.
+ * A query for the ids of the open dead letters that a bulk dry run predicts will succeed. Only an envelope's step can
+ * be predicted; other outcomes depend on a service, a destination or another consumer.
  *
  * @param jobId - an SQL expression
  */

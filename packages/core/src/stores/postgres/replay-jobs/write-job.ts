@@ -15,7 +15,7 @@ const WRITE_JOB = `
       finished_at = CASE WHEN $2 = 'done' AND state <> 'done' THEN clock_timestamp() ELSE finished_at END
   WHERE no = $1`;
 
-/** Write how far a job has come; what was handed out is paid for from its rate. */
+/** Save a job's progress, and charge the dispatched items against its rate limit. */
 export async function writeJob(
   sql: Sql,
   jobNo: number,

@@ -1,13 +1,13 @@
 import { checkRetention, type Retained, type RetentionPolicy } from "../../../ports/retention.ts";
 import type { Sql } from "../sql.ts";
 
-/** What is older than this is over; absent: kept for ever. */
+/** Data older than its cutoff has expired. Data without a cutoff is kept forever. */
 export type Cutoffs = Readonly<Partial<Record<Retained, Date>>>;
 
 /**
- * Ages as times, by the database's clock.
+ * Convert retention ages to cutoff times, by the database's clock.
  *
- * @throws {InvalidConfigError} if an age cannot be used
+ * @throws {InvalidConfigError} if an age is invalid
  */
 export async function cutoffsOf(sql: Sql, policy: RetentionPolicy): Promise<Cutoffs> {
   const ages = Object.entries(checkRetention(policy)).filter(([, keepMs]) => keepMs !== undefined);

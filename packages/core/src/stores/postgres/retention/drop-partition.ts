@@ -4,23 +4,24 @@ import type { OldPartition } from "./list-old-partitions.ts";
 import { lockFeeds } from "./lock-feeds.ts";
 import { PARTITIONED, type Partitioned } from "./needed.ts";
 
-/** More than this are not moved aside: the partition waits. */
+/** If more rows than this are still needed, the partition is kept instead of moving them. */
 const KEPT_MAX = 100_000;
-/** Names of partitions come from the server's catalog; nothing else is put into a statement. */
+/** Partition names come from the server's catalog. Only names that match this are interpolated into SQL. */
 const NAME = /^[a-z0-9_]+$/;
 
-/** What became of a partition whose time is over. */
+/** The result of trying to drop an expired partition. */
 export type DroppedPartition =
   | { readonly outcome: "dropped"; readonly rows: number; readonly kept: number }
   | { readonly outcome: "held"; readonly heldBy: string }
-  /** Somebody else dropped it. */
+  /** Another process dropped it. */
   | { readonly outcome: "gone" };
 
 /**
- * Drop a partition, but for what is still needed of it, which goes to the default partition.
+ * Drop a partition, moving the rows that are still needed to the default partition.
  *
- * Whoever wrote to it has ended before what is needed is looked for, and no cursor of a feed moves back until it is gone. The
- * table itself is locked last, for as long as it takes to move few rows; readers and publishers wait for that.
+ * The partition lock waits for all its writers before the needed rows are selected, and no feed cursor can move back
+ * until the drop commits. The parent table is locked last, only while those few rows are moved; readers and publishers
+ * wait for that.
  */
 export async function dropPartition(
   sql: Sql,
@@ -31,7 +32,7 @@ export async function dropPartition(
   const { name, endsAt } = partition;
   if (!NAME.test(name)) return { outcome: "held", heldBy: `its name '${name}'` };
   const leaf = `sagascope.${name}`;
-  if (!(await isThere(sql, name))) return { outcome: "gone" };
+  if (!(await partitionExists(sql, name))) return { outcome: "gone" };
   await sql.query("lock partition", `LOCK TABLE ONLY ${leaf} IN SHARE MODE`);
   const lowest = what === "events" ? await lockFeeds(sql) : undefined;
   if (lowest !== undefined && lowest.heldSince < endsAt) {
@@ -52,21 +53,24 @@ export async function dropPartition(
   return { outcome: "dropped", rows: (counted?.rows ?? 0) - kept, kept };
 }
 
-/** By a statement's own view: what a session remembers of names may be older than the lock it has just got. */
-const IS_THERE = `
+/**
+ * Queries `pg_class` with the statement's snapshot, because the session's catalog cache may predate the lock it has
+ * just acquired.
+ */
+const PARTITION_EXISTS = `
   SELECT EXISTS (SELECT 1 FROM pg_class WHERE relname = $1 AND relnamespace = 'sagascope'::regnamespace) AS found`;
 
-async function isThere(sql: Sql, name: string): Promise<boolean> {
-  const [row] = await sql.query<{ found: boolean }>("find partition", IS_THERE, [name]);
+async function partitionExists(sql: Sql, name: string): Promise<boolean> {
+  const [row] = await sql.query<{ found: boolean }>("find partition", PARTITION_EXISTS, [name]);
   return row?.found === true;
 }
 
-/** What people call a feed that holds something. */
+/** The display name of a feed that blocks retention. */
 export function feedText({ project, feed }: LowestFeedCursor): string {
   return `feed ${project}/${feed}`;
 }
 
-/** @returns how many rows are still needed; one more than may be moved stands for all that are too many */
+/** @returns the number of rows still needed, capped at `KEPT_MAX + 1` */
 async function setAside(sql: Sql, leaf: string, isNeeded: string): Promise<number> {
   await sql.query(
     "set aside",

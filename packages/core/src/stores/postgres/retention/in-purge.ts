@@ -1,8 +1,8 @@
 import type { Sql, SqlPool } from "../sql.ts";
 
 /**
- * The engine's sessions find all rows by key; a purge looks at many at once. It waits for locks for a moment only, since whoever
- * comes after waits for it, and comes back another time.
+ * The engine's sessions are tuned for key lookups, but a purge scans many rows. Its lock timeout is short because later
+ * lock requests queue behind it; the next purge retries.
  */
 const SETTINGS = `
   SELECT set_config('enable_seqscan', 'on', true), set_config('enable_hashjoin', 'on', true),
@@ -13,13 +13,13 @@ const LEAD = "SELECT pg_try_advisory_xact_lock(727075, 2) AS leads";
 
 const LOCK_NOT_AVAILABLE_SQLSTATE = "55P03";
 const DEADLOCK_SQLSTATE = "40P01";
-/** Somebody just began to use what was to go. */
+/** A row to be deleted has just gained a reference. */
 const FOREIGN_KEY_SQLSTATE = "23503";
 
 /**
- * Do one bite of a purge in a transaction, unless somebody else purges.
+ * Run one batch of a purge in a transaction, unless another purge is running.
  *
- * @returns `busy` if somebody else does, or holds what has to be locked
+ * @returns `busy` if another purge is running, or a needed lock is held
  */
 export async function inPurge<Result>(
   pool: SqlPool,

@@ -8,12 +8,12 @@ const LIST = `
   JOIN pg_class c ON c.oid = to_regclass('sagascope.' || quote_ident(p.name))
   WHERE p.ends_at <= $2 ORDER BY p.ends_at`;
 
-/** A partition all of whose rows are older than asked for. */
+/** A partition whose rows are all older than the cutoff. */
 export interface OldPartition {
   readonly name: string;
   readonly startsAt: Date;
   readonly endsAt: Date;
-  /** As the server's statistics have it. */
+  /** An estimate from the server's statistics. */
   readonly rows: string;
   readonly bytes: string;
 }

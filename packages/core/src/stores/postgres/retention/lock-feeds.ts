@@ -5,8 +5,8 @@ const LOCK =
   "LOCK TABLE sagascope.feed, sagascope.feed_stream, sagascope.feed_cursor IN SHARE MODE";
 
 /**
- * Keep cursors, and which feeds there are, as they are until the transaction ends, and say which of them needs the oldest events.
- * Moving a cursor back and registering a feed wait for that, a moment.
+ * Lock feeds and their cursors until the transaction ends, and return the feed that needs the oldest events. Moving a
+ * cursor back or registering a feed waits briefly for this lock.
  */
 export async function lockFeeds(sql: Sql): Promise<LowestFeedCursor | undefined> {
   await sql.query("lock feeds", LOCK);

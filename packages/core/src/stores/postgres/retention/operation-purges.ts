@@ -1,30 +1,33 @@
 import type { RowPurge } from "./row-purge.ts";
 
-/** Of a bulk job: it has ended, and nothing that it handed out is still on its way. */
-const jobIsOver = (job: string) =>
+/** True if a bulk job has ended and none of its items is still in flight. */
+const jobIsExpired = (job: string) =>
   `${job}.state IN ('done', 'cancelled') AND ${job}.open = 0 AND ${job}.finished_at < $1`;
 
-/** What a job is kept of shows which letters it was about. */
-const selectionIsOver = (selection: string) => `
+/** A selection is kept as long as its job, because it records which dead letters the job covered. */
+const selectionIsExpired = (selection: string) => `
   ${selection}.created_at < $1
   AND NOT EXISTS (SELECT 1 FROM sagascope.replay_job kept WHERE kept.selection_no = ${selection}.no)`;
 
-/** Commands of a job stay as long as it does, since its page says why a letter did not come through, and go with its letters. */
-const COMMAND_IS_OVER = "e.finished_at < $1 AND (e.parameters ->> 'jobId') IS NULL";
+/**
+ * A job's commands are kept as long as the job, because its page shows why an item failed. They are deleted with its
+ * items.
+ */
+const COMMAND_IS_EXPIRED = "e.finished_at < $1 AND (e.parameters ->> 'jobId') IS NULL";
 
-const ITEM_IS_OVER = `
-  EXISTS (SELECT 1 FROM sagascope.replay_job j WHERE j.no = e.job_no AND ${jobIsOver("j")})`;
-const SELECTED_IS_OVER = `
-  EXISTS (SELECT 1 FROM sagascope.letter_selection s WHERE s.no = e.selection_no AND ${selectionIsOver("s")})`;
+const ITEM_IS_EXPIRED = `
+  EXISTS (SELECT 1 FROM sagascope.replay_job j WHERE j.no = e.job_no AND ${jobIsExpired("j")})`;
+const SELECTED_IS_EXPIRED = `
+  EXISTS (SELECT 1 FROM sagascope.letter_selection s WHERE s.no = e.selection_no AND ${selectionIsExpired("s")})`;
 
-/** Enough that a bite is full where jobs are small. */
-const AT_ONCE = 200;
+/** Jobs or selections per statement: enough to fill a batch when they are small. */
+const PARENTS_MAX = 200;
 
 const REMOVE_ITEMS = `
   WITH job AS MATERIALIZED (
     SELECT e.no FROM sagascope.replay_job e
-    WHERE ${jobIsOver("e")} AND EXISTS (SELECT 1 FROM sagascope.replay_item i WHERE i.job_no = e.no)
-    ORDER BY e.finished_at LIMIT ${AT_ONCE} FOR UPDATE SKIP LOCKED
+    WHERE ${jobIsExpired("e")} AND EXISTS (SELECT 1 FROM sagascope.replay_item i WHERE i.job_no = e.no)
+    ORDER BY e.finished_at LIMIT ${PARENTS_MAX} FOR UPDATE SKIP LOCKED
   ), old AS MATERIALIZED (
     SELECT i.* FROM job j CROSS JOIN LATERAL (
       SELECT job_no, ordinal, command_id FROM sagascope.replay_item
@@ -40,7 +43,7 @@ const REMOVE_ITEMS = `
 const REMOVE_JOBS = `
   WITH old AS MATERIALIZED (
     SELECT e.no FROM sagascope.replay_job e
-    WHERE ${jobIsOver("e")} AND NOT EXISTS (SELECT 1 FROM sagascope.replay_item i WHERE i.job_no = e.no)
+    WHERE ${jobIsExpired("e")} AND NOT EXISTS (SELECT 1 FROM sagascope.replay_item i WHERE i.job_no = e.no)
     ORDER BY e.finished_at LIMIT $2 FOR UPDATE SKIP LOCKED
   ), gone AS (
     DELETE FROM sagascope.replay_job j USING old o WHERE j.no = o.no RETURNING 1
@@ -48,14 +51,14 @@ const REMOVE_JOBS = `
   SELECT count(*)::int AS count, $3::text AS place FROM gone`;
 
 /**
- * A selection of which a part is gone is not the one that somebody saw: with the first bite it loses its hash, by which whatever acts on
- * it names it.
+ * A partly deleted selection is no longer the one that the operator saw. The first batch therefore clears its hash,
+ * which every action on it must present.
  */
 const REMOVE_SELECTED = `
   WITH selection AS MATERIALIZED (
     SELECT e.no FROM sagascope.letter_selection e
-    WHERE ${selectionIsOver("e")} AND EXISTS (SELECT 1 FROM sagascope.letter_selection_item i WHERE i.selection_no = e.no)
-    ORDER BY e.created_at LIMIT ${AT_ONCE} FOR UPDATE SKIP LOCKED
+    WHERE ${selectionIsExpired("e")} AND EXISTS (SELECT 1 FROM sagascope.letter_selection_item i WHERE i.selection_no = e.no)
+    ORDER BY e.created_at LIMIT ${PARENTS_MAX} FOR UPDATE SKIP LOCKED
   ), broken AS (
     UPDATE sagascope.letter_selection s SET hash = '' FROM selection WHERE s.no = selection.no AND s.hash <> ''
   ), old AS MATERIALIZED (
@@ -72,7 +75,7 @@ const REMOVE_SELECTED = `
 const REMOVE_SELECTIONS = `
   WITH old AS MATERIALIZED (
     SELECT e.no FROM sagascope.letter_selection e
-    WHERE ${selectionIsOver("e")}
+    WHERE ${selectionIsExpired("e")}
       AND NOT EXISTS (SELECT 1 FROM sagascope.letter_selection_item i WHERE i.selection_no = e.no)
     ORDER BY e.created_at LIMIT $2 FOR UPDATE SKIP LOCKED
   ), gone AS (
@@ -83,19 +86,22 @@ const REMOVE_SELECTIONS = `
 const REMOVE_COMMANDS = `
   WITH old AS MATERIALIZED (
     SELECT e.id, e.finished_at FROM sagascope.operator_command e
-    WHERE e.finished_at >= $3::timestamptz AND ${COMMAND_IS_OVER} ORDER BY e.finished_at LIMIT $2
+    WHERE e.finished_at >= $3::timestamptz AND ${COMMAND_IS_EXPIRED} ORDER BY e.finished_at LIMIT $2
   ), gone AS (
     DELETE FROM sagascope.operator_command c USING old o WHERE c.id = o.id RETURNING 1
   )
   SELECT count(*)::int AS count, (SELECT max(finished_at)::text FROM old) AS place FROM gone`;
 
-/** What is left of operators' doings. The rows of a job or selection go before itself, so that no statement deletes a million at once. */
+/**
+ * Purges for the records of operator actions. A job's or selection's items are deleted before it, so that no statement
+ * deletes a million rows at once.
+ */
 export const OPERATION_PURGES: readonly RowPurge[] = [
-  operations("replay_item", ITEM_IS_OVER, REMOVE_ITEMS),
-  operations("replay_job", jobIsOver("e"), REMOVE_JOBS),
-  operations("letter_selection_item", SELECTED_IS_OVER, REMOVE_SELECTED),
-  operations("letter_selection", selectionIsOver("e"), REMOVE_SELECTIONS),
-  operations("operator_command", COMMAND_IS_OVER, REMOVE_COMMANDS),
+  operations("replay_item", ITEM_IS_EXPIRED, REMOVE_ITEMS),
+  operations("replay_job", jobIsExpired("e"), REMOVE_JOBS),
+  operations("letter_selection_item", SELECTED_IS_EXPIRED, REMOVE_SELECTED),
+  operations("letter_selection", selectionIsExpired("e"), REMOVE_SELECTIONS),
+  operations("operator_command", COMMAND_IS_EXPIRED, REMOVE_COMMANDS),
 ];
 
 function operations(table: string, isOver: string, remove: string): RowPurge {

@@ -7,7 +7,7 @@ import { listOldPartitions, type OldPartition } from "./list-old-partitions.ts";
 import { PARTITIONED, type Partitioned } from "./needed.ts";
 import { ROW_PURGES } from "./row-purges.ts";
 
-/** Say what a purge would do now. Locks nothing, so that it is out of date at once. */
+/** Report what a purge would delete now. Takes no locks, so the result may be out of date immediately. */
 export async function previewPurge(sql: Sql, policy: RetentionPolicy): Promise<readonly Purged[]> {
   const cutoffs = await cutoffsOf(sql, policy);
   const lowest = await lowestFeedCursor(sql);

@@ -13,14 +13,14 @@ import { purge } from "./purge.ts";
 export interface PurgeRequest {
   readonly policy: RetentionPolicy;
   readonly actor: string;
-  /** Kept in the audit. */
+  /** Recorded in the audit log. */
   readonly reason: string;
 }
 
 /**
  * Purge data for an operator. Audited before the first row is deleted, and again with the result.
  *
- * @throws {InvalidConfigError} without a reason, or if an age cannot be used
+ * @throws {InvalidConfigError} without a reason, or if an age is invalid
  */
 export async function purgeByHand(
   pool: SqlPool,

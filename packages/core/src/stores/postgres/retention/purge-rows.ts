@@ -2,16 +2,16 @@ import type { Sql } from "../sql.ts";
 import { lockFeeds } from "./lock-feeds.ts";
 import type { RowPurge } from "./row-purge.ts";
 
-/** Rows deleted in one transaction: a small bite, so that no lock is held for long. */
+/** Rows deleted per transaction. Small, so that no lock is held for long. */
 export const BITE_ROWS = 2_000;
 
-/** What one transaction deleted, and where the next one goes on. */
+/** How many rows one transaction deleted, and where the next one resumes. */
 export interface Bite {
   readonly count: number;
   readonly place: string;
 }
 
-/** Delete some rows that are over; of events, only what no feed needs. */
+/** Delete one batch of expired rows. Events that a feed still needs are kept. */
 export async function purgeRows(
   sql: Sql,
   { what, table, remove }: RowPurge,

@@ -13,7 +13,7 @@ import { ROW_PURGES } from "./row-purges.ts";
 
 const BUSY = "a transaction that is open, or another purge";
 
-/** Take away what is over by a policy; see `RetentionStore`. */
+/** Delete the data that has expired under a policy; see `RetentionStore`. */
 export async function purge(
   pool: SqlPool,
   policy: RetentionPolicy,
@@ -22,7 +22,7 @@ export async function purge(
   return purgeBefore(pool, await cutoffsOf(pool, policy), signal);
 }
 
-/** {@link purge} by times instead of ages. */
+/** Like {@link purge}, with cutoff times instead of ages. */
 export async function purgeBefore(
   pool: SqlPool,
   cutoffs: Cutoffs,
@@ -53,17 +53,19 @@ async function purgeTable(
   const report = { what, kind: "rows", name: table, kept: 0, bytes: undefined } as const;
   let total = 0;
   for (let from = rows.firstPlace; ; ) {
-    const bite = await inPurge(pool, `purge ${table}`, (sql) => purgeRows(sql, rows, before, from));
-    if (bite === "busy") return { ...report, rows: total, heldBy: BUSY };
-    total += bite.count;
-    const isLast = bite.count < BITE_ROWS && from === rows.firstPlace;
+    const batch = await inPurge(pool, `purge ${table}`, (sql) =>
+      purgeRows(sql, rows, before, from),
+    );
+    if (batch === "busy") return { ...report, rows: total, heldBy: BUSY };
+    total += batch.count;
+    const isLast = batch.count < BITE_ROWS && from === rows.firstPlace;
     if (isLast || signal?.aborted) return { ...report, rows: total, heldBy: undefined };
-    // The server is free to read a table from its middle on: what lay before is found from the first place.
-    from = bite.count < BITE_ROWS ? rows.firstPlace : bite.place;
+    // The server may start a table scan in the middle, so finish with a pass from the start to catch skipped rows.
+    from = batch.count < BITE_ROWS ? rows.firstPlace : batch.place;
   }
 }
 
-/** Oldest first, up to the first one that has to stay. */
+/** Drops partitions oldest first, and stops at the first that must be kept. */
 async function purgePartitions(
   pool: SqlPool,
   what: Partitioned,

@@ -31,7 +31,7 @@ beforeEach(() =>
     sagascope.replay_job, sagascope.replay_item`),
 );
 
-/** A selection of so many letters, of one subject each. */
+/** Insert a selection of `letters` dead letters, each with its own subject. */
 const putSelection = (id: string, { days = OLD, letters = 2, purpose = "replay" } = {}) =>
   run(
     `WITH made AS (
@@ -44,7 +44,7 @@ const putSelection = (id: string, { days = OLD, letters = 2, purpose = "replay" 
     [id, days, letters, purpose],
   );
 
-/** A job over the selection, with a command for each letter that ended long ago whatever became of the job. */
+/** Insert a job over the selection, with one long-finished command per dead letter regardless of the job's state. */
 const putJob = (id: string, selectionId: string, state: string, { days = OLD, open = 0 } = {}) =>
   run(
     `WITH job AS (
@@ -75,7 +75,7 @@ const putCommand = (id: string, status: string, days?: number) =>
   );
 
 describe("retention of operations", () => {
-  it("takes bulk jobs that ended with their letters and commands, and none that runs, is paused or has something under way", async () => {
+  it("deletes ended jobs with their items and commands, but not running, paused or in-flight ones", async () => {
     for (const [job, state, how] of [
       ["done", "done", {}],
       ["cancelled", "cancelled", {}],
@@ -106,7 +106,7 @@ describe("retention of operations", () => {
       ["operations", "letter_selection_item", 4],
       ["operations", "letter_selection", 2],
     ]);
-    // Selections fall to nobody only once their jobs are gone.
+    // Selections become unreferenced only after their jobs are deleted.
     expect(foreseen.purged.map(({ name, rows }) => [name, rows])).toEqual([
       ["replay_item", 4],
       ["replay_job", 2],
@@ -114,7 +114,7 @@ describe("retention of operations", () => {
     expect((await purge()).purged).toEqual([]);
   });
 
-  it("takes commands that ended, and selections that no job is kept of", async () => {
+  it("deletes finished commands, and selections that no job references", async () => {
     await putCommand("over", "done", OLD);
     await putCommand("refused", "refused", OLD);
     await putCommand("young", "done", YOUNG);
@@ -134,7 +134,7 @@ describe("retention of operations", () => {
     ]);
   });
 
-  it("leaves the audit as it is", async () => {
+  it("leaves the audit log unchanged", async () => {
     await sql().transaction("audit", (tx) =>
       appendAudit(tx, [
         { actor: "mara", action: "replay", target: "job", outcome: "done", detail: {} },
@@ -147,27 +147,27 @@ describe("retention of operations", () => {
     expect((await run("SELECT * FROM sagascope.audit")).rows).toEqual(before);
   });
 
-  it("deletes in bites, whatever the size of a job", async () => {
+  it("deletes in batches, regardless of a job's size", async () => {
     await putSelection("large", { letters: 4_500 });
     await putJob("large", "large", "done");
     const counting = countingSql(sql());
     await postgresRetentionStore(counting.sql).purge(POLICY);
-    const bites = counting.take().map(([operation]) => operation);
-    const bitesOf = (table: string) =>
-      bites.filter((operation) => operation === `purge ${table}: a transaction`).length;
-    expect(bitesOf("replay_item")).toBe(3);
-    expect(bitesOf("letter_selection_item")).toBe(3);
+    const batches = counting.take().map(([operation]) => operation);
+    const batchesOf = (table: string) =>
+      batches.filter((operation) => operation === `purge ${table}: a transaction`).length;
+    expect(batchesOf("replay_item")).toBe(3);
+    expect(batchesOf("letter_selection_item")).toBe(3);
     for (const table of ["replay_job", "letter_selection", "operator_command"]) {
       expect(await count(table)).toBe(0);
     }
   });
 
-  it("lets nobody act on a selection of which a part is gone", async () => {
+  it("refuses actions on a partly deleted selection", async () => {
     await putSelection("large", { letters: 2_500 });
     await putSelection("archived", { letters: 2_500, purpose: "archive" });
     const stopping = new AbortController();
     const counting = countingSql(sql());
-    const stopAfterABite = {
+    const stopAfterOneBatch = {
       ...counting.sql,
       transaction: async (
         operation: string,
@@ -178,7 +178,7 @@ describe("retention of operations", () => {
         return result;
       },
     } as typeof counting.sql;
-    await postgresRetentionStore(stopAfterABite).purge(POLICY, stopping.signal);
+    await postgresRetentionStore(stopAfterOneBatch).purge(POLICY, stopping.signal);
     expect(await count("letter_selection_item")).toBe(3_000);
 
     const request = { selectionId: "large", hash: "seen", actor: "mara", dryRun: true };
@@ -196,7 +196,7 @@ describe("retention of operations", () => {
     expect(await count("letter_selection")).toBe(0);
   });
 
-  it("leaves a selection whose job begins meanwhile, and the job has all of its letters", async () => {
+  it("keeps a selection whose job starts concurrently, and the job gets all its items", async () => {
     await putSelection("raced", { letters: 50 });
     for (let round = 0; round < 20; round += 1) {
       const starting = startReplayJob(sql(), {

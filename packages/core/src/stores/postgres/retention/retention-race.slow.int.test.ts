@@ -8,7 +8,7 @@ import { fromPgPool } from "../sql.ts";
 import { purgeBefore } from "./purge.ts";
 
 const PARTITION_MS = 200;
-/** More than the producers need, on any machine; what comes later goes to the default partition. */
+/** More than the producers need on any machine. Later events go to the default partition. */
 const PARTITIONS = 200;
 const STALLED_SUBJECTS = 3;
 
@@ -23,7 +23,7 @@ afterAll(async () => {
   await database.drop();
 });
 
-/** Days go by in a fifth of a second. */
+/** Replace the event partitions with ones that each cover 200 ms. */
 async function openShortPartitions(): Promise<void> {
   await pool.query(`
     DO $$ DECLARE from_at timestamptz := clock_timestamp(); name text; BEGIN
@@ -38,7 +38,7 @@ async function openShortPartitions(): Promise<void> {
     END $$`);
 }
 
-/** What somebody still has to hand on, and cannot. */
+/** Counts pending deliveries and feed positions whose event has been deleted. */
 const ORPHANS = `
   SELECT ((SELECT count(*) FROM sagascope.delivery d WHERE NOT EXISTS (
              SELECT 1 FROM sagascope.event e WHERE e.seq = d.event_seq AND e.recorded_at = d.event_at))
@@ -48,7 +48,7 @@ const ORPHANS = `
 
 type Counted = { readonly subject: string; readonly n: number };
 
-/** What came out, of each subject, each number once, in the order it came first. */
+/** Each subject's delivered numbers, deduplicated, in order of first arrival. */
 function bySubject(seen: readonly Counted[]): Record<string, readonly number[]> {
   const numbers: Record<string, number[]> = {};
   for (const { subject, n } of seen) {
@@ -58,8 +58,8 @@ function bySubject(seen: readonly Counted[]): Record<string, readonly number[]> 
   return numbers;
 }
 
-describe("retention beside producers, a dispatcher and a feed", () => {
-  it("takes away what is over and nothing that somebody still has to hand on [EXA-17]", async () => {
+describe("retention concurrent with producers, a dispatcher and a feed", () => {
+  it("deletes expired events, but none that is still undelivered [EXA-17]", async () => {
     const relayed: Counted[] = [];
     const fed: Counted[] = [];
     const offered = new Map<string, number>();
@@ -84,7 +84,7 @@ describe("retention beside producers, a dispatcher and a feed", () => {
             if (stalled.size < STALLED_SUBJECTS) stalled.add(subject);
             const tries = (offered.get(envelope) ?? 0) + 1;
             offered.set(envelope, tries);
-            if (counted.n === 3 && tries <= 3) throw new Error("busy"); // all behind it waits, too
+            if (counted.n === 3 && tries <= 3) throw new Error("busy"); // blocks the subject's later events too
             // Some subjects stay pending until retention has had to move an event out of a partition.
             if (counted.n === 4 && stalled.has(subject))
               await eventually("a pending event to be moved", async () => moved > 0, 150_000);
