@@ -12,8 +12,8 @@ import { inputOf, intakeTopic, isBrokerPublish } from "./intake.ts";
 type Used = BrokerEndpoint & { readonly broker: Broker };
 
 /**
- * Where a project's intakes and relays meet their brokers, and the servers for those: the declared ones, and one for each broker
- * whose protocol none of them has.
+ * The broker endpoints of a project's intakes and relays, and their servers: the declared ones, plus one for each
+ * broker whose protocol no declared server has.
  */
 export function brokerEndpointsOf(
   project: Project,
@@ -66,7 +66,10 @@ function sent({ relays = [] }: Project): Used[] {
   });
 }
 
-/** Drivers lay out the queues, topics and streams that they use. Exchanges and NATS subjects are only in the address. */
+/**
+ * Drivers report the layout of the queues, topics and streams that they use. Exchanges and NATS subjects have to be
+ * read from the address.
+ */
 function existingLayout(
   { server }: Broker,
   { exchange, routingKey = "", stream, subject }: BrokerAddress,

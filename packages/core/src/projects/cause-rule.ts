@@ -1,10 +1,10 @@
-/** What of a dead letter tells its cause. The error's text has its secrets masked. */
+/** The fields of a dead letter that a cause rule can use. Secrets in the error text are masked. */
 export interface CauseFacts {
   readonly reason: string;
-  /** The machine, relay or feed that gave up. */
+  /** The machine, relay or feed that dead-lettered it. */
   readonly consumer: string;
   readonly eventType: string;
-  /** The last error, where there was one. */
+  /** The last error, if any. */
   readonly error?: {
     readonly name: string;
     readonly message: string;
@@ -13,13 +13,13 @@ export interface CauseFacts {
   };
 }
 
-/** A cause as a project's own rule tells it. */
+/** A cause as returned by a project's own rule. */
 export interface RuledCause {
-  /** Letters with the same key are one group. */
+  /** Dead letters with the same key form one group. */
   readonly key: string;
-  /** What people read; default the key. */
+  /** The displayed title; defaults to the key. */
   readonly title?: string;
 }
 
-/** Names the cause of a letter, in place of the error's masked text; undefined leaves it to that. */
+/** Names a dead letter's cause. Return undefined to fall back to the error's masked text. */
 export type CauseRule = (letter: CauseFacts) => RuledCause | undefined;

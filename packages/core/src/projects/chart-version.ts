@@ -4,7 +4,7 @@ import { structureHashOf } from "../charts/structure-hash.ts";
 import { canonicalJson } from "../kernel/canonical-json.ts";
 import type { JsonValue } from "../kernel/json.ts";
 
-/** What a chart without a `version` is called. */
+/** The version of a chart that declares none. */
 export const NO_VERSION = "0.0.0";
 
 /** A chart as it is registered, before the store gives it an id. */
@@ -12,13 +12,15 @@ export interface ChartVersion {
   readonly machineId: string;
   readonly version: string;
   readonly structureHash: string;
-  /** Of the whole chart: meta and descriptions change documents, not structure. */
+  /**
+   * The hash of the whole chart, including meta and descriptions, which affect documents but not the structure hash.
+   */
   readonly contentHash: string;
   readonly chart: JsonValue;
 }
 
 /**
- * Parse a chart and name its version. Two charts with one content hash are one version.
+ * Parse a chart and identify its version. Charts with the same content hash are the same version.
  *
  * @throws {InvalidChartError} if the chart is malformed
  */

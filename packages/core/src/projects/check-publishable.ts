@@ -13,9 +13,10 @@ export interface TopicRouting {
 }
 
 /**
- * The checks of entry points that can answer the sender: HTTP and the CLI.
+ * Validation for entry points that can report an error to the producer: HTTP and the CLI.
  *
- * @throws {EnvelopeCorruptError} if an attribute is too long, the time does not exist, or a required instance key is missing
+ * @throws {EnvelopeCorruptError} if an attribute is too long, the time is not a real date, or a required instance key
+ *   is missing
  */
 export function checkPublishable(envelope: Envelope, routing?: TopicRouting): void {
   checkIndexable(envelope);

@@ -30,9 +30,9 @@ const SETTINGS: readonly string[] = [
 ].flat();
 
 /**
- * A project's dead-letter sources, with one source for each entry of a `queues` list.
+ * Validate a project's dead-letter sources, and expand each `queues` list into one source per queue.
  *
- * @throws {InvalidProjectError} naming the setting that cannot be used
+ * @throws {InvalidProjectError} naming the invalid setting
  */
 export function checkedSources(project: Sources & { readonly name: string }): Sources {
   if (project.deadLetterSources === undefined) return {};

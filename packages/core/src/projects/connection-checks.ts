@@ -12,13 +12,16 @@ import {
 import { inputOf, isBrokerPublish } from "./intake.ts";
 import type { ProjectDefinition } from "./project.ts";
 
-/** A check of something outside the project that it names. Running it creates, reads and sends nothing. */
+/**
+ * A check of an external resource that the project refers to. Running it creates nothing, and reads or sends no
+ * messages.
+ */
 export interface ConnectionCheck {
-  /** For people: `intake from queue 'orders'`. */
+  /** A description for display: `intake from queue 'orders'`. */
   readonly what: string;
-  /** If false, `run` only looks for a mistake, and a failure does not stop a worker from starting. */
+  /** If false, the check is advisory, and a failure does not prevent a worker from starting. */
   readonly mustExist: boolean;
-  /** The dead-letter source that it checks, if it checks one. */
+  /** The dead-letter source being checked, if any. */
   readonly source?: DeadLetterSourceDefinition;
   /**
    * @returns undefined if there is nothing to report
@@ -30,7 +33,7 @@ export interface ConnectionCheck {
 interface CheckResult {
   readonly found: string;
   readonly advice?: string;
-  /** What an earlier configuration of a source has left at its broker. */
+  /** Resources that an earlier configuration of the source left at the broker. */
   readonly leftovers?: readonly { readonly found: string; readonly advice: string }[];
 }
 

@@ -12,7 +12,7 @@ const base: ProjectDefinition = {
 };
 
 describe("schemas of a project", () => {
-  it("are JSON Schema afterwards, whatever they were written in", () => {
+  it("are converted to JSON Schema", () => {
     const { schemas } = defineProject({
       ...base,
       schemas: { pay: z.object({ total: z.number() }) },
@@ -20,7 +20,7 @@ describe("schemas of a project", () => {
     expect(schemas.pay).toMatchObject({ type: "object", required: ["total"] });
   });
 
-  it("may stand in the chart, by type or by event", () => {
+  it("may be declared in the chart, by envelope type or by event name", () => {
     for (const name of ["pay", "PAY"]) {
       const machines = [
         { chart: { ...chart, meta: { schemas: { [name]: { type: "object" } } } }, logic: {} },
@@ -60,7 +60,7 @@ describe("schemas of a project", () => {
       "machines[0].document.title must be a non-empty string",
       { machines: [{ chart, logic: {}, document: { title: " " } }] },
     ],
-  ])("are refused: %s", (problem, change) => {
+  ])("are rejected: %s", (problem, change) => {
     expect(() => defineProject({ ...base, ...change })).toThrow(`project: ${problem}`);
   });
 });

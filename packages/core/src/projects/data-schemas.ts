@@ -8,13 +8,13 @@ import { directTopicOf } from "./direct-topic.ts";
 import { InvalidProjectError } from "./errors.ts";
 import type { MachineDefinition, ProjectDefinition, Route } from "./project.ts";
 
-/** What a route holds data to; undefined where it takes anything. */
+/** Looks up a route's data validator; undefined if the route does not validate. */
 export type DataCheckOf = (machine: string, topic: string, type: string) => SchemaCheck | undefined;
 
 /**
- * The project's schemas as JSON Schema, each checked, those of its charts too.
+ * Validate the schemas of a project and its charts, and return the project's as JSON Schema.
  *
- * @throws {InvalidProjectError} naming the schema that cannot be used
+ * @throws {InvalidProjectError} naming the invalid schema
  */
 export function declaredDataSchemas({
   schemas = {},
@@ -27,7 +27,7 @@ export function declaredDataSchemas({
   return schemasAt("schemas", schemas);
 }
 
-/** @throws {InvalidProjectError} if a route validates and nothing is declared for its type */
+/** @throws {InvalidProjectError} if a route sets `validate` but no schema is declared for its type */
 export function requireRouteSchemas(
   { routes, machines }: Pick<ProjectDefinition, "routes" | "machines">,
   schemas: DeclaredSchemas,
@@ -39,17 +39,17 @@ export function requireRouteSchemas(
   }
 }
 
-/** Where a project's routes and schemas stand. */
+/** The parts of a project that declare routes and schemas. */
 interface CheckedProject {
   readonly routes: readonly Route[];
   readonly machines: readonly MachineDefinition[];
   readonly schemas?: DeclaredSchemas;
 }
 
-/** What the data of a type is declared to be where a machine takes it, on whatever topic; undefined where nothing is declared. */
+/** Looks up the validator for a type that a machine consumes, on any topic; undefined if no schema is declared. */
 export type DeclaredCheckOf = (machine: string, type: string) => SchemaCheck | undefined;
 
-/** Checks of every type that is routed and declared, compiled when one is asked for: whether or not a route holds envelopes to it. */
+/** Validators for every routed type with a schema, whether or not its route sets `validate`. Compiled on demand. */
 export function declaredChecksOf(project: CheckedProject): DeclaredCheckOf {
   return (machine, type) => {
     const route = project.routes.find((one) => one.machine === machine && one.type === type);
@@ -58,7 +58,7 @@ export function declaredChecksOf(project: CheckedProject): DeclaredCheckOf {
   };
 }
 
-/** The checks of the routes that ask for one, compiled. */
+/** Compiled validators for the routes that set `validate`. */
 export function dataChecksOf(project: CheckedProject): DataCheckOf {
   const checks = new Map<string, SchemaCheck>();
   const keyOf = (...names: readonly string[]) => JSON.stringify(names);
@@ -76,7 +76,7 @@ export function dataChecksOf(project: CheckedProject): DataCheckOf {
     checks.size === 0 ? undefined : checks.get(keyOf(machine, topic, type));
 }
 
-/** What a client calls the event of a route, so that it is validated however it is sent. */
+/** The event names under which a client sends a route's event directly, so that it is validated on that path too. */
 function directEventsOf(route: Route, machines: readonly MachineDefinition[]): readonly string[] {
   const { machine, type, event = defaultEventName(type) } = route;
   const definition = machines.find(({ chart }) => (chart as { id?: unknown }).id === machine);

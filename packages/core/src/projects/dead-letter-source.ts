@@ -14,13 +14,16 @@ export interface DeadLetterSourceDefinition {
   readonly url?: string | undefined;
   /** The dead-letter queue or topic, the NATS stream of advisories, or the BullMQ queue. */
   readonly queue?: string;
-  /** In place of `queue`: one source for each, named `<name>.<queue>`, with the same settings. */
+  /** An alternative to `queue`: creates one source per queue, named `<name>.<queue>`, with the same settings. */
   readonly queues?: readonly string[];
   /** For an outbox table, or for client settings that a URL cannot hold. */
   readonly adapter?: DeadLetterAdapter;
-  /** Where the business key is; default a CloudEvent's subject, or the key of a Kafka record, SQS group or outbox row. */
+  /**
+   * The field that holds the business key; default a CloudEvent's subject, or the key of a Kafka record, SQS group or
+   * outbox row.
+   */
   readonly subjectFrom?: MessageField;
-  /** Put before the subject: `order-` turns the id 42 into `order-42`. */
+  /** A prefix for the subject: `order-` turns the id 42 into `order-42`. */
   readonly subjectPrefix?: string;
   /** Default: the broker's or framework's own. */
   readonly correlationIdFrom?: MessageField;
@@ -28,7 +31,7 @@ export interface DeadLetterSourceDefinition {
   readonly typeFrom?: MessageField;
   /** The error's text or stack trace. A header that this names is removed from replays. Default: the broker's or framework's own. */
   readonly errorFrom?: MessageField;
-  /** An id that is unique to the message, by which a redelivery is recognised. Default: the broker's or framework's own. */
+  /** A unique message id, used to recognise redeliveries. Default: the broker's or framework's own. */
   readonly idFrom?: MessageField;
   /** The queue, topic or subject where the message failed. Default: the broker's or framework's own. */
   readonly destinationFrom?: MessageField;
@@ -36,11 +39,11 @@ export interface DeadLetterSourceDefinition {
   readonly replayTo?: string;
   /** Replay a message that names no destination to this queue, topic or subject. */
   readonly replayFallback?: string;
-  /** Headers to remove from replays, such as a retry counter. Case is ignored; a trailing `*` matches any rest. */
+  /** Headers to remove from replays, such as a retry counter. Case-insensitive; a trailing `*` matches any suffix. */
   readonly dropHeaders?: readonly string[];
-  /** The destinations that a message may name; a trailing `*` matches any rest. Default: any on the same broker. */
+  /** The destinations that a message may name; a trailing `*` matches any suffix. Default: any on the same broker. */
   readonly allowedDestinations?: readonly string[];
-  /** Remove nothing from the service's queue. A broker that cannot do this is refused. */
+  /** Import without removing messages from the service's queue. Rejected for brokers that cannot do this. */
   readonly copy?: CopySetting | false;
   /** Start the worker even if the queue does not exist, and keep checking for it. */
   readonly optional?: boolean;
@@ -48,7 +51,7 @@ export interface DeadLetterSourceDefinition {
   readonly paused?: boolean;
 }
 
-/** A source's queue. It connects on first use; the caller closes it. */
+/** Open a source's queue. It connects on first use, and the caller must close it. */
 export function openDeadLetterQueue(
   project: string,
   { name, adapter, url = "", queue = "", copy }: DeadLetterSourceDefinition,

@@ -86,7 +86,7 @@ describe("a JSON chart", () => {
   }
 
   it.each(["xstate.done.actor.bed", "xstate.done.actor.*", "*"])(
-    "hears the result of a spawnChild by '%s'",
+    "handles the result of a spawnChild with '%s'",
     async (key) => {
       const logic = {
         actions: { sow: spawnChild("water", { id: "bed" }) },
@@ -106,14 +106,14 @@ describe("a JSON chart", () => {
     expect(water.mock.calls[0]?.at(0)).toMatchObject({ input: [] });
   });
 
-  it("keeps a forbidden event from its parent", async () => {
+  it("does not pass a forbidden event to the parent state", async () => {
     expect(
       (await run({ on: { SELL: undefined } }, {}, ["GO", "SELL"], { on: { SELL: ".over" } }))
         .states,
     ).toEqual(["busy"]);
   });
 
-  it("publishes to a plainly declared topic without a dead letter, which a stranger's unknown event still is", async () => {
+  it("publishes an unrouted type without a dead letter, but dead-letters the same type from another producer", async () => {
     const { letters, engine } = await run(
       { on: { SELL: { target: "over", meta: { publish: "sold" } } } },
       {},

@@ -5,7 +5,7 @@ import type { JsonObject, JsonValue } from "../kernel/json.ts";
 import type { TypedMachine } from "./machine-types.ts";
 import type { MachineDefinition, ServicePolicy } from "./project.ts";
 
-// biome-ignore lint/suspicious/noExplicitAny: only the author of a chart knows its params and outputs
+// biome-ignore lint/suspicious/noExplicitAny: only a chart's author knows its params and outputs
 type Untyped = any;
 type Flat = { readonly type: string };
 type Many<Item> = Item | readonly Item[];
@@ -78,7 +78,7 @@ interface State<Known extends Names> {
   readonly states?: Readonly<Record<string, State<Known>>>;
 }
 
-/** What {@link defineMachine} takes. */
+/** The argument of {@link defineMachine}. */
 interface Definition<
   Context extends object,
   Event extends Flat,
@@ -125,8 +125,8 @@ interface Definition<
 }
 
 /**
- * A JSON chart with its logic, checked by the compiler: the keys of the chart, the names of guards, actions, services and delays,
- * and the fields of context and events. At run time it returns what it was given.
+ * Define a JSON chart with its logic, type-checked: the chart's keys, the names of guards, actions, services and
+ * delays, and the fields of context and events. At run time it returns its argument.
  */
 export function defineMachine<
   Context extends object,

@@ -14,8 +14,8 @@ const onUnknownOf = (relays: readonly RelayDefinition[], routed: readonly string
     relays,
   }).topics.find(({ name }) => name === "mail")?.onUnknown;
 
-describe("what becomes of types that no route of a topic takes", () => {
-  it("is a dead letter, unless a relay takes the whole topic and no machine any of it", () => {
+describe("onUnknown of a topic", () => {
+  it("defaults to dead_letter, unless a relay consumes the whole topic and it has no routes", () => {
     expect(onUnknownOf([])).toBe("dead_letter");
     expect(onUnknownOf([relay])).toBe("ignore");
     expect(onUnknownOf([{ ...relay, types: ["t"] }])).toBe("dead_letter");
@@ -23,7 +23,7 @@ describe("what becomes of types that no route of a topic takes", () => {
   });
 });
 
-describe("names of whatever takes events", () => {
+describe("consumer names", () => {
   const define = (fields: Partial<ProjectDefinition>) => () =>
     defineProject({
       name: "shop",
@@ -49,13 +49,13 @@ describe("names of whatever takes events", () => {
     expect(define(fields)).toThrow(problem);
   });
 
-  it("may be those of topics, which take nothing themselves", () => {
+  it("may equal topic names, since topics are not consumers", () => {
     expect(
       define({ name: "events", relays: [{ ...relay, name: "mail" }], feeds: [feed] }),
     ).not.toThrow();
   });
 
-  it("are refused where a relay names a type twice", () => {
+  it("are rejected when a relay lists a type twice", () => {
     expect(define({ relays: [{ ...relay, types: ["t", "t"] }] })).toThrow(
       "relays[0].types 't' appears twice",
     );

@@ -30,7 +30,7 @@ export { machineIdOf, outboundTopicOf };
 
 type Topic = TopicDefinition & Required<Pick<TopicDefinition, "onUnknown">>;
 
-/** A project whose names are checked and whose defaults are filled in. */
+/** A validated project with its defaults filled in. */
 export interface Project extends ProjectDefinition {
   /** Includes the topics named by observers. */
   readonly topics: readonly Topic[];
@@ -40,7 +40,7 @@ export interface Project extends ProjectDefinition {
 }
 
 /**
- * Check a project as far as it can be without compiling its charts, and fill in default topics and routes.
+ * Validate a project as far as possible without compiling its charts, and fill in default topics and routes.
  *
  * @throws {InvalidProjectError} naming the field, if a name is invalid, duplicated or refers to nothing
  */
@@ -57,7 +57,7 @@ export function defineProject(options: ProjectOptions): Project {
     topics.map((topic) => topic.name),
   );
   requireKeySources(definition);
-  requireTries(definition);
+  requireAttemptSettings(definition);
   for (const [index, machine] of definition.machines.entries()) requireMachineCode(machine, index);
   requireRedaction(definition);
   requireSearchable(definition);
@@ -81,17 +81,17 @@ export function defineProject(options: ProjectOptions): Project {
   return { ...definition, topics, observers, schemas };
 }
 
-/** The topics that are declared, and those that only observers name. */
+/** The declared topics, plus those that only observers name. */
 function topicsOf(definition: ProjectDefinition): readonly Topic[] {
   const observed = new Set((definition.observers ?? []).map(({ topic }) => topic));
-  const handedOn = handedOnWhole(definition);
+  const forwarded = fullyForwardedTopics(definition);
   const topics = definition.topics.map((topic) => {
     const { name, onUnknown, keyFrom }: TopicDefinition =
       typeof topic === "string" ? { name: topic } : topic;
-    const isTaken = observed.has(name) || handedOn.has(name);
+    const isConsumed = observed.has(name) || forwarded.has(name);
     return {
       name,
-      onUnknown: onUnknown ?? (isTaken ? "ignore" : "dead_letter"),
+      onUnknown: onUnknown ?? (isConsumed ? "ignore" : "dead_letter"),
       ...(keyFrom === undefined ? {} : { keyFrom }),
     };
   });
@@ -99,8 +99,8 @@ function topicsOf(definition: ProjectDefinition): readonly Topic[] {
   return [...topics, ...[...observed].map((name) => ({ name, onUnknown: "ignore" as const }))];
 }
 
-/** Topics of which a relay or feed takes everything and no machine anything: there no type is unknown. */
-function handedOnWhole({ relays = [], feeds = [], routes }: ProjectDefinition): Set<string> {
+/** Topics that have no routes and that a relay or feed consumes in full, so that no type on them is unknown. */
+function fullyForwardedTopics({ relays = [], feeds = [], routes }: ProjectDefinition): Set<string> {
   const whole = relays.filter(({ types }) => types === undefined);
   const topics = new Set([...whole, ...feeds].map(({ topic }) => topic));
   for (const { topic } of routes) topics.delete(topic);
@@ -108,11 +108,11 @@ function handedOnWhole({ relays = [], feeds = [], routes }: ProjectDefinition): 
 }
 
 function requireUnique(field: string, names: readonly string[]): void {
-  const doubled = names.find((name, index) => names.indexOf(name) !== index);
-  if (doubled !== undefined) throw new InvalidProjectError(field, `'${doubled}' appears twice`);
+  const duplicate = names.find((name, index) => names.indexOf(name) !== index);
+  if (duplicate !== undefined) throw new InvalidProjectError(field, `'${duplicate}' appears twice`);
 }
 
-function requireTries({ machines, relays = [], topics }: ProjectDefinition): void {
+function requireAttemptSettings({ machines, relays = [], topics }: ProjectDefinition): void {
   for (const [index, { attemptsMax, receiptTtlMs, services = {} }] of machines.entries()) {
     requireCount(`machines[${index}].attemptsMax`, attemptsMax);
     requireCount(`machines[${index}].receiptTtlMs`, receiptTtlMs ?? undefined);

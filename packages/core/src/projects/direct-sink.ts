@@ -9,26 +9,32 @@ export interface DirectEvent {
 }
 
 /**
- * A function that each worker tells what its machines publish, right after their commits, at most once: for notices that may
- * be missed. What must arrive takes a relay; see `createDirectSink`.
+ * A function that each worker calls with the events its machines publish, right after the commit and at most once. Use
+ * it for notifications that may be missed, and a relay for guaranteed delivery. See `createDirectSink`.
  */
 export interface DirectSinkDefinition {
-  /** Names it in the log. */
+  /** Identifies the sink in logs. */
   readonly name: string;
-  /** Called in order per subject. Throwing loses the event, which is logged. */
+  /** Called in order per subject. If it throws, the event is dropped and the error is logged. */
   readonly publish: (event: DirectEvent) => Promise<unknown> | unknown;
   /** Default all. */
   readonly topics?: readonly string[];
-  /** Events that wait or are under way at once; more are lost, and logged. Default 1,000. */
+  /** Maximum number of events queued or in flight. Further events are dropped and logged. Default 1,000. */
   readonly waitingMax?: number;
 }
 
-/** @throws {InvalidProjectError} naming the field, if a sink is named like another, is none, or asks for a topic that is none */
+/**
+ * @throws {InvalidProjectError} naming the field, if a sink has a duplicate name, no `publish` function, an undeclared
+ *   topic or an invalid `waitingMax`
+ */
 export function requireDirectSinks(
   sinks: readonly DirectSinkDefinition[],
   topics: ReadonlySet<string>,
 ): void {
-  for (const [index, { name, publish, topics: told = [], waitingMax = 1 }] of sinks.entries()) {
+  for (const [
+    index,
+    { name, publish, topics: sinkTopics = [], waitingMax = 1 },
+  ] of sinks.entries()) {
     const field = `directSinks[${index}]`;
     requireName(`${field}.name`, name);
     if (sinks.findIndex((other) => other.name === name) !== index) {
@@ -37,7 +43,7 @@ export function requireDirectSinks(
     if (typeof publish !== "function") {
       throw new InvalidProjectError(`${field}.publish`, "must be a function");
     }
-    const unknown = told.find((topic) => !topics.has(topic));
+    const unknown = sinkTopics.find((topic) => !topics.has(topic));
     if (unknown !== undefined) {
       throw new InvalidProjectError(`${field}.topics`, `'${unknown}' is not among the topics`);
     }

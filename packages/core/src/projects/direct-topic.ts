@@ -1,7 +1,9 @@
-/** No declared topic can start with it. The SQL that stores events has it too. */
+/** No declared topic can start with this prefix. It is duplicated in the SQL that stores events. */
 const PREFIX = "@";
 
-/** The topic whose events go to one machine without a route, and to nothing else. Clients and callbacks write to it. */
+/**
+ * A machine's direct topic, whose events go only to that machine and need no route. Clients and callbacks write to it.
+ */
 export function directTopicOf(machineId: string): string {
   return PREFIX + machineId;
 }

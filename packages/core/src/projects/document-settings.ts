@@ -3,7 +3,7 @@ import { InvalidProjectError } from "./errors.ts";
 import type { ProjectDefinition } from "./project.ts";
 import { requireName } from "./require-name.ts";
 
-/** @throws {InvalidProjectError} naming the field, if documents could not be made from the settings */
+/** @throws {InvalidProjectError} naming the field, if the AsyncAPI settings are invalid */
 export function requireDocumentSettings({ documents, machines }: ProjectDefinition): void {
   for (const [index, { document }] of machines.entries()) {
     for (const [setting, value] of Object.entries(document ?? {})) {
@@ -33,7 +33,7 @@ function requireText(field: string, value: unknown): void {
   throw new InvalidProjectError(field, "must be a non-empty string");
 }
 
-/** Documents are shown to everybody, so an address with a password in it is a leak. */
+/** Documents may be public, so a password in an address would leak. */
 function requireNoSecret(field: string, host: string): void {
   if (!host.includes("@")) return;
   throw new InvalidProjectError(field, "must be a host and port without user or password");

@@ -1,6 +1,6 @@
 import { SagascopeError } from "../kernel/errors.ts";
 
-/** A project's definition cannot be used; `field` is the path of what has to change. */
+/** A project's definition is invalid. `field` is the path of the invalid setting. */
 export class InvalidProjectError extends SagascopeError {
   readonly code = "INVALID_PROJECT";
   readonly fault = "caller";
@@ -12,7 +12,7 @@ export class InvalidProjectError extends SagascopeError {
   }
 }
 
-/** The `perKey.key` function of a service gave no key, so the call was not made. */
+/** A service's `perKey.key` function returned no key, so the call was not made. */
 export class LimitKeyError extends SagascopeError {
   readonly code = "LIMIT_KEY";
   readonly fault = "message";

@@ -27,12 +27,12 @@ it.each([
   [{ queue: undefined, queues: ["a", "a"] }, /'a' is already imported by 'billing.a'/],
   [{ queue: undefined, queues: ["a:b", "a/b"] }, /'billing.a-b' is taken/],
   [{ queue: undefined, queues: ["a", "b"], copy: { exchange: "dlx" } }, /copy.*same messages/],
-])("refuses a dead-letter source with %j", (wrong, message) => {
+])("rejects a dead-letter source with %j", (wrong, message) => {
   const deadLetterSources = [{ name: "billing", url, queue: "dlq", ...(wrong as object) }];
   expect(() => defineProject({ name: "ops", deadLetterSources })).toThrow(message);
 });
 
-it("makes a source of each of a list of queues, and a defined project can be defined again", () => {
+it("expands a list of queues into sources, and accepts an already defined project", () => {
   const deadLetterSources = [{ name: "eu", url, queues: ["mail.dlq", "jobs:dead"], paused: true }];
   const project = defineProject({ name: "ops", deadLetterSources });
   expect(defineProject(project).deadLetterSources).toEqual([
@@ -41,7 +41,7 @@ it("makes a source of each of a list of queues, and a defined project can be def
   ]);
 });
 
-it("accepts copy mode only from an adapter that says that it removes nothing", () => {
+it("accepts copy mode only for an adapter that declares that it leaves messages in place", () => {
   const define = (source: object) => () =>
     defineProject({ name: "ops", deadLetterSources: [{ name: "a", copy: true, ...source }] });
   expect(define({ url: "nats://127.0.0.1:1", queue: "FAILED" })).not.toThrow();
@@ -50,7 +50,7 @@ it("accepts copy mode only from an adapter that says that it removes nothing", (
   );
 });
 
-it("refuses an address that does not fit its broker", () => {
+it("rejects an address that its broker does not support", () => {
   expect(() => toBroker(broker, { stream: "s" })).toThrow(
     "must be { queue } or { exchange, routingKey, mandatory? }",
   );
@@ -62,7 +62,7 @@ it("refuses an address that does not fit its broker", () => {
   ).toThrow(/topic.*is required/);
 });
 
-it("refuses to observe a queue that other consumers need, and to read what a relay sends", () => {
+it("rejects observing a queue that other consumers need, and consuming a relay's output", () => {
   const observing = (dedicated?: boolean) =>
     defineProject({
       name: "shop",

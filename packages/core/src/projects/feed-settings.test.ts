@@ -17,7 +17,7 @@ const feed = (fields: Partial<FeedDefinition> = {}): FeedDefinition => ({
   ...fields,
 });
 
-/** The golden file's invalid options that are settings of a feed here, and values that are just out of bounds. */
+/** The golden file's invalid options that map to feed settings, with values just out of bounds. */
 const INVALID: readonly (readonly [golden: string, field: string, Partial<FeedDefinition>])[] = [
   ["BatchSize <= 0", "batchSize", { batchSize: 0 }],
   ["LeaseTtl <= 0", "leaseMs", { leaseMs: 0, renewMs: 0 }],
@@ -31,7 +31,7 @@ const INVALID: readonly (readonly [golden: string, field: string, Partial<FeedDe
 ];
 
 describe("a feed's settings", () => {
-  it("are the golden file's unless told otherwise [CFG-10]", () => {
+  it("default to the golden file's values [CFG-10]", () => {
     const settings = feedSettingsOf(feed(), "feed");
     const wanted = golden.options_defaults;
     expect({
@@ -55,7 +55,7 @@ describe("a feed's settings", () => {
     expect(FEED_DEFAULTS.onPoison).toBe("block");
   });
 
-  it.each(INVALID)("refuse '%s', naming %s [CFG-11][ERR-05]", (title, field, fields) => {
+  it.each(INVALID)("reject '%s', naming %s [CFG-11] [ERR-05]", (title, field, fields) => {
     expect(golden.options_invalid).toContain(title);
     expect(() => feedSettingsOf(feed(fields), "feeds[0]")).toThrow(InvalidProjectError);
     expect(() => feedSettingsOf(feed(fields), "feeds[0]")).toThrow(`feeds[0].${field} `);
@@ -70,11 +70,11 @@ describe("a feed's settings", () => {
     ["startAt", { startAt: { position: "12a" } }],
     ["startAt", { startAt: { time: new Date("never") } }],
     ["startAt", { startAt: "now" as "latest" }],
-  ] as const)("refuse a %s of %j", (field, fields) => {
+  ] as const)("reject a %s of %j", (field, fields) => {
     expect(() => feedSettingsOf(feed(fields), "feed")).toThrow(`feed.${field} `);
   });
 
-  it("leave a batch no more time than a lease leaves after a renewal", () => {
+  it("keep the batch timeout within the lease time that remains at renewal", () => {
     expect(feedSettingsOf(feed({ leaseMs: 3_000 }), "feed")).toMatchObject({
       renewMs: 1_000,
       timeoutMs: 1_000,
@@ -102,7 +102,7 @@ describe("a project's feeds", () => {
     ["feeds[0].name 'shop' is taken", [feed({ name: "shop" })]],
     ["feeds[0].topic 'else' is not among the topics", [feed({ topic: "else" })]],
     ["feeds[0].batchSize must be", [feed({ batchSize: -1 })]],
-  ])("are refused where '%s' [CFG-11][OBX-49]", (problem, feeds) => {
+  ])("are rejected with '%s' [CFG-11] [OBX-49]", (problem, feeds) => {
     expect(() => define(...feeds)).toThrow(problem);
   });
 });

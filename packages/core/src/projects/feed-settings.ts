@@ -2,7 +2,7 @@ import { isDate } from "../kernel/realm.ts";
 import { InvalidProjectError } from "./errors.ts";
 import type { FeedDefinition, FeedPoisonPolicy, FeedStart } from "./feed.ts";
 
-/** Subjects are cut into this many slices; a partition is some of them. */
+/** Subjects are hashed into this many buckets, and each partition owns a subset of them. */
 const PARTITIONS_MAX = 64;
 const POSITION = /^\d{1,19}$/;
 
@@ -21,7 +21,7 @@ export interface FeedSettings {
   readonly onPoison: FeedPoisonPolicy;
 }
 
-/** Defaults; `renewMs` and `timeoutMs` follow from the lease, and waits stay below one that is short. */
+/** `renewMs` and `timeoutMs` are derived from the lease, and the retry delays are reduced for a short lease. */
 export const FEED_DEFAULTS = {
   batchSize: 100,
   leaseMs: 30_000,
@@ -35,10 +35,10 @@ export const FEED_DEFAULTS = {
 } as const;
 
 /**
- * Fill in a feed's settings and check that they fit each other.
+ * Fill in a feed's defaults and check that its settings are consistent.
  *
- * @param field - the feed's place in the definition, for messages
- * @throws {InvalidProjectError} naming the setting that cannot be used
+ * @param field - the feed's path in the definition, for error messages
+ * @throws {InvalidProjectError} naming the invalid setting
  */
 export function feedSettingsOf(definition: FeedDefinition, field: string): FeedSettings {
   const leaseMs = definition.leaseMs ?? FEED_DEFAULTS.leaseMs;
@@ -120,7 +120,7 @@ function* startProblem(start: FeedStart): Generator<Problem> {
   }
 }
 
-/** A feed's event types in a form that can be compared. */
+/** A canonical string of a feed's event types, for comparison. */
 export function typeFilterOf({ types }: Pick<FeedDefinition, "types">): string {
   return JSON.stringify(types?.toSorted() ?? null);
 }

@@ -17,9 +17,12 @@ export interface FeedDefinition {
   readonly batchSize?: number;
   /** The leader's lease, and so the failover delay after a crash; default 30,000. */
   readonly leaseMs?: number;
-  /** Time between renewals, from the last one that succeeded; default a third of `leaseMs`. 0: before each batch. */
+  /** Time from the last successful renewal to the next; default a third of `leaseMs`. 0 renews before each batch. */
   readonly renewMs?: number;
-  /** Whether a store that cannot lease is refused; default true. Without a lease two workers may deliver the same events. */
+  /**
+   * Whether to reject a store that does not support leases; default true. Without a lease, two workers may deliver the
+   * same events.
+   */
   readonly requireLease?: boolean;
   /** Fallback polling interval for events that arrived without a notification; default 1,000. */
   readonly pollMs?: number;
@@ -33,7 +36,10 @@ export interface FeedDefinition {
   readonly onPoison?: FeedPoisonPolicy;
 }
 
-/** Where a feed begins. A position is the first one handed over; a time stands for the first event recorded then or later. */
+/**
+ * Where a feed begins. `position` is the first event to deliver; `time` selects the first event recorded at or after
+ * it.
+ */
 export type FeedStart =
   | "earliest"
   | "latest"
@@ -41,13 +47,14 @@ export type FeedStart =
   | { readonly time: Date };
 
 /**
- * What becomes of a batch that the sink refuses:
+ * How to handle a batch that the sink rejects:
  *
- * - `block`: it is tried again for ever, and nothing behind it moves. Nothing is lost.
- * - `dead_letter`: after so many failures in a row the bad events are found, left out, and stand as open dead letters.
- * - `skip`: likewise, but the dead letters are closed at once: a record, not a task.
+ * - `block`: retry forever, holding back later events. Nothing is lost.
+ * - `dead_letter`: after `afterFailures` consecutive failures, isolate the bad events, skip them, and record them as
+ *   open dead letters.
+ * - `skip`: the same, but the dead letters are closed immediately, so they need no action.
  *
- * An outage of the far side, as far as the sink can tell one, is never counted.
+ * A destination outage, if the sink can recognize it, never counts as a failure.
  */
 export type FeedPoisonPolicy =
   | "block"
@@ -64,39 +71,41 @@ export interface FeedRecord {
   readonly type: string;
   readonly subject: string;
   readonly recordedAt: Date;
-  /** The step of the machine that published it; absent for an external event. */
+  /** The revision of the instance step that published it; absent for an external event. */
   readonly revision?: number;
   /** The envelope as it was sent: CloudEvents JSON. */
   readonly envelope: string;
 }
 
-/** What a sink may want to know of the call. */
+/** The context of one batch delivery. */
 export interface FeedCall {
-  /** Aborted when the batch has taken too long: what is still sent after that may arrive twice, and late. */
+  /** Aborted when the batch times out. Anything sent after that may arrive twice, and out of order. */
   readonly signal: AbortSignal;
 }
 
 /**
- * Hand a batch over, in order. Throwing means that none of it was taken; a `BatchRefusedError` says how many from its front
- * were. The same events may come again: after a crash, a lost lease or an error, from the last one that was noted as taken.
- * What it returns is ignored.
+ * Deliver a batch, in order. Throwing means that no event was accepted, unless a `BatchRefusedError` gives the number
+ * accepted from the start of the batch. Events may be redelivered: after a crash, a lost lease or an error, delivery
+ * resumes after the last event recorded as accepted. The return value is ignored.
  */
 export type FeedFunction = (batch: readonly FeedRecord[], call: FeedCall) => Promise<unknown>;
 
-/** What a sink says of a batch that it took. */
+/** A sink's acknowledgement of a batch. */
 export interface FeedReceipt {
-  /** Events that the far side had already. */
+  /** The number of events that the destination already had. */
   readonly duplicates: number;
 }
 
-/** Which partition of which feed a sink is opened for. */
+/** The feed and partition that a sink is opened for. */
 export interface FeedSinkContext {
   readonly project: string;
   readonly feed: string;
   readonly topic: string;
   readonly partition: number;
   readonly partitions: number;
-  /** What the positions belong to: another database, or a topic numbered anew, has another. */
+  /**
+   * Identifies the sequence that positions belong to. It differs for another database, or after a topic is renumbered.
+   */
   readonly lineage: string;
 }
 
@@ -109,10 +118,10 @@ export interface FeedSink {
   open(context: FeedSinkContext): Promise<OpenFeedSink>;
 }
 
-/** A sink in use. */
+/** An opened sink. */
 export interface OpenFeedSink {
-  /** As a {@link FeedFunction}. */
+  /** Has the same contract as a {@link FeedFunction}. */
   deliver(batch: readonly FeedRecord[], call: FeedCall): Promise<FeedReceipt>;
-  /** Let go of connections. May be repeated. */
+  /** Close connections. Idempotent. */
   close(): Promise<void>;
 }

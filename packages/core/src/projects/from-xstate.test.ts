@@ -97,7 +97,7 @@ describe("the derived chart", () => {
     expect(states.flatMap(({ invokes }) => invokes.map(({ src }) => src))).toEqual(["charge"]);
   });
 
-  it("tells AsyncAPI what the machine consumes and emits", () => {
+  it("lists the machine's consumed and emitted events in AsyncAPI", () => {
     const text = JSON.stringify(
       asyncapiDocument(parseChart(fromXState(machine, { emits: ["computed"] }).chart)),
     );
@@ -105,14 +105,14 @@ describe("the derived chart", () => {
       expect(text).toContain(`"${type}"`);
   });
 
-  it("leaves the user's machine as it was", () => {
+  it("does not modify the user's machine", () => {
     const before = JSON.stringify(machine.definition);
     fromXState(machine);
     expect(JSON.stringify(machine.definition)).toBe(before);
   });
 });
 
-describe("what cannot be durable", () => {
+describe("a construct that cannot be durable", () => {
   const observable = fromObservable(() => ({ subscribe: () => ({ unsubscribe() {} }) }));
 
   it.each([
@@ -132,11 +132,11 @@ describe("what cannot be durable", () => {
       "states.a.meta.defer: works only in the root machine",
     ],
     [{ id: "m" }, "needs the result of createMachine()"],
-  ])("is refused at load with its path: %#", (machine, message) => {
+  ])("is rejected at load time with its path: %#", (machine, message) => {
     expect(() => fromXState(machine as never)).toThrow(message);
   });
 
-  it("warns of a machine of XState 5.0 that has no delayed action", () => {
+  it("warns about an XState 5.0 machine without delayed actions", () => {
     const warn = vi.spyOn(console, "warn").mockImplementation(() => undefined);
     const old = one({ entry: raise({ type: "GO" }) });
     Reflect.deleteProperty(old, "getPersistedSnapshot");
@@ -145,7 +145,7 @@ describe("what cannot be durable", () => {
     warn.mockRestore();
   });
 
-  it("refuses a machine of XState 5.0 with a delayed action, also as a child", () => {
+  it("rejects an XState 5.0 machine with a delayed action, even as a child", () => {
     const old = one({ entry: raise({ type: "GO" }, { delay: 5 }) });
     Reflect.deleteProperty(old, "getPersistedSnapshot"); // 5.0 leaves this method unbound
     for (const machine of [old, one({ invoke: { src: old } })]) {
@@ -153,7 +153,7 @@ describe("what cannot be durable", () => {
     }
   });
 
-  it("refuses a reducer that was given a start()", () => {
+  it("rejects a reducer that has a start()", () => {
     const src = { ...fromTransition((n: number) => n + 1, 0), start: () => undefined };
     expect(() => fromXState(one({ invoke: { src } }))).toThrow("custom actor logic with start()");
   });
@@ -165,19 +165,19 @@ describe("what cannot be durable", () => {
     expect(warn.mock.calls).toEqual([[expect.stringContaining("are not called")]]);
   });
 
-  it("refuses a bigint in the input of an instance, which would arrive as a string", async () => {
+  it("rejects a bigint in an instance's input, which would arrive as a string", async () => {
     await expect(started(one({}), {}, { cents: 5n })).rejects.toThrow(
       "input.cents is of type bigint, which is not JSON; send it as a string",
     );
   });
 
-  it("refuses classes that are not classes", () => {
+  it("rejects a classes option that contains non-classes", () => {
     expect(() => fromXState(one({}), { classes: [new Error()] } as never)).toThrow(
       "classes must be an array of classes",
     );
   });
 
-  it("refuses a misspelt option", () => {
+  it("rejects a misspelt option", () => {
     expect(() => fromXState(one({}), { previus: [] } as never)).toThrow("previus is not an option");
   });
 
@@ -193,12 +193,15 @@ describe("what cannot be durable", () => {
       "add it to setup({ actors })",
     ],
     [enqueueActions(({ enqueue }) => enqueue(() => undefined)), "enqueue it by name"],
-  ])("fails the step otherwise, and the instance stays as it was: %#", async (actions, message) => {
-    const run = await started(one({ on: { GO: { target: "b", actions } } }));
-    await run.send({ type: "GO" });
-    expect(await run.errors()).toEqual([expect.stringContaining(message)]);
-    expect(await run.get()).toMatchObject({ status: "active", value: "a" });
-  });
+  ])(
+    "fails the step if detected at run time, leaving the instance unchanged: %#",
+    async (actions, message) => {
+      const run = await started(one({ on: { GO: { target: "b", actions } } }));
+      await run.send({ type: "GO" });
+      expect(await run.errors()).toEqual([expect.stringContaining(message)]);
+      expect(await run.get()).toMatchObject({ status: "active", value: "a" });
+    },
+  );
 
   it("is not swallowed by a parent's onError", async () => {
     const child = one({ entry: assign({ seen: () => new Set() }) });
@@ -221,7 +224,7 @@ describe("what cannot be durable", () => {
 });
 
 describe("values", () => {
-  it("come back from storage as they were", async () => {
+  it("round-trip through storage", async () => {
     const values = {
       at: new Date(5),
       big: 2n ** 70n,
@@ -240,7 +243,7 @@ describe("values", () => {
     expect(await (await started(machine)).result()).toStrictEqual({ ...values, ...lookalike });
   });
 
-  it("keep what the getters of a result return, such as the status of a Response", async () => {
+  it("keep the values of a result's getters, such as the status of a Response", async () => {
     const src = fromPromise(async () => new Response("", { status: 201 }));
     const actions = assign(({ event }) => ({ ok: event.output.ok, code: event.output.status }));
     const run = await started(one({ invoke: { src, onDone: { actions } } }));
@@ -248,14 +251,14 @@ describe("values", () => {
   });
 
   it.each([new ArrayBuffer(2), new Float32Array(2)])(
-    "are refused, not changed, where a result is binary data other than bytes: %o",
+    "are rejected rather than altered when a result is binary data other than a Uint8Array: %o",
     async (result) => {
       const run = await started(one({ invoke: { src: fromPromise(async () => result) } }));
       expect(await run.errors()).toEqual([expect.stringContaining("use a Buffer or an array")]);
     },
   );
 
-  it("keep null and undefined results apart", async () => {
+  it("distinguish null and undefined results", async () => {
     for (const value of [null, undefined]) {
       const onDone = { target: "b", actions: assign({ got: ({ event }) => event.output }) };
       const run = await started(one({ invoke: { src: fromPromise(async () => value), onDone } }));
@@ -263,7 +266,7 @@ describe("values", () => {
     }
   });
 
-  it("give onError what was thrown, and keep its fields in the context", async () => {
+  it("pass the thrown error to onError, and keep its fields in the context", async () => {
     class Declined extends Error {
       code = 51;
     }
@@ -296,7 +299,7 @@ describe("values", () => {
 });
 
 describe("promises", () => {
-  it("are retried under one idempotency key until a dead letter, whose replay continues the child", async () => {
+  it("are retried with one idempotency key until dead-lettered, and a replay resumes the child", async () => {
     const calls: unknown[] = [];
     let isUp = false;
     const bake = fromPromise(async ({ self }) => {
@@ -432,7 +435,7 @@ describe("other actors", () => {
     expect((await run.get())?.context).toEqual({ pongs: 2, count: 2 });
   });
 
-  it("a callback receives and sends back, and is cleaned up and ignored once its state is left", async () => {
+  it("a callback receives and sends events, and is cleaned up and ignored once its state is exited", async () => {
     const cleanup = vi.fn();
     let sendLate = () => {};
     const echo = fromCallback<{ type: "X"; n: number }>(({ receive, sendBack }) => {
@@ -455,7 +458,7 @@ describe("other actors", () => {
       }),
     );
     await run.send({ type: "GO" });
-    expect(await run.errors()).toEqual([]); // a minute passes, longer than a call may take
+    expect(await run.errors()).toEqual([]); // a minute passes, which is longer than the call timeout
     expect([(await run.get())?.context, cleanup.mock.calls.length]).toEqual([{ n: 7 }, 0]);
 
     await run.send({ type: "STOP" });
@@ -527,7 +530,7 @@ describe("operators", () => {
 });
 
 describe("a project", () => {
-  it("refuses a bare machine object, and warns about a policy for a service that does not exist", () => {
+  it("rejects a bare machine object, and warns about a policy for a service that does not exist", () => {
     const machine = one({ invoke: { src: "pay" } }).provide({
       actors: { pay: fromPromise(async () => 1) },
     });

@@ -8,9 +8,12 @@ import { type AnyClass, KnownClasses } from "../kernel/stored-class.ts";
 import type { TypedMachine, XStateMachine, XStateTypes } from "./machine-types.ts";
 import type { MachineDefinition } from "./project.ts";
 
-/** The settings of any machine, and what a machine object does not say itself. */
+/** The usual machine settings, plus those that cannot be read from a machine object. */
 export interface XStateOptions extends Omit<MachineDefinition, "chart" | "logic" | "previous"> {
-  /** Default: the machine's own id. A client must then name the machine by this id, or by what `fromXState` returns. */
+  /**
+   * Default: the machine's own id. If set, clients must refer to the machine by this id or by the result of
+   * `fromXState`.
+   */
   readonly id?: string;
   /** Types of events that `emit` computes with a function, so that AsyncAPI and the choreography can list them. */
   readonly emits?: readonly string[];
@@ -43,8 +46,9 @@ const OPTIONS = Object.keys({
 } satisfies Record<keyof XStateOptions, true>);
 
 /**
- * Make an XState 5 machine durable, unchanged. Its chart is derived for drawing, dry runs and AsyncAPI. Guards and assigns run inside
- * the step and must be pure; promises, callbacks and plain actions run after the commit, at least once.
+ * Make an XState 5 machine durable without modifying it. Its chart is derived for diagrams, dry runs and AsyncAPI.
+ * Guards and assigns run inside the step and must be pure; promises, callbacks and plain actions run after the commit,
+ * at least once.
  *
  * @throws {InvalidChartError} with the path of everything that has no implementation or cannot be durable
  */

@@ -8,7 +8,7 @@ import type { ProjectDefinition } from "./project.ts";
 const KEY_FROM = /^(?:\/data(?:\/(?:[^~\p{Cc}]|~[01])*)?|[A-Za-z0-9]+)$/u;
 const UNUSABLE = /^ *$|[\p{Cc}\p{Cs}\p{Noncharacter_Code_Point}]/u;
 
-/** Why an event cannot be given to a machine. */
+/** The error message for an event without an instance key. */
 export const MISSING_KEY =
   "the event has no instance key: send a 'subject', or the field that 'keyFrom' names on its topic or route";
 

@@ -17,7 +17,7 @@ const projectOf = (intakes: readonly IntakeDefinition[], to?: string) =>
   });
 
 describe("intakes of a project", () => {
-  it("lead to topics of the project, each once", () => {
+  it("must target a project topic, and consume each source only once", () => {
     expect(() => projectOf([{ broker, from: "nowhere" }])).toThrow(/intakes\[0\].topic 'nowhere'/);
     expect(() => projectOf([{ broker, from: "a b" }])).toThrow(/intakes\[0\].from/);
     const twice = [
@@ -28,7 +28,7 @@ describe("intakes of a project", () => {
     expect(brokersOf(projectOf([{ broker: other, from: "in" }]))).toEqual([other, broker]);
   });
 
-  it("are refused where they would bring back what a relay sends", () => {
+  it("are rejected if they would consume a relay's output in a loop", () => {
     expect(() => projectOf([{ broker, from: "events" }])).toThrow(/relay 'out' .* forever/);
     expect(() => projectOf([{ broker, from: "sent", topic: "events" }], "sent")).toThrow(/forever/);
     expect(() => projectOf([{ broker: other, from: "events" }])).not.toThrow();

@@ -12,7 +12,9 @@ import type { RelayPublish } from "./relay-publish.ts";
 /** Consumes a broker topic into a project topic, as if its events had been sent to the HTTP endpoint. */
 export interface IntakeDefinition {
   readonly broker: Broker;
-  /** A name for Sagascope's own sharded topic at the broker, or the address of something that exists there. */
+  /**
+   * The name of a Sagascope-managed sharded topic at the broker, or the address of an existing queue, topic or stream.
+   */
   readonly from: string | BrokerAddress;
   /** The project's topic; default the name in `from`. Required with an address. */
   readonly topic?: string;
@@ -20,7 +22,7 @@ export interface IntakeDefinition {
   readonly decode?: DecodeMessage;
 }
 
-/** A relay's publish function that knows where it leads. */
+/** A relay's publish function, annotated with its destination. */
 export interface BrokerPublish extends RelayPublish {
   readonly broker: Broker;
   readonly to: string | undefined;
@@ -33,11 +35,12 @@ export interface BrokerPublish extends RelayPublish {
 }
 
 /**
- * A relay's `publish` function that sends to a broker. An outage never uses up an envelope's attempts; a rejection does.
+ * A relay's `publish` function that sends to a broker. An outage never uses up an envelope's attempts; a rejection
+ * does.
  *
- * @param to - a name for Sagascope's own sharded topic, by default that of the relay's; or an existing address
+ * @param to - the name of a Sagascope-managed sharded topic, by default the relay's topic; or an existing address
  * @param options.encode - for an existing address whose consumers do not read CloudEvents
- * @throws {InvalidConfigError} if the address does not fit the broker
+ * @throws {InvalidConfigError} if the broker does not support the address
  */
 export function toBroker(
   broker: Broker,
@@ -59,20 +62,20 @@ export function toBroker(
   return Object.assign(publish, { broker, to });
 }
 
-/** What an intake reads, as text. */
+/** The display name of an intake's source. */
 export function fromName({ from }: Pick<IntakeDefinition, "from">): string {
   return typeof from === "string" ? from : addressName(from);
 }
 
-/** The project's topic that an intake records on. */
+/** The project topic that an intake writes to. */
 export function intakeTopic(intake: IntakeDefinition): string {
   return intake.topic ?? fromName(intake);
 }
 
 /**
- * The input of an intake from an existing address.
+ * The broker input for an intake that reads an existing address.
  *
- * @throws {InvalidConfigError} if the address does not fit the broker
+ * @throws {InvalidConfigError} if the broker does not support the address
  */
 export function inputOf(
   project: string,
@@ -85,7 +88,7 @@ function noAddresses({ name }: Broker): never {
   throw new InvalidConfigError("address", `is not supported by broker ${name}: name a topic`);
 }
 
-/** The brokers that a project's intakes and relays use, each once. */
+/** The distinct brokers that a project's intakes and relays use. */
 export function brokersOf(project: {
   readonly intakes?: readonly IntakeDefinition[];
   readonly relays?: readonly { readonly name: string; readonly publish: RelayPublish }[];
@@ -102,7 +105,10 @@ export interface BrokerUse {
   readonly by: readonly string[];
 }
 
-/** See {@link brokersOf}; with what each is for, since two brokers of a kind have one name. */
+/**
+ * Like {@link brokersOf}, plus the intakes and relays that use each broker, since brokers of the same kind share a
+ * name.
+ */
 export function brokerUsesOf(project: Parameters<typeof brokersOf>[0]): readonly BrokerUse[] {
   const { intakes = [], relays = [] } = project;
   return brokersOf(project).map((broker) => ({

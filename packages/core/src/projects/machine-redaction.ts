@@ -1,7 +1,7 @@
 import type { RedactionSettings } from "../kernel/redaction/redaction-settings.ts";
 import type { MachineDefinition } from "./project.ts";
 
-/** What is masked in a machine's data: its own settings or else the project's, plus its `redactKeys`. */
+/** A machine's redaction settings: its own or else the project's, plus its `redactKeys`. */
 export function machineRedactionOf(
   { redaction, redactKeys = [] }: MachineDefinition,
   common: RedactionSettings = {},

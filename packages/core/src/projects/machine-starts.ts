@@ -51,7 +51,10 @@ export function machineStartsOf(project: Project, machine: MachineDefinition): M
   return [...byEvent, { takes: "nothing" }];
 }
 
-/** The events of the states that a new instance is in. Those of the root apply in every state, so they do not begin anything. */
+/**
+ * The events handled by a new instance's initial states. The root's events apply in every state, so they do not count
+ * as start events.
+ */
 function initialEventsOf(chart: Parameters<typeof chartGraph>[0]): readonly string[] {
   const { states, transitions } = chartGraph(chart);
   const isInitial = (path: string): boolean => {

@@ -1,7 +1,7 @@
 import type { JsonObject, JsonValue } from "../kernel/json.ts";
 import type { MachineDefinition } from "./project.ts";
 
-/** The types that a client needs of a machine. */
+/** The machine types that a client uses. */
 export interface MachineTypes {
   readonly input: unknown;
   /** With its fields beside `type`. */
@@ -11,7 +11,7 @@ export interface MachineTypes {
   readonly output: unknown;
 }
 
-/** The types of a machine that is named by its id, or has none of its own. */
+/** The fallback types for a machine that is referred to by id or is untyped. */
 export interface UntypedMachine extends MachineTypes {
   readonly event: { readonly type: string; readonly [field: string]: unknown };
   readonly context: JsonObject;
@@ -24,7 +24,7 @@ export interface TypedMachine<Types extends MachineTypes> extends MachineDefinit
   readonly "~types"?: Types;
 }
 
-/** An XState 5 machine, by its shape: the application's copy of XState may be another version than ours. */
+/** An XState 5 machine, typed structurally because the application may use a different XState version. */
 export interface XStateMachine {
   readonly id: string;
   readonly config: unknown;

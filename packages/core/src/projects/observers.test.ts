@@ -24,15 +24,15 @@ const shop = (
   });
 
 describe("a project with observers", () => {
-  it("has their topics, and gives up nothing on them for being of an unknown type", () => {
+  it("includes their topics, and does not dead-letter unknown types on them", () => {
     const { topics } = shop([carrier, { name: "mail", topic: "events" }]);
     expect(topics).toEqual([
       { name: "commands", onUnknown: "dead_letter" },
       { name: "events", onUnknown: "ignore" },
       { name: "parcels", onUnknown: "ignore" },
     ]);
-    const giveUps = subscriptionsOf(shop([carrier])).filter(({ type }) => type === ANY_TYPE);
-    expect(giveUps.map(({ topic }) => topic)).toEqual(["commands", "events"]);
+    const catchAlls = subscriptionsOf(shop([carrier])).filter(({ type }) => type === ANY_TYPE);
+    expect(catchAlls.map(({ topic }) => topic)).toEqual(["commands", "events"]);
   });
 
   it("may route and relay what it observes", () => {
@@ -64,11 +64,11 @@ describe("a project with observers", () => {
       [carrier, { ...carrier, name: "courier" }],
       "observers[1].source must distinguish 'courier' from 'carrier'",
     ],
-  ])("is refused with %s", (_what, observers, message) => {
+  ])("is rejected with %s", (_what, observers, message) => {
     expect(() => shop(observers)).toThrow(message);
   });
 
-  it("is refused if the same topic is to give up what no route takes", () => {
+  it("is rejected if an observed topic sets onUnknown to dead_letter", () => {
     const topics = [{ name: "parcels", onUnknown: "dead_letter" as const }, "commands", "events"];
     expect(() => shop([carrier], { topics })).toThrow("remove its onUnknown");
   });
@@ -83,14 +83,14 @@ describe("observerOf", () => {
   const of = (topic: string, source: string, machineId?: string) =>
     observerOf(observers, { topic, source, machineId })?.name;
 
-  it("goes by topic and source, and by topic alone where no source fits better", () => {
+  it("matches by topic and source, falling back to topic alone", () => {
     expect(of("parcels", "/carrier")).toBe("carrier");
     expect(of("parcels", "/somebody")).toBe("post");
     expect(of("events", "/carrier")).toBe("mail");
     expect(of("commands", "/carrier")).toBeUndefined();
   });
 
-  it("leaves to a machine what it published", () => {
+  it("matches no observer for an envelope that a machine published", () => {
     expect(of("events", "xsm/order", "order")).toBeUndefined();
   });
 });

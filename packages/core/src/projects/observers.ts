@@ -2,7 +2,7 @@ import { InvalidProjectError } from "./errors.ts";
 import type { ObserverDefinition, ProjectDefinition } from "./project.ts";
 import { requireName } from "./require-name.ts";
 
-/** As far as an envelope tells whose it is. */
+/** The envelope fields that identify its producer. */
 export interface ObservedEnvelope {
   readonly topic: string;
   readonly source: string;
@@ -10,7 +10,10 @@ export interface ObservedEnvelope {
   readonly machineId?: string | null | undefined;
 }
 
-/** The observed service that an envelope is of: one that names the source goes before one that takes any. */
+/**
+ * Find the observer that an envelope belongs to. One with a matching `source` takes precedence over one without a
+ * `source`.
+ */
 export function observerOf<Observer extends Pick<ObserverDefinition, "topic" | "source">>(
   observers: readonly Observer[],
   { topic, source, machineId }: ObservedEnvelope,
@@ -23,12 +26,15 @@ export function observerOf<Observer extends Pick<ObserverDefinition, "topic" | "
   );
 }
 
-/** @throws {InvalidProjectError} if an observer cannot be told from another or from a machine, or is told two things */
+/**
+ * @throws {InvalidProjectError} if an observer is indistinguishable from another observer or a machine, or has
+ *   conflicting settings
+ */
 export function requireObservers(
   { observers = [], topics }: ProjectDefinition,
   machineIds: ReadonlySet<string>,
 ): void {
-  const refusing = new Set(
+  const deadLetteringTopics = new Set(
     topics.flatMap((topic) =>
       typeof topic !== "string" && topic.onUnknown === "dead_letter" ? [topic.name] : [],
     ),
@@ -44,11 +50,11 @@ export function requireObservers(
     if (observer.source?.trim() === "") {
       throw new InvalidProjectError(`${field}.source`, "must not be empty");
     }
-    if (refusing.has(observer.topic)) {
+    if (deadLetteringTopics.has(observer.topic)) {
       const problem = `'${observer.topic}' dead-letters unrouted events: remove its onUnknown`;
       throw new InvalidProjectError(`${field}.topic`, problem);
     }
-    requireToldApart(field, observer, observers.slice(0, index));
+    requireDistinguishable(field, observer, observers.slice(0, index));
   }
 }
 
@@ -62,7 +68,7 @@ function requireTypes(field: string, types: readonly string[] | undefined): void
   }
 }
 
-function requireToldApart(
+function requireDistinguishable(
   field: string,
   { name, topic, source }: ObserverDefinition,
   before: readonly ObserverDefinition[],

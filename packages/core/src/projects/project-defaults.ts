@@ -6,7 +6,7 @@ import { InvalidProjectError } from "./errors.ts";
 import { outboundTopicOf } from "./machine-names.ts";
 import type { MachineDefinition, ProjectDefinition, Route, TopicDefinition } from "./project.ts";
 
-/** What `defineProject` accepts: only the name is required. */
+/** The argument of `defineProject`. Only the name is required. */
 export type ProjectOptions = Pick<ProjectDefinition, "name"> & Partial<ProjectDefinition>;
 
 /**

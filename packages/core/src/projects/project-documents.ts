@@ -11,7 +11,7 @@ import { machineIdOf, outboundTopicOf, type Project } from "./define-project.ts"
 import type { MachineDefinition } from "./project.ts";
 
 /**
- * The document of one machine of a project, from one of its charts.
+ * The AsyncAPI document of one machine of a project.
  *
  * @param chart an older version; default: the definition's own
  */
@@ -36,7 +36,7 @@ export function machineDocumentOf(
   return withTransports(document, shared.endpoints);
 }
 
-/** The document of a whole project. */
+/** The AsyncAPI document of a whole project. */
 export function systemDocumentOf(project: Project): JsonObject {
   const { title, description, apiVersion } = project.documents ?? {};
   const shared = sharedOptions(project);
@@ -60,7 +60,7 @@ export function systemDocumentOf(project: Project): JsonObject {
   return withTransports(document, shared.endpoints);
 }
 
-/** What brings a machine its events, sorted: the order in which routes are written down means nothing. */
+/** A machine's inbound routes, sorted so that their declaration order does not affect the document. */
 function inboundRoutesOf({ routes }: Project, machineId: string): InboundRoute[] {
   return routes
     .filter(({ machine }) => machine === machineId)
@@ -78,7 +78,7 @@ function sharedOptions(project: Project, isWanted?: (endpoint: BrokerEndpoint) =
   };
 }
 
-/** By code units, the same on every machine. */
+/** Compares by code units, so that the order does not depend on the locale. */
 function compare(one: string, other: string): number {
   return one === other ? 0 : one < other ? -1 : 1;
 }

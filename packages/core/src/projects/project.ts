@@ -14,7 +14,7 @@ import type { VerifySettings } from "./verify-settings.ts";
 
 /** What one `sagascope.config.ts` declares: the unit of deployment. */
 export interface ProjectDefinition {
-  /** Names the project in the database; workers with one name share its work. */
+  /** Identifies the project in the database. Workers with the same project name share its work. */
   readonly name: string;
   readonly machines: readonly MachineDefinition[];
   readonly topics: readonly (string | TopicDefinition)[];
@@ -117,12 +117,16 @@ export interface Route {
 
 /** A chart, its implementation, and its execution settings. */
 export interface MachineDefinition {
-  /** Chart JSON in XState v5 form or the older spellings. */
+  /** Chart JSON in XState v5 or v4 syntax. */
   readonly chart: unknown;
   readonly logic: MachineLogic;
-  /** Earlier versions that still have running instances. Each instance runs on the code that is listed with its version. */
+  /**
+   * Earlier versions that still have running instances. Each instance runs on the code that is listed with its version.
+   */
   readonly previous?: readonly Pick<MachineDefinition, "chart" | "logic" | "compatibleWith">[];
-  /** Other versions whose instances are meant to run this code, each on its own chart. A chart without a version is `0.0.0`. */
+  /**
+   * Other versions whose instances may run on this code, each with its own chart. A chart without a version is `0.0.0`.
+   */
   readonly compatibleWith?: readonly string[];
   /** Topic that the chart publishes to; default `events`. */
   readonly topic?: string;
@@ -146,7 +150,7 @@ export interface MachineDefinition {
    */
   readonly searchable?: readonly string[];
   readonly document?: MachineDocumentSettings;
-  /** What `sagascope verify` cannot read from the chart, such as which call undoes which. */
+  /** Facts that `sagascope verify` cannot read from the chart, such as which call compensates which. */
   readonly verify?: VerifySettings;
 }
 
@@ -160,9 +164,9 @@ export interface ServicePolicy {
   readonly backoffMs?: number;
   /** A `RetryPolicy` that sets attempts, backoff and jitter, instead of `attemptsMax` and `backoffMs`. */
   readonly retry?: CallRetries;
-  /** Calls that may run at once, across all workers; the others wait, oldest first. Default no limit. */
+  /** Maximum concurrent calls across all workers; further calls wait, oldest first. Default no limit. */
   readonly concurrency?: number;
-  /** Attempts that may start in any window of time, across all workers. Default no limit. */
+  /** Maximum attempts started per time window, across all workers. Default no limit. */
   readonly rate?: CallRate;
   /** Limits for each key, such as a tenant. Keys take turns within the limits of the whole service. */
   readonly perKey?: KeyLimits;
@@ -174,7 +178,7 @@ export interface CallRate {
   readonly perMs: number;
 }
 
-/** The limits that each key of a service has to itself. */
+/** Limits that apply separately to each key of a service. */
 export interface KeyLimits {
   /** A synchronous, pure function. If it throws or returns no key, the call fails without being made. */
   key(

@@ -8,7 +8,7 @@ const machine = (id: string, settings = {}) => ({
 });
 
 describe("redactionRulesOf", () => {
-  it("says the project's rule and each machine's, whose settings take its place", () => {
+  it("returns the project's rule and each machine's, with machine settings overriding the project's", () => {
     const rules = redactionRulesOf({
       redaction: { emails: true },
       machines: [
@@ -36,7 +36,7 @@ describe("createDisplayRedaction", () => {
     { machineId: "boxes", settings: { extraKeys: ["box"] } },
   ]);
 
-  it("masks a machine's data by the machine's rules alone", () => {
+  it("masks a machine's data with only that machine's rules", () => {
     const of = (machineId: string) => redaction.of(machineId).redact(DATA).value;
     expect(of("lots")).toEqual({
       ...DATA,
@@ -47,7 +47,7 @@ describe("createDisplayRedaction", () => {
     expect(of("open")).toEqual(DATA);
   });
 
-  it("masks what belongs to no machine, or to none that registered, by every rule", () => {
+  it("applies every rule to data of no machine or an unregistered machine", () => {
     const { value, paths } = redaction.shared.redact(DATA);
     expect(value).toEqual({ pin: "***", lot: "***", note: "ask ***", box: "***" });
     expect([...paths].sort()).toEqual(["/box", "/lot", "/note", "/pin"]);
@@ -55,14 +55,14 @@ describe("createDisplayRedaction", () => {
     expect(redaction.of(undefined).redact(DATA).value).toEqual(value);
   });
 
-  it("masks in texts what any rule masks, known secrets of the context included", () => {
-    const told = "L-1234 of mara@shop.example, Bearer abc123DEF456ghi789";
+  it("applies every rule to text, including known secrets from the context", () => {
+    const message = "L-1234 of mara@shop.example, Bearer abc123DEF456ghi789";
     const { shared } = redaction;
-    expect(shared.redactErrorText(told, { lot: "L-1234" })).toBe("*** of ***, Bearer ***");
-    expect(shared.redactText(told)).toBe("L-1234 of ***, Bearer ***");
+    expect(shared.redactErrorText(message, { lot: "L-1234" })).toBe("*** of ***, Bearer ***");
+    expect(shared.redactText(message)).toBe("L-1234 of ***, Bearer ***");
   });
 
-  it("masks by the built-in rules where nobody registered any, or such as nobody understands", () => {
+  it("falls back to the built-in rules when none are registered or they are invalid", () => {
     for (const rules of [[], [{ machineId: undefined, settings: { mode: "of the future" } }]]) {
       const { shared } = createDisplayRedaction(rules);
       expect(shared.redact(DATA).value).toEqual({

@@ -9,29 +9,29 @@ import { machineIdOf } from "./define-project.ts";
 import { machineRedactionOf } from "./machine-redaction.ts";
 import type { ProjectDefinition } from "./project.ts";
 
-/** What is masked of a machine's data; without a machine, of what belongs to its project alone. */
+/** A machine's redaction settings, or the project's if `machineId` is undefined. */
 export interface RedactionRule {
   readonly machineId: string | undefined;
   readonly settings: RedactionSettings;
 }
 
-/** A rule as a database gives it back, of whatever version wrote it. */
+/** A rule as read from the database. Any release may have written it, so its settings are unvalidated. */
 export interface StoredRule {
   readonly machineId: string | undefined;
   readonly settings: unknown;
 }
 
-/** The redactors of everybody who looks at a database, where data of many machines lies together. */
+/** The redactors for displaying a database's contents, which mix the data of many machines. */
 export interface DisplayRedaction {
-  /** By a machine's own rules, for its contexts and calls; as what is shared if nobody registered it. */
+  /** The redactor for a machine's contexts and calls. Falls back to `shared` for an unregistered machine. */
   readonly of: (machineId: string | undefined) => Redactor;
-  /** For what belongs to no one machine, as envelopes do: what any rule masks. */
+  /** The redactor for data that belongs to no single machine, such as envelopes. It applies every rule. */
   readonly shared: Redactor;
 }
 
 type Rules = Pick<ProjectDefinition, "machines" | "redaction">;
 
-/** A project's rules: its own, then one for each machine. A machine's settings take the place of the project's. */
+/** A project's rules: its own, then one for each machine. A machine's settings replace the project's. */
 export function redactionRulesOf(project: Rules): readonly RedactionRule[] {
   const machines = project.machines.map((machine, index) => ({
     machineId: machineIdOf(machine, index),
@@ -40,7 +40,7 @@ export function redactionRulesOf(project: Rules): readonly RedactionRule[] {
   return [{ machineId: undefined, settings: project.redaction ?? {} }, ...machines];
 }
 
-/** Make the redactors of rules that were stored. Settings that this version does not understand count as the built-in ones. */
+/** Create redactors from stored rules. Settings that this version does not recognize are replaced by the defaults. */
 export function createDisplayRedaction(rules: readonly StoredRule[]): DisplayRedaction {
   const made = new Map<string, Redactor>();
   const redactorFor = (settings: unknown) => {

@@ -5,7 +5,10 @@ import { InvalidProjectError } from "./errors.ts";
 import { machineIdOf, outboundTopicOf } from "./machine-names.ts";
 import type { MachineDefinition, ProjectDefinition } from "./project.ts";
 
-/** The commands that nothing delivers and the replies that no route brings. They are not errors, because another project may consume the topic. */
+/**
+ * Warnings for commands without a consumer and replies without a route. They are not errors, because another project
+ * may consume the topic.
+ */
 export function requestWarningsOf(
   project: ProjectDefinition,
   machine: MachineDefinition,
@@ -25,7 +28,10 @@ export function requestWarningsOf(
   ];
 }
 
-/** @throws {InvalidProjectError} if nothing delivers a compensation without a reply: its saga would report it as compensated */
+/**
+ * @throws {InvalidProjectError} if a compensation without a reply has no consumer, since its saga would falsely report
+ *   it as compensated
+ */
 export function requireCommandDelivery(project: ProjectDefinition): void {
   for (const [index, machine] of project.machines.entries()) {
     const lost = requestsOfMachine(machine).find(

@@ -2,19 +2,20 @@ import { InvalidProjectError } from "./errors.ts";
 import type { ProjectDefinition } from "./project.ts";
 import { requireName } from "./require-name.ts";
 
-/** One that takes events, and where its name is declared. */
+/** A consumer, and the field that declares its name. */
 interface Consumer {
   readonly field: string;
   readonly name: string;
-  /** For people. */
+  /** Its description in error messages. */
   readonly what: string;
 }
 
 /**
- * Deliveries, dead letters and cursors are kept by the consumer's name, and the project is one too: it takes what no route
- * does. Two of one name would get each other's; a machine named like its project would never be handed an event.
+ * Deliveries, dead letters and cursors are keyed by consumer name. The project is a consumer too, of events that match
+ * no route. Consumers with the same name would receive each other's work, and a machine named like its project would
+ * never receive an event.
  *
- * @throws {InvalidProjectError} naming the second of two that share a name
+ * @throws {InvalidProjectError} naming the second of two consumers that share a name
  */
 export function requireConsumerNames(
   { name, relays = [], feeds = [], deadLetterSources = [] }: ProjectDefinition,

@@ -12,8 +12,8 @@ import type { ProjectDefinition, RelayDefinition } from "./project.ts";
 import { requireName } from "./require-name.ts";
 
 /**
- * @throws {InvalidProjectError} if an intake leads to no topic, is there twice, or brings back what a relay sends, which would go
- *   round for ever
+ * @throws {InvalidProjectError} if an intake targets an undeclared topic, is duplicated, or consumes a relay's output
+ *   in an endless loop
  */
 export function requireIntakes(project: ProjectDefinition, topics: ReadonlySet<string>): void {
   const { intakes = [], relays = [] } = project;
@@ -35,7 +35,7 @@ export function requireIntakes(project: ProjectDefinition, topics: ReadonlySet<s
     if (intakes.findIndex(isSame) !== index) {
       throw new InvalidProjectError(`${field}.from`, `${name} of this broker is consumed twice`);
     }
-    const back = relays.find((relay) => relay.topic === topic && feeds(relay, intake));
+    const back = relays.find((relay) => relay.topic === topic && relayReachesIntake(relay, intake));
     if (back === undefined) continue;
     throw new InvalidProjectError(
       `${field}.from`,
@@ -66,8 +66,14 @@ function requireAddress(
   );
 }
 
-/** As far as names show it: bindings and a stream's subjects are known only to the server. */
-function feeds({ publish, topic }: RelayDefinition, { broker, from }: IntakeDefinition): boolean {
+/**
+ * Whether a relay's output reaches an intake, judging by names only: bindings and a stream's subjects are known only to
+ * the server.
+ */
+function relayReachesIntake(
+  { publish, topic }: RelayDefinition,
+  { broker, from }: IntakeDefinition,
+): boolean {
   if (!isBrokerPublish(publish) || publish.broker !== broker) return false;
   const to = publish.existing?.address ?? publish.to ?? topic;
   if (typeof to === "string" || typeof from === "string") return to === from;

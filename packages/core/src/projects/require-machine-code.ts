@@ -2,7 +2,10 @@ import { InvalidProjectError } from "./errors.ts";
 import { machineIdOf } from "./machine-names.ts";
 import type { MachineDefinition } from "./project.ts";
 
-/** @throws {InvalidProjectError} if a previous version belongs to another machine, or `compatibleWith` is no list of versions */
+/**
+ * @throws {InvalidProjectError} if a previous version belongs to another machine, or `compatibleWith` is not a list of
+ *   versions
+ */
 export function requireMachineCode(machine: MachineDefinition, index: number): void {
   const { previous = [], compatibleWith = [] } = machine;
   if (!Array.isArray(compatibleWith) || compatibleWith.some((one) => typeof one !== "string")) {

@@ -21,7 +21,7 @@ export type ScheduleDefinition = {
   readonly input?: JsonObject;
   /** Which missed occurrences run: the `latest` (default), `all` or none (`skip`). */
   readonly missed?: (typeof MISSED)[number];
-  /** How late an occurrence is when it counts as missed; default 60,000. */
+  /** How late an occurrence must be to count as missed; default 60,000. */
   readonly missedAfterMs?: number;
 } & (
   | {
@@ -33,7 +33,7 @@ export type ScheduleDefinition = {
   | { readonly topic: string; readonly type: string }
 );
 
-/** A checked schedule with its defaults, as it is stored. */
+/** A validated schedule with its defaults filled in, as it is stored. */
 export interface Schedule {
   readonly name: string;
   readonly cron: string;
@@ -45,7 +45,6 @@ export interface Schedule {
   readonly target: { readonly machine: string } | { readonly topic: string; readonly type: string };
 }
 
-/** Fill in the defaults. */
 export function scheduleOf(definition: ScheduleDefinition): Schedule {
   const { name, cron, timeZone = "UTC", input = {}, missed = "latest" } = definition;
   const { missedAfterMs = DEFAULT_MISSED_AFTER_MS } = definition;
@@ -58,12 +57,15 @@ export function scheduleOf(definition: ScheduleDefinition): Schedule {
   return { ...common, overlap: "allow", target: { topic, type } };
 }
 
-/** With `no-wildcard`, a list of hours such as `30 2,14 * * *` also runs once each when daylight saving time starts or ends. */
+/**
+ * With `no-wildcard`, each hour in a list such as `30 2,14 * * *` also runs exactly once when daylight saving time
+ * starts or ends.
+ */
 export function cronOf({ cron, timeZone }: Pick<Schedule, "cron" | "timeZone">): Cron {
   return new Cron(cron, { timezone: timeZone, mode: "5-or-6-parts", fixedTimeRule: "no-wildcard" });
 }
 
-/** @throws {InvalidProjectError} naming the field that cannot be used */
+/** @throws {InvalidProjectError} naming the invalid field */
 export function requireSchedules(
   schedules: readonly ScheduleDefinition[],
   topics: ReadonlySet<string>,
@@ -113,7 +115,7 @@ function requireTimes(schedule: Schedule, refuse: (field: string, problem: strin
   } catch {
     refuse("timeZone", `must be an IANA name such as 'Europe/Berlin', got '${timeZone}'`);
   }
-  // croner reads a text with a colon as a single date.
+  // croner would parse a string with a colon as a single date.
   if (typeof cron !== "string" || cron.includes(":")) refuse("cron", "must be a cron expression");
   let next: Date | null = null;
   try {

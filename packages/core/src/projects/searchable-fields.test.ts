@@ -25,17 +25,17 @@ describe("searchable fields", () => {
     [{ searchable: ["/customer"] }, "must be a dotted path"],
     [{ searchable: ["a", "a"] }, "'a' appears twice"],
     [{ searchable: "customer" as never }, "must be a list"],
-  ])("refuse %j", (machine, problem) => {
+  ])("reject %j", (machine, problem) => {
     expect(() => projectWith(machine)).toThrow(problem);
   });
 
-  it("make a new project revision, unless there are none", () => {
+  it("change the project revision, unless the list is empty", () => {
     const plain = revisionHashOf(projectWith({}));
     expect(revisionHashOf(projectWith({ searchable: [] }))).toBe(plain);
     expect(revisionHashOf(projectWith({ searchable: ["customer"] }))).not.toBe(plain);
   });
 
-  it("compare without case, accents and punctuation", () => {
+  it("are compared ignoring case, accents and punctuation", () => {
     expect(fieldKeyOf("“Zoë STRASSE-Müller”")).toBe(fieldKeyOf("zoe straße muller"));
     expect(fieldKeyOf("INV-2026/001")).toBe("inv2026001");
   });
@@ -51,7 +51,7 @@ describe("searchable fields", () => {
     expect(keysOf("customer", { customer: { name: "Mara" } })).toEqual([]);
   });
 
-  it("index no value of which any part is masked", () => {
+  it("do not index a value that is even partly masked", () => {
     expect(keysOf("note", { note: ["paid with 4242 4242 4242 4242", "gift"] })).toEqual(["gift"]);
   });
 });

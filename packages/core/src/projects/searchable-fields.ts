@@ -7,19 +7,19 @@ import type { ProjectDefinition } from "./project.ts";
 
 const FIELDS_MAX = 16;
 const PATH = /^(?=.{1,200}$)[^.\p{Cc}]+(?:\.[^.\p{Cc}]+)*$/u;
-/** Of one field of one instance. */
+/** Maximum number of values indexed per field and instance. */
 const VALUES_MAX = 100;
-/** With a subject, a key has to fit into an index entry. */
+/** A key and a subject must fit in one index entry together. */
 const KEY_BYTES_MAX = 500;
 const VALUE_CHARACTERS_MAX = 500;
-/** A value is also found from each of this many of its words on: `Lindqvist` finds `Mara Lindqvist`. */
+/** Up to this many word suffixes of a value are indexed, so that `Lindqvist` finds `Mara Lindqvist`. */
 const WORDS_MAX = 6;
 
 /** One index entry of a searchable field. */
 export interface FieldEntry {
   readonly key: string;
   readonly value: string;
-  /** The key is of the whole value, not of its last words. */
+  /** Whether the key covers the whole value rather than a suffix. */
   readonly whole: boolean;
 }
 
@@ -54,7 +54,7 @@ function isMaskedByName(field: string, redactor: Redactor): boolean {
   return unmaskedValues(sample, redactor.redact(sample).value, path).length === 0;
 }
 
-/** A field's value as it is compared: without case, accents, spaces and punctuation. */
+/** Normalize a field's value for comparison, removing case, accents, spaces and punctuation. */
 export function fieldKeyOf(value: string): string {
   return wordsOf(value).join("");
 }

@@ -41,8 +41,8 @@ export function serviceLimitOf(machine: MachineDefinition, src: string): Service
 }
 
 /**
- * The service's queues sort from `first`, inclusive, to `end`. They change when a key is declared or removed, which is how calls
- * that were stored before that are recognized. `first` holds the calls without a key.
+ * The sort range of a service's queue names, from `first` (inclusive) to `end`. The range changes when `perKey` is
+ * added or removed, which identifies calls stored before that change. `first` is the queue for calls without a key.
  */
 export function queueRangeOf({ machineId, src, perKey }: ServiceLimit): {
   readonly first: string;

@@ -7,20 +7,20 @@ import {
 } from "./dead-letter-source.ts";
 import type { ProjectDefinition } from "./project.ts";
 
-/** Each costs round trips, and messages can name any number. */
+/** Checking each origin costs round trips, and messages can name any number of origins. */
 const ORIGINS_MAX = 20;
 
-/** Something that does not stop a worker, but will go wrong later. */
+/** A problem that does not stop a worker now, but will cause failures later. */
 export interface SourceAdvice {
   readonly found: string;
   readonly advice: string;
 }
 
-/** What the database knows about a source. */
+/** The database's information about a source. */
 export interface SourceFacts {
   /** Where its open dead letters failed, most frequent first. */
   readonly origins: readonly string[];
-  /** Workers that are importing from it; undefined if that is not known. */
+  /** The number of workers that are importing from it; undefined if unknown. */
   readonly importers: number | undefined;
 }
 

@@ -1,9 +1,12 @@
 import type { Project } from "./define-project.ts";
 
-/** Takes whatever no route of the project takes. */
+/**
+ * The wildcard type. A relay's subscription matches every type with it, and the project's matches those without a
+ * route.
+ */
 export const ANY_TYPE = "*";
 
-/** One line of who gets what. */
+/** Assigns the events of one topic and type to a consumer. */
 export interface Subscription {
   readonly topic: string;
   /** An exact envelope type, or {@link ANY_TYPE}. */
@@ -13,11 +16,11 @@ export interface Subscription {
   readonly kind: "queue" | "relay";
   /** The chart's event; null means the type's default name. */
   readonly event: string | null;
-  /** The route's own source of the instance key. */
+  /** The route's `keyFrom`, if it sets one. */
   readonly keyFrom?: string;
 }
 
-/** Who gets what: the routes, the relays, and the project itself for types that no route takes. */
+/** A project's subscriptions: one per route and relay type, and the project's own for types that match no route. */
 export function subscriptionsOf(project: Project): readonly Subscription[] {
   const routes = project.routes.map((route) => ({
     topic: route.topic,

@@ -1,4 +1,4 @@
-/** What `sagascope verify` cannot read from a chart. A call is named by its service or its invoke id. */
+/** Facts that `sagascope verify` cannot read from a chart. A call is named by its service or its invoke id. */
 export interface VerifySettings {
   /** By compensating call: the call or calls that it undoes. A saga from `sagaBuilder` declares this with `compensate`. */
   readonly undoes?: Readonly<Record<string, string | readonly string[]>>;

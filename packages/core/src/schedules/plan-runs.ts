@@ -12,7 +12,7 @@ import {
   withRun,
 } from "./schedule-state.ts";
 
-/** Bounds one transaction; the rest of a backlog follows at once. */
+/** Bounds one transaction. The rest of a backlog is processed immediately afterwards. */
 const OCCURRENCES_MAX = 100;
 
 type SkipReason = Extract<ScheduleRun, { kind: "skipped" }>["reason"];
@@ -25,7 +25,7 @@ export interface SchedulePlan {
   readonly runs: readonly ScheduleRun[];
 }
 
-/** What a store reads besides the state, while it holds the schedule's lock. */
+/** The inputs that a store reads along with the state, while it holds the schedule's lock. */
 export interface ScheduleFacts {
   readonly project: string;
   readonly nowMs: number;
@@ -52,12 +52,12 @@ export function planDueRuns(state: ScheduleState, facts: ScheduleFacts): Schedul
   return plan;
 }
 
-/** An extra run, which leaves the occurrences as they are. */
+/** Plan an extra run, which does not affect the scheduled occurrences. */
 export function planManualRun(state: ScheduleState, facts: ScheduleFacts): SchedulePlan {
   return start({ state, events: [], runs: [] }, facts, "manual", facts.nowMs);
 }
 
-/** Undefined if the occurrence at `firstMs` is to run. */
+/** The last occurrence to skip as missed; undefined if the one at `firstMs` should run. */
 function lastToSkipAsMissed(
   state: ScheduleState,
   firstMs: number,

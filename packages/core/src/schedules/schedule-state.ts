@@ -19,12 +19,15 @@ export type ScheduleRun =
       readonly until: string;
     };
 
-/** What is stored of a schedule. */
+/** A schedule's stored state. */
 export interface ScheduleState {
   readonly schedule: Schedule;
   /** The first occurrence that was neither started nor skipped; absent while the project does not declare the schedule. */
   readonly nextAtMs: number | undefined;
-  /** No occurrence up to this time follows `nextAtMs`, even after the expression has changed or the clock was set back. */
+  /**
+   * Occurrences after `nextAtMs` must be later than this time, so that none repeats when the expression changes or the
+   * clock is set back.
+   */
   readonly floorMs: number;
   readonly isPaused: boolean;
   /** The subject of the last run. */

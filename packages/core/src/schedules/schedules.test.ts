@@ -9,7 +9,7 @@ import { planDueRuns } from "./plan-runs.ts";
 const HOUR_MS = 3_600_000;
 const DAY_MS = 24 * HOUR_MS;
 
-/** `billed` is what the outside world sees. With `isLong`, each run waits for the event DONE. */
+/** `billed` records the externally visible effects. With `isLong`, each run waits for the event DONE. */
 function deployment(start: string, isLong = false) {
   const clock = simulatedClock();
   clock.advance(Date.parse(start) - clock.now().getTime());
@@ -110,7 +110,7 @@ describe("a recurring schedule", () => {
     expect(billed.map((at) => at.slice(5, 13))).toEqual(["02-01T03", "03-01T04", "04-01T05"]);
   });
 
-  it("ends when it is no longer declared, and does not catch up when it returns", async () => {
+  it("stops when it is no longer declared, and does not catch up when it is declared again", async () => {
     const { deploy, hours } = deployment("2027-01-01T00:00Z");
     await deploy({ missed: "all" }).advance(1.5 * HOUR_MS);
     await deploy().advance(2 * HOUR_MS);
@@ -125,7 +125,7 @@ describe("a recurring schedule", () => {
     expect(planDueRuns(state() as never, facts).events).toEqual([]);
   });
 
-  it("passes a large number of its input as a number", async () => {
+  it("passes a large number in its input as a number", async () => {
     const engine = deployment("2027-01-01T00:00Z").deploy({ input: { limit: 1e16 } });
     await engine.advance(HOUR_MS);
     const run = await engine.findInstance("billing", "run-2027-01-01T01:00:00Z");
@@ -164,7 +164,7 @@ describe("a recurring schedule", () => {
     [{ overlap: "queue" }, "allow, skip, wait"],
     [{ missed: "once" }, "latest, all, skip"],
     [{ input: { limits: new Map() } }, "input.limits"],
-  ])("refuses %j", (options, problem) => {
+  ])("rejects %j", (options, problem) => {
     const words = new RegExp(problem.replaceAll("*", "\\*").replace(/^(\w+) /, "$1.{1,3}"));
     expect(() => deployment("2027-01-01T00:00Z").deploy(options)).toThrow(words);
   });
