@@ -22,10 +22,10 @@ export interface TimerOptions {
 }
 
 /**
- * Refuse what cannot be published later: a message that waits would hold up all of its key, and one of its key that is worked on
- * would not hold up it.
+ * Validate delayed messages. They may not have a key: a delayed message would block its key's later messages, and would
+ * not be blocked by one in flight.
  *
- * @throws {InvalidConfigError} naming the first setting that cannot be used
+ * @throws {InvalidConfigError} naming the first invalid setting
  */
 export function checkOutgoing(messages: readonly OutgoingMessage[]): void {
   for (const message of messages) {
@@ -37,9 +37,10 @@ export function checkOutgoing(messages: readonly OutgoingMessage[]): void {
 }
 
 /**
- * Check timers, leave one of each name, and put them in one order, so that two callers who set the same ones never wait for each other.
+ * Validate timers, keep one per id, and sort them so that concurrent callers lock them in the same order and cannot
+ * deadlock.
  *
- * @throws {InvalidConfigError} naming the first setting that cannot be used
+ * @throws {InvalidConfigError} naming the first invalid setting
  */
 export function planTimers(
   timers: readonly OutgoingTimer[],

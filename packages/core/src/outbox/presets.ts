@@ -3,7 +3,10 @@ import type { QueueSettings } from "./queue/queue-settings.ts";
 import type { RelaySettings } from "./relay/relay-settings.ts";
 import { exponentialRetry, noRetry } from "./retry/retry-strategies.ts";
 
-/** Relay settings compatible with xstate-statemachine: a refused message stays, uses no attempt, and ends the round. */
+/**
+ * Relay settings compatible with xstate-statemachine: a rejected message stays pending, uses no attempt, and ends the
+ * round.
+ */
 export const X_RELAY: RelaySettings = {
   batchSize: 100,
   concurrency: 1,

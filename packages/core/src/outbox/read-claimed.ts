@@ -5,9 +5,9 @@ import { isBytes } from "../kernel/realm.ts";
 import type { ClaimedRow } from "./outbox-storage.ts";
 
 /**
- * A claimed row as the message it holds. Rows are read one by one, so that one which cannot be read stands in nobody's way.
+ * Convert a claimed row to a message. Rows are read individually, so a corrupt one does not affect the others.
  *
- * @throws {EnvelopeCorruptError} naming the field that is not what it should be
+ * @throws {EnvelopeCorruptError} naming the invalid field
  */
 export function readClaimed(row: ClaimedRow): Message {
   const { id, topic, key, payload, deliveries: attempts, createdAt } = row;
@@ -27,5 +27,5 @@ export function readClaimed(row: ClaimedRow): Message {
 function readHeaders(headers: unknown): Readonly<Record<string, string>> {
   if (headers === null || headers === undefined) return {};
   if (!isJsonObject(headers)) throw new EnvelopeCorruptError("headers", "must be an object");
-  return headers as Readonly<Record<string, string>>; // `createMessage` looks at each of them
+  return headers as Readonly<Record<string, string>>; // `createMessage` validates each value
 }

@@ -24,11 +24,14 @@ export interface HandleMessageOptions<Body> {
   readonly settings: Pick<QueueSettings, "ackPolicy" | "handlerTimeoutMs">;
   readonly timers: Timers;
   readonly logger: Logger;
-  /** Given up: nobody waits for handlers any longer. */
+  /** Aborted when the queue stops waiting for its handlers. */
   readonly signal: AbortSignal;
 }
 
-/** Call a handler and say how it ended, by its own word or by how it returned. Never throws. */
+/**
+ * Call a handler and return its verdict: its explicit settlement, or else the one that `ackPolicy` derives from how it
+ * returned. Never throws.
+ */
 export async function handleMessage<Body>(
   message: Message,
   body: Body,

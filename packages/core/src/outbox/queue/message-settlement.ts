@@ -3,15 +3,14 @@ import type { Verdict } from "../work/work-run.ts";
 
 /** Settles one message, once: the first call decides, and later ones do nothing. */
 export interface MessageSettlement {
-  /** Done. @returns false if it was settled before */
+  /** Complete the message. @returns false if it was already settled */
   ack(): boolean;
-  /** Failed: tried again, if the retry strategy says so. @returns false if it was settled before */
+  /** Fail the attempt; the retry strategy decides whether to retry. @returns false if it was already settled */
   nack(error?: unknown): boolean;
-  /** Not to be tried again. @returns false if it was settled before */
+  /** Fail the message without a retry. @returns false if it was already settled */
   reject(error?: unknown): boolean;
 }
 
-/** A settlement, and what it came to. */
 export function createSettlement(): MessageSettlement & { verdict(): Verdict | undefined } {
   let verdict: Verdict | undefined;
   const settle = (next: Verdict): boolean => {

@@ -10,7 +10,7 @@ const POLL = { minMs: 50, maxMs: 200, factor: 2 };
 const never = () => new Promise<never>(() => undefined);
 
 describe("a queue", () => {
-  it("hands a handler the decoded body, and keeps nothing waiting of what it did [EXA-09][DSP-32]", async () => {
+  it("passes the decoded body to a handler, and completes the message [EXA-09] [DSP-32]", async () => {
     const { queue, add, outbox } = queueBench();
     const bodies: unknown[] = [];
     const one = queue();
@@ -25,7 +25,7 @@ describe("a queue", () => {
     expect(outbox.rows().every(({ status }) => status === "delivered")).toBe(true);
   });
 
-  it("takes only its own topics, under their prefix [RLY-11][DSP-35]", async () => {
+  it("consumes only its own topics, with the prefix [RLY-11] [DSP-35]", async () => {
     const { queue, add } = queueBench();
     const seen: unknown[] = [];
     const one = queue({ topicPrefix: "eu." });
@@ -36,7 +36,7 @@ describe("a queue", () => {
     expect(seen).toEqual(["mine"]);
   });
 
-  it("refuses a subscriber without topics, and warns of two that share one [DSP-35][ERR-03]", () => {
+  it("rejects a subscriber without topics, and warns when two share a topic [DSP-35] [ERR-03]", () => {
     const { queue, lines } = queueBench();
     const one = queue();
     expect(() => one.subscribe([], never)).toThrow(InvalidConfigError);
@@ -47,13 +47,13 @@ describe("a queue", () => {
     expect(lines).toMatchObject([{ level: "warn", fields: { topics: ["b"] } }]);
   });
 
-  it("refuses what a table cannot do, and says what to do instead [DSP-36][ERR-03]", () => {
+  it("rejects unsupported operations, and names the alternative [DSP-36] [ERR-03]", () => {
     const one = queueBench().queue();
     expect(() => one.request()).toThrow(NotAQueueOperationError);
     expect(() => one.getOne()).toThrow("subscribe");
   });
 
-  it("tries again what its handler threw, as its strategy says [DSP-34][RTY-06]", async () => {
+  it("retries a message whose handler threw, following its strategy [DSP-34] [RTY-06]", async () => {
     const { queue, add, clock, row } = queueBench();
     const [id] = add(["x"]);
     let tries = 0;
@@ -74,7 +74,7 @@ describe("a queue", () => {
     expect(row(id)).toMatchObject({ status: "delivered", attempts: 2, deliveries: 3 });
   });
 
-  it("gives up what its strategy gives up, with a letter, or without one where it keeps none [RTY-06][RTY-09]", async () => {
+  it("dead-letters or drops a message when its strategy stops retrying [RTY-06] [RTY-09]", async () => {
     const { queue, add, outbox, lines } = queueBench();
     const one = queue();
     const bad = () => {
@@ -93,7 +93,7 @@ describe("a queue", () => {
     expect(lines.filter(({ level }) => level === "error")).toHaveLength(2);
   });
 
-  it("tries again by default, where the first version of the system it takes over from deleted [RTY-09]", async () => {
+  it("retries by default, unlike faststream-outbox 0.1.0, which deleted the message [RTY-09]", async () => {
     const { queue, add, row } = queueBench();
     const [id] = add(["x"]);
     const one = queue();
@@ -104,7 +104,7 @@ describe("a queue", () => {
     expect(row(id)).toMatchObject({ status: "pending", attempts: 1 });
   });
 
-  it("drops the third delivery of two without calling the handler, and says so [DSP-32]", async () => {
+  it("drops and logs a message over `deliveriesMax` without calling the handler [DSP-32]", async () => {
     const { queue, add, clock, outbox, lines } = queueBench();
     add(["x"]);
     for (let claim = 0; claim < 2; claim += 1) {
@@ -121,7 +121,7 @@ describe("a queue", () => {
     expect(lines).toMatchObject([{ level: "error", message: "stopped retrying a message" }]);
   });
 
-  it("leaves a message to its handler's own word, of which the first counts [DSP-33]", async () => {
+  it("lets a handler settle manually, and honours only its first call [DSP-33]", async () => {
     const { queue, add, outbox } = queueBench();
     const answers: boolean[] = [];
     const one = queue();
@@ -141,7 +141,7 @@ describe("a queue", () => {
     expect(outbox.letters()).toMatchObject([{ reason: "rejected" }]);
   });
 
-  it("rejects what a handler left unsettled, with an error in the log [DSP-33]", async () => {
+  it("rejects a message that its handler left unsettled, and logs an error [DSP-33]", async () => {
     const { queue, add, outbox, lines } = queueBench();
     const one = queue();
     one.subscribe(["orders"], () => undefined, { ackPolicy: "manual" });
@@ -154,7 +154,7 @@ describe("a queue", () => {
     });
   });
 
-  it("fails a handler that takes too long", async () => {
+  it("times out a slow handler", async () => {
     const { queue, add, clock, row } = queueBench();
     const [id] = add(["x"]);
     const one = queue();
@@ -166,7 +166,7 @@ describe("a queue", () => {
     expect(row(id)?.lastError).toMatch(/^TimeoutError/);
   });
 
-  it("works on so many at once, and on one key's messages one after another [DSP-30]", async () => {
+  it("runs up to `concurrency` handlers, and each key's messages serially [DSP-30]", async () => {
     const { queue, add } = queueBench();
     const open = new Map<string, number>();
     let most = 0;
@@ -184,7 +184,7 @@ describe("a queue", () => {
     expect(most).toBe(3);
   });
 
-  it("holds no more leases than its buffer and its handlers [LEA-10]", async () => {
+  it("leases no more messages than its prefetch buffer and handlers can hold [LEA-10]", async () => {
     const { queue, add, outbox, clock } = queueBench();
     const one = queue();
     one.subscribe(["orders"], never, {

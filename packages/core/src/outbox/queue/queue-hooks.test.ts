@@ -5,7 +5,7 @@ import { constantRetry } from "../retry/retry-strategies.ts";
 
 const LEASE_MS = 30_000;
 
-/** A recorder that notes what it is told and then breaks. */
+/** Hooks that record each call and then throw. */
 function brokenRecorder() {
   const told: unknown[] = [];
   const note = (name: string, facts: unknown) => {
@@ -24,8 +24,8 @@ function brokenRecorder() {
   return { told, hooks };
 }
 
-describe("what a queue tells a recorder of metrics, which may break [OPS-06]", () => {
-  it("is what it fetched, handed to handlers, settled, put off and gave up", async () => {
+describe("a queue's metrics hooks, even when they throw [OPS-06]", () => {
+  it("report fetched, dispatched, completed, retried and dead-lettered messages", async () => {
     const { told, hooks } = brokenRecorder();
     const { queue, add, clock, outbox } = queueBench();
     const one = queue({ hooks });
@@ -53,13 +53,13 @@ describe("what a queue tells a recorder of metrics, which may break [OPS-06]", (
       ["dlq_written", "max_attempts"],
     ]);
     expect(outbox.rows().map(({ status }) => status)).toEqual(["delivered"]);
-    expect(outbox.letters()).toHaveLength(1); // written in one with the message's end: the two cannot tell different things
+    expect(outbox.letters()).toHaveLength(1); // written atomically with the message's removal, so the two cannot disagree
   });
 
-  it("is a lease that was over when a message was settled", async () => {
+  it("report a lease that had expired at settlement", async () => {
     const { told, hooks } = brokenRecorder();
     const { queue, add, outbox } = queueBench();
-    outbox.storage.complete = async () => 0; // somebody else has them by now
+    outbox.storage.complete = async () => 0; // another consumer has claimed them
     const one = queue({ hooks });
     one.subscribe(["orders"], () => undefined);
     add(["good"]);
@@ -68,7 +68,7 @@ describe("what a queue tells a recorder of metrics, which may break [OPS-06]", (
     expect(told.at(-1)).toEqual(["lease_lost", { phase: "complete", count: 1 }]);
   });
 
-  it("is a lease that could not be renewed, and a stop that took too long", async () => {
+  it("report a failed lease renewal and a stop timeout", async () => {
     const { told, hooks } = brokenRecorder();
     const { queue, add, clock, outbox } = queueBench();
     outbox.storage.renew = async () => [];

@@ -9,8 +9,8 @@ import { type QueueSettings, queueSettingsOf } from "./queue-settings.ts";
 const POLL = { minMs: 50, maxMs: 200, factor: 2 };
 const never = () => new Promise<never>(() => undefined);
 
-describe("a queue that runs", () => {
-  it("survives a store that fails, and waits longer each time, up to its longest wait [DSP-31]", async () => {
+describe("a running queue", () => {
+  it("survives a failing store with exponential backoff, up to the maximum delay [DSP-31]", async () => {
     const { queue, add, clock, outbox, lines } = queueBench();
     const seen: unknown[] = [];
     const one = queue();
@@ -38,7 +38,7 @@ describe("a queue that runs", () => {
     await one.stop(0);
   });
 
-  it("goes on when a retry strategy itself fails [DSP-34]", async () => {
+  it("continues when a retry strategy throws [DSP-34]", async () => {
     const { queue, add, row } = queueBench();
     const [id, next] = add(["x", "fine"]);
     const one = queue();
@@ -58,7 +58,7 @@ describe("a queue that runs", () => {
     expect(row(next)).toMatchObject({ status: "delivered" });
   });
 
-  it("starts nothing without subscribers, and then is well [DSP-37]", async () => {
+  it("starts no timers without subscribers, and is healthy while the store responds [DSP-37]", async () => {
     const { queue, clock, outbox } = queueBench();
     const one = queue();
     await one.start();
@@ -69,7 +69,7 @@ describe("a queue that runs", () => {
     await one.stop();
   });
 
-  it("is not well once a subscriber ended by itself [DSP-37]", async () => {
+  it("is unhealthy once a subscriber's loop has crashed [DSP-37]", async () => {
     const { queue, outbox } = queueBench();
     const one = queue({
       logger: {
@@ -89,7 +89,7 @@ describe("a queue that runs", () => {
     await one.stop(0);
   });
 
-  it("finishes what it took when it stops, and takes no more [DSP-37][DSP-39]", async () => {
+  it("finishes its claimed messages on stop, and claims no more [DSP-37] [DSP-39]", async () => {
     const { queue, add, clock, outbox } = queueBench();
     let finish: (() => void) | undefined;
     const seen: unknown[] = [];
@@ -115,7 +115,7 @@ describe("a queue that runs", () => {
     expect(clock.waitingTimers()).toBe(0);
   });
 
-  it("hands back what is not finished in time, deletes nothing of it, and says how much it was [DSP-39]", async () => {
+  it("releases unfinished messages at the stop deadline, and logs their count [DSP-39]", async () => {
     const { queue, add, clock, outbox, lines } = queueBench();
     const one = queue();
     one.subscribe(["orders"], never, { concurrency: 1, fetchBatchSize: 3, poll: POLL });
@@ -126,7 +126,7 @@ describe("a queue that runs", () => {
     await until(() => outbox.rows().every(({ token }) => token !== undefined));
     const stopped = one.stop();
     for (let tick = 0; tick < 10; tick += 1) await Promise.resolve();
-    clock.advance(15_000); // both at once
+    clock.advance(15_000); // both subscribers' deadlines run concurrently
     await stopped;
     expect(
       outbox.rows().map(({ status, token, deliveries }) => [status, token, deliveries]),
@@ -134,7 +134,7 @@ describe("a queue that runs", () => {
     expect(lines).toMatchObject([{ level: "warn", fields: { abandoned: 4 } }]);
   });
 
-  it("settles what is done many at a time where it may, and never so what failed [DSP-40]", async () => {
+  it("batches completions up to `flushSize`, and settles failures immediately [DSP-40]", async () => {
     const { queue, add, outbox } = queueBench();
     const writes: (readonly [string, number])[] = [];
     const { complete, retry } = outbox.storage;
@@ -162,7 +162,7 @@ describe("a queue that runs", () => {
     ]);
   });
 
-  it("hands a handler's result on, and tries again if nobody took it [BRK-38]", async () => {
+  it("publishes a handler's result, and retries if publishing fails [BRK-38]", async () => {
     const { queue, add, clock, row } = queueBench();
     const [id] = add([20]);
     const taken: number[] = [];
@@ -203,16 +203,13 @@ describe("a queue that runs", () => {
     ["ackPolicy", { ackPolicy: "later" as "manual" }],
     ["ackPolicy", { ackPolicy: "reject_on_error", onPoison: "block" }],
     ["poll.minMs", { poll: { minMs: 0, maxMs: 1, factor: 1 } }],
-  ])(
-    "refuses a %s that makes no sense when it is registered [DSP-38][ERR-04]",
-    (setting, given) => {
-      const one = queueBench().queue();
-      expect(() => one.subscribe(["orders"], never, given)).toThrow(InvalidConfigError);
-      expect(() => queueSettingsOf(given)).toThrow(setting);
-    },
-  );
+  ])("rejects an invalid %s on subscribe [DSP-38] [ERR-04]", (setting, given) => {
+    const one = queueBench().queue();
+    expect(() => one.subscribe(["orders"], never, given)).toThrow(InvalidConfigError);
+    expect(() => queueSettingsOf(given)).toThrow(setting);
+  });
 
-  it("has the presets of the system it takes over from [CFG-06][CFG-07]", () => {
+  it("has presets for faststream-outbox [CFG-06] [CFG-07]", () => {
     expect(queueSettingsOf(F_QUEUE)).toMatchObject({
       concurrency: 1,
       fetchBatchSize: 10,

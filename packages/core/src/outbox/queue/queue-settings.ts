@@ -10,13 +10,13 @@ import type { RetryStrategy } from "../retry/retry-strategy.ts";
 import { createAdaptivePoll, type PollSettings } from "../work/adaptive-poll.ts";
 import type { OutboxPoisonPolicy } from "../work/decide-failure.ts";
 
-/** How a handler's end settles its message. */
+/** How a handler's outcome settles its message. */
 export type AckPolicy =
-  /** Done when it returns, tried again when it throws. */
+  /** Ack when it returns; nack, and so retry, when it throws. */
   | "nack_on_error"
-  /** Done when it returns, given up when it throws. */
+  /** Ack when it returns; reject without a retry when it throws. */
   | "reject_on_error"
-  /** The handler says so itself; where it does not, the message is given up. */
+  /** The handler settles the message; one that it leaves unsettled is rejected. */
   | "manual";
 
 /** Settings of a subscriber. Durations are milliseconds. */
@@ -69,19 +69,19 @@ export const QUEUE_DEFAULTS: QueueSettings = {
 };
 
 /**
- * Fill in what is not said, and check what is.
+ * Apply the defaults and validate the settings.
  *
- * @throws {InvalidConfigError} naming the setting that cannot be used
+ * @throws {InvalidConfigError} naming the invalid setting
  */
 export function queueSettingsOf(given: WithRetryPolicy<QueueSettings>): QueueSettings {
-  const said = Object.entries(given).filter(([, value]) => value !== undefined);
+  const defined = Object.entries(given).filter(([, value]) => value !== undefined);
   const settings: QueueSettings = {
     ...QUEUE_DEFAULTS,
-    // A policy brings its own limit, which the default must not cut short.
+    // A `RetryPolicy` has its own attempt limit, which the default `deliveriesMax` must not undercut.
     ...(typeof given.retry === "object" && {
       deliveriesMax: given.retry.maxAttempts + QUEUE_DEFAULTS.deliveriesMax,
     }),
-    ...Object.fromEntries(said),
+    ...Object.fromEntries(defined),
     retry: toRetryStrategy(given.retry ?? QUEUE_DEFAULTS.retry),
   };
   for (const setting of ["concurrency", "fetchBatchSize", "flushSize"] as const) {

@@ -17,10 +17,10 @@ import { handleMessage, type MessageHandler } from "./handle-message.ts";
 import type { QueueSettings } from "./queue-settings.ts";
 import { createSettlingLine } from "./settling-line.ts";
 
-/** First wait after the store failed. */
+/** Initial backoff after a store error. */
 const STORAGE_ERROR_MS = 1_000;
 
-/** One handler's messages: fetched ahead, handed to it so many at a time. */
+/** Prefetches one handler's messages and runs it with bounded concurrency. */
 export interface QueueSubscriber {
   readonly topics: readonly string[];
   start(): void;
@@ -28,12 +28,13 @@ export interface QueueSubscriber {
   /** Fetch and handle until nothing is due, for tests and cron jobs, instead of {@link start}. */
   drain(): Promise<number>;
   /**
-   * Fetch no more, finish what was fetched; once the deadline is over handlers are given up and what they had is handed back.
+   * Stop fetching and finish the prefetched messages. At the deadline, handlers are aborted and their messages
+   * released.
    *
-   * @returns how many messages were given up
+   * @returns how many messages were abandoned
    */
   stop(deadlineMs: number): Promise<number>;
-  /** False once its loop ended by itself. */
+  /** False once its loop has crashed. */
   isAlive(): boolean;
 }
 
@@ -45,7 +46,7 @@ export interface QueueSubscriberOptions<Body> {
   readonly settings: QueueSettings;
   readonly storage: OutboxStorage;
   readonly hooks: Omit<RelayHooks, "onRound">;
-  /** Shared by the subscribers of a process: of what somebody died over, one is tried at a time. */
+  /** Shared by a queue's subscribers, so that only one suspected poison message runs at a time. */
   readonly inTurn: InTurn;
   readonly timers: Timers;
   readonly nowMs: () => number;
@@ -69,8 +70,8 @@ export function createQueueSubscriber<Body>(
   });
   const poll = createAdaptivePoll(settings.poll);
   const idle = createPause(timers);
-  const upset = createPause(timers);
-  const room = createPause(timers);
+  const errorBackoff = createPause(timers);
+  const bufferSpace = createPause(timers);
   const giveUp = createGiveUp();
   const waiting: (readonly ClaimedRow[])[] = [];
   const working = new Set<Promise<void>>();
@@ -87,7 +88,7 @@ export function createQueueSubscriber<Body>(
     onSettled: watch.remove,
   });
   const note = (outcome: Outcome): void => {
-    logEnd(outcome, logger);
+    logFailure(outcome, logger);
     teller.outcome(outcome);
     if (outcome.kind === "untried") abandoned += 1;
     line.add(outcome);
@@ -114,7 +115,7 @@ export function createQueueSubscriber<Body>(
       const work = workRun(run, crew)
         .catch((error: unknown) => {
           logger.error("messages could not be processed", { owner, topics, error });
-          watch.remove(run); // they come again when their leases are over
+          watch.remove(run); // they are redelivered when their leases expire
         })
         .finally(() => {
           working.delete(work);
@@ -122,7 +123,7 @@ export function createQueueSubscriber<Body>(
         });
       working.add(work);
     }
-    if (countWaiting() <= fetchBatchSize / 2) room.wake();
+    if (countWaiting() <= fetchBatchSize / 2) bufferSpace.wake();
     if (working.size === 0 && waiting.length === 0) void line.flush();
   };
 
@@ -143,7 +144,7 @@ export function createQueueSubscriber<Body>(
     if (rows.length === 0) return { found: 0, waitMs };
     const plan = planClaim(order === "strict" ? toRuns(rows) : rows.map((row) => [row]));
     const { together, alone } = plan;
-    // What is in hand already keeps a suspect from being tried alone.
+    // Other messages may be in flight, so a suspect cannot run alone yet: release it for `tryAlone`.
     const back =
       alone === undefined ? plan.back : [...plan.back, { kind: "untried", row: alone } as const];
     back.forEach(line.add);
@@ -159,7 +160,7 @@ export function createQueueSubscriber<Body>(
     await line.flush();
   };
 
-  /** Once all that was fetched is settled, what somebody may have died over: claimed and tried one by one. */
+  /** Once all fetched messages are settled, claim and run the suspected poison messages one at a time. */
   const tryAlone = async (): Promise<number> => {
     await settleAll();
     let tried = 0;
@@ -179,8 +180,8 @@ export function createQueueSubscriber<Body>(
     return tried;
   };
 
-  const turn = async (): Promise<void> => {
-    if (countWaiting() > fetchBatchSize / 2) return await room.wait(settings.poll.minMs);
+  const pollOnce = async (): Promise<void> => {
+    if (countWaiting() > fetchBatchSize / 2) return await bufferSpace.wait(settings.poll.minMs);
     try {
       const { waitMs } = await fetch();
       if (toComeBack > 0) await tryAlone();
@@ -191,7 +192,7 @@ export function createQueueSubscriber<Body>(
       const longest = settings.storageErrorDelayMaxMs;
       const backOff = { baseMs: STORAGE_ERROR_MS, factor: 2, maxMs: longest };
       const delayMs = Math.round(exponentialDelayMs(backOff, failures) * (1 - Math.random() / 4));
-      if (!isStopping) await upset.wait(delayMs);
+      if (!isStopping) await errorBackoff.wait(delayMs);
     }
   };
 
@@ -199,7 +200,7 @@ export function createQueueSubscriber<Body>(
     topics,
     start() {
       const loop = async () => {
-        while (!isStopping) await turn();
+        while (!isStopping) await pollOnce();
       };
       running ??= loop().catch((error: unknown) => {
         isAlive = false;
@@ -221,7 +222,7 @@ export function createQueueSubscriber<Body>(
     },
     async stop(deadlineMs) {
       isStopping = true;
-      for (const pause of [idle, upset, room]) pause.wake();
+      for (const pause of [idle, errorBackoff, bufferSpace]) pause.wake();
       const reason = new DOMException("the queue stops", "AbortError");
       const cancel = timers.after(deadlineMs, () => {
         teller.tell("onDrainTimeout");
@@ -238,11 +239,11 @@ export function createQueueSubscriber<Body>(
 
 function policyOf({ retry, deliveriesMax, onPoison, leaseMs }: QueueSettings) {
   const longestWaitMs = Math.max(leaseMs, 60_000);
-  const attemptsMax = Number.POSITIVE_INFINITY; // the strategy's to say
+  const attemptsMax = Number.POSITIVE_INFINITY; // the retry strategy enforces the limit
   return { retry, attemptsMax, deliveriesMax, onPoison, longestWaitMs };
 }
 
-function logEnd(outcome: Outcome, logger: Logger): void {
+function logFailure(outcome: Outcome, logger: Logger): void {
   const { id, topic, attempts } = outcome.row;
   if (outcome.kind === "retry") {
     logger.info("a message failed", { id, topic, attempts: attempts + 1, error: outcome.error });

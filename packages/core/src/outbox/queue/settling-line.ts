@@ -2,16 +2,16 @@ import type { ClaimedRow } from "../outbox-storage.ts";
 import type { Outcome } from "../work/outcome.ts";
 import type { SettleOutcomes } from "../work/settle-outcomes.ts";
 
-/** Writes outcomes down as they come, those that come meanwhile together. */
+/** Writes outcomes to the store, batching those that arrive during a write. */
 export interface SettlingLine {
   add(outcome: Outcome): void;
-  /** Write down what waits, however little. */
+  /** Write all pending outcomes, even if fewer than `flushSize`. */
   flush(): Promise<void>;
 }
 
 export interface SettlingLineOptions {
   readonly settle: SettleOutcomes;
-  /** Messages that are done wait until there are so many; anything else takes them along at once. */
+  /** Completions are buffered until there are this many. Any other outcome flushes the buffer immediately. */
   readonly flushSize: number;
   readonly onSettled: (rows: readonly ClaimedRow[]) => void;
 }

@@ -50,15 +50,15 @@ const produce = () =>
         createMessage({ topic: RACE.topic, key: subject, body: { ...(data as object), id } }),
       ]),
   });
-const nothingWaits = async () => (await storage().stats()).pending === 0;
+const isTableDrained = async () => (await storage().stats()).pending === 0;
 
 interface Body {
   readonly id: string;
   readonly n: number;
 }
 
-/** What arrived at the far side, in its order. */
-function farSide() {
+/** Records the messages that the destination receives, in order. */
+function createDestination() {
   const seen: SeenEnvelope[] = [];
   return {
     seen,
@@ -68,7 +68,7 @@ function farSide() {
   };
 }
 
-/** Messages that were handed on, and that somebody else had by the time it was to be written down. */
+/** Messages that were published but whose lease was lost before they could be completed. */
 function countLost(lines: readonly LoggedLine[]): number {
   return lines
     .filter(({ message, fields }) => message === "lease lost" && fields.phase === "complete")
@@ -85,8 +85,8 @@ const relaySettings = {
 };
 
 describe("several relays over one table, while slow producers commit out of order and roll back", () => {
-  it("lose nothing, double nothing and keep every key's order, where all are well [RLY-08][EXA-14][ORD-08]", async () => {
-    const { seen, take } = farSide();
+  it("lose nothing, duplicate nothing and keep each key's order without faults [RLY-08] [EXA-14] [ORD-08]", async () => {
+    const { seen, take } = createDestination();
     const relays = Array.from({ length: RELAYS }, () =>
       createOutboxRelay<Body>({
         ...relaySettings,
@@ -97,27 +97,27 @@ describe("several relays over one table, while slow producers commit out of orde
     );
     for (const relay of relays) relay.start();
     const { ids, rolledBack } = await produce();
-    await eventually("the table to be empty", nothingWaits);
+    await eventually("the table to be empty", isTableDrained);
     await Promise.all(relays.map((relay) => relay.stop()));
 
     expect(rolledBack).toBeGreaterThan(0);
     expect(judgeSeen(ids, seen)).toEqual({ lost: 0, doubled: 0, outOfOrder: 0 });
   });
 
-  it("lose nothing and keep every key's order, where far sides fail, relays are killed and leases run out; what comes twice is bounded [RLY-07][RLY-08][RLY-09][LEA-05][LIM-02][LIM-05]", async () => {
-    const { seen, take } = farSide();
+  it("lose nothing and keep each key's order, with bounded duplicates, when destinations fail, relays are killed and leases expire [RLY-07] [RLY-08] [RLY-09] [LEA-05] [LIM-02] [LIM-05]", async () => {
+    const { seen, take } = createDestination();
     let deaths = 0;
     const { logger, lines } = recordingLogger();
     let isOver = false;
     const stops: (() => Promise<void>)[] = [];
 
-    /** Sometimes fails, and sometimes takes longer than a lease that nobody renews. */
+    /** Sometimes fails, and sometimes outlasts a lease that is never renewed. */
     const publishOf = (mortal: MortalOutbox): OutboxRelayOptions<Body>["publish"] => {
       return (message) =>
         mortal.alive(async () => {
           if (Math.random() < 0.05) throw new Error("broker down");
           if (Math.random() < 0.005) {
-            await new Promise((resolve) => setTimeout(resolve, LEASE_MS * 1.2)); // until it has run out
+            await new Promise((resolve) => setTimeout(resolve, LEASE_MS * 1.2)); // until the lease has expired
           }
           take(message);
         });
@@ -139,7 +139,7 @@ describe("several relays over one table, while slow producers commit out of orde
     };
     for (let count = 0; count < RELAYS; count += 1) startOne();
     const { ids } = await produce();
-    await eventually("the table to be empty", nothingWaits);
+    await eventually("the table to be empty", isTableDrained);
     isOver = true;
     await Promise.all(stops.map((stop) => stop()));
     const verdict = judgeSeen(ids, seen);
@@ -149,8 +149,8 @@ describe("several relays over one table, while slow producers commit out of orde
     expect(verdict.doubled).toBeLessThanOrEqual(deaths * BATCH + countLost(lines));
   });
 
-  it("lose nothing and keep every key's order, where their connections are cut again and again [RLY-19][RLY-09]", async () => {
-    const { seen, take } = farSide();
+  it("lose nothing and keep each key's order when their connections are cut repeatedly [RLY-19] [RLY-09]", async () => {
+    const { seen, take } = createDestination();
     const { logger, lines } = recordingLogger();
     const claiming = new pg.Pool({
       connectionString: database.url,
@@ -180,10 +180,10 @@ describe("several relays over one table, while slow producers commit out of orde
         "SELECT pg_terminate_backend(pid) FROM pg_stat_activity WHERE application_name = 'cut me' ORDER BY random() LIMIT 1",
       );
       cuts += rowCount ?? 0;
-      await new Promise((resolve) => setTimeout(resolve, 20)); // lets them get on for a moment
+      await new Promise((resolve) => setTimeout(resolve, 20)); // let the relays make some progress
     }
     const { ids } = await producers;
-    await eventually("the table to be empty", nothingWaits);
+    await eventually("the table to be empty", isTableDrained);
     await Promise.all(relays.map((relay) => relay.stop()));
     await claiming.end();
     const verdict = judgeSeen(ids, seen);
@@ -193,8 +193,8 @@ describe("several relays over one table, while slow producers commit out of orde
     expect(verdict.doubled).toBeLessThanOrEqual(cuts * BATCH + countLost(lines));
   });
 
-  it("are not needed: several queues do as well [RLY-10][ORD-04][ORD-08]", async () => {
-    const { seen, take } = farSide();
+  it("can be replaced by several queues, with the same guarantees [RLY-10] [ORD-04] [ORD-08]", async () => {
+    const { seen, take } = createDestination();
     const queues = Array.from({ length: RELAYS }, () => {
       const queue = createOutboxQueue({ storage: storage() });
       queue.subscribe<Body>(
@@ -209,7 +209,7 @@ describe("several relays over one table, while slow producers commit out of orde
     });
     await Promise.all(queues.map((queue) => queue.start()));
     const { ids } = await produce();
-    await eventually("the table to be empty", nothingWaits);
+    await eventually("the table to be empty", isTableDrained);
     await Promise.all(queues.map((queue) => queue.stop()));
 
     expect(judgeSeen(ids, seen)).toEqual({ lost: 0, doubled: 0, outOfOrder: 0 });

@@ -12,7 +12,7 @@ import { type RelaySettings, relaySettingsOf, worstCaseRoundMs } from "./relay-s
 
 const POLL = { minMs: 50, maxMs: 200, factor: 2 };
 
-/** A relay that runs, on a clock that stands still, with its rounds. */
+/** A relay on a manual clock that records its rounds. */
 function running(options: Partial<Parameters<ReturnType<typeof relayBench>["relay"]>[0]> = {}) {
   const bench = relayBench();
   const rounds: RelayRound[] = [];
@@ -31,8 +31,8 @@ function running(options: Partial<Parameters<ReturnType<typeof relayBench>["rela
   return { ...bench, one: relay, rounds, claims: () => claims };
 }
 
-describe("a relay that runs", () => {
-  it("looks again at once behind a full batch, soon behind a part of one, and ever less often while there is nothing [RLY-14][RLY-10]", async () => {
+describe("a running relay", () => {
+  it("polls immediately after a full batch, soon after a partial one, and backs off while idle [RLY-14] [RLY-10]", async () => {
     const { one, add, clock, claims, rounds } = running();
     add([1, 2, 3, 4, 5, 6, 7]);
     one.start();
@@ -52,7 +52,7 @@ describe("a relay that runs", () => {
     await one.stop();
   });
 
-  it("is woken, also by a call that came before it slept [RLY-14]", async () => {
+  it("polls on `wake`, even if it is called before the wait starts [RLY-14]", async () => {
     const { one, add, clock, claims, published } = running();
     one.start();
     await until(() => clock.waitingTimers() === 1);
@@ -67,7 +67,7 @@ describe("a relay that runs", () => {
     await one.stop();
   });
 
-  it("listens while it runs, and says once that polling has to do where nobody tells [RLY-12]", async () => {
+  it("listens for notifications while running, and warns once when it falls back to polling [RLY-12]", async () => {
     const closed: string[] = [];
     let onWake = (): void => undefined;
     const wakeUps = {
@@ -85,15 +85,19 @@ describe("a relay that runs", () => {
     await one.stop();
     expect(closed).toEqual(["closed"]);
 
-    const deaf = running({ wakeUps: { listen: async () => Promise.reject(new Error("no")) } });
-    deaf.add(["y"]);
-    deaf.one.start();
-    await until(() => deaf.published.length === 1 && deaf.clock.waitingTimers() === 1);
-    expect(deaf.lines.filter(({ level }) => level === "warn")).toHaveLength(1);
-    await deaf.one.stop();
+    const pollingOnly = running({
+      wakeUps: { listen: async () => Promise.reject(new Error("no")) },
+    });
+    pollingOnly.add(["y"]);
+    pollingOnly.one.start();
+    await until(
+      () => pollingOnly.published.length === 1 && pollingOnly.clock.waitingTimers() === 1,
+    );
+    expect(pollingOnly.lines.filter(({ level }) => level === "warn")).toHaveLength(1);
+    await pollingOnly.one.stop();
   });
 
-  it("waits when the store fails, whoever wakes it, and goes on [RLY-19]", async () => {
+  it("backs off after a store failure despite `wake`, and then continues [RLY-19]", async () => {
     const { one, add, clock, outbox, published, lines } = running();
     const { claim } = outbox.storage;
     outbox.storage.claim = async () => {
@@ -111,7 +115,7 @@ describe("a relay that runs", () => {
     await one.stop();
   });
 
-  it("ends a wait behind a failure at once when it is stopped [RLY-19]", async () => {
+  it("ends its failure backoff immediately on stop [RLY-19]", async () => {
     const { one, outbox, clock } = running();
     outbox.storage.claim = async () => Promise.reject(new Error("down"));
     one.start();
@@ -120,7 +124,7 @@ describe("a relay that runs", () => {
     expect(clock.waitingTimers()).toBe(0);
   });
 
-  it("finishes its round when it is stopped, and takes no more; stopping again is no harm [RLY-15][RLY-17]", async () => {
+  it("finishes its round on stop and claims no more; stop is idempotent [RLY-15] [RLY-17]", async () => {
     let finish: (() => void) | undefined;
     const published: unknown[] = [];
     const publish: PublishMessage<unknown> = async ({ body }) => {
@@ -142,7 +146,7 @@ describe("a relay that runs", () => {
     expect(outbox.rows().filter(({ status }) => status === "pending")).toHaveLength(2);
   });
 
-  it("settles what was accepted and hands the rest back when its time to stop is over [RLY-16]", async () => {
+  it("settles accepted messages and releases the rest at the stop deadline [RLY-16]", async () => {
     const aborted: unknown[] = [];
     const publish: PublishMessage<unknown> = async ({ body }, { signal }) => {
       if (body === 1) return;
@@ -164,7 +168,7 @@ describe("a relay that runs", () => {
     ]);
   });
 
-  it("ends its round at the first signal and gives it up at the second, leaving others' listeners where they are [RLY-15][LIM-25]", async () => {
+  it("stops gracefully on the first signal and aborts on the second, keeping other listeners [RLY-15] [LIM-25]", async () => {
     const source = new EventEmitter();
     const others: string[] = [];
     source.on("SIGTERM", () => others.push("heard"));
@@ -187,14 +191,14 @@ describe("a relay that runs", () => {
     expect(others).toEqual(["heard"]);
   });
 
-  it("runs by hand until nothing is due, for cron jobs [RLY-17]", async () => {
+  it("drains on demand until nothing is due [RLY-17]", async () => {
     const { one, add, published } = running();
     add([1, 2, 3, 4, 5, 6, 7]);
     expect(await one.drain()).toBe(7);
     expect(published).toHaveLength(7);
   });
 
-  it("has a name of its own, and says whether it is well [RLY-22][RLY-06]", async () => {
+  it("has a unique owner name, and reports its health [RLY-22] [RLY-06]", async () => {
     const { one, relay, outbox } = running();
     expect(one.owner).not.toBe(relay().owner);
     expect(relay({ owner: "pod-1" }).owner).toBe("pod-1");
@@ -219,12 +223,12 @@ describe("a relay that runs", () => {
     ["poll.maxMs", { poll: { minMs: 2, maxMs: 1, factor: 2 } }],
     ["poll.factor", { poll: { minMs: 1, maxMs: 1, factor: 0.5 } }],
     ["poll.jitter", { poll: { minMs: 1, maxMs: 1, factor: 1, jitter: 2 } }],
-  ])("refuses a %s that makes no sense, by its name [ERR-04][RLY-06]", (setting, settings) => {
+  ])("rejects an invalid %s by name [ERR-04] [RLY-06]", (setting, settings) => {
     expect(() => relaySettingsOf(settings)).toThrow(InvalidConfigError);
     expect(() => relaySettingsOf(settings)).toThrow(setting);
   });
 
-  it("warns when a round may outlive its lease, and tells how long one may take [LEA-13][OPS-03]", () => {
+  it("warns when the worst-case round may outlive its lease [LEA-13] [OPS-03]", () => {
     const { config_warns: warns, config_defaults: fine } = readGolden<{
       readonly config_warns: Readonly<Record<string, number>>;
       readonly config_defaults: Readonly<Record<string, number>>;

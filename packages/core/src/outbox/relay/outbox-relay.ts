@@ -81,26 +81,26 @@ export function createOutboxRelay<Body = unknown>(options: OutboxRelayOptions<Bo
   });
   const poll = createAdaptivePoll(settings.poll);
   const idle = createPause(timers);
-  const upset = createPause(timers); // only stopping ends it: what made a round fail is still there
+  const errorBackoff = createPause(timers); // only a stop ends this wait, since a notification does not fix the failure
   const giveUp = createGiveUp();
   let isStopping = false;
   let running: Promise<void> | undefined;
   let hasCrashed = false;
 
-  const turn = async (): Promise<void> => {
+  const runRound = async (): Promise<void> => {
     try {
       const { claimed } = await rounds.run(giveUp.signal);
       const waitMs = poll.after(claimed, settings.batchSize);
       if (waitMs > 0 && !isStopping) await idle.wait(waitMs);
     } catch (error) {
       logger.error("a relay's round failed", { owner, error });
-      if (!isStopping) await upset.wait(settings.storageErrorDelayMs);
+      if (!isStopping) await errorBackoff.wait(settings.storageErrorDelayMs);
     }
   };
   const loop = async (): Promise<void> => {
     const listening = await listen(wakeUps, wake, { owner, logger, settings });
     try {
-      while (!isStopping) await turn();
+      while (!isStopping) await runRound();
     } finally {
       await listening?.close();
     }
@@ -121,7 +121,7 @@ export function createOutboxRelay<Body = unknown>(options: OutboxRelayOptions<Bo
     async stop(deadlineMs) {
       isStopping = true;
       idle.wake();
-      upset.wake();
+      errorBackoff.wake();
       const end = () => {
         teller.tell("onDrainTimeout");
         giveUp.abort(new DOMException("the relay stops", "AbortError"));
@@ -150,7 +150,7 @@ export function createOutboxRelay<Body = unknown>(options: OutboxRelayOptions<Bo
   };
 }
 
-/** Polling stays behind wake-ups, so that doing without them is only slower. */
+/** Polling is the fallback, so missing notifications only add latency. */
 async function listen(
   wakeUps: OutboxWakeUps | undefined,
   onWake: () => void,

@@ -9,8 +9,8 @@ const refuse: PublishMessage<unknown> = () => {
   throw new RangeError("broker down");
 };
 
-describe("a relay's round in which something fails", () => {
-  it("makes a dead letter of what cannot be read, and of nothing else [OBX-45]", async () => {
+describe("a relay's round with failures", () => {
+  it("dead-letters only the corrupt messages [OBX-45]", async () => {
     const { add, relay, published, outbox } = relayBench();
     add(["a", "b"], { key: "k" });
     add([1], { key: "k", headers: ["no object"] });
@@ -31,7 +31,7 @@ describe("a relay's round in which something fails", () => {
     ]);
   });
 
-  it("tries what crashed somebody alone, once the rest of its round is settled", async () => {
+  it("runs a suspected poison message alone, after the rest of its round is settled", async () => {
     const { add, relay, clock, outbox, published } = relayBench();
     add(["bad", "good", "fine"]);
     const claim = { owner: "dying", limit: 1, leaseMs: 1_000, order: "strict" } as const;
@@ -43,7 +43,7 @@ describe("a relay's round in which something fails", () => {
       publish: ({ body }) => {
         if (body === "bad") settledBefore.push(outbox.rows().filter(isDelivered).length);
         published.push(String(body));
-        if (body === "bad") return new Promise(() => undefined); // it dies
+        if (body === "bad") return new Promise(() => undefined); // simulates a crash
       },
     });
     void one.runOnce();
@@ -52,7 +52,7 @@ describe("a relay's round in which something fails", () => {
     expect(published).toEqual(["good", "fine", "bad"]);
   });
 
-  it("gives up what was handed out too often without an end, untried [RTY-12]", async () => {
+  it("dead-letters a message over `deliveriesMax` without publishing it [RTY-12]", async () => {
     const { add, relay, clock, outbox, published } = relayBench();
     add(["crasher"]);
     for (const owner of ["first", "second"]) {
@@ -70,7 +70,7 @@ describe("a relay's round in which something fails", () => {
     ["drop", { letters: 0, isResolved: undefined }],
     ["block", { letters: 0, isResolved: undefined }],
   ] as const)(
-    "does with a hopeless message what its policy says: %s",
+    "applies the poison policy %s to a message that is no longer retried",
     async (onPoison, expected) => {
       const { add, relay, clock, outbox, published, note } = relayBench();
       add(["bad", "behind"], { key: "k" });
@@ -87,7 +87,7 @@ describe("a relay's round in which something fails", () => {
     },
   );
 
-  it("stays whole when the store refuses what is to be written down, which is left to the lease [RLY-04][RLY-19]", async () => {
+  it("survives settlement failures, leaving those messages to their lease [RLY-04] [RLY-19]", async () => {
     const { add, relay, outbox, lines, row } = relayBench();
     const ids = add(["fails", "ok"]);
     const down = async () => {
@@ -122,7 +122,7 @@ describe("a relay's round in which something fails", () => {
     expect(handedBack).toHaveLength(2);
   });
 
-  it("with onFailure 'stop', marks what was accepted, hands the rest back at once and passes the broker's own error on [RLY-03][RLY-05]", async () => {
+  it("with onFailure 'stop', completes accepted messages, releases the rest and rethrows the broker's error [RLY-03] [RLY-05]", async () => {
     const { add, relay, outbox, note, published } = relayBench();
     add(numbers(5));
     const failing: PublishMessage<unknown> = (message, call) =>
@@ -138,12 +138,12 @@ describe("a relay's round in which something fails", () => {
     expect(await relay(settings).runOnce()).toMatchObject({ claimed: 3, published: 3 });
   });
 
-  it("tells its hooks what it does, and survives those that throw [RLY-20]", async () => {
+  it("calls its hooks, and survives those that throw [RLY-20]", async () => {
     const { add, relay, lines, published } = relayBench();
     add(["x", "bad"]);
-    const told: string[] = [];
+    const calls: string[] = [];
     const hook = (name: string) => () => {
-      told.push(name);
+      calls.push(name);
       throw new Error(`hook ${name}`);
     };
     const names = ["onClaimed", "onPublished", "onRetry", "onDeadLetter", "onRound"] as const;
@@ -157,13 +157,13 @@ describe("a relay's round in which something fails", () => {
     expect(await one.runOnce()).toMatchObject({ published: 1, deadLettered: 1 });
     for (let tick = 0; tick < 10; tick += 1) await Promise.resolve();
 
-    expect(told[0]).toBe("onClaimed");
-    expect(told.slice(1).sort()).toEqual(["onDeadLetter", "onPublished"]); // side by side, in no order
+    expect(calls[0]).toBe("onClaimed");
+    expect(calls.slice(1).sort()).toEqual(["onDeadLetter", "onPublished"]); // concurrent, so in any order
     const failed = lines.filter(({ message }) => message === "a hook failed");
-    expect(failed.map(({ fields }) => fields.hook)).toEqual([...told, "onRound"]);
+    expect(failed.map(({ fields }) => fields.hook)).toEqual([...calls, "onRound"]);
   });
 
-  it("logs a message's first failure as news, later ones for whoever looks closely, and one warning a round [RLY-21]", async () => {
+  it("logs a message's first failure at info, later ones at debug, and one warning per round [RLY-21]", async () => {
     const { add, relay, clock, lines } = relayBench();
     add(["x", "y"]);
     const one = relay({ publish: refuse });
@@ -191,7 +191,7 @@ describe("a relay's round in which something fails", () => {
     );
   });
 
-  it("keeps its messages while it works on them, by renewing their leases", async () => {
+  it("renews its leases during a slow publish", async () => {
     const { add, relay, clock, outbox } = relayBench();
     add(["slow"]);
     let finish = (): void => undefined;
@@ -212,7 +212,7 @@ describe("a relay's round in which something fails", () => {
     expect(outbox.rows()[0]?.status).toBe("delivered");
   });
 
-  it("publishes nothing that somebody else may have by now", async () => {
+  it("does not publish a message whose lease may have expired", async () => {
     const { add, relay, clock, outbox, published, lines } = relayBench();
     add(["first", "second"], { key: "k" });
     const storage: OutboxStorage = { ...outbox.storage, renew: async () => [] };

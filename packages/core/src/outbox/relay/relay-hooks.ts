@@ -22,37 +22,37 @@ export interface RelayHooks {
   readonly onRound?: (round: RelayRound, durationMs: number) => void;
 }
 
-/** See {@link RelayHooks.onLeaseLost}. */
+/** Leases that were lost, and the operation that detected it. */
 export interface LostLeases {
   readonly phase: LeasePhase;
   readonly count: number;
 }
 
-/** A try that failed. */
+/** A failed attempt that will be retried. */
 export interface RelayRetry {
   readonly error: unknown;
   readonly delayMs: number;
 }
 
-/** Why a message was given up. */
+/** Why a message was dead-lettered. */
 export interface RelayLetter {
   readonly error: unknown;
   readonly reason: OutboxLetterReason;
 }
 
-/** Tells hooks, and survives them. */
+/** Calls the hooks, logging their errors instead of throwing them. */
 export function createTeller(hooks: RelayHooks, logger: Logger) {
   const tell = <Name extends keyof RelayHooks>(
     name: Name,
     ...facts: Parameters<NonNullable<RelayHooks[Name]>>
   ): void => {
     const hook = hooks[name] as ((...facts: unknown[]) => unknown) | undefined;
-    const complain = (error: unknown) => logger.warn("a hook failed", { hook: name, error });
+    const logHookError = (error: unknown) => logger.warn("a hook failed", { hook: name, error });
     try {
       const answer = hook?.(...facts);
-      if (isPromise(answer)) answer.catch(complain);
+      if (isPromise(answer)) answer.catch(logHookError);
     } catch (error) {
-      complain(error);
+      logHookError(error);
     }
   };
   return {
@@ -77,7 +77,7 @@ export function createTeller(hooks: RelayHooks, logger: Logger) {
   };
 }
 
-/** What a round did. */
+/** The counts of one relay round. */
 export interface RelayRound {
   readonly claimed: number;
   readonly published: number;
