@@ -1,10 +1,10 @@
-/** Where signals come from: Node's `process`. */
+/** A source of signals, normally Node's `process`. */
 export interface SignalSource {
-  on(signal: "SIGINT" | "SIGTERM", heard: () => void): unknown;
-  off(signal: "SIGINT" | "SIGTERM", heard: () => void): unknown;
+  on(signal: "SIGINT" | "SIGTERM", signalCount: () => void): unknown;
+  off(signal: "SIGINT" | "SIGTERM", signalCount: () => void): unknown;
 }
 
-/** What can be stopped gently, or at once. */
+/** A component that can be stopped gracefully or within a deadline. */
 export interface Stoppable {
   stop(deadlineMs?: number): Promise<void>;
 }
@@ -17,13 +17,13 @@ const SIGNALS = ["SIGINT", "SIGTERM"] as const;
  * @returns a function that removes the listeners; they are also removed once everything has stopped
  */
 export function stopOnSignals(source: SignalSource, ...running: readonly Stoppable[]): () => void {
-  let heard = 0;
+  let signalCount = 0;
   const restore = (): void => {
     for (const signal of SIGNALS) source.off(signal, stop);
   };
   const stop = (): void => {
-    heard += 1;
-    const deadlineMs = heard === 1 ? undefined : 0;
+    signalCount += 1;
+    const deadlineMs = signalCount === 1 ? undefined : 0;
     void Promise.all(running.map((one) => one.stop(deadlineMs))).then(restore, restore);
   };
   for (const signal of SIGNALS) source.on(signal, stop);

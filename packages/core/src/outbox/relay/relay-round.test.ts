@@ -9,7 +9,7 @@ const refuse: PublishMessage<unknown> = () => {
 };
 
 describe("a relay's round", () => {
-  it("publishes a batch in order and marks what was accepted, and nothing twice [RLY-01][RLY-13]", async () => {
+  it("publishes batches in order, and completes each accepted message once [RLY-01] [RLY-13]", async () => {
     const { add, relay, published, outbox } = relayBench();
     add(numbers(7));
     const one = relay({ batchSize: 3 });
@@ -21,7 +21,7 @@ describe("a relay's round", () => {
     expect(outbox.rows().every(({ status }) => status === "delivered")).toBe(true);
   });
 
-  it("publishes keys side by side, and the messages of one key one after another [ORD-06][RLY-13]", async () => {
+  it("publishes different keys concurrently, and each key's messages serially [ORD-06] [RLY-13]", async () => {
     const { add, relay } = relayBench();
     for (const n of numbers(4)) {
       for (const key of ["a", "b", "c"]) add([n], { key });
@@ -43,7 +43,7 @@ describe("a relay's round", () => {
     expect(seen).toEqual({ a: [0, 1, 2, 3], b: [0, 1, 2, 3], c: [0, 1, 2, 3] });
   });
 
-  it("has no more on their way than its concurrency says [RLY-13]", async () => {
+  it("has at most `concurrency` publishes in flight [RLY-13]", async () => {
     const { add, relay } = relayBench();
     add(numbers(10));
     let open = 0;
@@ -58,7 +58,7 @@ describe("a relay's round", () => {
     expect(most).toBe(2);
   });
 
-  it("puts a failed message off, counts the try and keeps the error [RLY-05][RLY-13]", async () => {
+  it("schedules a retry for a failed message, counts the attempt and keeps the error [RLY-05] [RLY-13]", async () => {
     const { add, relay, row, clock } = relayBench();
     const [id] = add(["x"]);
     const one = relay({ publish: refuse });
@@ -75,7 +75,7 @@ describe("a relay's round", () => {
     expect((await one.runOnce()).claimed).toBe(1);
   });
 
-  it("gives a message up at its last try, and its followers carry on [RTY-12][ORD-09]", async () => {
+  it("dead-letters a message after its last attempt, and continues with its key [RTY-12] [ORD-09]", async () => {
     const { add, relay, clock, outbox, published, note } = relayBench();
     add(["head", "f1", "f2"], { key: "k" });
     let hasF1Failed = false;
@@ -103,7 +103,7 @@ describe("a relay's round", () => {
     ]);
   });
 
-  it("hands back untried what follows a failed message of its key, to wait as long; other keys go on [ORD-07][RLY-13]", async () => {
+  it("releases a failed message's successors untried with the same delay, and continues with other keys [ORD-07] [RLY-13]", async () => {
     const { add, relay, row, published, note } = relayBench();
     const ids = add(["k1", "k2", "k3"], { key: "k" });
     add(["other"], { key: "other" });
@@ -127,7 +127,7 @@ describe("a relay's round", () => {
     ]);
   });
 
-  it("fails a message that takes too long, and tells the far side to stop [RLY-18]", async () => {
+  it("times out a slow publish and aborts its signal [RLY-18]", async () => {
     const { add, relay, row, clock } = relayBench();
     const [id] = add(["x"]);
     let signal: AbortSignal | undefined;
@@ -166,7 +166,7 @@ describe("a relay's round", () => {
     },
   );
 
-  it("counts no outage of the far side against a message", async () => {
+  it("does not count a destination outage as an attempt", async () => {
     const { add, relay, row } = relayBench();
     const [id] = add(["x"]);
     const publish = () => {

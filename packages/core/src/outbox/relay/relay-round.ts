@@ -15,9 +15,9 @@ import { type Crew, toRuns, type Verdict, workRun } from "../work/work-run.ts";
 import type { createTeller, RelayRound } from "./relay-hooks.ts";
 import type { RelaySettings } from "./relay-settings.ts";
 
-/** One message on its way. */
+/** The context of one `publish` call. */
 export interface RelayCall {
-  /** Aborted when the message's time is over, or the relay stops for good. */
+  /** Aborted when the publish times out or the relay is forced to stop. */
   readonly signal: AbortSignal;
 }
 
@@ -42,15 +42,16 @@ export interface RelayRoundOptions<Body> {
 /** Runs rounds, one at a time. */
 export interface RelayRounds {
   /**
-   * Claim a batch, publish what is in it and settle it.
+   * Claim a batch, publish it and settle it.
    *
-   * @param signal - given up: what is on its way is left, what was accepted is settled, the rest is handed back
-   * @throws what the store threw at the claim; with `onFailure: "stop"` also what the far side threw
+   * @param signal - on abort, in-flight publishes are abandoned, accepted messages are settled and the rest are
+   *   released
+   * @throws the store's error from the claim; with `onFailure: "stop"` also the destination's error
    */
   run(signal: AbortSignal): Promise<RelayRound>;
 }
 
-const NOTHING: RelayRound = {
+const EMPTY_ROUND: RelayRound = {
   claimed: 0,
   published: 0,
   retried: 0,
@@ -94,18 +95,18 @@ export function createRelayRounds<Body>(options: RelayRoundOptions<Body>): Relay
 
   const work = async (
     rows: readonly ClaimedRow[],
-    desk: Desk,
+    roundOutcomes: RoundOutcomes,
     crew: Crew<Body>,
   ): Promise<ClaimPlan> => {
     const plan = planClaim(toRuns(rows));
     try {
-      plan.back.forEach(desk.note);
-      await desk.flush();
+      plan.back.forEach(roundOutcomes.note);
+      await roundOutcomes.flush();
       watch.remove(plan.back.map(({ row }) => row));
       await inParallel(plan.together, concurrency, (run) => workRun(run, crew));
       if (plan.alone !== undefined) await workRun([plan.alone], crew);
     } finally {
-      await desk.flush();
+      await roundOutcomes.flush();
       watch.remove(rows);
     }
     return plan;
@@ -115,46 +116,46 @@ export function createRelayRounds<Body>(options: RelayRoundOptions<Body>): Relay
     async run(signal) {
       const startedAtMs = nowMs();
       const rows = await claim(batchSize);
-      if (rows.length === 0) return NOTHING;
-      const desk = createDesk(options, settle);
+      if (rows.length === 0) return EMPTY_ROUND;
+      const roundOutcomes = createRoundOutcomes(options, settle);
       const crew: Crew<Body> = {
         policy: { ...policyOf(settings), isOutage },
         decode: options.decode,
         nowMs,
         isHeld: watch.isHeld,
-        isStopping: () => signal.aborted || desk.stoppedBy() !== undefined,
+        isStopping: () => signal.aborted || roundOutcomes.stoppedBy() !== undefined,
         offer: (message, body) => {
           teller.tell("onOffered", message);
-          return offer(options, { ...message, body }, signal, desk.fail);
+          return offer(options, { ...message, body }, signal, roundOutcomes.fail);
         },
         onOutcome: (outcome) => {
           if (outcome.kind === "delivered") destination.worked();
           else if (outcome.kind === "retry" && isOutage(outcome.error))
             destination.failed(outcome.error);
-          desk.note(outcome);
+          roundOutcomes.note(outcome);
         },
       };
-      const { back, toComeBack } = await work(rows, desk, crew);
+      const { back, toComeBack } = await work(rows, roundOutcomes, crew);
       let claimed = rows.length - back.length;
       for (let left = toComeBack; left > 0 && !crew.isStopping(); left -= 1) {
         const one = await claim(1);
         if (one.length === 0) break;
-        await work(one, desk, crew);
+        await work(one, roundOutcomes, crew);
         claimed += 1;
       }
-      const round = desk.round(claimed);
+      const round = roundOutcomes.round(claimed);
       report(round, nowMs() - startedAtMs, options);
-      const stopped = desk.stoppedBy();
+      const stopped = roundOutcomes.stoppedBy();
       if (stopped !== undefined) throw stopped.error;
       return round;
     },
   };
 }
 
-type Desk = ReturnType<typeof createDesk>;
+type RoundOutcomes = ReturnType<typeof createRoundOutcomes>;
 
-/** Collects what comes of a round's messages. */
-function createDesk<Body>(
+/** Collects and settles the outcomes of a round. */
+function createRoundOutcomes<Body>(
   { teller, logger }: RelayRoundOptions<Body>,
   settle: (outcomes: readonly Outcome[]) => Promise<void>,
 ) {
@@ -211,7 +212,7 @@ async function offer<Body>(
   }
 }
 
-/** A message's first failure is news; the others follow from it. */
+/** Only a message's first failure is logged at info level; repeats are logged at debug. */
 function logFailure(outcome: Outcome, logger: Logger): void {
   const { row } = outcome;
   const facts = { id: row.id, topic: row.topic, key: row.key };

@@ -68,20 +68,20 @@ export const RELAY_DEFAULTS: RelaySettings = {
 };
 
 /**
- * Fill in what is not said, and check what is.
+ * Apply the defaults and validate the settings.
  *
- * @throws {InvalidConfigError} naming the setting that cannot be used
+ * @throws {InvalidConfigError} naming the invalid setting
  */
 export function relaySettingsOf(given: WithRetryPolicy<RelaySettings>): RelaySettings {
-  const said = Object.entries(given).filter(([, value]) => value !== undefined);
+  const defined = Object.entries(given).filter(([, value]) => value !== undefined);
   const settings: RelaySettings = {
     ...RELAY_DEFAULTS,
-    // A policy brings its own limit, which the default must not cut short.
+    // A `RetryPolicy` has its own attempt limit, which the default limits must not undercut.
     ...(typeof given.retry === "object" && {
       attemptsMax: Number.POSITIVE_INFINITY,
       deliveriesMax: given.retry.maxAttempts + RELAY_DEFAULTS.deliveriesMax,
     }),
-    ...Object.fromEntries(said),
+    ...Object.fromEntries(defined),
     retry: toRetryStrategy(given.retry ?? RELAY_DEFAULTS.retry),
   };
   requireCount("batchSize", settings.batchSize);
@@ -99,7 +99,7 @@ export function relaySettingsOf(given: WithRetryPolicy<RelaySettings>): RelaySet
   return settings;
 }
 
-/** How long a round may take in which every message of different keys runs out of time. */
+/** The duration of a round in which all messages have different keys and every publish times out. */
 export function worstCaseRoundMs(
   settings: Pick<RelaySettings, "batchSize" | "concurrency" | "publishTimeoutMs">,
 ): number {

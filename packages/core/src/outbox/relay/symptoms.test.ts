@@ -5,8 +5,8 @@ import type { PublishMessage } from "./relay-round.ts";
 
 const LEASE_MS = 1_000;
 
-describe("what an operator sees of a relay over a table", () => {
-  it("whose lease is shorter than its tries: 'lease lost' each round, and duplicates at the far side [OPS-08]", async () => {
+describe("the symptoms of a relay", () => {
+  it("whose lease is shorter than a publish: 'lease lost' each round, and duplicates at the destination [OPS-08]", async () => {
     const { add, relay, clock, outbox, lines, published } = relayBench();
     add(["slow"]);
     const storage: OutboxStorage = { ...outbox.storage, renew: async () => [] };
@@ -26,7 +26,7 @@ describe("what an operator sees of a relay over a table", () => {
     expect((await outbox.storage.stats()).pending).toBe(1);
   });
 
-  it("that is too slow, or not there: rows grow and age, and no lease is lost [OPS-08]", async () => {
+  it("that is too slow or absent: the backlog grows and ages, and no lease is lost [OPS-08]", async () => {
     const { add, relay, clock, outbox, lines } = relayBench();
     const one = relay({ batchSize: 1 });
     const grown: number[] = [];
@@ -41,7 +41,7 @@ describe("what an operator sees of a relay over a table", () => {
     expect(lines.filter(({ message }) => message === "lease lost")).toEqual([]);
   });
 
-  it("that was killed: its rows stay held until the lease ends, and no longer; one that was stopped leaves none [OPS-08]", async () => {
+  it("that was killed: its rows stay claimed until the lease expires, while a stopped relay releases them [OPS-08]", async () => {
     const { add, relay, clock, outbox, published } = relayBench();
     add(["x"]);
     const claim = { owner: "killed", limit: 9, leaseMs: LEASE_MS, order: "strict" } as const;

@@ -10,7 +10,7 @@ export function requireAtLeast(setting: string, value: number, least: number): v
   );
 }
 
-/** @throws {InvalidConfigError} if a limit is given that limits nothing */
+/** @throws {InvalidConfigError} if a limit is out of range */
 export function requireLimits({ attemptsMax, totalMsMax }: RetryLimits): void {
   if (attemptsMax !== undefined && !(Number.isInteger(attemptsMax) && attemptsMax >= 1)) {
     throw new InvalidConfigError(
@@ -21,7 +21,7 @@ export function requireLimits({ attemptsMax, totalMsMax }: RetryLimits): void {
   if (totalMsMax !== undefined) requireAtLeast("totalMsMax", totalMsMax, 0);
 }
 
-/** @throws {InvalidConfigError} if a source of chance leaves 0 to 1 */
+/** @throws {InvalidConfigError} if `rng` returns a value outside 0 to 1 */
 export function drawOf(rng: () => number): number {
   const drawn = rng();
   if (drawn >= 0 && drawn <= 1) return drawn;

@@ -25,7 +25,7 @@ const ms = (seconds: number | string | undefined) =>
 const count = (value: number | string | undefined) =>
   value === undefined ? undefined : Number(value);
 
-/** One of ours with the settings of one of theirs. */
+/** Build the strategy that corresponds to a faststream-outbox case. */
 function strategyOf({ strategy, args }: FaststreamCase): RetryStrategy {
   const limits = {
     attemptsMax: count(args.max_attempts),
@@ -50,7 +50,7 @@ function strategyOf({ strategy, args }: FaststreamCase): RetryStrategy {
   return exponentialRetry(options);
 }
 
-/** The waits of tries that fail as soon as they are due, until the message is given up. */
+/** The delays, in seconds, when each attempt fails as soon as it is due; null once retrying stops. */
 function secondsOf(strategy: RetryStrategy, tries: number): readonly (number | null)[] {
   const delays: (number | null)[] = [];
   let failingForMs = 0;
@@ -66,7 +66,7 @@ function secondsOf(strategy: RetryStrategy, tries: number): readonly (number | n
 describe("retry strategies", () => {
   for (const golden of ["faststream_retry_010", "faststream_retry_head"]) {
     for (const one of readGolden<{ cases: readonly FaststreamCase[] }>(golden).cases) {
-      it(`waits as ${one.strategy} of ${golden} does [RTY-06][RTY-07][RTY-10]`, () => {
+      it(`matches the delays of ${one.strategy} in ${golden} [RTY-06] [RTY-07] [RTY-10]`, () => {
         const delays = one.delays ?? one.delays_by_attempt_1_to_7_null_is_terminal ?? [];
         expect(delays.length).toBeGreaterThan(0);
         expect(secondsOf(strategyOf(one), delays.length)).toEqual(delays);
@@ -74,7 +74,7 @@ describe("retry strategies", () => {
     }
   }
 
-  it("spreads a wait to both sides of it, beyond its cap too, and never overflows [RTY-11]", () => {
+  it("applies jitter in both directions, even beyond the cap, and never overflows [RTY-11]", () => {
     const { defaults, cases } = readGolden<{
       readonly defaults: Readonly<Record<"base_s" | "factor" | "maximum_s" | "jitter", number>>;
       readonly cases: readonly {
@@ -134,7 +134,7 @@ describe("retry strategies", () => {
     expect(outbox.letters()).toHaveLength(1);
   });
 
-  it("takes a saga's policy", () => {
+  it("accepts a saga's `RetryPolicy`", () => {
     const strategy = policyRetry(new RetryPolicy({ maxAttempts: 2, baseMs: 7, jitter: "none" }));
     expect(secondsOf(strategy, 3)).toEqual([0.007, null]);
   });
@@ -151,12 +151,12 @@ describe("retry strategies", () => {
     ],
     ["attemptsMax", () => constantRetry({ delayMs: 1, attemptsMax: 0 })],
     ["totalMsMax", () => constantRetry({ delayMs: 1, totalMsMax: -1 })],
-  ])("refuses a %s that makes no sense, by its name [ERR-04]", (setting, make) => {
+  ])("rejects an invalid %s by name [ERR-04]", (setting, make) => {
     expect(make).toThrow(InvalidConfigError);
     expect(make).toThrow(setting);
   });
 
-  it("refuses a try that counts from 0, and chance beyond 0 to 1 [RTY-11]", () => {
+  it("rejects attempt 0, and a random value outside 0 to 1 [RTY-11]", () => {
     const jitter = { kind: "added", share: 0.5 } as const;
     const strategy = exponentialRetry({ initialMs: 1, jitter, rng: () => 1.01 });
     expect(() => strategy({ attempts: 0, error: undefined, failingForMs: 0 })).toThrow("attempts");

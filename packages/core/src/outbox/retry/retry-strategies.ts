@@ -4,11 +4,11 @@ import type { RetryPolicy } from "../../sagas/retry-policy.ts";
 import { drawOf, requireAtLeast, requireLimits } from "./check-retry.ts";
 import type { MessageFailure, RetryLimits, RetryStrategy } from "./retry-strategy.ts";
 
-/** Give every message up at its first failure. */
+/** Never retry: a message's first failure is final. */
 export const noRetry: RetryStrategy = () => undefined;
 
 /**
- * The same wait after each failure.
+ * A constant delay after each failure.
  *
  * @throws {InvalidConfigError} if a setting is out of range
  */
@@ -19,7 +19,7 @@ export function constantRetry(options: RetryLimits & { readonly delayMs: number 
 }
 
 /**
- * A wait that grows by the same step with each failure.
+ * Linear backoff: the delay grows by `stepMs` with each failure.
  *
  * @throws {InvalidConfigError} if a setting is out of range
  */
@@ -32,29 +32,29 @@ export function linearRetry(
   return limited(options, ({ attempts }) => initialMs + stepMs * (attempts - 1));
 }
 
-/** Chance on top of a delay, after its cap, so that it may exceed that. */
+/** Random jitter, applied after the cap, so a delay may exceed `maxMs`. */
 export type RetryJitter =
-  /** Up to this share of the delay more. */
+  /** Add up to this fraction of the delay. */
   | { readonly kind: "added"; readonly share: number }
-  /** Up to this share of the delay more or less. */
+  /** Add or subtract up to this fraction of the delay. */
   | { readonly kind: "around"; readonly share: number };
 
 /** Settings of {@link exponentialRetry}. */
 export interface ExponentialRetryOptions extends RetryLimits {
-  /** Wait after the first failure. */
+  /** Delay after the first failure. */
   readonly initialMs: number;
-  /** What each further failure multiplies the wait by; default 2. */
+  /** Multiplier for each further failure; default 2. */
   readonly factor?: number;
-  /** No wait is longer, but for jitter; default none. */
+  /** Maximum delay before jitter; default none. */
   readonly maxMs?: number;
   /** Default none. */
   readonly jitter?: RetryJitter;
-  /** Source of chance, 0 to 1; default `Math.random`. */
+  /** Random number source, 0 to 1; default `Math.random`. */
   readonly rng?: () => number;
 }
 
 /**
- * A wait that is multiplied with each failure.
+ * Exponential backoff.
  *
  * @throws {InvalidConfigError} if a setting is out of range
  */
@@ -74,7 +74,7 @@ export function exponentialRetry(options: ExponentialRetryOptions): RetryStrateg
   });
 }
 
-/** The waits of a {@link RetryPolicy}, as sagas have them. */
+/** A strategy with the delays of a saga's {@link RetryPolicy}. */
 export function policyRetry(policy: RetryPolicy): RetryStrategy {
   return ({ attempts }) => (policy.canRetry(attempts) ? policy.delayMs(attempts) : undefined);
 }
@@ -92,7 +92,7 @@ export function toRetryStrategy(retry: RetryPolicy | RetryStrategy): RetryStrate
 }
 
 /**
- * A strategy within its limits.
+ * Apply the attempt and total time limits to a delay function.
  *
  * @throws {InvalidConfigError} if a limit is out of range
  */

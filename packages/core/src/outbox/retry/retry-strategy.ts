@@ -1,24 +1,25 @@
-/** What a strategy knows of a failure. */
+/** The failure that a retry strategy decides on. */
 export interface MessageFailure {
-  /** Tries that failed, this one included. */
+  /** Failed attempts, including this one. */
   readonly attempts: number;
-  /** What the handler threw: a strategy may give up at once on what will never get better. */
+  /** The handler's error, so that a strategy can stop retrying permanent failures. */
   readonly error: unknown;
-  /** Milliseconds since the first try that failed, by the store's clock; 0 for that one itself. */
+  /** Milliseconds since the first failed attempt, by the store's clock; 0 for the first. */
   readonly failingForMs: number;
 }
 
 /**
- * When a message that failed is tried again: a delay, never an instant, so that the store's clock alone decides when it is over.
+ * Decides when a failed message is retried. It returns a delay rather than a time, so that only the store's clock
+ * matters.
  *
- * @returns milliseconds to wait; undefined to give the message up
+ * @returns milliseconds to wait; undefined to stop retrying
  */
 export type RetryStrategy = (failure: MessageFailure) => number | undefined;
 
-/** Limits of every strategy; without one it never gives up. */
+/** Limits common to all strategies; without any, a strategy retries forever. */
 export interface RetryLimits {
-  /** Tries in all, the first included. */
+  /** Total attempts, including the first. */
   readonly attemptsMax?: number;
-  /** From the first failure to the try that would follow, in milliseconds. */
+  /** Maximum time from the first failure to the next attempt, in milliseconds. */
   readonly totalMsMax?: number;
 }

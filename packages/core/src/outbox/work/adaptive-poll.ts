@@ -1,24 +1,24 @@
 import { InvalidConfigError } from "../../kernel/errors.ts";
 
-/** How long to wait between looks at a table. */
+/** The polling interval for a table, which backs off while the table is empty. */
 export interface PollSettings {
   readonly minMs: number;
   readonly maxMs: number;
-  /** What each look in vain multiplies the wait by. */
+  /** Multiplier applied to the interval after each empty poll. */
   readonly factor: number;
-  /** Up to this share of the wait less, so that many consumers do not look at once; default none. */
+  /** Shorten each interval by up to this fraction, so that consumers do not poll in lockstep; default none. */
   readonly jitter?: number;
 }
 
-/** Waits that grow while there is nothing to do. */
+/** A polling interval with backoff while idle. */
 export interface AdaptivePoll {
-  /** @returns milliseconds to wait after a look that found so much: none behind a full batch */
+  /** @returns milliseconds to wait after a poll that found `found` messages; 0 after a full batch */
   after(found: number, batchSize: number): number;
-  /** Something happened: begin with the shortest wait again. */
+  /** Return to the shortest interval. */
   reset(): void;
 }
 
-/** @throws {InvalidConfigError} naming the setting that cannot be used */
+/** @throws {InvalidConfigError} naming the invalid setting */
 export function createAdaptivePoll(
   { minMs, maxMs, factor, jitter = 0 }: PollSettings,
   rng: () => number = Math.random,

@@ -3,46 +3,52 @@ import type { ClaimedRow, OutboxLetterReason } from "../outbox-storage.ts";
 import type { RetryStrategy } from "../retry/retry-strategy.ts";
 import type { Outcome } from "./outcome.ts";
 
-/** What becomes of messages that fail. */
+/** How failed messages are handled. */
 export interface FailurePolicy {
   readonly retry: RetryStrategy;
   readonly attemptsMax: number;
   readonly deliveriesMax: number;
   readonly onPoison: OutboxPoisonPolicy;
-  /** Wait between tries where a message is kept for ever, or an outage is waited out, and the strategy gives up. */
+  /**
+   * The retry delay when the strategy has stopped retrying but the message is kept: under the `block` policy, or during
+   * an outage.
+   */
   readonly longestWaitMs: number;
   /** Recognises further outages, besides errors whose fault is `infrastructure`. */
   readonly isOutage?: (error: unknown) => boolean;
 }
 
-/** What becomes of a message that is hopeless. */
+/** What happens to a message that is no longer retried. */
 export type OutboxPoisonPolicy =
-  /** A dead letter, for somebody to look at. */
+  /** Store an open dead letter for an operator. */
   | "dead_letter"
-  /** A dead letter that nobody has to look at. */
+  /** Store a dead letter that is already resolved. */
   | "skip"
-  /** It is tried for ever, and with strict order what follows it waits. */
+  /** Keep retrying forever; with strict order, its key's later messages wait. */
   | "block"
-  /** It is gone. */
+  /** Discard it. */
   | "drop";
 
-/** What is known of a failure. */
 export interface Failure {
   readonly error: unknown;
-  /** Why there is no use in another try; undefined: there may be. */
+  /** Set if a retry cannot succeed, with the reason. */
   readonly hopeless?: OutboxLetterReason;
   /** Milliseconds since the message first failed. */
   readonly failingForMs: number;
 }
 
 /**
- * Decide what becomes of a message that failed. An outage of something else is waited out and never counted; a strategy that
- * fails itself gives nothing up.
+ * Decide a failed message's outcome. An outage is retried and never counted as an attempt. If the retry strategy itself
+ * throws, the message is retried.
  */
 export function decideFailure(row: ClaimedRow, failure: Failure, policy: FailurePolicy): Outcome {
   const { error, hopeless, failingForMs } = failure;
   if (hopeless !== undefined) {
-    return giveUp(row, { reason: hopeless, error, counts: hopeless === "rejected" }, policy);
+    return applyPoisonPolicy(
+      row,
+      { reason: hopeless, error, counts: hopeless === "rejected" },
+      policy,
+    );
   }
   const attempts = row.attempts + 1;
   const { longestWaitMs } = policy;
@@ -61,7 +67,7 @@ export function decideFailure(row: ClaimedRow, failure: Failure, policy: Failure
   if (delayMs !== undefined && attempts < policy.attemptsMax) {
     return { kind: "retry", row, delayMs, error, counts: true };
   }
-  return giveUp(row, { reason: "max_attempts", error, counts: true }, policy);
+  return applyPoisonPolicy(row, { reason: "max_attempts", error, counts: true }, policy);
 }
 
 function checkDelay(delayMs: number | undefined): number | undefined {
@@ -69,7 +75,7 @@ function checkDelay(delayMs: number | undefined): number | undefined {
   throw new InvalidConfigError("retry", `must return at least 0 milliseconds, got ${delayMs}`);
 }
 
-function giveUp(
+function applyPoisonPolicy(
   row: ClaimedRow,
   why: {
     readonly reason: OutboxLetterReason;
@@ -78,8 +84,8 @@ function giveUp(
   },
   { onPoison, longestWaitMs }: FailurePolicy,
 ): Outcome {
-  const isRefused = why.reason === "rejected"; // by somebody who knows that it must not be kept
-  switch (isRefused && onPoison === "block" ? "dead_letter" : onPoison) {
+  const isRejected = why.reason === "rejected"; // the handler ruled out a retry, so `block` does not apply
+  switch (isRejected && onPoison === "block" ? "dead_letter" : onPoison) {
     case "block":
       return { kind: "retry", row, delayMs: longestWaitMs, error: why.error, counts: why.counts };
     case "drop":

@@ -1,10 +1,10 @@
 import { hostname } from "node:os";
 import { newId } from "../../kernel/ids.ts";
 
-/** Characters of chance behind the host's name. */
-const CHANCE = 12;
+/** Length of the random suffix after the host name. */
+const SUFFIX_LENGTH = 12;
 
-/** A name for whoever claims, unlike any other: told to people, never a fence. */
+/** A unique owner name for claims. It is for display and never used as a fencing token. */
 export function defaultOwner(): string {
-  return `${hostname()}:${newId().replaceAll("-", "").slice(-CHANCE)}`;
+  return `${hostname()}:${newId().replaceAll("-", "").slice(-SUFFIX_LENGTH)}`;
 }

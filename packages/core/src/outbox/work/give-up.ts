@@ -1,6 +1,6 @@
 import { setMaxListeners } from "node:events";
 
-/** Ends all calls under way at once: any number of them may listen to it, without Node taking that for a leak. */
+/** An abort controller for all in-flight calls. It has no listener limit, so Node does not warn of a leak. */
 export function createGiveUp(): AbortController {
   const controller = new AbortController();
   setMaxListeners(0, controller.signal);

@@ -1,4 +1,4 @@
-/** Do something with each item, so many at a time, in their order. Ends when all have ended. */
+/** Run `run` on each item in order, at most `atOnce` at a time. Resolves when all have finished. */
 export async function inParallel<Item>(
   items: readonly Item[],
   atOnce: number,

@@ -2,21 +2,20 @@ import type { CancelTimer, Timers } from "../../kernel/clock.ts";
 import type { Logger } from "../../kernel/logger.ts";
 import type { ClaimedRow, OutboxStorage } from "../outbox-storage.ts";
 
-/** A lease is renewed this many times before it would end. */
-const RENEWALS = 3;
+/** Renewals per lease duration. */
+const RENEWALS_PER_LEASE = 3;
 
-/** What was being done with messages when it turned out that their leases were over. */
+/** The operation that found a lease to be lost. */
 export type LeasePhase = "renew" | "complete" | "retry" | "hand back" | "give up";
 
-/** Knows which claimed messages are still ours, and keeps them so while they are worked on. */
+/** Tracks which claimed messages are still leased, and renews their leases while they are processed. */
 export interface LeaseWatch {
-  /** @param askedAtMs - before the claim was sent: the store's lease began then or later */
+  /** @param askedAtMs - taken before the claim was sent, so the store's lease started no earlier */
   add(rows: readonly ClaimedRow[], askedAtMs: number): void;
-  /** Settled, one way or another. */
+  /** Stop tracking settled messages. */
   remove(rows: readonly ClaimedRow[]): void;
-  /** False once the lease may be over: somebody else may have the message. */
+  /** False once the lease may have expired, so another consumer may hold the message. */
   isHeld(row: ClaimedRow): boolean;
-  /** How many are held. */
   count(): number;
 }
 
@@ -37,7 +36,7 @@ export function createLeaseWatch(options: LeaseWatchOptions): LeaseWatch {
 
   const schedule = (): void => {
     if (cancel !== undefined || heldUntilMs.size === 0) return;
-    cancel = timers.after(leaseMs / RENEWALS, () => {
+    cancel = timers.after(leaseMs / RENEWALS_PER_LEASE, () => {
       cancel = undefined;
       void renew().finally(schedule);
     });

@@ -1,11 +1,11 @@
 import type { Message } from "../../envelope/messages/message.ts";
 import type { ClaimedRow, OutboxLetterReason } from "../outbox-storage.ts";
 
-/** What came of one claimed message. */
+/** The outcome of one claimed message. */
 export type Outcome =
   | { readonly kind: "delivered"; readonly row: ClaimedRow; readonly message: Message }
   | Retried
-  /** Not tried, since an earlier one of its key is to be tried again: it waits as long. */
+  /** Not attempted because an earlier message of its key awaits a retry; it is released with the same delay. */
   | {
       readonly kind: "blocked";
       readonly row: ClaimedRow;
@@ -13,14 +13,14 @@ export type Outcome =
       readonly delayMs: number;
     }
   | GaveUp
-  /** Given up without a letter. */
+  /** Discarded without a dead letter. */
   | { readonly kind: "dropped"; readonly row: ClaimedRow; readonly error: unknown }
-  /** Not tried, or nobody knows how it would have ended: handed back, at once if nothing else is said. */
+  /** Not attempted, or abandoned with an unknown result. It is released, by default with no delay. */
   | { readonly kind: "untried"; readonly row: ClaimedRow; readonly delayMs?: number }
-  /** Somebody else may have it by now: left alone. */
+  /** The lease may be lost, so the message is not settled. */
   | { readonly kind: "lost"; readonly row: ClaimedRow };
 
-/** Failed, and to be tried again. */
+/** Failed, and will be retried. */
 export interface Retried {
   readonly kind: "retry";
   readonly row: ClaimedRow;
@@ -30,7 +30,7 @@ export interface Retried {
   readonly counts: boolean;
 }
 
-/** Given up for good. */
+/** Dead-lettered. */
 export interface GaveUp {
   readonly kind: "dead";
   readonly row: ClaimedRow;

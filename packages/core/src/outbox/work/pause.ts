@@ -3,7 +3,7 @@ import type { Timers } from "../../kernel/clock.ts";
 
 /** A wait that may end early. */
 export interface Pause {
-  /** Wait, or less if somebody wakes; a call that came since the last wait counts. */
+  /** Wait for `ms` or until `wake` is called. A `wake` since the last wait ends this one immediately. */
   wait(ms: number): Promise<void>;
   wake(): void;
 }

@@ -4,12 +4,12 @@ import { errorText } from "./error-text.ts";
 import type { LeasePhase } from "./lease-watch.ts";
 import type { Outcome } from "./outcome.ts";
 
-/** Writes down what came of messages. */
+/** Writes message outcomes to the store. */
 export type SettleOutcomes = (outcomes: readonly Outcome[]) => Promise<void>;
 
 /**
- * Each kind of outcome is one statement, and the failure of one keeps none of the others from being written: what could not be
- * settled comes again when its lease is over.
+ * Each kind of outcome is written by its own statement, and one failing does not prevent the others. Messages that
+ * could not be settled are redelivered when their leases expire.
  */
 export function createSettler(
   storage: OutboxStorage,

@@ -1,47 +1,48 @@
 import type { ClaimedRow } from "../outbox-storage.ts";
 import type { Outcome } from "./outcome.ts";
 
-/** What more claims than others came to no end with waits so long, so that the others are tried before it. */
+/** Delay for a suspect with more crashes than the others, so that those run first. */
 export const GRAVER_WAIT_MS = 5_000;
 
-/** How the messages of one claim are gone about. */
+/** How to process the messages of one claim. */
 export interface ClaimPlan {
-  /** Nobody died over these: they may be in hand at once. */
+  /** Runs without suspects; they may be in flight together. */
   readonly together: readonly (readonly ClaimedRow[])[];
-  /** To be tried with nothing else in hand. */
+  /** A suspect to run with nothing else in flight. */
   readonly alone: ClaimedRow | undefined;
-  /** To be handed back before anything is tried: whoever dies holding them would have counted a delivery of each. */
+  /** Messages to release before anything runs, since a crash while holding them would count a delivery against each. */
   readonly back: readonly Extract<Outcome, { kind: "untried" }>[];
-  /** How many of those handed back may be claimed again at once, each by itself. */
+  /** How many of the released messages can be claimed again immediately, one at a time. */
   readonly toComeBack: number;
 }
 
 /**
- * What somebody may have died over is tried with nothing else in hand, once the rest is settled; what follows it in its run waits
- * with it. So a message that kills counts deliveries of itself alone, and of what nobody had died over yet at most one each.
+ * A suspected poison message runs alone, after the other messages are settled; its successors in the run wait with it.
+ * A poison message therefore uses up only its own deliveries, plus at most one of each message that was not yet a
+ * suspect.
  *
- * @param runs - messages that have to stay in order, in their order
+ * @param runs - sequences of messages that must stay in order
  */
 export function planClaim(runs: readonly (readonly ClaimedRow[])[]): ClaimPlan {
   const cut = runs.map((run) => {
-    const at = run.findIndex((row) => deathsOf(row) > 0);
+    const at = run.findIndex((row) => crashCount(row) > 0);
     return at < 0 ? [run, []] : [run.slice(0, at), run.slice(at)];
   });
   const together = cut.flatMap(([fresh = []]) => (fresh.length === 0 ? [] : [fresh]));
   const heads = cut.flatMap(([, suspects = []]) => suspects.slice(0, 1));
-  const fewest = Math.min(...heads.map(deathsOf));
-  const alone = together.length > 0 ? undefined : heads.find((head) => deathsOf(head) === fewest);
+  const fewest = Math.min(...heads.map(crashCount));
+  const alone = together.length > 0 ? undefined : heads.find((head) => crashCount(head) === fewest);
   const back = cut
     .flatMap(([, suspects = []]) => suspects)
     .filter((row) => row !== alone)
     .map((row) => ({
       ...({ kind: "untried", row } as const),
-      delayMs: deathsOf(row) > fewest ? GRAVER_WAIT_MS : 0,
+      delayMs: crashCount(row) > fewest ? GRAVER_WAIT_MS : 0,
     }));
   return { together, alone, back, toComeBack: back.filter(({ delayMs }) => delayMs === 0).length };
 }
 
-/** Earlier claims of which nobody said how they ended. */
-function deathsOf({ deliveries, attempts }: ClaimedRow): number {
+/** Earlier claims that were never settled, presumably because of a crash. */
+function crashCount({ deliveries, attempts }: ClaimedRow): number {
   return deliveries - attempts - 1;
 }

@@ -6,29 +6,29 @@ import { readClaimed } from "../read-claimed.ts";
 import { decideFailure, type FailurePolicy } from "./decide-failure.ts";
 import type { Outcome } from "./outcome.ts";
 
-/** How a handler ended. */
+/** A handler's result. */
 export type Verdict =
   | { readonly kind: "delivered" }
   | { readonly kind: "failed"; readonly error: unknown }
-  /** It is not to be tried again. */
+  /** Must not be retried. */
   | { readonly kind: "rejected"; readonly error: unknown }
-  /** Nobody waited for the end. */
+  /** The call was aborted, and its result is unknown. */
   | { readonly kind: "abandoned" };
 
-/** What it takes to work on messages. */
+/** The dependencies for processing a run of messages. */
 export interface Crew<Body> {
   readonly policy: FailurePolicy;
   readonly decode: DecodeBody<Body>;
   /** Never throws. */
   offer(message: Message, body: Body): Promise<Verdict>;
   isHeld(row: ClaimedRow): boolean;
-  /** No further message is begun. */
+  /** If true, no further message is started. */
   isStopping(): boolean;
   onOutcome(outcome: Outcome): void;
   readonly nowMs: () => number;
 }
 
-/** Work on messages that have to stay in order, one after another: what follows one that is to be tried again waits with it. */
+/** Process an ordered run of messages serially. If one is to be retried, its successors wait with it. */
 export async function workRun<Body>(rows: readonly ClaimedRow[], crew: Crew<Body>): Promise<void> {
   for (const [at, row] of rows.entries()) {
     const outcome = await workOne(row, crew);
@@ -40,7 +40,7 @@ export async function workRun<Body>(rows: readonly ClaimedRow[], crew: Crew<Body
   }
 }
 
-/** Messages in the order they were claimed, those of one key together. */
+/** Group messages by key, keeping the claim order. A message without a key is its own run. */
 export function toRuns(rows: readonly ClaimedRow[]): readonly (readonly ClaimedRow[])[] {
   const runs = new Map<string | ClaimedRow, ClaimedRow[]>();
   for (const row of rows) {
@@ -51,7 +51,7 @@ export function toRuns(rows: readonly ClaimedRow[]): readonly (readonly ClaimedR
   return [...runs.values()];
 }
 
-/** What becomes of those behind a message; undefined if they may go on. */
+/** The outcome for a message's successors; undefined if they may proceed. */
 function followerOf(outcome: Outcome): ((row: ClaimedRow) => Outcome) | undefined {
   switch (outcome.kind) {
     case "retry":
@@ -110,7 +110,7 @@ function outcomeOf(
   }
 }
 
-/** Row by row: one that cannot be read becomes a dead letter, and its neighbours never hear of it. */
+/** Decodes one row, so that a corrupt one becomes a dead letter without affecting the others. */
 function tryRead<Body>(
   row: ClaimedRow,
   decode: DecodeBody<Body>,
