@@ -30,7 +30,7 @@ import type {
 } from "./rows.ts";
 import { createTable, type Journal, type Table } from "./table.ts";
 
-/** Everything the stores of one process share. */
+/** The tables that all in-memory stores of one process share. */
 export interface MemoryTables {
   readonly topics: Table<{
     readonly name: string;
@@ -41,7 +41,7 @@ export interface MemoryTables {
   readonly charts: Table<ChartRow>;
   readonly machines: Table<MachineRow>;
   readonly events: Table<EventRow>;
-  /** Events that nobody was handed, until somebody asks for them. */
+  /** Events that had no subscriber, kept until they are requested. */
   readonly untaken: Table<EventRow>;
   readonly scheduled: Table<ScheduledEventRow>;
   readonly schedules: Table<ScheduleState & { readonly project: string }>;
@@ -50,7 +50,7 @@ export interface MemoryTables {
   readonly instances: Table<InstanceRow>;
   readonly history: Table<HistoryRow>;
   readonly effects: Table<EffectRow>;
-  /** The pending and dead ones among the effects, so that a claim does not look at all there ever were. */
+  /** An index of the pending and dead-lettered effects, so that a claim does not scan all effects. */
   readonly openEffects: Table<EffectRow>;
   readonly permits: Table<PermitRow>;
   /** The queue that each limited service served last. */
@@ -69,11 +69,11 @@ export interface MemoryTables {
   readonly feedPositions: Table<FeedPositionRow>;
   readonly feeds: Table<FeedRow>;
   readonly feedCursors: Table<FeedCursorRow>;
-  /** What each machine did, by its id. */
+  /** Work counters by machine id. */
   readonly workCounts: Table<WorkCounts>;
 }
 
-/** What an id is counted up in. Like a database's sequences, these are not rolled back. */
+/** The id sequences. Like database sequences, they are not rolled back. */
 export type Sequence = "event" | "scheduled" | "delivery" | "effect" | "permit" | "chart";
 
 /** A database in process memory, shared by the stores of all its workers. */
@@ -81,7 +81,7 @@ export interface MemoryDatabase extends MemoryTables {
   readonly clock: Clock;
   nowMs(): number;
   next(sequence: Sequence): number;
-  /** The number that {@link next} gave last; 0 before the first. */
+  /** The value that {@link next} last returned; 0 before the first call. */
   last(sequence: Sequence): number;
   /** Run atomically; rolls back if it throws. Synchronous, so no intermediate state is visible. */
   transaction<Result>(run: () => Result): Result;
@@ -92,7 +92,7 @@ export interface MemoryDatabase extends MemoryTables {
 }
 
 export interface MemoryDatabaseOptions {
-  /** Decides what is due and what has expired. */
+  /** The clock for due times and expiry. */
   readonly clock?: Clock;
   /** Called before each single write; throwing rolls back its transaction. For fault injection. */
   readonly onWrite?: () => void;

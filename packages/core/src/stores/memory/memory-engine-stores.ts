@@ -49,7 +49,7 @@ export function memoryEngineStores(db: MemoryDatabase, worker: MemoryWorker): En
 function memoryUpkeepStore(db: MemoryDatabase, { project }: MemoryWorker): UpkeepStore {
   return {
     ensurePartitions: async () => undefined,
-    // Letters are counted as they are: there are no tallies.
+    // Dead letters are counted directly, so there are no tallies.
     foldTallies: async () => undefined,
     rollUpTallies: async () => undefined,
     // Only the console searches, and it reads PostgreSQL.
@@ -61,8 +61,8 @@ function memoryUpkeepStore(db: MemoryDatabase, { project }: MemoryWorker): Upkee
         for (const { scope, key } of expired) db.receipts.remove(keyOf(scope, key));
         return expired.length;
       }),
-    foldCounts: async () => undefined, // counted as sums at once
-    recordPipes: async () => undefined, // nobody draws them
+    foldCounts: async () => undefined, // Counts are summed as they are written.
+    recordPipes: async () => undefined, // Only the console displays these samples.
     forgetOldCounts: async () => 0,
     purgeLetters: async (retention) => db.transaction(() => purgeLetters(db, project, retention)),
   };

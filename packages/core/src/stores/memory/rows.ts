@@ -14,8 +14,8 @@ import type {
 import type { Subscription } from "../../projects/subscriptions.ts";
 
 /*
- * What the tables hold. Instants are milliseconds of the database's clock. JSON that came from a caller is held as text,
- * so that nobody can change a row through an object they kept.
+ * The row types of the in-memory tables. Times are milliseconds on the database's clock. JSON from a caller is stored
+ * as text, so that the caller cannot mutate a row through an object reference.
  */
 
 export interface SubscriptionRow extends Subscription {
@@ -49,7 +49,7 @@ export interface EventRow {
 export interface ScheduledEventRow {
   readonly topic: string;
   readonly key: string;
-  /** Which of those due at one time was set first. */
+  /** Orders events that are due at the same time. */
   readonly seq: number;
   readonly dueAtMs: number;
   readonly setAtMs: number;
@@ -124,7 +124,9 @@ export interface EffectRow extends Omit<EffectWrite, "call"> {
   readonly late: JsonObject | undefined;
   readonly commandId: string | undefined;
   readonly replay: ReplayOrigin | undefined;
-  /** Of a group, its counters. `next` is the id of the item to admit next, or after this one. */
+  /**
+   * A group's counters. `next` is the id of the next item to admit (on a group), or of the following item (on an item).
+   */
   readonly items?: GroupProgress & { readonly next?: number | undefined };
   readonly progress?: string;
 }
@@ -147,7 +149,7 @@ export interface TimerRow extends Omit<TimerWrite, "delayMs"> {
   readonly deliveries: number;
   readonly attempts: number;
   readonly takenBy: string | undefined;
-  /** The newest delivery when it was set. */
+  /** The id of the newest delivery when the timer was set. */
   readonly lastDeliveryId: number;
   readonly project: string;
   readonly shard: number;
@@ -202,7 +204,7 @@ export interface SelectionRow extends LetterSelection {
   readonly items: readonly SelectionItem[];
 }
 
-/** A letter of a selection: `turn` is its place among those of its subject. */
+/** A dead letter in a selection. `turn` is its position among those of its subject. */
 export interface SelectionItem {
   readonly ordinal: number;
   readonly letterId: string;
@@ -227,7 +229,7 @@ export interface FeedStreamRow {
   readonly topic: string;
   readonly lineage: string;
   readonly lastPosition: number;
-  /** The last event that was looked at. */
+  /** The sequence number of the last event scanned. */
   readonly sweptSeq: number;
 }
 
@@ -256,7 +258,7 @@ export interface FeedCursorRow {
   readonly token: number;
   readonly leasedUntilMs: number;
   readonly failedAt: bigint | undefined;
-  /** The position behind which a leader died. */
+  /** The cursor position at which a leader died. */
   readonly suspectedAt: bigint | undefined;
   readonly tries: number;
   readonly failures: number;

@@ -1,21 +1,21 @@
-/** Notes how to take back a change, so that a transaction can be undone as a whole. */
+/** An undo log, so that a transaction can be rolled back. */
 export interface Journal {
   beforeWrite(undo: () => void): void;
 }
 
-/** Rows by key. Rows are never changed in place: a change is another row under the same key. */
+/** Rows by key. Rows are immutable: an update stores a new row under the same key. */
 export interface Table<Row> {
   get(key: string): Row | undefined;
-  /** Add a row, or put another in its place. */
+  /** Insert or replace a row. */
   put(key: string, row: Row): void;
-  /** @returns whether there was one */
+  /** @returns whether the row existed */
   remove(key: string): boolean;
-  /** All rows, oldest key first unless a roll-back moved some: sort where order matters. */
+  /** All rows in insertion order, unless a rollback has reordered some. Sort if the order matters. */
   rows(): Row[];
   entries(): Iterable<readonly [key: string, row: Row]>;
 }
 
-/** A table whose every change can be taken back through the journal. */
+/** A table that records every change in the journal, so that it can be rolled back. */
 export function createTable<Row>(journal: Journal): Table<Row> {
   const rows = new Map<string, Row>();
   const restore = (key: string, before: Row | undefined) => () => {
@@ -39,7 +39,7 @@ export function createTable<Row>(journal: Journal): Table<Row> {
   };
 }
 
-/** One key of several parts; parts hold no NUL, since envelopes refuse control characters. */
+/** A composite key. NUL is a safe separator, because envelopes reject control characters. */
 export function keyOf(...parts: readonly (string | number)[]): string {
   return parts.join("\0");
 }

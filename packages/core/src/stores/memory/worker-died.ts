@@ -2,7 +2,7 @@ import type { ErrorRecord } from "../../dead-letters/letter.ts";
 import { WORKER_DIED } from "../../ports/worker-died.ts";
 import type { MemoryDatabase } from "./memory-database.ts";
 
-/** What is added to the errors of work that was tried by itself when its worker died. */
+/** The error recorded for work that was running in isolation when its worker died. */
 export function workerDied(
   db: MemoryDatabase,
   what: "delivery" | "call",

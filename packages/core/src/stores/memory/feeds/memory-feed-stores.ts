@@ -17,7 +17,7 @@ import type { EventRow, FeedCursorRow } from "../rows.ts";
 import { keyOf } from "../table.ts";
 import { numberEvents } from "./number-events.ts";
 
-/** All ports of a project's feeds over a database in process memory, for one of its workers. */
+/** The in-memory feed stores for one worker of a project. */
 export function memoryFeedStores(db: MemoryDatabase, worker: MemoryWorker): FeedStores {
   return {
     name: "memory",
@@ -66,7 +66,7 @@ function readPage(db: MemoryDatabase, request: FeedPageRequest): FeedPage {
   return {
     records,
     scannedTo: position > Number(after) ? BigInt(position) : undefined,
-    gone: 0, // nothing is ever dropped here
+    gone: 0, // The in-memory store never expires events.
   };
 }
 
@@ -169,7 +169,7 @@ function memoryFeedLeases(db: MemoryDatabase, worker: MemoryWorker): FeedLeaseSt
         if (row.owner !== undefined && row.leasedUntilMs > db.nowMs()) return undefined;
         const token = row.token + 1;
         const at = row.position ?? 0n;
-        const suspectedAt = row.owner === undefined ? row.suspectedAt : at; // not released: it may have died
+        const suspectedAt = row.owner === undefined ? row.suspectedAt : at; // The previous owner did not release the lease, so it may have crashed.
         const tries = row.suspectedAt === at ? row.tries : 0;
         const leasedUntilMs = db.nowMs() + leaseMs;
         putCursor(db, { ...row, owner: workerId, token, leasedUntilMs, suspectedAt, tries });

@@ -7,9 +7,10 @@ import { keyOf } from "../table.ts";
 import { locateStart, numberEvents } from "./number-events.ts";
 
 /**
- * Put all cursors of a feed somewhere else, backwards too; audited. Whoever leads the feed finds out before its next batch.
+ * Move all cursors of a feed, forwards or backwards, and audit the move. The feed's leader detects it before its next
+ * batch.
  *
- * @throws {FeedOperationRefusedError} without a reason, or if the position lies ahead of what was published
+ * @throws {FeedOperationRefusedError} without a reason, or if the position is beyond the end of the topic
  * @throws {UnknownFeedError} if there is no such feed
  */
 export function moveFeedCursor(

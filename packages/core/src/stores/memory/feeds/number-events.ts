@@ -5,7 +5,9 @@ import type { FeedStreamRow } from "../rows.ts";
 import { shardOf } from "../shard-of.ts";
 import { keyOf } from "../table.ts";
 
-/** Number what a topic has gained, in order: in one process nothing commits late. */
+/**
+ * Assign positions to a topic's new events in sequence order. In a single process no transaction commits out of order.
+ */
 export function numberEvents(db: MemoryDatabase, topic: string): FeedStreamRow {
   return db.transaction(() => {
     const stream = db.feedStreams.get(topic);
@@ -30,7 +32,7 @@ export function numberEvents(db: MemoryDatabase, topic: string): FeedStreamRow {
   });
 }
 
-/** The last position before a start; undefined: there is none before it. */
+/** The last position before `start`; undefined if there is none. */
 export function locateStart(
   db: MemoryDatabase,
   { topic, lastPosition }: FeedStreamRow,

@@ -9,9 +9,9 @@ import { keyOf } from "../table.ts";
 import { locateStart, numberEvents } from "./number-events.ts";
 
 /**
- * Make a project's feeds known. May be repeated: what was known goes on where it stopped.
+ * Register a project's feeds. Idempotent: an existing feed continues from its cursors.
  *
- * @throws {InvalidProjectError} if a feed that is known has another topic by now
+ * @throws {InvalidProjectError} if an existing feed's topic has changed
  */
 export function registerFeeds(db: MemoryDatabase, project: Project): void {
   for (const [index, feed] of (project.feeds ?? []).entries()) {
@@ -41,7 +41,7 @@ function registerFeed(
   registerCursors(db, { project, feed: name }, numberEvents(db, topic), settings);
 }
 
-/** Other partitions than before begin where the hindmost of those stood. */
+/** If the number of partitions changes, the new cursors start at the lowest of the old positions. */
 function registerCursors(
   db: MemoryDatabase,
   { project, feed }: { readonly project: string; readonly feed: string },
@@ -53,7 +53,7 @@ function registerCursors(
   const position =
     known.length === 0
       ? locateStart(db, stream, startAt)
-      : hindmost(known.map((row) => row.position));
+      : lowestPosition(known.map((row) => row.position));
   const token = Math.max(0, ...known.map((row) => row.token + 1));
   for (const row of known) db.feedCursors.remove(keyOf(project, feed, row.partition));
   for (let partition = 0; partition < partitions; partition += 1) {
@@ -75,8 +75,8 @@ function registerCursors(
   }
 }
 
-/** Undefined, which is before every position, if one of them is. */
-function hindmost(positions: readonly (bigint | undefined)[]): bigint | undefined {
+/** Undefined means before the first position, so it is the lowest. */
+function lowestPosition(positions: readonly (bigint | undefined)[]): bigint | undefined {
   let lowest = positions[0];
   for (const position of positions) {
     if (position === undefined || lowest === undefined) return undefined;

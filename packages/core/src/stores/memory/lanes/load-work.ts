@@ -5,7 +5,7 @@ import type { MemoryDatabase } from "../memory-database.ts";
 import type { InstanceRow } from "../rows.ts";
 import { keyOf } from "../table.ts";
 
-/** What planning needs to know, as it stands now: what is written later does not show. */
+/** A snapshot of the instances and receipts that planning needs. Later writes are not visible in it. */
 export function loadWork(
   db: MemoryDatabase,
   instances: readonly InstanceKey[],
@@ -33,7 +33,7 @@ export function loadWork(
   };
 }
 
-/** An instance as the engine knows it; its snapshot is a copy. */
+/** Convert a row to the engine's record. The snapshot is a copy. */
 export function toInstanceRecord(row: InstanceRow): InstanceRecord {
   const { machineId, subject, chartId, revision, status, phase, states, correlationId } = row;
   const snapshot = JSON.parse(row.snapshot) as JsonValue;

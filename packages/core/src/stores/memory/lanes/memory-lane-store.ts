@@ -40,7 +40,7 @@ function instanceOf(db: MemoryDatabase, { sink, subject }: DeliveryRecord) {
   return row === undefined ? "none" : toInstanceRecord(row);
 }
 
-/** Those that this worker takes up are counted as handed out, once. */
+/** A timer's `deliveries` counter is incremented only the first time that this worker takes it. */
 function dueTimers(
   db: MemoryDatabase,
   { project, workerId }: MemoryWorker,
@@ -54,7 +54,7 @@ function dueTimers(
     .filter((row) => row.project === project && row.dueAtMs <= nowMs && shards.has(row.shard));
   const isUnread = (row: TimerRow) => after === undefined || compareDue(placeOf(row), after) > 0;
   const instanceKey = ({ machineId, subject }: TimerRow) => keyOf(machineId, subject);
-  // Instances with a timer that an earlier page left out, and that must fire first.
+  // Instances with a timer that an earlier page skipped, and that must fire first.
   const skipped = new Set(
     due.filter((row) => !isUnread(row) && row.takenBy !== workerId).map(instanceKey),
   );

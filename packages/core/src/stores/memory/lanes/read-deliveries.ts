@@ -6,7 +6,10 @@ import type { DeliveryRow } from "../rows.ts";
 import { keyOf } from "../table.ts";
 import { readTimerOrder } from "./timer-order.ts";
 
-/** Deliveries of the shards held, in id order, with the envelopes as they were sent; of a shard that was lost, none. */
+/**
+ * The deliveries of the held shards, in id order, with their original envelope text. A shard whose lease was lost
+ * yields none.
+ */
 export function readDeliveries(
   db: MemoryDatabase,
   project: string,

@@ -3,11 +3,14 @@ import { lanesOfScheduled } from "../outbox/schedule-events.ts";
 import type { DeliveryRow, TimerRow } from "../rows.ts";
 import { keyOf } from "../table.ts";
 
-/** The order of each instance's timers and events, as the database is now. */
+/** The current order of each instance's timers and events. */
 export interface TimerOrder {
-  /** Its instance has a pending event from before it was due. */
+  /** Whether the timer's instance has a pending event that was stored before the timer was due. */
   waitsForEvent(timer: TimerRow): boolean;
-  /** Its instance has a timer that was due when it was stored, and that waits for no event further back in the lane. */
+  /**
+   * Whether the delivery's instance has a timer that was due when the delivery was stored, and that is not waiting for
+   * an event further back in the lane.
+   */
   waitsForTimer(delivery: DeliveryRow): boolean;
 }
 
@@ -35,7 +38,10 @@ export function readTimerOrder(db: MemoryDatabase): TimerOrder {
   };
 }
 
-/** A simulated clock stands still, so the id identifies events that were stored before a timer without delay was set. */
+/**
+ * A simulated clock does not advance by itself, so the id is used to identify events that were stored before a
+ * zero-delay timer was set.
+ */
 function precedes({ id, storedAtMs }: DeliveryRow, timer: TimerRow): boolean {
   return storedAtMs < timer.dueAtMs || id <= timer.lastDeliveryId;
 }

@@ -1,7 +1,6 @@
 import type { TimerRecord } from "../../../ports/records.ts";
 import type { TimerRow } from "../rows.ts";
 
-/** A timer as the engine knows it. */
 export function toTimerRecord(row: TimerRow): TimerRecord {
   const { machineId, subject, ref, revision, event, label, causeEventId, causeDepth } = row;
   const { traceparent, deliveries, attempts } = row;

@@ -8,7 +8,7 @@ import type { MemoryDatabase } from "../memory-database.ts";
 import type { EffectRow } from "../rows.ts";
 import { toLetterRecord } from "./to-letter-record.ts";
 
-/** Everything that an instance waits for, and what is open about it. */
+/** An instance's open calls, timers and dead letters. */
 export function findWork(db: MemoryDatabase, project: string, key: InstanceKey): InstanceWork {
   const isOurs = (row: InstanceKey) =>
     row.machineId === key.machineId && row.subject === key.subject;
@@ -41,7 +41,7 @@ export function findWork(db: MemoryDatabase, project: string, key: InstanceKey):
   return { calls, timers, letters, ...causeEventId };
 }
 
-/** Of each of these service calls the one asked for last up to a revision, and whether it was over by then. */
+/** For each ref, the latest service call requested up to `upToRevision`, and whether it had finished by then. */
 export function findCalls(
   db: MemoryDatabase,
   key: InstanceKey,

@@ -11,7 +11,7 @@ import { keyOf } from "../table.ts";
 import { findCalls, findPast, findWork } from "./find-work.ts";
 import { toLetterRecord } from "./to-letter-record.ts";
 
-/** Long enough for any dry run; a worker that dies holds a command no longer. */
+/** Long enough for any dry run. It bounds how long a dead worker can hold a command. */
 const COMMAND_LEASE_MS = 15_000;
 
 /** {@link CommandStore} of one worker in process memory. */
@@ -55,7 +55,7 @@ export function memoryCommandStore(db: MemoryDatabase, { project }: MemoryWorker
   };
 }
 
-/** Commands nobody works on, or whose worker's time is up, oldest first. */
+/** Commands that are unclaimed or whose claim has expired, oldest first. */
 function claimable(
   db: MemoryDatabase,
   project: string,

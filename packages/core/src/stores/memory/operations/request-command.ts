@@ -11,11 +11,11 @@ import type { MemoryDatabase } from "../memory-database.ts";
 import { shardOf } from "../shard-of.ts";
 
 /**
- * Write an operator's request, together with its audit entry when it is a real one, and wake the workers.
+ * Store an operator command, with its audit entry unless it is a dry run, and wake the workers.
  *
  * @returns the command's id
- * @throws {ReplayRefusedError} if a real request about a letter gives no reason
- * @throws {OperationRefusedError} if one about an instance gives none, or is malformed
+ * @throws {ReplayRefusedError} if a real request on a dead letter has no reason
+ * @throws {OperationRefusedError} if a request on an instance lacks a required reason, or is malformed
  */
 export function requestCommand(db: MemoryDatabase, request: CommandRequest): string {
   const checked = checkedRequest(request);
@@ -44,7 +44,7 @@ export function requestCommand(db: MemoryDatabase, request: CommandRequest): str
   return id;
 }
 
-/** Whose lane it is; there is none where the letter does not exist. */
+/** The shard of the command's lane; undefined if the dead letter does not exist. */
 function shardFor(db: MemoryDatabase, { letterId, subject }: CommandTarget): number | undefined {
   const found = subject ?? db.letters.rows().find(({ id }) => id === letterId)?.subject;
   return found === undefined ? undefined : shardOf(found);

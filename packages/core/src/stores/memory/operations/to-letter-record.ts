@@ -1,7 +1,7 @@
 import type { LetterRecord } from "../../../ports/records.ts";
 import type { LetterRow } from "../rows.ts";
 
-/** A letter as an operator's request needs it. */
+/** Convert a row to the record that operator commands use. */
 export function toLetterRecord(row: LetterRow): LetterRecord {
   return {
     id: row.id,

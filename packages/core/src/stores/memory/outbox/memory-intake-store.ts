@@ -2,7 +2,7 @@ import type { IntakeStore } from "../../../ports/intake-store.ts";
 import type { MemoryDatabase } from "../memory-database.ts";
 import { insertEvents } from "./publish-events.ts";
 
-/** What a broker brings, in process memory. */
+/** {@link IntakeStore} in process memory. */
 export function memoryIntakeStore(db: MemoryDatabase): IntakeStore {
   return {
     receive: async (events) => insertEvents(db, events, "received"),

@@ -5,16 +5,16 @@ import { outboxStorageContract } from "../../../outbox/outbox-storage.contract.t
 import { makeMemoryOutbox } from "../../../testing/fixtures/memory-outbox-contract.ts";
 import { createMemoryOutbox } from "./memory-outbox.ts";
 
-describe("a table of messages in memory [OBX-26][OBX-45]", () => {
+describe("an in-memory outbox [OBX-26] [OBX-45]", () => {
   outboxStorageContract({ makeStorage: makeMemoryOutbox });
   outboxCrashesContract({ makeStorage: makeMemoryOutbox });
   outboxLaterContract(makeMemoryOutbox);
 });
 
-describe("a table of messages in memory that keeps nothing it delivered", () => {
+describe("an in-memory outbox that deletes delivered messages", () => {
   outboxStorageContract({ makeStorage: () => makeMemoryOutbox({ onDelivered: "delete" }) });
 
-  it("has nothing left of what was delivered [OBX-31][OBX-42]", async () => {
+  it("keeps no rows after delivery [OBX-31] [OBX-42]", async () => {
     const outbox = createMemoryOutbox({ onDelivered: "delete" });
     outbox.add([{ topic: "t", payload: Buffer.from("x") }]);
     const claim = { owner: "a", limit: 1, leaseMs: 1_000, order: "strict" } as const;

@@ -16,29 +16,37 @@ import {
   type TimerOptions,
 } from "../../../outbox/outgoing.ts";
 
-/** A table of messages in process memory, for tests. */
+/** An in-memory outbox table, for tests. */
 export interface MemoryOutbox {
   readonly storage: OutboxStorage;
   /**
    * Write messages, in order.
    *
    * @returns their ids
-   * @throws {InvalidConfigError} if a delay or time cannot be used, or goes with a key
+   * @throws {InvalidConfigError} if a delay or time is invalid, or is combined with a key
    */
   add(messages: readonly NewRow[]): readonly string[];
-  /** As `setTimers` of Postgres. @returns the timers that were written */
+  /**
+   * Like the PostgreSQL `setTimers`.
+   *
+   * @returns the timers that were written
+   */
   setTimers(
     timers: readonly OutgoingTimer[],
     options?: TimerOptions,
   ): readonly Pick<OutgoingTimer, "topic" | "timerId">[];
-  /** As `cancelTimers` of Postgres. @returns the names of those that will not be delivered */
+  /**
+   * Like the PostgreSQL `cancelTimers`.
+   *
+   * @returns the ids of the timers that were cancelled
+   */
   cancelTimers(topic: string, timerIds: readonly string[]): readonly string[];
-  /** Everything that is held, delivered messages included. */
+  /** All stored messages, including delivered ones. */
   rows(): readonly MemoryOutboxRow[];
   letters(): readonly MemoryOutboxLetter[];
 }
 
-/** What a row is made from; headers may be anything, as in a table that others write to. */
+/** The input for a new row. Headers may be any value, as in a table that other applications write to. */
 export type NewRow = Pick<Message, "topic" | "payload"> &
   OutgoingTime & {
     readonly key?: string;
@@ -75,7 +83,7 @@ export interface MemoryOutboxLetter {
 
 export interface MemoryOutboxOptions {
   readonly clock?: Clock;
-  /** Drop what is delivered instead of keeping it until it is purged; default keep. */
+  /** Whether delivered messages are deleted immediately, or kept until they are purged; default `keep`. */
   readonly onDelivered?: "keep" | "delete";
 }
 
@@ -92,7 +100,7 @@ export function createMemoryOutbox(options: MemoryOutboxOptions = {}): MemoryOut
     const row = rows.get(id);
     return row?.status === "pending" && row.token === token ? row : undefined;
   };
-  /** Change each row that is still held, and let go of it. */
+  /** Release and update each row whose receipt is still valid. */
   const settle = <Item>(
     items: readonly Item[],
     receiptOf: (item: Item) => Receipt,
@@ -253,7 +261,10 @@ function newRow(
   };
 }
 
-/** What a claim gets: rows in the order they were written, but for those that something of their key stands before. */
+/**
+ * The rows that a claim returns, in insertion order. In strict order, rows behind an unavailable row with the same key
+ * are skipped.
+ */
 function claimable(
   rows: readonly MemoryOutboxRow[],
   request: ClaimRequest,

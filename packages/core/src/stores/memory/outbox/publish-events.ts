@@ -8,23 +8,23 @@ import type { EventRow, SubscriptionRow } from "../rows.ts";
 import { shardOf } from "../shard-of.ts";
 import { keyOf } from "../table.ts";
 
-/** An envelope on its way to a topic. */
+/** An envelope to publish to a topic. */
 export interface OutgoingEvent {
   readonly topic: string;
   readonly envelope: Envelope;
-  /** How it came, where that is to be kept to the byte. */
+  /** The original text, if it must be stored byte for byte. */
   readonly text?: string;
-  /** The step of the instance that publishes it; absent from outside. */
+  /** The revision of the publishing instance's step; absent for external events. */
   readonly revision?: number;
 }
 
-/** What publishing wrote: an envelope nobody subscribes to is an event without deliveries. */
+/** The rows that publishing wrote. An envelope without subscribers is an event without deliveries. */
 export interface PublishedCounts {
   readonly events: number;
   readonly deliveries: number;
 }
 
-/** Store envelopes and what subscribers have to do with them, all or none. */
+/** Atomically store envelopes and a delivery for each subscriber. */
 export function insertEvents(
   db: MemoryDatabase,
   events: readonly OutgoingEvent[],
@@ -37,9 +37,9 @@ export function insertEvents(
 }
 
 /**
- * Store what a step publishes.
+ * Store the events that a step publishes.
  *
- * @returns the projects that have something to do by it
+ * @returns the projects that received deliveries
  */
 export function insertStepEvents(
   db: MemoryDatabase,
@@ -76,7 +76,9 @@ export function machineLanesOf(
 }
 
 function consumersOf(db: MemoryDatabase, topic: string, type: string): readonly SubscriptionRow[] {
-  return directConsumer(db, topic, type) ?? takersOf(db.subscriptions.rows(), topic, type);
+  return (
+    directConsumer(db, topic, type) ?? matchingSubscriptions(db.subscriptions.rows(), topic, type)
+  );
 }
 
 function eventKeyOf(db: MemoryDatabase, topic: string, envelope: Envelope, text: string): string {
@@ -117,7 +119,7 @@ function insertEvent(
 }
 
 /**
- * Store a text that is no envelope, for its project to give up: what a foreign writer may leave in the tables.
+ * Store a text that is not a valid envelope, as an external writer might, so that its project dead-letters it.
  *
  * @returns the id of its delivery
  */
@@ -146,10 +148,10 @@ export function insertText(
 }
 
 /**
- * A type that some route of a project takes goes to that route's machine; any other goes to the project's `*`
- * subscription, if it has one. Relays on `*` get everything.
+ * A type that a project routes goes to that route's machine; any other type goes to the project's `*` subscription, if
+ * it has one. Relays on `*` receive every type.
  */
-function takersOf(
+function matchingSubscriptions(
   subscriptions: readonly SubscriptionRow[],
   topic: string,
   type: string,

@@ -11,9 +11,9 @@ import { keyOf } from "../table.ts";
 import { insertScheduledEvent, machineLanesOf } from "./publish-events.ts";
 
 /**
- * Have envelopes published later, all or none; one that waits under the same key is replaced.
+ * Atomically schedule envelopes for later publication. A pending event with the same key is replaced.
  *
- * @throws {InvalidConfigError} if a delay, time or key cannot be used
+ * @throws {InvalidConfigError} if a delay, time or key is invalid
  */
 export function scheduleEvents(
   db: MemoryDatabase,
@@ -41,7 +41,7 @@ export function scheduleEvents(
   });
 }
 
-/** @returns the keys of those that will not be published */
+/** @returns the keys of the events that were cancelled */
 export function cancelScheduled(
   db: MemoryDatabase,
   topic: string,
@@ -52,7 +52,7 @@ export function cancelScheduled(
   );
 }
 
-/** {@link ScheduleStore} in process memory, where nobody holds anything for long. */
+/** {@link ScheduleStore} in process memory. There are no row locks, so `held` is always 0. */
 export function memoryScheduleStore(db: MemoryDatabase): ScheduleStore {
   return {
     promoteDue: async (limit) =>

@@ -13,8 +13,8 @@ import { keyOf } from "../table.ts";
 import { registerSchedules } from "./schedules.ts";
 
 /**
- * Make a project known: its charts' versions, topics, routes, feeds and shards. May be repeated; a chart that did not change
- * keeps its version.
+ * Register a project's chart versions, topics, routes, feeds and shards. Idempotent: an unchanged chart keeps its
+ * version.
  *
  * @returns the current version of each machine
  * @throws {InvalidChartError} if a chart is malformed

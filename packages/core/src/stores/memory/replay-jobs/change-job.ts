@@ -11,9 +11,10 @@ import type { JobRow } from "../rows.ts";
 import { itemsOf, putItem } from "./end-items.ts";
 
 /**
- * Pause a job, let it go on, or end it. What the workers have in hand ends by itself.
+ * Pause, resume or cancel a job. Commands that are already in flight run to completion.
  *
- * @throws {ReplayRefusedError} if there is no such job, it is not in a state for that, or no reason is given for a real one
+ * @throws {ReplayRefusedError} if there is no such job, its state does not allow the change, or a real job's change has
+ *   no reason
  */
 export function changeReplayJob(
   db: MemoryDatabase,
@@ -49,12 +50,14 @@ export function changeReplayJob(
   });
 }
 
-/** Who lets a paused job go on has seen what failed: it counts from here, and the canary is over. */
+/**
+ * The operator who resumes a job has seen its failures, so the failure count restarts and the canary counts as passed.
+ */
 function resumed(nowMs: number): Partial<JobRow> {
   return { canaryPassed: true, lately: { ended: 0, failed: 0 }, rateAtMs: nowMs };
 }
 
-/** What no worker has taken yet is taken back, and is ready again. */
+/** Delete the commands that no worker has claimed yet, and make their items ready again. */
 function withdraw(db: MemoryDatabase, jobId: string): number {
   const waiting = itemsOf(db, jobId).filter(
     ({ state, commandId = "" }) =>

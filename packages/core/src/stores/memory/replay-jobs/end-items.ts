@@ -4,7 +4,7 @@ import type { MemoryDatabase } from "../memory-database.ts";
 import type { JobItemRow } from "../rows.ts";
 import { keyOf } from "../table.ts";
 
-/** The letters of a job in its order. */
+/** A job's items, in replay order. */
 export function itemsOf(db: MemoryDatabase, jobId: string): readonly JobItemRow[] {
   return db.jobItems
     .rows()
@@ -16,13 +16,16 @@ export function putItem(db: MemoryDatabase, item: JobItemRow): void {
   db.jobItems.put(keyOf(item.jobId, item.ordinal), item);
 }
 
-/** Note which of the letters under way have ended; the next of their subjects may go, or are held back. */
+/**
+ * Record the in-flight items that have finished. Later items of the same subject become ready, or are held back after a
+ * failure.
+ */
 export function endItems(
   db: MemoryDatabase,
   job: ReplayJobRecord,
 ): { readonly job: ReplayJobRecord; readonly ended: number } {
   const ended = itemsOf(db, job.id).flatMap((item) => {
-    const letter = item.state === "open" ? endOf(db, item) : undefined;
+    const letter = item.state === "open" ? commandOutcomeOf(db, item) : undefined;
     return letter === undefined ? [] : [{ ...letter, item }];
   });
   let held = 0;
@@ -35,7 +38,7 @@ export function endItems(
   return { job: withEnded(job, ended, held), ended: ended.length };
 }
 
-function endOf(db: MemoryDatabase, { commandId = "" }: JobItemRow) {
+function commandOutcomeOf(db: MemoryDatabase, { commandId = "" }: JobItemRow) {
   const command = db.commands.get(commandId);
   if (command === undefined) return { status: "failed", outcome: "lost" };
   const { status, result } = command;
@@ -43,7 +46,7 @@ function endOf(db: MemoryDatabase, { commandId = "" }: JobItemRow) {
   return { status, outcome: typeof result?.outcome === "string" ? result.outcome : status };
 }
 
-/** The letter that follows in its subject is ready. */
+/** Make the subject's next item ready. */
 export function passTurn(db: MemoryDatabase, { jobId, subject, turn }: JobItemRow): void {
   const next = laterOf(db, jobId, subject, turn).find((item) => item.turn === turn + 1);
   if (next !== undefined) putItem(db, { ...next, state: "ready" });

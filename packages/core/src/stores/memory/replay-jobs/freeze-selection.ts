@@ -10,13 +10,13 @@ import type {
 import type { MemoryDatabase } from "../memory-database.ts";
 import type { LetterRow, SelectionItem } from "../rows.ts";
 
-/** A letter of a chart state has no envelope: its instance is resumed instead. */
+/** A chart state's dead letter has no envelope, so its instance must be resumed instead. */
 const isReplayable = (source: string) => source !== "state";
 
 /**
- * Freeze the letters that a filter finds, and say what they are: for a replay unless told otherwise.
+ * Freeze and summarize the dead letters that match a filter. The default purpose is a replay.
  *
- * @throws {ReplayRefusedError} if the filter cannot be used
+ * @throws {ReplayRefusedError} if the filter is invalid
  */
 export function freezeSelection(
   db: MemoryDatabase,
@@ -55,7 +55,7 @@ export function freezeSelection(
   return selection;
 }
 
-/** Nothing is archived here: letters of a process's memory are not kept for later. */
+/** The in-memory store has no archive, so there is nothing to restore. */
 function isFor(purpose: SelectionPurpose, { resolvedAtMs }: LetterRow): boolean {
   if (purpose === "restore") return false;
   return (resolvedAtMs !== undefined) === (purpose === "archive");
@@ -80,7 +80,7 @@ function countsOf(
   return counts;
 }
 
-/** Whether a filter finds a letter. */
+/** Whether a dead letter matches a filter. */
 export function isMeant(filter: LetterFilter, row: LetterRow): boolean {
   const { consumer, reason, cause, eventType, subject, capturedFrom, capturedBefore, ids } = filter;
   return (

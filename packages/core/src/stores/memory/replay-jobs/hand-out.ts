@@ -6,7 +6,9 @@ import type { JobItemRow } from "../rows.ts";
 import { shardOf } from "../shard-of.ts";
 import { itemsOf, passTurn, putItem } from "./end-items.ts";
 
-/** Give the next letters to the workers; what was resolved meanwhile, or is gone, is passed over. */
+/**
+ * Dispatch the next ready dead letters to the workers. Those that were resolved or deleted in the meantime are skipped.
+ */
 export function handOut(
   db: MemoryDatabase,
   job: ReplayJobRecord,

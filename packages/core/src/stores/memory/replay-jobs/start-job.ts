@@ -13,11 +13,12 @@ import type { JobRow, SelectionRow } from "../rows.ts";
 import { putItem } from "./end-items.ts";
 
 /**
- * Begin to replay a frozen selection, or to rehearse it.
+ * Start a replay job, or a bulk dry run, on a frozen selection.
  *
  * @returns the job's id
- * @throws {ReplayRefusedError} if there is no such selection, its hash is another, it is being replayed already, or a
- *   setting cannot be used
+ * @throws {ReplayRefusedError} if there is no such selection, its hash does not match, it is already being replayed, or
+ *   a
+ *   setting is invalid
  */
 export function startReplayJob(db: MemoryDatabase, request: JobRequest): string {
   const settings = jobSettingsOf(request);

@@ -5,7 +5,10 @@ import type { ClaimRow } from "../rows.ts";
 import { keyOf } from "../table.ts";
 import { workerDied } from "../worker-died.ts";
 
-/** Free all that workers held who have not beaten for the length of a lease, and count what they may have touched. */
+/**
+ * Release everything held by workers that have sent no heartbeat for a full lease, and count the crash against the work
+ * that they held.
+ */
 export function freeGoneWorkers(db: MemoryDatabase, worker: MemoryWorker): void {
   const gone = db.workers
     .rows()
@@ -25,7 +28,7 @@ export function freeGoneWorkers(db: MemoryDatabase, worker: MemoryWorker): void 
   }
 }
 
-/** What a worker owned is there for others. */
+/** Release a worker's shards, so that other workers can take them. */
 export function freeShardsOf(db: MemoryDatabase, project: string, workerId: string): void {
   for (const row of db.shards.rows()) {
     if (row.project !== project || row.owner !== workerId) continue;
@@ -33,7 +36,7 @@ export function freeShardsOf(db: MemoryDatabase, project: string, workerId: stri
   }
 }
 
-/** If it tried one delivery by itself, the crash was that delivery's doing and counts as a try. */
+/** If the worker was processing one delivery in isolation, that delivery caused the crash, which uses up an attempt. */
 function countDeliveries(db: MemoryDatabase, claim: ClaimRow | undefined): void {
   for (const id of claim?.deliveryIds ?? []) {
     const row = db.deliveries.get(id);
@@ -49,7 +52,10 @@ function countDeliveries(db: MemoryDatabase, claim: ClaimRow | undefined): void 
   }
 }
 
-/** If it tried one call by itself, the crash was that call's doing; the others that it held had not begun. */
+/**
+ * If the worker was running one call in isolation, that call caused the crash, and the other calls that it held had not
+ * started.
+ */
 function freeEffectsOf(db: MemoryDatabase, workerId: string): void {
   const held = db.openEffects
     .rows()

@@ -64,7 +64,7 @@ function releaseShards(
   }
 }
 
-/** A lease that ran out and was not taken by anybody is still ours: the token did not move. */
+/** An expired lease that no other worker has taken is still valid, because its fencing token has not changed. */
 function renewShards(db: MemoryDatabase, worker: MemoryWorker): readonly ShardRow[] {
   return shardsOf(db, worker.project)
     .filter((row) => row.owner === worker.workerId)
