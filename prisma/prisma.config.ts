@@ -3,10 +3,11 @@ import { defineConfig } from "prisma/config";
 
 const here = import.meta.dirname;
 
-// Prisma's CLI would download a native schema engine on each command; this one comes from npm.
+// Prisma's CLI would download a native schema engine on each command; this replacement uses the WebAssembly build from
+// npm.
 process.env.PRISMA_SCHEMA_ENGINE_BINARY ??= path.join(here, "tools/schema-engine.mjs");
 
-/** Prisma Client Config for the CLI only; at run time the URL is handed to `makePrisma` and `migrate`. */
+/** Configuration for the Prisma CLI only. At run time the URL is passed to `makePrisma` and `migrate`. */
 export default defineConfig({
   schema: path.join(here, "schema.prisma"),
   migrations: { path: path.join(here, "migrations") },

@@ -1,8 +1,8 @@
 import { SagascopeError } from "@sagascope/core/errors";
 
 /**
- * The database's record of migrations and the folder of migrations do not fit together, or a migration could not be
- * applied. `migration` names the one that is in the way; nothing of it, or of any later one, was applied.
+ * The database's migration history does not match the migrations folder, or a migration could not be applied.
+ * `migration` names the one at fault; no part of it, or of any later one, was applied.
  */
 export class MigrationError extends SagascopeError {
   readonly code = "MIGRATION_FAILED";

@@ -19,7 +19,7 @@ describe("makePrisma", () => {
     expect(rows).toEqual([{ name: "commands", project: "fulfilment" }]);
   });
 
-  it("connects by itself when given a connection string", async () => {
+  it("creates its own pool when given a connection string", async () => {
     const prisma = makePrisma(database.url);
 
     expect(await prisma.user.count()).toBe(0);

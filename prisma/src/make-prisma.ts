@@ -6,8 +6,9 @@ import { PrismaClient } from "../generated/client.ts";
 /**
  * A Prisma Client over node-postgres, reading the Postgres schema `sagascope`.
  *
- * @param database - a pool, which stays the caller's to end, or a connection string for a pool of the client's own,
- *   which `$disconnect` ends
+ * @param database - a pool, which the caller must close, or a connection string, in which case the client creates its
+ *   own
+ *   pool and `$disconnect` closes it
  */
 export function makePrisma(database: Pool | string): PrismaClient {
   const connection =

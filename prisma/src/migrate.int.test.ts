@@ -20,7 +20,7 @@ describe("migrate", () => {
     await rm(dir, { recursive: true });
   });
 
-  it("applies what is missing, in order, and nothing a second time", async () => {
+  it("applies pending migrations in order, and each only once", async () => {
     expect(await migrate(database.url, dir)).toEqual(["1_boxes"]);
     await writeMigration("2_lids", "ALTER TABLE sagascope.box ADD COLUMN lid text");
 
@@ -29,13 +29,13 @@ describe("migrate", () => {
     await database.pool.query("INSERT INTO sagascope.box (id, lid) VALUES (1, 'round')");
   });
 
-  it("lets one of several callers apply while the others wait", async () => {
+  it("lets one of several concurrent callers apply a migration while the others wait", async () => {
     const applied = await Promise.all(Array.from({ length: 5 }, () => migrate(database.url, dir)));
 
     expect(applied.flat()).toEqual(["1_boxes"]);
   });
 
-  it("applies all of a migration or nothing, and names the one that fails", async () => {
+  it("applies a migration atomically, and names the one that fails", async () => {
     await writeMigration("2_broken", "CREATE TABLE sagascope.half (id int); SELECT nonsense");
 
     await expect(migrate(database.url, dir)).rejects.toThrow(
@@ -47,7 +47,7 @@ describe("migrate", () => {
     expect(await migrate(database.url, dir)).toEqual(["2_broken"]);
   });
 
-  it("refuses a database whose applied migration was changed since", async () => {
+  it("refuses a database if an applied migration has since been changed", async () => {
     await migrate(database.url, dir);
     await writeMigration("1_boxes", "CREATE TABLE sagascope.crate (id int)");
 
@@ -61,7 +61,7 @@ describe("migrate", () => {
     expect(await migrate(database.url)).toEqual(names);
   });
 
-  it("brings a database of an earlier version to this one: what it lacked is there, and what it held [TRB-19][OBX-23]", async () => {
+  it("upgrades a database of an earlier version, adding the missing objects and keeping its data [TRB-19] [OBX-23]", async () => {
     await rm(path.join(dir, "1_boxes"), { recursive: true });
     const [first, ...later] = await readMigrations(MIGRATIONS_DIR);
     if (first === undefined) throw new Error("there are no migrations");

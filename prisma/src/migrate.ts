@@ -11,17 +11,20 @@ import { MIGRATIONS_DIR, readMigrations } from "./read-migrations.ts";
 export { MigrationError } from "./errors.ts";
 export { hasMigrationFiles, MIGRATIONS_DIR, readMigrations } from "./read-migrations.ts";
 
-/** A migration may run for long, but must not queue for a table lock for long: all other statements queue behind it. */
+/**
+ * A migration may run for a long time, but must not wait long for a table lock, because all other statements queue
+ * behind it.
+ */
 const SETTINGS = { statement_timeout: "0", lock_timeout: "5s" };
 /** Lock timeout and deadlock. */
 const LOCKED_SQLSTATES = new Set(["55P03", "40P01"]);
 const RETRY_MS = 1_000;
 const DEFAULT_WAIT_MS = 600_000;
-/** Needs CREATE on the database even if the schema exists, so it is only run if it does not. */
+/** Requires CREATE on the database even if the schema exists, so it runs only if the schema is missing. */
 const CREATE_SCHEMA = "CREATE SCHEMA IF NOT EXISTS sagascope;";
-const PRISMA_LOCK_KEY = 72_707_369; // the advisory lock that `prisma migrate` takes too
+const PRISMA_LOCK_KEY = 72_707_369; // the same advisory lock that `prisma migrate` takes
 
-/** As Prisma creates it, so that `prisma migrate status` and `deploy` read the same record. */
+/** The table as Prisma creates it, so that `prisma migrate status` and `deploy` read the same history. */
 const CREATE_RECORD = `
   CREATE TABLE IF NOT EXISTS sagascope._prisma_migrations (
     id VARCHAR(36) PRIMARY KEY NOT NULL,
@@ -44,7 +47,7 @@ const INSERT_APPLIED = `
     (id, checksum, migration_name, started_at, finished_at, applied_steps_count)
   VALUES ($1, $2, $3, now(), clock_timestamp(), 1)`;
 
-/** From the catalog tables: `to_regclass` may answer from a cache that predates the wait for the lock. */
+/** Queries the catalog tables, because `to_regclass` may use a cache that predates the wait for the lock. */
 const FIND_RECORD = `
   SELECT EXISTS (SELECT FROM pg_class c WHERE c.relnamespace = n.oid AND c.relname = '_prisma_migrations') AS "hasRecord"
   FROM pg_namespace n WHERE n.nspname = 'sagascope'`;
@@ -58,13 +61,13 @@ export interface MigrateOptions {
 }
 
 /**
- * Bring a database to this version's schema and return the names of the migrations that were applied, none if it was
- * there already. Callers may race: each migration is applied by one of them. Each migration is one transaction together with its
- * row in `sagascope._prisma_migrations`, so that a crash leaves either all of it or nothing. No lock outlives a transaction,
- * so the URL may lead to a pooler.
+ * Bring a database to this version's schema and return the names of the migrations that were applied; empty if it was
+ * up to date. Concurrent callers are safe: each migration is applied by exactly one of them. Each migration commits in
+ * one transaction with its row in `sagascope._prisma_migrations`, so a crash leaves either all of it or nothing. No
+ * lock outlives a transaction, so the URL may point to a pooler.
  *
  * @param connectionString - a `postgresql://` URL of a role that owns or may create the schema `sagascope`
- * @throws {MigrationError} if the database's record does not fit the folder, or a migration fails
+ * @throws {MigrationError} if the database's migration history does not match the folder, or a migration fails
  */
 export async function migrate(
   connectionString: string,
@@ -94,7 +97,7 @@ export async function migrate(
 /**
  * The names of the migrations that {@link migrate} would apply. Writes nothing.
  *
- * @throws {MigrationError} if the database's record does not fit the folder
+ * @throws {MigrationError} if the database's migration history does not match the folder
  */
 export async function listPendingMigrations(pool: pg.Pool): Promise<string[]> {
   const pending = planMigrations(await readMigrations(MIGRATIONS_DIR), await listApplied(pool));

@@ -9,11 +9,11 @@ const applied = (name: string) => ({
 });
 
 describe("planMigrations", () => {
-  it("is every file for a new database", () => {
+  it("returns every file for a new database", () => {
     expect(planMigrations([file("1"), file("2")], [])).toEqual([file("1"), file("2")]);
   });
 
-  it("is what was not applied yet", () => {
+  it("returns the files that have not been applied yet", () => {
     expect(planMigrations([file("1"), file("2")], [applied("1")])).toEqual([file("2")]);
   });
 

@@ -5,7 +5,7 @@ import { MigrationError } from "./errors.ts";
 export interface MigrationFile {
   /** The folder's name; names sort in the order in which they apply. */
   readonly name: string;
-  /** With LF line endings, whatever the file has. */
+  /** Normalised to LF line endings. */
   readonly sql: string;
   /** SHA-256 of the SQL in hex, as Prisma computes it. */
   readonly checksum: string;
@@ -42,7 +42,7 @@ function checkApplied(row: AppliedMigration, file: MigrationFile | undefined): v
   if (file === undefined) {
     throw new MigrationError(row.name, "is unknown here: the database belongs to a newer version");
   }
-  // Earlier releases recorded the checksum of the file as it was, and Git on Windows checks out CRLF.
+  // Earlier releases recorded the checksum without normalising line endings, and Git on Windows checks out CRLF.
   if (
     file.checksum !== row.checksum &&
     checksumOf(file.sql.replaceAll("\n", "\r\n")) !== row.checksum

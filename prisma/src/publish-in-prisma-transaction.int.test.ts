@@ -34,7 +34,7 @@ class ChangedMind extends Error {}
 const envelope = (id: string) =>
   createEnvelope({ type: "order.placed", source: "/shop", subject: "o-1", id, data: { n: 1 } });
 
-/** An application's write, and ours beside it. */
+/** An application's own write and Sagascope's writes in one transaction. */
 function placeOrder(isKept: boolean): Promise<void> {
   return prisma.$transaction(async (tx) => {
     const sql = fromPrisma(tx);
@@ -77,7 +77,7 @@ describe("publishing inside prisma.$transaction", () => {
   });
 });
 
-it("takes a Prisma transaction as it is, and refuses the root client", async () => {
+it("accepts a Prisma transaction directly, and rejects the root client", async () => {
   const order = sagaBuilder("order")
     .step("pay", { invoke: async () => 1 })
     .machine();

@@ -7,7 +7,7 @@ import { afterEach, beforeEach, describe, expect, it } from "vitest";
 const PRISMA_DIR = path.join(import.meta.dirname, "..");
 const CLI = path.join(PRISMA_DIR, "../node_modules/prisma/build/index.js");
 
-/** The SQL that would turn the database into what schema.prisma says. */
+/** The SQL that would migrate the database to match schema.prisma. */
 async function diff(databaseUrl: string): Promise<string> {
   const args = [CLI, "migrate", "diff", "--from-config-datasource", "--to-schema", "schema.prisma"];
   const { stdout } = await promisify(execFile)(process.execPath, [...args, "--script"], {
@@ -25,7 +25,7 @@ describe("schema.prisma", () => {
   });
   afterEach(() => database.drop());
 
-  it("describes what the migrations make", async () => {
+  it("matches the schema that the migrations create", async () => {
     expect((await diff(database.url)).trim()).toBe("-- This is an empty migration.");
   });
 
@@ -42,7 +42,7 @@ describe("schema.prisma", () => {
     ],
     ["an index is gone", "DROP INDEX sagascope.timer_due_idx", /CREATE INDEX "timer_due_idx"/],
     ["a type differs", "ALTER TABLE sagascope.worker ALTER pid TYPE bigint", /"pid" SET DATA TYPE/],
-  ])("is told apart from a database where %s", async (_case, change, expected) => {
+  ])("differs from a database where %s", async (_case, change, expected) => {
     await database.pool.query(change);
 
     expect(await diff(database.url)).toMatch(expected);

@@ -1,6 +1,6 @@
 #!/usr/bin/env node
-// Stands in for Prisma's native `schema-engine`, which is downloaded from outside npm: the same JSON-RPC over
-// stdio, answered by the WebAssembly build of the engine. `prisma.config.ts` points the CLI here.
+// Replaces Prisma's native `schema-engine`, which is downloaded from outside npm. It speaks the same JSON-RPC over
+// stdio, backed by the engine's WebAssembly build. `prisma.config.ts` points the CLI here.
 import { readFileSync } from "node:fs";
 import { createRequire } from "node:module";
 import { parseArgs } from "node:util";
@@ -9,7 +9,7 @@ import { runCommand } from "./schema-engine/run-command.mjs";
 
 const { values, positionals } = parseArgs({
   allowPositionals: true,
-  strict: false, // the CLI passes options that only the native engine knows
+  strict: false, // the CLI passes options that only the native engine supports
   options: {
     datamodels: { type: "string", multiple: true },
     datasource: { type: "string" },

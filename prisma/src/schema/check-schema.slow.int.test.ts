@@ -14,13 +14,13 @@ beforeEach(async () => {
 afterEach(() => database.drop());
 
 describe("checkSchema", () => {
-  it("compares with a description that is what the migrations make; vitest -u writes it anew", async () => {
+  it("uses a description that matches the migrations (regenerate it with vitest -u)", async () => {
     const found = await readSchema(database.pool);
     await expect(`${JSON.stringify(found, null, 2)}\n`).toMatchFileSnapshot(DESCRIPTION);
     expect(await checkSchema(database.pool)).toEqual([]);
   });
 
-  it("says the same whatever the session's search path is", async () => {
+  it("gives the same result for any search path", async () => {
     const client = await database.pool.connect();
     try {
       await client.query("SET search_path TO sagascope, public");
@@ -30,7 +30,7 @@ describe("checkSchema", () => {
     }
   });
 
-  it("does not mind partitions, storage settings and tables elsewhere [OBX-37]", async () => {
+  it("ignores partitions, storage settings and tables in other schemas [OBX-37]", async () => {
     await database.pool.query(`
       SELECT sagascope.ensure_partitions(60);
       ALTER TABLE sagascope.delivery SET (autovacuum_vacuum_scale_factor = 0.5);
@@ -116,15 +116,15 @@ describe("checkSchema", () => {
       "extra",
       "column topic.notes",
     ],
-  ])("names %s [OBX-32][OBX-37]", async (_case, change, kind, what) => {
+  ])("reports %s [OBX-32] [OBX-37]", async (_case, change, kind, what) => {
     await database.pool.query(change);
     const differences = await checkSchema(database.pool);
     expect(differences).toContainEqual(expect.objectContaining({ kind, what }));
     const others = differences.filter((difference) => difference.what !== what);
-    expect(others.filter((difference) => !isToldToo(difference.what, what))).toEqual([]);
+    expect(others.filter((difference) => !isOnDefaultPartition(difference.what, what))).toEqual([]);
   });
 
-  it("names every table where nobody has migrated [OBX-23]", async () => {
+  it("reports every table as missing in an unmigrated database [OBX-23]", async () => {
     const empty = await createTestDatabase({ migrated: false });
     try {
       const differences = await checkSchema(empty.pool);
@@ -140,8 +140,8 @@ describe("checkSchema", () => {
   });
 });
 
-/** Default partitions follow their tables. */
-function isToldToo(also: string, what: string): boolean {
+/** A change to a partitioned table is also reported for its default partition. */
+function isOnDefaultPartition(also: string, what: string): boolean {
   const ofTable = what.replace(/^(\w+) (\w+)\..*$/, "$1 $2_default.");
   return also.startsWith(ofTable);
 }

@@ -6,10 +6,10 @@ import { readSchema } from "./read-schema.ts";
 export type { SchemaDifference } from "./compare-schemas.ts";
 
 /**
- * Compare a database with what this version's migrations make: a migration that was not run, a change by hand, a restore that left
- * something out. One look into the catalog; nothing is locked or written.
+ * Compare a database with the schema that this version's migrations create, to detect a skipped migration, a manual
+ * change or an incomplete restore. It runs one catalog query; nothing is locked or written.
  *
- * @returns every difference by name; none if all is as it should be
+ * @returns every difference; empty if the schema matches
  */
 export async function checkSchema(client: Pool | PoolClient): Promise<readonly SchemaDifference[]> {
   return compareSchemas(description, await readSchema(client));

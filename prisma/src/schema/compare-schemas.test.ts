@@ -9,11 +9,11 @@ const known = {
 };
 
 describe("compareSchemas", () => {
-  it("finds nothing where all is the same", () => {
+  it("finds no differences between equal schemas", () => {
     expect(compareSchemas(known, { ...known })).toEqual([]);
   });
 
-  it("names each thing that is missing, different or extra, with what it should be and what it is", () => {
+  it("reports each missing, different or extra object, with its expected and actual definition", () => {
     const { "index a.a_pkey": _gone, ...rest } = known;
     expect(
       compareSchemas(known, { ...rest, "column a.x": "json", "function g()": "text" }),
@@ -24,7 +24,7 @@ describe("compareSchemas", () => {
     ]);
   });
 
-  it("names a table that is missing or extra once, and not its parts", () => {
+  it("reports a missing or extra table once, without its parts", () => {
     expect(compareSchemas(known, { "function f(x text)": "text" })).toMatchObject([
       { kind: "missing", what: "table a" },
     ]);

@@ -1,19 +1,22 @@
-/** Every object of a schema by its name, `column delivery.id`, with how it is defined. */
+/** The definition of every object in a schema, keyed by a name such as `column delivery.id`. */
 export type SchemaDescription = Readonly<Record<string, string>>;
 
-/** One way in which a database differs from what the migrations make. */
+/** One difference between a database and the schema that the migrations create. */
 export interface SchemaDifference {
-  /** `extra`: somebody added it, which breaks nothing by itself. */
+  /** `extra` means that it was added outside the migrations, which is harmless by itself. */
   readonly kind: "missing" | "different" | "extra";
   /** `table …`, `column …`, `constraint …`, `index …`, `function …`, `trigger …` or `sequence …`. */
   readonly what: string;
-  /** What the migrations make; absent for an extra. */
+  /** The definition that the migrations create; absent for an extra object. */
   readonly expected?: string;
-  /** What is there; absent where it is missing. */
+  /** The actual definition; absent for a missing object. */
   readonly found?: string;
 }
 
-/** Compare, and name every difference; of a table that is missing or extra not also each of its parts. */
+/**
+ * List every difference between two schemas. A missing or extra table is reported once, without its columns, indexes
+ * and other parts.
+ */
 export function compareSchemas(
   expected: SchemaDescription,
   found: SchemaDescription,
@@ -36,7 +39,7 @@ export function compareSchemas(
   return differences;
 }
 
-/** Whether its whole table is in one schema and not in the other. */
+/** Whether the object belongs to a table that exists in only one of the schemas. */
 function isPartOf(what: string, there: SchemaDescription, absent: SchemaDescription): boolean {
   const [, table] = /^(?:column|constraint|index|trigger) ([^.]+)\./.exec(what) ?? [];
   if (table === undefined) return false;

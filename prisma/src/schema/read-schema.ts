@@ -2,9 +2,9 @@ import type { Pool, PoolClient } from "pg";
 import type { SchemaDescription } from "./compare-schemas.ts";
 
 /**
- * From the server's catalog. Partitions come and go and are left out, but for the default ones; so are storage settings, which are an
- * administrator's to choose, and Prisma's own table. The schema's name is taken out of definitions, since the server writes it or not
- * by the session's search path.
+ * Reads the server's catalog. It excludes non-default partitions, which are created and dropped at run time; storage
+ * settings, which administrators may tune; and Prisma's own table. The schema name is stripped from definitions,
+ * because whether the server prints it depends on the session's search path.
  */
 const READ = `
   WITH relation AS (
@@ -48,7 +48,7 @@ const READ = `
   )
   SELECT what, replace(definition, 'sagascope.', '') AS definition FROM object ORDER BY what COLLATE "C"`;
 
-/** Describe the schema `sagascope` of a database as it is; empty where there is none. */
+/** Describe a database's current `sagascope` schema; empty if the schema does not exist. */
 export async function readSchema(client: Pool | PoolClient): Promise<SchemaDescription> {
   const { rows } = await client.query<{ what: string; definition: string }>(READ);
   return Object.fromEntries(rows.map(({ what, definition }) => [what, definition]));

@@ -10,8 +10,8 @@ beforeAll(async () => {
 });
 afterAll(() => database.drop());
 
-/** `threshold share` by table, as the page on sizing has it. */
-function said(): Readonly<Record<string, string>> {
+/** The documented `<threshold> <scale factor>` of each table, from the sizing guide. */
+function documentedSettings(): Readonly<Record<string, string>> {
   const rows = [...readFileSync(PAGE, "utf8").matchAll(/^\| (`.+`) \| ([\d,]+) \| ([\d.]+) \|$/gm)];
   return Object.fromEntries(
     rows.flatMap(([, tables = "", threshold = "", share]) =>
@@ -23,7 +23,7 @@ function said(): Readonly<Record<string, string>> {
   );
 }
 
-it("tables in motion are vacuumed as the page on sizing says, and no other is set apart [OPS-07]", async () => {
+it("high-churn tables have the vacuum settings in the sizing guide, and no other table has custom ones [OPS-07]", async () => {
   const { rows } = await database.pool.query<{ name: string; options: readonly string[] }>(
     `SELECT relname AS name, reloptions AS options FROM pg_class
      WHERE relnamespace = 'sagascope'::regnamespace AND relkind = 'r' AND NOT relispartition
@@ -34,5 +34,5 @@ it("tables in motion are vacuumed as the page on sizing says, and no other is se
       options.find((each) => each.startsWith(`autovacuum_vacuum_${option}=`))?.split("=")[1];
     return [name, `${setting("threshold")} ${setting("scale_factor")}`];
   });
-  expect(Object.fromEntries(found)).toEqual(said());
+  expect(Object.fromEntries(found)).toEqual(documentedSettings());
 });

@@ -5,9 +5,9 @@ import { log } from "./log.mjs";
 
 /** Names that differ between the protocol and the WebAssembly build. */
 const METHOD = { getDatabaseVersion: "version" };
-const ERROR_CODE = 4466; // what the native engine answers for every error
+const ERROR_CODE = 4466; // the code that the native engine returns for every error
 
-/** The engine's normal mode: answer one JSON-RPC request a line until stdin ends. */
+/** The engine's normal mode: answer one JSON-RPC request per line until stdin ends. */
 export async function answerRequests(engineOptions) {
   process.on("uncaughtException", (error) => {
     log("ERROR", panicMessage() || String(error?.stack ?? error), { is_panic: true });
@@ -16,7 +16,7 @@ export async function answerRequests(engineOptions) {
   let engine;
   for await (const line of createInterface({ input: process.stdin, crlfDelay: Infinity })) {
     const request = line.trim() === "" ? {} : JSON.parse(line);
-    if (request.method === undefined) continue; // the CLI's answer to one of our `print` notes
+    if (request.method === undefined) continue; // the CLI's response to one of our `print` requests
     try {
       engine ??= await loadEngine(engineOptions);
       reply(request.id, { result: await answer(request, engine, engineOptions) });

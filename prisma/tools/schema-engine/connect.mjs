@@ -4,8 +4,8 @@ import pg from "pg";
 import { parseDatabaseUrl } from "./database-url.mjs";
 
 /**
- * Types of the catalogue that adapter-pg has no mapping for, and the ones to show instead.
- * "char" must arrive as a character: it goes through as "char"[] and `queryRaw` puts it right.
+ * Catalog types that adapter-pg cannot map, and the types to report instead. "char" must arrive as a character, so it
+ * is passed through as "char"[] and `queryRaw` converts it back.
  */
 const TYPE_ALIAS = {
   18: 1002 /* "char" */,
@@ -34,7 +34,7 @@ function aliasTypes(result) {
   return result;
 }
 
-/** A driver adapter good enough for the schema engine: one session, scripts sent whole. */
+/** A minimal driver adapter for the schema engine: it uses one session, and sends scripts without splitting them. */
 export async function connect(databaseUrl, onDispose = async () => {}) {
   const { connectionString, schema } = parseDatabaseUrl(databaseUrl);
   const options = schema === undefined ? undefined : `-c search_path=${schema}`;

@@ -1,6 +1,6 @@
 import pg from "pg";
 
-/** Split Prisma's `schema` parameter, which node-postgres does not know, from the rest of the URL. */
+/** Split Prisma's `schema` parameter, which node-postgres does not support, from the rest of the URL. */
 export function parseDatabaseUrl(databaseUrl) {
   const url = new URL(databaseUrl);
   const schema = url.searchParams.get("schema") ?? undefined;
@@ -13,7 +13,7 @@ export function parseDatabaseUrl(databaseUrl) {
   };
 }
 
-/** The same server and credentials, another database. */
+/** The URL of another database on the same server, with the same credentials. */
 export function withDatabase(databaseUrl, database) {
   const url = new URL(databaseUrl);
   url.pathname = `/${database}`;

@@ -10,13 +10,13 @@ const NOWHERE = "postgresql://127.0.0.1:1/none"; // commands that need no databa
 
 let panic = "";
 
-/** What the WebAssembly engine said when it panicked, or an empty string. */
+/** The WebAssembly engine's panic message, or an empty string. */
 export const panicMessage = () => panic;
 
-/** Load the WebAssembly once; the answer runs one method of a fresh engine. */
+/** Load the WebAssembly module once. The returned function runs one method on a fresh engine. */
 export async function loadEngine({ datasource, datamodels }) {
   const engineModule = await instantiate();
-  let open = []; // the engine does not dispose of its connections: closed after each request
+  let open = []; // the engine does not dispose of its connections, so they are closed after each request
   const track = async (adapter) => {
     open.push(await adapter);
     return adapter;
@@ -32,7 +32,7 @@ export async function loadEngine({ datasource, datamodels }) {
   return async (method, params) => {
     try {
       const options = { datamodels: files.length > 0 ? files : undefined };
-      // One engine a request: what `applyMigrations` leaves in an engine's cache is stale.
+      // One engine per request, because `applyMigrations` leaves an engine's cache stale.
       const engine = await engineModule.SchemaEngine.new(options, () => {}, factory);
       await warmUp(engine, method, params);
       return await engine[method](params);
@@ -44,7 +44,10 @@ export async function loadEngine({ datasource, datamodels }) {
   };
 }
 
-/** These two can't make a shadow database in WebAssembly; they use what `devDiagnostic` left in the cache. */
+/**
+ * `evaluateDataLoss` and `createMigration` cannot create a shadow database in WebAssembly, so they rely on what
+ * `devDiagnostic` has cached.
+ */
 async function warmUp(engine, method, params) {
   if (method !== "evaluateDataLoss" && method !== "createMigration") return;
   await engine.devDiagnostic({ migrationsList: params.migrationsList, filters: params.filters });

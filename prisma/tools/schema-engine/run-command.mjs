@@ -24,7 +24,7 @@ const COMMANDS = {
   },
 };
 
-/** The engine's `cli` mode: one question about a database. Returns the exit code. */
+/** The engine's `cli` mode: run one command on a database. Returns the exit code. */
 export async function runCommand(name, databaseUrl) {
   log("INFO", "Starting schema engine CLI"); // the Prisma CLI skips the first line of stderr
   const command = COMMANDS[name];
@@ -42,7 +42,7 @@ export async function runCommand(name, databaseUrl) {
   }
 }
 
-/** The codes are Prisma's; its CLI decides by them whether to offer to create the database. */
+/** The error codes are Prisma's; its CLI uses them to decide whether to offer to create the database. */
 function describe(error, databaseUrl) {
   const { server, database } = parseDatabaseUrl(databaseUrl);
   if (error?.code === "3D000") {
