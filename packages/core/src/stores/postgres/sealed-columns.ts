@@ -7,17 +7,17 @@ export interface SealedColumn {
   readonly table: string;
   /** The name of its count in reports. */
   readonly kind: SealedKind;
-  /** What a row's value is sealed for. */
+  /** The additional authenticated data that binds a sealed value to its row. */
   readonly aadOf: (id: string) => string;
   /** SQL for the id of a row's key. */
   readonly keyId: string;
   /** SQL: whether the loss of a row's key was accepted. */
   readonly isLost: string;
-  /** Further SQL assignments of a reseal. */
+  /** Additional SQL assignments to make when resealing. */
   readonly onReseal: string;
 }
 
-/** What is stored sealed. */
+/** The kinds of sealed data. */
 export type SealedKind = "letters" | "channels";
 
 /** A number of sealed values of each kind. */
@@ -72,7 +72,7 @@ export async function countAllSealed(sql: Sql): Promise<ReadonlyMap<string, Seal
   return counts;
 }
 
-/** A key that is in use, but that the ring lacks or holds with another secret. */
+/** A key in use that is missing from the ring or has a different secret there. */
 export interface UnusableKey {
   readonly keyId: string;
   readonly kind: SealedKind;

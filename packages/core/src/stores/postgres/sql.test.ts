@@ -3,7 +3,7 @@ import type { Pool } from "pg";
 import { describe, expect, it } from "vitest";
 import { fromPgPool } from "./sql.ts";
 
-/** A pool of one connection that writes down what it is asked for. */
+/** A fake single-connection pool that logs every statement. */
 function scriptedPool(failing: string) {
   const log: string[] = [];
   const client = Object.assign(new EventEmitter(), {
@@ -26,19 +26,19 @@ const twoInTurn = (pool: Pool) =>
   });
 
 describe("a transaction", () => {
-  it("begins, sends its statements one after the other, and commits", async () => {
+  it("begins, sends its statements in order, and commits", async () => {
     const { log, pool } = scriptedPool("nothing");
     await twoInTurn(pool);
     expect(log).toEqual(["BEGIN", "first", "second", "COMMIT", "release"]);
   });
 
-  it("whose BEGIN fails sends nothing that would then be a transaction of its own", async () => {
+  it("sends no statement after a failed BEGIN, since it would autocommit", async () => {
     const { log, pool } = scriptedPool("BEGIN");
     await expect(twoInTurn(pool)).rejects.toThrow("BEGIN failed");
     expect(log).toEqual(["BEGIN", "ROLLBACK", "release"]);
   });
 
-  it("whose statement fails sends no further one", async () => {
+  it("sends no further statement after one fails", async () => {
     const { log, pool } = scriptedPool("first");
     await expect(twoInTurn(pool)).rejects.toThrow("first failed");
     expect(log).toEqual(["BEGIN", "first", "ROLLBACK", "release"]);

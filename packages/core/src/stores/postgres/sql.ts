@@ -15,7 +15,7 @@ export interface Sql {
   /**
    * @param operation - what the caller is doing, for error messages
    * @param text - one statement with `$1`-style parameters
-   * @throws {StoreUnavailableError} if the server cannot be reached or gave up
+   * @throws {StoreUnavailableError} if the server is unreachable or aborted the statement
    */
   query<Row extends object>(
     operation: string,
@@ -23,18 +23,20 @@ export interface Sql {
     values?: readonly unknown[],
   ): Promise<Row[]>;
 
-  /** Only where each statement is a transaction of its own; elsewhere a notification is part of the transaction. */
+  /**
+   * Set only when each statement is its own transaction. Otherwise a notification is sent inside the open transaction.
+   */
   readonly notifier?: PoolNotifier;
 }
 
-/** A {@link Sql} over a session of our own, which can send many statements at once. */
+/** A {@link Sql} on a session that Sagascope owns, which can pipeline statements. */
 export interface SqlSession extends Sql {
   /**
-   * Send statements in one go: in a transaction of their own, or as part of the one that is open. If one fails, none of them
-   * is written.
+   * Send statements in one round trip, in their own transaction or as part of the open one. If one fails, none is
+   * written.
    *
    * @returns the rows of each statement, as text
-   * @throws {StoreUnavailableError} if the server cannot be reached or gave up
+   * @throws {StoreUnavailableError} if the server is unreachable or aborted a statement
    */
   batch(
     operation: string,
@@ -51,7 +53,7 @@ export interface SqlPool extends SqlSession {
   ): Promise<Result>;
 }
 
-/** A {@link Sql} that can open a transaction, and may or may not be able to send many statements at once. */
+/** A {@link Sql} that can open a transaction, and optionally pipeline statements. */
 export interface TransactionalSql extends Sql {
   /** Commits what `run` did, or rolls all of it back if it throws. */
   transaction<Result>(operation: string, run: (sql: Sql) => Promise<Result>): Promise<Result>;
@@ -62,8 +64,8 @@ export interface TransactionalSql extends Sql {
 /** How statements are sent. */
 export interface SqlOptions {
   /**
-   * Prepare each statement once a connection and name it from then on. For connections that are sessions of their own: a
-   * pooler that hands out another session for each transaction does not know the names.
+   * Use named prepared statements, prepared once per connection. Requires dedicated sessions: a pooler in transaction
+   * mode switches sessions, which loses the prepared statements.
    */
   readonly prepared?: boolean;
 }
@@ -79,7 +81,7 @@ export function fromPg(client: Pool | PoolClient, { prepared = false }: SqlOptio
     ): Promise<Row[]> {
       try {
         const name = prepared && values.length > 0 ? { name: statementName(text) } : {};
-        // Who stands between us and the server tells statements apart by what they are for.
+        // Pool wrappers use `operation` to identify statements.
         const query = { text, values: [...values], types: DEFAULT_TYPES, ...name, operation };
         return (await client.query<Row>(query)).rows;
       } catch (error) {
@@ -182,7 +184,9 @@ async function withClient<Result>(
   }
 }
 
-/** A session that ends between two statements is known by the next one; as an event nobody hears it ends the process. */
+/**
+ * An unhandled error event would crash the process. If the session ends between statements, the next one reports it.
+ */
 function ignore(): void {}
 
 async function connect(pool: Pool, operation: string): Promise<PoolClient> {
@@ -193,7 +197,7 @@ async function connect(pool: Pool, operation: string): Promise<PoolClient> {
   }
 }
 
-/** A connection on which not even this works is thrown away with the error that led here. */
+/** A failed ROLLBACK is ignored, so that the original error is thrown. The broken connection is discarded. */
 async function rollBack(client: PoolClient): Promise<void> {
   await client.query("ROLLBACK").catch(ignore);
 }
@@ -226,7 +230,7 @@ export interface PrismaLikeClient extends PrismaTransaction {
   $transaction<Result>(run: (transaction: PrismaTransaction) => Promise<Result>): Promise<Result>;
 }
 
-/** Bind to a Prisma client: each statement a transaction of its own, and transactions where they are asked for. */
+/** Bind to a Prisma client. Each statement is its own transaction unless it runs inside `transaction`. */
 export function fromPrismaClient(prisma: PrismaLikeClient): TransactionalSql {
   return {
     ...fromPrisma(prisma),
@@ -242,7 +246,7 @@ export function fromPrismaClient(prisma: PrismaLikeClient): TransactionalSql {
           }
         });
       } catch (error) {
-        // What the caller's own code threw is not a store error.
+        // An error thrown by the caller's own code is not a store error.
         throw error === thrown ? error : translatePgError(operation, error);
       }
     },

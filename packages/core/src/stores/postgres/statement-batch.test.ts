@@ -4,8 +4,8 @@ import { createStatementBatch } from "./statement-batch.ts";
 const ONE = [{ operation: "one", text: "SELECT 1", values: [] }];
 const ANSWER = { resolve: () => undefined, reject: () => undefined };
 
-describe("a batch on a pool that limits the time of a query", () => {
-  it("stops the clock once it is answered, with rows or an error", () => {
+describe("a batch on a pool with a query timeout", () => {
+  it("cancels the timeout on success and on error", () => {
     let stopped = 0;
     const stop = () => {
       stopped += 1;

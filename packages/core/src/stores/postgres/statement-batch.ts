@@ -3,18 +3,19 @@ import { hasSharedSession } from "./connections/configured-client.ts";
 import { type Statement, statementName, type TextRow, toWireText } from "./statement.ts";
 
 /**
- * What a connection has prepared. `unsure`: sent in a batch that failed at or before it, so that the server may or may not
- * know it.
+ * A connection's prepared statements. `unsure`: sent in a batch that failed at or before it, so the server may or may
+ * not have prepared it.
  */
 type Prepared = Map<string, "known" | "unsure">;
 const preparedOn = new WeakMap<Connection, Prepared>();
 
 /**
- * Statements that are sent in one write and answered together, as one transaction: without a BEGIN, Postgres runs all
- * that comes before one Sync in a transaction of its own and commits it at the Sync ("Pipelining", chapter 55.2.3). If any
- * of them fails, those behind it are skipped and nothing is written.
+ * Statements that are pipelined in one write and run as one transaction. Without a BEGIN, PostgreSQL runs everything
+ * before a Sync in an implicit transaction and commits it at the Sync ("Pipelining", chapter 55.2.3). If one fails, the
+ * rest are skipped and nothing is written.
  *
- * If `named`, each statement is prepared once per connection. `pg` calls this object as it calls its own queries.
+ * If `named`, each statement is prepared once per connection. `pg` calls this object's methods as it does those of its
+ * own queries.
  */
 export interface StatementBatch {
   readonly statements: readonly Statement[];
@@ -24,11 +25,11 @@ export interface StatementBatch {
   handleCommandComplete(): void;
   handleReadyForQuery(): void;
   handleError(error: unknown): void;
-  /** Set by a `pg` that limits the time of a query: it waits no longer. */
+  /** Set by `pg` when a query timeout is configured. Calling it cancels the timeout. */
   callback?: () => void;
 }
 
-/** Who waits for a batch. */
+/** The callbacks that settle a batch's promise. */
 export interface BatchAnswer {
   resolve(rows: readonly (readonly TextRow[])[]): void;
   reject(error: unknown): void;
@@ -38,7 +39,7 @@ export interface BatchAnswer {
  * Send statements as one transaction.
  *
  * @returns the rows of each statement
- * @throws what `pg` throws for the first statement that fails, or for a connection that breaks
+ * @throws the `pg` error of the first statement that fails, or of a broken connection
  */
 export function sendBatch(
   client: PoolClient,
@@ -97,12 +98,12 @@ export function createStatementBatch(
   return batch;
 }
 
-/** Without a Describe: the rows are taken as text, by whoever wrote the statement. */
+/** Sends no Describe: rows are returned as text, and the caller parses them. */
 function send(connection: Connection, prepared: Prepared, { text, values }: Statement): void {
   const name = statementName(text);
   const state = prepared.get(name);
   if (state !== "known") {
-    // To close a statement that is not there is no error; to prepare one that is, is one.
+    // Closing a missing statement is harmless, but preparing an existing one is an error.
     if (state === "unsure") connection.close({ type: "S", name }, true);
     connection.parse({ name, text, types: [] }, true);
     prepared.set(name, "unsure");

@@ -1,7 +1,7 @@
 import { createHash } from "node:crypto";
 import { isBytes } from "../../kernel/realm.ts";
 
-/** A value of a statement, and columns of values for `unnest`. */
+/** A statement parameter: a scalar, or a column of values for `unnest`. */
 export type StatementValue = string | number | boolean | Uint8Array | null | readonly Element[];
 /** One value of a column. */
 export type Element = string | number | null;
@@ -15,13 +15,13 @@ export interface Statement {
   readonly values: readonly StatementValue[];
 }
 
-/** What Postgres answers a statement with: rows of columns as text. */
+/** A result row, with each column as text. */
 export type TextRow = readonly (string | null)[];
 
 const names = new Map<string, string>();
 const NAME_DIGITS = 24;
 
-/** Names a statement by what it says, so that two never share a name. */
+/** Names a statement by a hash of its text, so that different statements never share a name. */
 export function statementName(text: string): string {
   const known = names.get(text);
   if (known !== undefined) return known;
@@ -30,7 +30,7 @@ export function statementName(text: string): string {
   return name;
 }
 
-/** A value as Postgres reads it in text form. */
+/** Encode a value in PostgreSQL's text format. */
 export function toWireText(value: StatementValue): string | null {
   if (value === null || typeof value === "string") return value;
   if (isBytes(value)) return `\\x${Buffer.from(value).toString("hex")}`;
@@ -38,18 +38,21 @@ export function toWireText(value: StatementValue): string | null {
 }
 
 /**
- * A column of JSON texts for `json_array_elements`, which gives each one back as it stands. As an array literal every quote in it
- * would have to be escaped.
+ * A column of JSON texts for `json_array_elements`, which returns each one verbatim. An array literal would need every
+ * quote escaped.
  */
 export function toJsonColumn(texts: readonly string[]): string {
   return `[${texts.join(",")}]`;
 }
 
 const ESCAPED = /["\\]/g;
-/** What JSON escapes and an array literal does not. */
+/** Escape sequences that JSON uses but an array literal does not. */
 const ESCAPED_BY_JSON = /\\[bfnrtu]/;
 
-/** A Postgres array literal; numbers must be finite. As a rule it is the list's JSON in other brackets, which is made natively. */
+/**
+ * A PostgreSQL array literal; numbers must be finite. Usually this is the list's JSON with braces for brackets, so
+ * native `JSON.stringify` does the work.
+ */
 export function toArrayLiteral(values: readonly Element[]): string {
   const json = JSON.stringify(values);
   return `{${ESCAPED_BY_JSON.test(json) ? values.map(toElement).join(",") : json.slice(1, -1)}}`;

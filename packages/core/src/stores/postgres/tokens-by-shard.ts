@@ -1,8 +1,8 @@
 import type { ShardFence } from "../../ports/step-commit.ts";
 
 /**
- * The token at each shard's place, as an array of Postgres counts from 1; null where none is held. If a shard was lost and came
- * back meanwhile, the newer token counts: whatever is still there is this worker's again.
+ * Tokens indexed by shard, null where none is held. SQL reads index `shard + 1`, because PostgreSQL arrays start at 1.
+ * If a shard was lost and reacquired, the newer token wins: its remaining work belongs to this worker again.
  */
 export function tokensByShard(fences: readonly ShardFence[]): readonly (string | null)[] {
   const tokens: (string | null)[] = [];

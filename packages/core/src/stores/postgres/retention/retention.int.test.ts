@@ -13,7 +13,7 @@ import { postgresUpkeepStore } from "../workers/postgres-upkeep-store.ts";
 import { postgresRetentionStore } from "./postgres-retention-store.ts";
 
 const DAY_MS = 86_400_000;
-/** All that is published here is moved this far into the past. */
+/** How far the tests backdate published events. */
 const AGE_DAYS = 40;
 
 const project = defineProject({
@@ -40,7 +40,7 @@ beforeAll(async () => {
 });
 afterAll(() => database.drop());
 
-/** Empty tables, and two old partitions of a day each: 40 and 39 days ago. */
+/** Start with empty tables and two old one-day partitions, from 40 and 39 days ago. */
 beforeEach(async () => {
   await run(`TRUNCATE sagascope.event, sagascope.history, sagascope.delivery, sagascope.inbox, sagascope.effect,
     sagascope.instance, sagascope.instance_field, sagascope.saga_failure,
@@ -68,7 +68,7 @@ const publish = (topic: string, type: string, id: string, subject: string) =>
     envelopes: [createEnvelope({ type, source: "/app", id, subject })],
     direction: "received",
   });
-/** As if everything had happened that long ago: rows move to the partitions of that time. */
+/** Backdate all rows, which moves them to the older partitions. */
 const age = (days = AGE_DAYS, table = "event", at = "recorded_at") =>
   run(`UPDATE sagascope.${table} SET ${at} = ${at} - $1 * interval '1 day'`, [days]);
 const putInstance = (subject: string, status: "active" | "done", finishedDaysAgo = 0) =>
@@ -99,7 +99,7 @@ const putStep = (subject: string) =>
 const EVENTS = { events: 30 * DAY_MS };
 
 describe("retention of events", () => {
-  it("drops partitions whose time is over, and leaves what is younger [OPS-04]", async () => {
+  it("drops expired partitions and keeps newer ones [OPS-04]", async () => {
     await publish("elsewhere", "t", "old", "s-1");
     await age();
     await publish("elsewhere", "t", "young", "s-1");
@@ -118,7 +118,7 @@ describe("retention of events", () => {
     expect((await retention().purge(EVENTS)).purged).toEqual([]);
   });
 
-  it("keeps what a delivery, a running instance or an open letter still needs, and moves it aside [OBX-43]", async () => {
+  it("moves events needed by a delivery, a running instance or an open dead letter to the default partition [OBX-43]", async () => {
     await publish("commands", "go", "delivery", "s-1");
     await publish("elsewhere", "t", "running", "s-2");
     await publish("elsewhere", "t", "letter", "s-3");
@@ -147,7 +147,7 @@ describe("retention of events", () => {
     expect(await ids()).toEqual(["letter"]);
   });
 
-  it("drops nothing that a feed has still to hand on, where dropping by age alone loses it [LIM-15][EXA-17]", async () => {
+  it("keeps events that a feed has not delivered, which deleting by age alone would lose [LIM-15] [EXA-17]", async () => {
     await registerProject(sql(), project);
     const stores = postgresFeedStores(sql(), {
       project: "kept",
@@ -158,7 +158,7 @@ describe("retention of events", () => {
     while ((await stores.source?.advance("fed"))?.state !== "open");
     for (const id of ["e-1", "e-2"]) await publish("fed", "t", id, id);
     await eventually("both to be numbered", async () => {
-      await stores.source?.advance("fed"); // transactions of the server's other databases may hold it back
+      await stores.source?.advance("fed"); // transactions in the server's other databases may delay numbering
       return (await count("feed_position")) === 2;
     });
     await age();
@@ -180,7 +180,7 @@ describe("retention of events", () => {
 
     await stores.cursors.advance(far, { position: 2n, fence: undefined });
     await run("UPDATE sagascope.feed_cursor SET position = 1");
-    await run("DELETE FROM sagascope.event WHERE recorded_at < now() - interval '30 days'"); // naive
+    await run("DELETE FROM sagascope.event WHERE recorded_at < now() - interval '30 days'"); // a naive delete by age
     expect(await gone()).toBe(1);
 
     await run("UPDATE sagascope.feed_cursor SET position = 2");
@@ -191,7 +191,7 @@ describe("retention of events", () => {
     expect(await count("feed_position")).toBe(0);
   });
 
-  it("keeps an event whose feed gave it up, and its place, so that it can be handed on again", async () => {
+  it("keeps an event that a feed dead-lettered, and its position, so that it can be replayed", async () => {
     await registerProject(sql(), project);
     const { source, cursors } = postgresFeedStores(sql(), {
       project: "kept",
@@ -221,7 +221,7 @@ describe("retention of events", () => {
     });
   });
 
-  it("waits for whoever still writes to a partition, and says so", async () => {
+  it("skips a partition that has an open writer, and reports why", async () => {
     const client = await database.pool.connect();
     try {
       await client.query("BEGIN");
@@ -236,7 +236,7 @@ describe("retention of events", () => {
     expect((await retention().purge(EVENTS)).purged).toHaveLength(2);
   });
 
-  it("says beforehand what it would do, and changes nothing", async () => {
+  it("previews what it would delete, and changes nothing", async () => {
     await publish("commands", "go", "needed", "s-1");
     await publish("elsewhere", "t", "over", "s-2");
     await age();
@@ -255,7 +255,7 @@ describe("retention of events", () => {
 });
 
 describe("retention of everything else", () => {
-  it("takes finished instances with their calls, but for those that something may still come to", async () => {
+  it("deletes finished instances and their calls, unless they have pending work or open dead letters", async () => {
     await putInstance("over", "done", 40);
     await putInstance("young", "done", 1);
     await putInstance("running", "active");
@@ -305,7 +305,7 @@ describe("retention of everything else", () => {
     expect(rows).toEqual([{ subject: "letter" }, { subject: "young" }]);
   });
 
-  it("takes history but for running instances, and receipts by their age, in small bites", async () => {
+  it("deletes history except that of running instances, and old receipts in small batches", async () => {
     await putInstance("running", "active");
     for (const subject of ["running", "over"]) await putStep(subject);
     await age(AGE_DAYS, "history", "at");
@@ -325,7 +325,7 @@ describe("retention of everything else", () => {
     expect(await count("inbox")).toBe(1);
   });
 
-  it("takes instances in bites, also behind many that have to stay", async () => {
+  it("deletes instances in batches, even after many that must be kept", async () => {
     await run(
       `INSERT INTO sagascope.instance (machine_id, subject, project, chart_id, revision, status, phase, states, snapshot,
          correlation_id, finished_at)
@@ -343,7 +343,7 @@ describe("retention of everything else", () => {
     expect(await count("instance")).toBe(2_500);
   });
 
-  it("leaves whatever the policy does not name", async () => {
+  it("keeps data that the policy does not mention", async () => {
     await putLetter("over", "s", 40);
     expect((await retention().purge({})).purged).toEqual([]);
     expect((await retention().preview({})).purged).toEqual([]);
@@ -359,8 +359,8 @@ describe("retention of everything else", () => {
   });
 });
 
-describe("partitions for the days to come", () => {
-  it("are a week each, without gaps, behind those there are", async () => {
+describe("future partitions", () => {
+  it("cover a week each, and follow the existing ones without gaps", async () => {
     await run("SELECT sagascope.ensure_partitions(40)");
     await run("SELECT sagascope.ensure_partitions(40)");
     for (const parent of ["event", "history"]) {
@@ -377,7 +377,7 @@ describe("partitions for the days to come", () => {
     }
   });
 
-  it("are made while a transaction that publishes is open, and hold up no other", async () => {
+  it("are created while a publishing transaction is open, without blocking other publishers", async () => {
     const client = await database.pool.connect();
     try {
       await client.query("BEGIN");
@@ -393,7 +393,7 @@ describe("partitions for the days to come", () => {
     expect(await count("event")).toBe(2);
   });
 
-  it("are asked for by the upkeep of any worker", async () => {
+  it("are created by any worker's upkeep", async () => {
     await run("DROP TABLE IF EXISTS sagascope.event_gone");
     const { rows } = await run(
       "SELECT name FROM sagascope.partitions_of('event') WHERE ends_at > now()",

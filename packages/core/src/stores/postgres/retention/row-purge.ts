@@ -1,16 +1,16 @@
 import type { Retained } from "../../../ports/retention.ts";
 
 /**
- * Rows of a table whose time is over; $1 is the time before which it is. Bites follow each other through the table, each from the place
- * where the last one ended: what has to stay, and what is gone but not vacuumed, is passed over once and not once a bite.
+ * Deletes a table's expired rows; $1 is the cutoff time. Each batch resumes where the previous one ended, so retained
+ * rows and dead tuples are scanned once instead of once per batch.
  */
 export interface RowPurge {
   readonly what: Retained;
   readonly table: string;
-  /** What would go, as a condition on a row `e`. */
+  /** The condition that a row `e` has expired. */
   readonly isOver: string;
-  /** Delete some of it, at most $2, from place $3 on, and say how many and the last place. */
+  /** Deletes at most $2 rows, starting at position $3. Returns the count and the last position. */
   readonly remove: string;
-  /** Before all others. */
+  /** A position that precedes all rows. */
   readonly firstPlace: string;
 }

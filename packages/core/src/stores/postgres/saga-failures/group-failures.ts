@@ -7,7 +7,7 @@ import type { Sql } from "../sql.ts";
 /** Each snapshot is read into memory. */
 const BATCH = 200;
 
-/** Newest first, so that an outage does not wait for the backlog of an upgrade. */
+/** Newest first, so that failures from a current outage do not wait behind an upgrade's backlog. */
 const LIST_UNGROUPED = `
   SELECT f.machine_id AS "machineId", f.subject, f.revision, i.snapshot,
          (SELECT coalesce(json_agg(c), '[]') FROM (
@@ -17,7 +17,10 @@ const LIST_UNGROUPED = `
   FROM (SELECT * FROM sagascope.saga_failure WHERE fingerprint IS NULL ORDER BY fingerprint DESC, failed_at DESC LIMIT ${BATCH}) f
   JOIN sagascope.instance i USING (machine_id, subject)`;
 
-/** Skips locked rows, so that it cannot deadlock with a commit or a purge. A row without a fingerprint is not of a saga. */
+/**
+ * Skips locked rows, so that it cannot deadlock with a commit or a purge. A row without a fingerprint does not belong
+ * to a saga.
+ */
 const WRITE_GROUPS = `
   WITH free AS MATERIALIZED (
     SELECT g.* FROM unnest($1::text[], $2::text[], $3::int[], $4::text[], $5::text[], $6::text[], $7::text[])
@@ -42,7 +45,7 @@ interface Row {
 }
 
 /**
- * Put one batch of failed sagas into their groups. It needs no project's code, so any worker may do it at any time.
+ * Assign one batch of failed sagas to their groups. It needs no project code, so any worker may run it at any time.
  *
  * @returns whether more are ready
  */

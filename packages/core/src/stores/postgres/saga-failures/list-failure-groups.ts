@@ -12,7 +12,7 @@ export interface FailureGroup extends GroupedFailure {
   readonly count: number;
   readonly firstAt: Date;
   readonly lastAt: Date;
-  /** Of the latest saga. */
+  /** The latest saga's subject. */
   readonly subject: string;
 }
 

@@ -16,11 +16,11 @@ export interface FailureRise {
 
 const SINCE = `(date_trunc('minute', statement_timestamp(), 'UTC') - interval '${RISE_MINUTES - 1} minutes')`;
 const BEFORE = `(${SINCE} - interval '1 day')`;
-/** The day before is minute -1. */
+/** The whole previous day is counted as minute -1. */
 const minuteOf = (time: string): string =>
   `greatest(-1, floor(extract(epoch FROM ${time} - ${SINCE}) / 60))::int`;
 
-/** One statement, so that both counts are of the same minutes. */
+/** One statement, so that both counts cover the same minutes. */
 const LIST_COUNTS = `
   WITH candidates AS MATERIALIZED (
     SELECT fingerprint, machine_id FROM sagascope.saga_failure

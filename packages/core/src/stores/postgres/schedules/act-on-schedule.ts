@@ -64,7 +64,7 @@ function planAction(
   }
   const isPaused = action === "pause";
   if (state.isPaused === isPaused) refuse(isPaused ? "is already paused" : "is not paused");
-  // No worker may have run during the pause, whose occurrences must not count as missed ones.
+  // It is possible that no worker ran during the pause. Its occurrences must not count as missed.
   const skipped = planDueRuns({ ...state, isPaused: true }, facts).state;
   return { state: { ...skipped, isPaused }, events: [] };
 }

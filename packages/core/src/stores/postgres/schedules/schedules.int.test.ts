@@ -30,7 +30,7 @@ const declare = (options?: object) => {
   const schedules = options ? [{ ...schedule, ...options }] : [];
   return registerProject(sql, defineProject({ name: "shop", machines, schedules }));
 };
-/** As if no worker had run since before the last three occurrences. */
+/** Simulate that no worker ran during the last three occurrences. */
 const missThree = () =>
   database.pool.query(
     "UPDATE sagascope.schedule SET next_at = next_at - interval '3 years', floor_at = floor_at - interval '3 years'",
@@ -72,7 +72,7 @@ describe("recurring schedules on PostgreSQL", () => {
     expect(await starts()).toHaveLength(3);
   });
 
-  it("count a pending start as an active run, also for running now", async () => {
+  it("count a pending start as an active run, including for a manual run", async () => {
     await declare({ overlap: "wait" });
     await missThree();
     await runDueSchedules(sql, "shop");
@@ -99,7 +99,7 @@ describe("recurring schedules on PostgreSQL", () => {
     ]);
   });
 
-  it("skip what fell due during a pause, which survives a rollback, and audit each action", async () => {
+  it("skip occurrences during a pause, stay paused after a rollback, and audit each action", async () => {
     await declare({ input: { secret: "s3cret" } });
     await expect(act("pause", " ")).rejects.toThrow("reason");
     await act("pause");

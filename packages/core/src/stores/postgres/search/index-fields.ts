@@ -72,7 +72,7 @@ async function indexBatch(sql: Sql, project: string): Promise<boolean> {
     const fields = own.filter(({ retired }) => !retired);
     const hasChanges = await indexChanges(sql, machineId, fields);
     more.push(hasChanges, await backfill(sql, machineId, fields));
-    // A machine's last field stays until its queue is empty: nothing else leads to that queue.
+    // A machine's last field is kept until its change queue is empty, because the queue is found only through a field.
     if (hasChanges) continue;
     for (const { id } of own.filter(({ retired }) => retired)) more.push(await remove(sql, id));
   }

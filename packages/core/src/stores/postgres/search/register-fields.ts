@@ -2,7 +2,10 @@ import { machineIdOf, type Project } from "../../../projects/define-project.ts";
 import { machineRedactionOf } from "../../../projects/machine-redaction.ts";
 import type { Sql } from "../sql.ts";
 
-/** A field whose redaction settings changed is a new field: what was indexed under the old ones may be masked now. */
+/**
+ * A field whose redaction settings changed counts as a new field, because values indexed under the old settings may
+ * need masking.
+ */
 const SET_FIELDS = `
   WITH declared AS (
     SELECT * FROM unnest($2::text[], $3::text[], $4::text[]) AS d (machine_id, field, redaction)

@@ -3,7 +3,10 @@ import type { Sql } from "../sql.ts";
 
 const RELAYING_MAX = 100;
 
-/** A queue's `*` is the project's dead-lettering of unknown types. Deliveries are found in the terms of `delivery_subject_idx`. */
+/**
+ * A queue's `*` subscription is how the project dead-letters unknown types. The delivery lookup matches the expressions
+ * of `delivery_subject_idx`.
+ */
 const READ_COMMANDS = `
   SELECT
     (SELECT coalesce(json_agg(r), '[]') FROM (
@@ -19,7 +22,10 @@ const READ_COMMANDS = `
 
 type CommandFacts = Pick<SubjectFacts, "outlets" | "relaying">;
 
-/** Read what delivers the commands of these subjects. A role that is limited to some machines may not read it. */
+/**
+ * Read the relays and other outlets that deliver these subjects' commands. A role limited to some machines may not read
+ * them.
+ */
 export async function readCommandFacts(
   sql: Sql,
   subjects: readonly string[],

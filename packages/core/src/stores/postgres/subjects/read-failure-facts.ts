@@ -20,7 +20,7 @@ export interface FailedInstance extends Position {
   readonly calls: readonly PastCallRow[];
 }
 
-/** Why a saga failed and what it undid, masked; undefined for any other machine. */
+/** Why a saga failed and what it compensated, masked; undefined for any other machine. */
 export async function readFailureFacts(
   sql: Sql,
   instance: FailedInstance,
@@ -37,7 +37,7 @@ export async function readFailureFacts(
   });
   const facts = { ...review, repeatable: stepsWithoutCompensation(chart) };
   if (last.reason !== "compensation") return { ...facts, ...shown(last) };
-  // The failure of a compensation replaces the step's in the context.
+  // A compensation's failure overwrites the step's failure in the context, so read the previous revision.
   const before = await findRevision(sql, instance, revision - 1);
   const first = failureIn(before?.snapshot, calls);
   const isOfStep = first !== undefined && !["compensation", "cancelled"].includes(first.reason);

@@ -27,7 +27,7 @@ const READ_CHARTS =
 /** Parsed charts by machine and content hash; ids differ between databases. */
 const chartsByKey = new Map<string, Chart>();
 
-/** A value as JSON carries it. */
+/** The type of `Facts` after a JSON round trip. */
 type Stored<Facts> = {
   readonly [Key in keyof Facts]: Facts[Key] extends Date
     ? string
@@ -67,7 +67,7 @@ export async function readSubjectFacts(
   subject: string,
 ): Promise<Omit<SubjectFacts, "isPartial">> {
   const [row] = await sql.query<Row>("read subject", READ_SUBJECT, [subject]);
-  if (row === undefined) throw new Error("the subject was not read"); // a SELECT without FROM
+  if (row === undefined) throw new Error("the subject was not read"); // unreachable: a SELECT without FROM always returns a row
   const redaction = await readDisplayRedaction(sql);
   const versions = await withCharts(sql, row.versions);
   const failures = await Promise.all(

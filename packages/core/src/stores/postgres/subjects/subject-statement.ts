@@ -60,7 +60,7 @@ const LETTERS = `
     FROM sagascope.dead_letter WHERE subject = s.subject AND resolved_at IS NULL
     ORDER BY captured_at, id LIMIT ${ROWS_MAX}) l`;
 
-/** In the terms of `delivery_subject_idx`. */
+/** Matches the expressions of `delivery_subject_idx`. */
 const DELIVERIES = `
   SELECT d.* FROM subjects s CROSS JOIN LATERAL (
     SELECT d.sink AS "machineId", d.subject, d.attempts, d.errors, ${timerWaitingFor("d")} AS "waitingTimer",

@@ -1,10 +1,10 @@
 import type { Sql } from "../sql.ts";
 
-/** More timers of one hour than this are not counted further. */
-const LOOKED_AT_MAX = 100_000;
+/** Counting stops at this many timers within the hour. */
+const SCAN_MAX = 100_000;
 const MINUTES = 60;
 
-/** Minute 0 is the present one; what is late lies below. */
+/** Minute 0 is the current one. Late timers have negative minutes. */
 const COUNT = `
   SELECT floor(extract(epoch FROM t.due_at - n.now) / 60)::int AS minute, count(*)::int AS count, min(t.due_at) AS "firstAt"
   FROM (SELECT clock_timestamp() AS now) n
@@ -26,7 +26,7 @@ export async function countDueTimers(sql: Sql): Promise<DueTimers> {
   const rows = await sql.query<{ minute: number; count: number; firstAt: Date }>(
     "count due timers",
     COUNT,
-    [MINUTES, LOOKED_AT_MAX],
+    [MINUTES, SCAN_MAX],
   );
   const counts = new Map(rows.map(({ minute, count }) => [minute, count]));
   const late = rows.filter(({ minute }) => minute < 0);

@@ -20,9 +20,9 @@ const FOLLOWS_SKIPPED = `$5::timestamptz IS NOT NULL AND EXISTS (
 /**
  * A timer that waits for earlier work of its instance is left out, and not counted as dispatched.
  *
- * Those that this worker takes up are counted as handed out, once; a worker that comes back is another worker. What a commit is
- * about to end is skipped, so that nobody waits for the other. A page that is full tells its last row once more, as the place
- * to read on from, whoever that row belongs to.
+ * Each timer that this worker takes is counted as dispatched once; a restarted worker has a new id and counts it again.
+ * Timers locked by a commit that is ending them are skipped, so that neither waits for the other. A full page repeats
+ * its last row as the cursor for the next page, whichever worker that row belongs to.
  */
 const DUE_TIMERS = `
   WITH ${UNPUBLISHED}, page AS MATERIALIZED (
@@ -82,7 +82,7 @@ interface DueRow extends Row {
   readonly role: "free" | "last" | "some wait";
 }
 
-/** Timers that are due by the database's clock, soonest first, taken up by this worker. */
+/** Take the timers that are due by the database's clock for this worker, soonest first. */
 export async function dueTimers(
   sql: Sql,
   { project, workerId }: { readonly project: string; readonly workerId: string },
@@ -106,7 +106,7 @@ export async function dueTimers(
   };
 }
 
-/** Count a try of a timer that is fired by itself, or take it back. */
+/** Count an attempt for a timer that is fired in isolation, or undo that count. */
 export async function countTimerTry(
   sql: Sql,
   { machineId, subject, ref, revision }: TimerRecord,
@@ -116,7 +116,7 @@ export async function countTimerTry(
   await sql.query("count a timer's try", COUNT_TRY, [machineId, subject, ref, revision, by]);
 }
 
-/** The timers that an instance waits for, soonest first. */
+/** An instance's pending timers, soonest first. */
 export async function listTimers(
   sql: Sql,
   { machineId, subject }: { readonly machineId: string; readonly subject: string },

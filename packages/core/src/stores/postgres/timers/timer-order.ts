@@ -5,7 +5,10 @@
 import { NOW } from "../now.ts";
 import { consumersOf } from "../outbox/event-rows.ts";
 
-/** Due scheduled events whose consumers one read resolves. Behind a larger backlog, later timers wait for it to be published. */
+/**
+ * How many due scheduled events one read resolves consumers for. If the backlog is larger, later timers wait until it
+ * is published.
+ */
 const UNPUBLISHED_MAX = 1_000;
 
 const storedAt = (delivery: string): string =>
@@ -33,7 +36,7 @@ export const waitsForDelivery = (timer: string): string => `(
    ORDER BY -d.id DESC LIMIT 1) IS TRUE
   OR EXISTS (${scheduledBefore(timer)}))`;
 
-/** The same, including scheduled events that are not yet published. */
+/** Like {@link waitsForDelivery}, but includes scheduled events that are not yet published. */
 export const waitsForEvent = (timer: string): string => `(
   ${waitsForDelivery(timer)}
   OR EXISTS (

@@ -2,7 +2,7 @@ import { InvalidConfigError, StoreUnavailableError } from "../../../kernel/error
 import { sqlStateOf } from "../pg-errors.ts";
 import type { Sql } from "../sql.ts";
 
-/** What postgres.js and Kysely say of a transaction that has ended. */
+/** The messages that postgres.js and Kysely use for a transaction that has ended. */
 const ENDED = /The transaction has ended|^Transaction is already (committed|rolled back)/;
 const NO_SCHEMA =
   /(schema "sagascope"|relation "sagascope\.(event|instance|scheduled_event)") does not exist/;
@@ -23,7 +23,10 @@ export function notOpen(): never {
   );
 }
 
-/** Describe the failures of a caller's transaction as such, not as outages. Callers match on their class and code, which stay. */
+/**
+ * Report failures of a caller's transaction as transaction problems, not outages. The error's class and code are
+ * unchanged, because callers match on them.
+ */
 export function withTransactionErrors(sql: Sql): Sql {
   return {
     async query<Row extends object>(operation: string, text: string, values?: readonly unknown[]) {

@@ -286,7 +286,7 @@ describe.each(Object.entries(LIBRARIES))("%s", (_name, open) => {
     expect(await committed()).toEqual(EVERYTHING);
   });
 
-  it("says that a transaction is read-only", async () => {
+  it("reports a read-only transaction", async () => {
     const run = library.run(async (transaction) => {
       await joinTransaction(transaction).query(
         "test",
@@ -327,7 +327,7 @@ describe.each(Object.entries(LIBRARIES))("%s", (_name, open) => {
   });
 });
 
-it("publishes through a Sql on a pool, ours or the application's, but does not take one for a transaction", async () => {
+it("publishes through our or the application's pool-bound Sql, but rejects it as a transaction", async () => {
   const sql = fromPg(database.pool);
   await expect(client.start("order", "o-1", {}, { transaction: sql })).rejects.toThrow(
     "not a pool",
