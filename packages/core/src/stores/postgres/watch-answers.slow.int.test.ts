@@ -8,9 +8,9 @@ import { fromPgPool, type SqlPool } from "./sql.ts";
 import { watchAnswers } from "./watch-answers.ts";
 
 const QUIET_MS = 200;
-/** Soon sure that nobody is there. */
+/** Short timeouts, so that an unreachable server is detected quickly. */
 const IMPATIENT = { quietMs: QUIET_MS, probeMs: 1_000, connectMs: 2_000 };
-/** Asks as soon, and waits for the answer on the busiest machine. */
+/** Probes equally early, but waits long enough for a reply on a heavily loaded machine. */
 const PATIENT = { quietMs: QUIET_MS, probeMs: 30_000 };
 
 let database: TestDatabase;
@@ -46,13 +46,13 @@ const ask = (sql: SqlPool) => sql.query("ask", "SELECT $1::int AS n", [1]);
 const STATEMENT = { operation: "ask", text: "SELECT $1::int", values: [1] };
 const pause = () => database.pool.query("SELECT pg_sleep($1::float8)", [(QUIET_MS * 4) / 1_000]);
 
-describe("a network that swallows what is sent", () => {
+describe("detection of a network that drops packets", () => {
   it.each<[string, (sql: SqlPool) => Promise<unknown>]>([
     ["a statement", ask],
     ["a batch", (sql) => sql.batch("ask", [STATEMENT, STATEMENT])],
     ["a transaction", (sql) => sql.transaction("ask", (tx) => tx.query("ask", "SELECT 1 AS n"))],
   ])(
-    "is an outage to %s that waits for its answer, and over when it is over",
+    "fails %s that is waiting for a response, and recovers when the network does",
     async (_what, run) => {
       const sql = openSql(IMPATIENT);
       await run(sql);
@@ -64,14 +64,14 @@ describe("a network that swallows what is sent", () => {
     },
   );
 
-  it("is an outage to who has no connection yet", async () => {
+  it("fails a caller that has no connection yet", async () => {
     const sql = openSql(IMPATIENT);
     proxy.hang(true);
     await expect(ask(sql)).rejects.toThrow(StoreUnavailableError);
     await expect(sql.transaction("ask", async () => 1)).rejects.toThrow(StoreUnavailableError);
   });
 
-  it("is found by a statement that is lost while others reach the server", async () => {
+  it("fails a lost statement while other connections still reach the server", async () => {
     const pool = new pg.Pool({ connectionString: urlThroughProxy() });
     pool.on("error", () => undefined);
     pool.on("connect", (client) => client.on("error", () => undefined));
@@ -84,7 +84,7 @@ describe("a network that swallows what is sent", () => {
     await pool.end();
   });
 
-  it("is none where a statement takes long: the server is asked, and it is still at it", async () => {
+  it("does not fail a slow statement that the server reports as running", async () => {
     const seconds = (QUIET_MS * 6) / 1_000;
     const slept = await openSql(PATIENT).query("sleep", "SELECT 1 AS n FROM pg_sleep($1::float8)", [
       seconds,
@@ -92,7 +92,7 @@ describe("a network that swallows what is sent", () => {
     expect(slept).toEqual([{ n: 1 }]);
   });
 
-  it("is none where a transaction thinks for long between two statements", async () => {
+  it("does not fail a transaction that idles between two statements", async () => {
     const found = await openSql(PATIENT).transaction("think", async (tx) => {
       await tx.query("ask", "SELECT 1 AS n");
       await pause();

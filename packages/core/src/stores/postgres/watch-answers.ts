@@ -2,16 +2,16 @@ import type { Socket } from "node:net";
 import pg from "pg";
 import { ConfiguredClient } from "./connections/configured-client.ts";
 
-/** A statement that nothing was heard of for so long is asked after. */
+/** The server is probed after a statement has had no response for this long. */
 const QUIET_MS = 10_000;
-/** The server is out of reach if it does not say within this what its sessions do. */
+/** The server counts as unreachable if it does not answer the probe within this time. */
 const PROBE_MS = 5_000;
-const LOOKS_A_QUIET_TIME = 5;
+const CHECKS_PER_QUIET_PERIOD = 5;
 
-/** If the server cannot say what a session is doing, the statement is abandoned after this many quiet periods. */
-const UNKNOWN_QUIET_TIMES = 6;
+/** If a session's state cannot be determined, the statement is abandoned after this many quiet periods. */
+const UNKNOWN_QUIET_PERIODS = 6;
 
-/** A session that is waiting for its client is not working: the rest of the request, or the answer, is lost. */
+/** A session that is waiting for its client is not working: the rest of the request, or the response, was lost. */
 const LIST_SESSIONS = `
   SELECT pid, application_name AS name, pid = pg_backend_pid() AS "isProbe",
          state NOT LIKE 'idle%' AND coalesce(wait_event, '') NOT IN ('ClientRead', 'ClientWrite') AS "isWorking"
@@ -32,16 +32,16 @@ export interface AnswerPatience {
   readonly probeMs?: number;
 }
 
-/** What was last seen of a connection. */
-interface Seen {
-  /** Bytes that had been sent when the server last said that it is ready for more. */
+/** A connection's state at the last check. */
+interface ConnectionState {
+  /** Bytes sent when the server last reported ReadyForQuery. */
   answeredBytes: number;
   sentBytes: number;
   receivedBytes: number;
   sinceMs: number;
 }
 
-/** A client of a pool with what the driver's types leave out. */
+/** A pool client, with the members that the driver's types omit. */
 type Client = pg.PoolClient & {
   readonly connection: pg.Connection;
   readonly processID: number;
@@ -49,61 +49,62 @@ type Client = pg.PoolClient & {
 };
 
 /**
- * Give up connections whose network swallows what is sent: their statements fail as in any outage, instead of waiting for ever. How long
- * a statement takes does not matter, since maintenance may take many minutes: after some time without a word another connection asks
- * the server whether it is still at it, and only if it cannot be reached, or knows of no work, the connection is broken.
+ * Destroy connections whose network drops packets, so that their statements fail as in any outage instead of hanging
+ * forever. There is no statement time limit, because maintenance may take many minutes. After a quiet period, a second
+ * connection asks the server whether the statement is still running. The connection is destroyed only if the server is
+ * unreachable or is not running it.
  *
- * @returns ends the watch
+ * @returns a function that stops watching
  */
 export function watchAnswers(
   pool: pg.Pool,
   connectionString: string,
   { quietMs = QUIET_MS, probeMs = PROBE_MS }: AnswerPatience = {},
 ): () => void {
-  const watched = new Map<Client, Seen>();
+  const watched = new Map<Client, ConnectionState>();
   let isProbing = false;
 
   pool.on("connect", (connected) => {
     const client = connected as Client;
     const { bytesWritten, bytesRead } = socketOf(client);
-    const seen: Seen = {
+    const seen: ConnectionState = {
       answeredBytes: bytesWritten,
       sentBytes: bytesWritten,
       receivedBytes: bytesRead,
       sinceMs: performance.now(),
     };
     watched.set(client, seen);
-    // Before the driver, which sends the next statement as soon as it hears this.
+    // Runs before the driver's listener, which sends the next statement immediately.
     client.connection.prependListener("readyForQuery", () => {
       seen.answeredBytes = socketOf(client).bytesWritten;
     });
   });
   pool.on("remove", (client) => void watched.delete(client as Client));
 
-  const look = (): void => {
+  const check = (): void => {
     if (pool.ended) return void clearInterval(timer);
     const nowMs = performance.now();
     const quiet = [...watched].filter(([client, seen]) => isQuiet(client, seen, nowMs, quietMs));
     if (quiet.length > 0 && !isProbing) void probe(quiet);
   };
-  const probe = async (quiet: readonly (readonly [Client, Seen])[]): Promise<void> => {
+  const probe = async (quiet: readonly (readonly [Client, ConnectionState])[]): Promise<void> => {
     isProbing = true;
-    const judge = await askServer(connectionString, probeMs);
+    const judge = await probeServer(connectionString, probeMs);
     isProbing = false;
     const nowMs = performance.now();
     for (const [client, seen] of quiet) {
       const verdict = judge(client);
-      const limitMs = verdict === "unknown" ? quietMs * UNKNOWN_QUIET_TIMES : quietMs;
+      const limitMs = verdict === "unknown" ? quietMs * UNKNOWN_QUIET_PERIODS : quietMs;
       if (verdict === "working" || !isQuiet(client, seen, nowMs, limitMs)) continue;
-      socketOf(client).destroy(noAnswer(nowMs - seen.sinceMs));
+      socketOf(client).destroy(timeoutError(nowMs - seen.sinceMs));
     }
   };
-  const timer = setInterval(look, quietMs / LOOKS_A_QUIET_TIME);
+  const timer = setInterval(check, quietMs / CHECKS_PER_QUIET_PERIOD);
   timer.unref();
   return () => clearInterval(timer);
 }
 
-function isQuiet(client: Client, seen: Seen, nowMs: number, quietMs: number): boolean {
+function isQuiet(client: Client, seen: ConnectionState, nowMs: number, quietMs: number): boolean {
   const { bytesWritten, bytesRead } = socketOf(client);
   const isWaiting = bytesWritten !== seen.answeredBytes;
   if (!isWaiting || bytesWritten !== seen.sentBytes || bytesRead !== seen.receivedBytes) {
@@ -114,7 +115,7 @@ function isQuiet(client: Client, seen: Seen, nowMs: number, quietMs: number): bo
   return nowMs - seen.sinceMs >= quietMs;
 }
 
-async function askServer(
+async function probeServer(
   connectionString: string,
   probeMs: number,
 ): Promise<(client: Client) => Verdict> {
@@ -149,8 +150,8 @@ function socketOf({ connection }: Client): Socket {
   return connection.stream as Socket;
 }
 
-/** With the code by which Node says the same of a connection. */
-function noAnswer(ms: number): Error {
+/** Uses `ETIMEDOUT`, Node's code for a connection that timed out. */
+function timeoutError(ms: number): Error {
   const error = new Error(
     `no answer for ${Math.round(ms / 1_000)} s, and the server is not running the statement`,
   );

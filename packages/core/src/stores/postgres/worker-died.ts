@@ -1,9 +1,9 @@
 import { WORKER_DIED } from "../../ports/worker-died.ts";
 
 /**
- * The errors of work that was tried by itself when its worker died, in SQL.
+ * SQL that appends a crash to the errors of work that was running in isolation when its worker died.
  *
- * @param attempt - the number of that try
+ * @param attempt - the number of that attempt
  */
 export function withDeath(row: string, what: "delivery" | "call", attempt: string): string {
   return `(${row}.errors::jsonb || jsonb_build_object(

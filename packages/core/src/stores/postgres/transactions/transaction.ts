@@ -43,8 +43,8 @@ export function toSql(target: Sql | Transaction): Sql {
 /**
  * Bind to an open transaction.
  *
- * @throws {InvalidConfigError} for a pool, a root client or a transaction that has ended; where only the server can tell, `query`
- *   throws it before it sends its statement
+ * @throws {InvalidConfigError} for a pool, a root client or a transaction that has ended; if only the server can detect
+ *   that, `query` throws it before sending its statement
  */
 export function joinTransaction(transaction: object): Sql {
   const members: Members = Object(transaction);
@@ -54,7 +54,9 @@ export function joinTransaction(transaction: object): Sql {
   return withTransactionErrors(whileOpen(transaction as Sql));
 }
 
-/** Statements go to the driver's connection where it can be reached, past the library's placeholders, plugins and row mappers. */
+/**
+ * Use the driver's connection directly where possible, bypassing the library's placeholders, plugins and row mappers.
+ */
 function fromLibrary(given: Members): Sql | undefined {
   if (has(given, "$queryRawUnsafe")) {
     if (has(given, "$connect")) refuse("the root Prisma client", "the tx of prisma.$transaction");
@@ -116,7 +118,7 @@ function fromPgClient(given: Members): Sql {
   return ["T", "E"].includes(client.getTransactionStatus() ?? "") ? fromPg(client) : notOpen();
 }
 
-/** For a connection that does not say whether it is in a transaction. Costs a round trip. */
+/** For a connection that does not report whether it is in a transaction. Costs a round trip. */
 function whileOpen(sql: Sql): Sql {
   return {
     async query(operation, text, values) {

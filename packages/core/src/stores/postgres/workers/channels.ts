@@ -1,10 +1,10 @@
-/** Deliveries for a project; the payload is the project's name, as in the next two. */
+/** New deliveries. The payload is the project's name, as for the next two channels. */
 export const WORK_CHANNEL = "sagascope_work";
-/** Operators ask for something. */
+/** New operator commands. */
 export const COMMANDS_CHANNEL = "sagascope_commands";
-/** Workers of a project came or left, or gave shards away. */
+/** A project's workers joined, left or released shards. */
 export const WORKERS_CHANNEL = "sagascope_workers";
-/** Something to be numbered on a topic that feeds read; the payload is the topic. */
+/** New events to number on a topic that feeds read. The payload is the topic. */
 export const FEED_CHANNEL = "sagascope_feed";
-/** Something that screens show has changed; the payload says what, as a hint. */
+/** Data that the console shows has changed. The payload summarizes what, on a best-effort basis. */
 export const CHANGE_CHANNEL = "sagascope_change";

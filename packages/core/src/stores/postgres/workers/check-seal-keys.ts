@@ -12,7 +12,7 @@ import { LONG_STATEMENT } from "../replay-jobs/long-statement.ts";
 import { SEALED_CHANNELS, sampleSealed } from "../sealed-columns.ts";
 import type { Sql, SqlPool } from "../sql.ts";
 
-/** Of two workers that start at once, the second sees the keys of the first. */
+/** If two workers start at once, the second sees the keys of the first. */
 const LOCK = "SELECT pg_advisory_xact_lock(hashtextextended('sagascope seal keys ' || $1, 0))";
 
 const sample = (name: string, condition: string, order: string): string => `(
@@ -52,7 +52,7 @@ export async function findProjectKeyMismatch(
   { project, workerId = "" }: { readonly project: string; readonly workerId?: string },
   ring: SealKeyRing,
 ): Promise<KeyMismatch | undefined> {
-  // Workers first: one that stops between the two reads has committed what it sealed.
+  // Read workers first: a worker that stops between the two reads has already committed the values it sealed.
   const workers = await sql.query<{ keys: readonly KeyFingerprint[] }>(
     "list seal keys of workers",
     OTHER_WORKERS,

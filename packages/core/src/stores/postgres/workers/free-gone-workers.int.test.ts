@@ -33,10 +33,10 @@ async function join(workerId: string, backendPid?: number): Promise<void> {
   });
 }
 
-/** A worker whose session has just ended. */
+/** Register a worker and terminate its session. */
 async function joinAndBreak(workerId: string): Promise<void> {
   const client = new pg.Client({ connectionString: database.url });
-  client.on("error", () => undefined); // the server ends it
+  client.on("error", () => undefined); // the test terminates this session
   await client.connect();
   const { rows } = await client.query("SELECT pg_backend_pid() AS pid");
   await join(workerId, rows[0].pid);
@@ -52,44 +52,44 @@ async function isGone(workerId: string): Promise<boolean> {
   return rows[0].gone;
 }
 
-const look = () => storeOf("looker").balance({ release: [] });
+const balance = () => storeOf("looker").balance({ release: [] });
 
 describe("a worker whose database session broke", () => {
-  it("is gone once nobody has heard of it in all the grace since that was seen", async () => {
+  it("is marked gone after the grace period passes without a heartbeat", async () => {
     await joinAndBreak("broken");
-    await look();
+    await balance();
     await moveIntoThePast(database.pool, LONG_MS, ["worker"]);
-    await look();
+    await balance();
     expect(await isGone("broken")).toBe(true);
   });
 
-  it("is not gone when it is first seen, however long ago its last beat was", async () => {
+  it("is not marked gone when the loss is first noticed, however old its last heartbeat", async () => {
     await joinAndBreak("broken");
     await moveIntoThePast(database.pool, LONG_MS, ["worker"]);
-    await look();
+    await balance();
     expect(await isGone("broken")).toBe(false);
   });
 
   it.each([
     ["beats", () => storeOf("broken").balance({ release: [] })],
     ["registers its next session", () => join("broken")],
-  ])("has all the grace again when it %s", async (_how, comeBack) => {
+  ])("gets a full grace period again when it %s", async (_how, comeBack) => {
     await joinAndBreak("broken");
-    await look();
+    await balance();
     await moveIntoThePast(database.pool, LONG_MS, ["worker"]);
     await comeBack();
-    await look();
+    await balance();
     expect(await isGone("broken")).toBe(false);
   });
 
-  it("is told from one whose session is there", async () => {
+  it("is distinguished from one whose session is alive", async () => {
     const client = new pg.Client({ connectionString: database.url });
     await client.connect();
     const { rows } = await client.query("SELECT pg_backend_pid() AS pid");
     await join("well", rows[0].pid);
-    await look();
+    await balance();
     await moveIntoThePast(database.pool, LONG_MS, ["worker"]);
-    await look();
+    await balance();
     expect(await isGone("well")).toBe(false);
     await client.end();
   });

@@ -2,7 +2,7 @@ import type { Logger } from "../../../kernel/logger.ts";
 import type { Sql } from "../sql.ts";
 import { withDeath } from "../worker-died.ts";
 
-/** A worker whose session broke and that lives on has registered its next one long before. */
+/** A live worker whose session broke registers a new one well within this time. */
 export const DEFAULT_SESSION_GRACE_MS = 2_000;
 
 const IS_SILENT =
@@ -11,13 +11,15 @@ const IS_LOST = `(g.backend_start IS NOT NULL AND NOT EXISTS (
   SELECT 1 FROM pg_stat_activity a WHERE a.pid = g.backend_pid AND coalesce(a.backend_start = g.backend_start, true)))`;
 
 /**
- * A worker is gone when it has not beaten for the length of a lease, or when its listening session is gone from the server and it
- * was not heard of in all the grace since somebody first saw that. Counting from its last beat would take workers for gone whose
- * sessions all broke at once, as soon as the first of them is back.
+ * A worker is gone if it has sent no heartbeat for the lease duration, or if its listening session is missing and it
+ * has stayed silent for the grace period since that was first noticed. If the grace period counted from the last
+ * heartbeat, then after all sessions broke at once the first worker to reconnect would declare the others gone.
  *
- * The start of another role's session is hidden, for example during a rotation of credentials; then its process id must do.
+ * The start time of another role's session is hidden, for example during a credential rotation. Only the process id is
+ * compared then.
  *
- * Several workers may notice it at once, so its row is locked. A healthy worker's is not: that would block its heartbeat.
+ * Several workers may notice at once, so the row is locked. A healthy worker's row is not, because that would block its
+ * heartbeat.
  */
 const MARK_GONE = `
   WITH seen AS (
@@ -45,8 +47,8 @@ const FREE_SHARDS = `
   UPDATE sagascope.lane_shard SET owner = NULL, leased_until = NULL WHERE project = $1 AND owner = ANY ($2::text[])`;
 
 /**
- * What the worker may have been handling is handed out once more than it was tried. If it tried one delivery by itself, the
- * crash was that delivery's doing and counts as a try.
+ * Every delivery that the worker had claimed gets its `deliveries` incremented, but not its `attempts`. If it was
+ * running one delivery in isolation, that delivery caused the crash, which counts as an attempt.
  */
 const COUNT_DELIVERIES = `
   WITH claim AS (
@@ -60,8 +62,8 @@ const COUNT_DELIVERIES = `
   WHERE d.id = h.id`;
 
 /**
- * A try that never ended is taken back, and counted as a death. If the worker tried one call by itself, the crash was that call's
- * doing and its try stays counted; the others that it held had not begun.
+ * An unfinished attempt is refunded and counted in `deaths`. If the worker was running one call in isolation, that call
+ * caused the crash and its attempt stays counted; the worker's other calls had not started.
  */
 const FREE_EFFECTS = `
   WITH alone AS (
@@ -74,7 +76,10 @@ const FREE_EFFECTS = `
       errors = CASE WHEN e.alone THEN ${withDeath("e", "call", "e.attempts")} ELSE e.errors END
   WHERE e.leased_by = ANY ($1::text[]) AND e.status = 'pending'`;
 
-/** Free all that workers held who are gone. A worker that was only slow finds its tokens stale and commits nothing. */
+/**
+ * Release everything held by workers that are gone. A worker that was only slow finds its fencing tokens stale and
+ * commits nothing.
+ */
 export async function freeGoneWorkers(
   sql: Sql,
   settings: {
@@ -97,7 +102,7 @@ export async function freeGoneWorkers(
   await freeLeases(sql, settings.project, workerIds);
 }
 
-/** Free what workers hold, and count what they may have been handling as handed out once more. */
+/** Release these workers' leases, and count one more dispatch for the work they may have been handling. */
 export async function freeLeases(
   sql: Sql,
   project: string,

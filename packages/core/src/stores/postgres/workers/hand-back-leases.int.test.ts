@@ -10,7 +10,7 @@ beforeAll(async () => {
 });
 afterAll(() => database.drop());
 
-/** A worker that holds a shard, a delivery and a call, and was heard of some time ago. */
+/** A worker that holds a shard, a delivery and a call, and whose last heartbeat is old. */
 beforeEach(() =>
   database.pool.query(`
     DELETE FROM sagascope.worker; DELETE FROM sagascope.lane_shard; DELETE FROM sagascope.delivery;
@@ -31,13 +31,13 @@ const state = async () => {
   return rows[0];
 };
 const request = { workerId: "w", actor: "mara", dryRun: false, reason: "it hangs" };
-const handBack = (over: Partial<typeof request> = {}) =>
+const release = (over: Partial<typeof request> = {}) =>
   handBackLeases(fromPgPool(database.pool), { ...request, ...over });
 
-describe("handing back a dead worker's leases", () => {
-  it("changes nothing in a dry run, and says what it would", async () => {
+describe("releasing a dead worker's leases", () => {
+  it("reports what it would release in a dry run, and changes nothing", async () => {
     const before = await state();
-    expect(await handBack({ dryRun: true, reason: "" })).toEqual({
+    expect(await release({ dryRun: true, reason: "" })).toEqual({
       shards: 1,
       deliveries: 1,
       calls: 0,
@@ -45,16 +45,16 @@ describe("handing back a dead worker's leases", () => {
     expect(await state()).toEqual(before);
   });
 
-  it("frees them for others, counts what it may have been handling, and is audited", async () => {
+  it("frees them for other workers, counts its claimed deliveries, and is audited", async () => {
     const before = await state();
-    expect(await handBack()).toEqual({ shards: 1, deliveries: 1, calls: 0 });
+    expect(await release()).toEqual({ shards: 1, deliveries: 1, calls: 0 });
     expect(await state()).toEqual({
       owner: null,
       deliveries: before.deliveries + 1,
       stopped: true,
       audited: before.audited + 1,
     });
-    expect(await handBack()).toEqual({ shards: 0, deliveries: 0, calls: 0 });
+    expect(await release()).toEqual({ shards: 0, deliveries: 0, calls: 0 });
   });
 
   it.each([
@@ -68,7 +68,7 @@ describe("handing back a dead worker's leases", () => {
   ])("is refused for %s", async (_what, over, setUp) => {
     await database.pool.query(setUp);
     const before = await state();
-    await expect((async () => handBack(over))()).rejects.toBeInstanceOf(LeasesNotHandedBackError);
+    await expect((async () => release(over))()).rejects.toBeInstanceOf(LeasesNotHandedBackError);
     expect(await state()).toEqual(before);
   });
 });

@@ -4,7 +4,7 @@ import type { Sql, SqlPool } from "../sql.ts";
 import { WORKERS_CHANNEL } from "./channels.ts";
 import { freeLeases } from "./free-gone-workers.ts";
 
-/** As long as a lease: whoever was heard of since may hold one. */
+/** The length of a lease. A worker with a more recent heartbeat may still hold one. */
 const SILENT_MIN_MS = 10_000;
 const REASON_CHARACTERS_MAX = 1_000;
 
@@ -21,7 +21,7 @@ const COUNT_HELD = `
 const MARK_STOPPED =
   "UPDATE sagascope.worker SET stopped_at = coalesce(stopped_at, clock_timestamp()) WHERE id = $1";
 
-const TELL = `SELECT pg_notify('${WORKERS_CHANNEL}', $1), pg_notify('sagascope_change', '{"w":1,"a":1}')`;
+const NOTIFY_WORKERS = `SELECT pg_notify('${WORKERS_CHANNEL}', $1), pg_notify('sagascope_change', '{"w":1,"a":1}')`;
 
 /** The leases that a worker holds. */
 export interface HeldLeases {
@@ -38,7 +38,7 @@ export interface HandBack {
   readonly actor: string;
   /** Report what would be released, and change nothing. */
   readonly dryRun: boolean;
-  /** Required unless it is a dry run. Kept in the audit. */
+  /** Required unless it is a dry run. Recorded in the audit log. */
   readonly reason?: string;
 }
 
@@ -71,7 +71,7 @@ export function handBackLeases(pool: SqlPool, request: HandBack): Promise<HeldLe
     const target = `worker ${workerId}`;
     const entry = { actor, action: "worker hand-back", target, reason, outcome: "handed back" };
     await appendAudit(sql, [{ ...entry, detail: { project: worker.project, ...held } }]);
-    await sql.query("tell workers", TELL, [worker.project]);
+    await sql.query("tell workers", NOTIFY_WORKERS, [worker.project]);
     return held;
   });
 }

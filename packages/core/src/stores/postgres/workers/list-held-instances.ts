@@ -1,6 +1,6 @@
 import type { Sql } from "../sql.ts";
 
-/** Instances that are counted per version, which bounds the cost when a very large number is held. */
+/** Maximum instances counted per version, which bounds the cost when very many are held. */
 const COUNTED_MAX = 10_000;
 
 /**

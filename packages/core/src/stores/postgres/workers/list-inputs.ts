@@ -9,7 +9,7 @@ import type { Sql } from "../sql.ts";
 
 /** Stopped workers per project whose reports still supply the last success and error. */
 const STOPPED_MAX = 3;
-/** A worker whose heartbeat arrives while its reports do not is not known to read anything. */
+/** If a worker's heartbeats arrive but its reports stop for this long, it no longer counts as reading anything. */
 const REPORT_VALID_MS = 60_000;
 
 const SOURCES = `SELECT project, name, read_at AS "readAt" FROM sagascope.letter_source`;

@@ -48,7 +48,7 @@ const LIST = `
     WHERE own.machine_id = due.consumer AND own.subject = due.subject) IS NULL)
   GROUP BY i.project ORDER BY i.project`;
 
-/** Due work of one project that is not moving. */
+/** A project's due work that is making no progress. */
 export interface StalledWork {
   readonly project: string;
   /** Subjects affected; a lower bound when the backlog is very large. */

@@ -1,6 +1,6 @@
 import type { Sql } from "../sql.ts";
 
-/** More than this nobody looks through; the newest are shown. */
+/** Limits the list to the newest workers. */
 const WORKERS_MAX = 200;
 
 const LIST = `

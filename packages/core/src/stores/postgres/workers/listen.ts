@@ -3,14 +3,14 @@ import type { WakeReason, WakeUps } from "../../../ports/engine-stores.ts";
 import { listenOn } from "../listen-on.ts";
 import { COMMANDS_CHANNEL, FEED_CHANNEL, WORK_CHANNEL, WORKERS_CHANNEL } from "./channels.ts";
 
-/** What a notification is about; of the first nothing is said, since it may be anything. */
-const ABOUT: Readonly<Record<string, WakeReason>> = {
+/** The wake reason for each channel. The wake-up on connecting has no reason, because anything may have been missed. */
+const WAKE_REASONS: Readonly<Record<string, WakeReason>> = {
   [WORK_CHANNEL]: "deliveries",
   [COMMANDS_CHANNEL]: "commands",
   [WORKERS_CHANNEL]: "workers",
 };
 
-/** LISTEN on a connection of its own, so that it is never busy with anything else. */
+/** LISTEN on a dedicated connection, so that no query delays a notification. */
 export function postgresWakeUps(
   connectionString: string,
   project: string,
@@ -21,15 +21,15 @@ export function postgresWakeUps(
       listenOn({
         connectionString,
         logger,
-        channels: [...Object.keys(ABOUT), FEED_CHANNEL],
+        channels: [...Object.keys(WAKE_REASONS), FEED_CHANNEL],
         onNotification({ channel, payload = "" }) {
           if (channel === FEED_CHANNEL) return onWake({ topic: payload });
           if (payload !== project && payload !== "") return;
-          onWake(ABOUT[channel]);
+          onWake(WAKE_REASONS[channel]);
         },
         onListening(pid) {
           onSession(pid);
-          onWake(); // whatever was announced while nobody listened
+          onWake(); // covers notifications missed while disconnected
         },
       }),
   };

@@ -3,7 +3,7 @@ import { createTestDatabase, type TestDatabase } from "../../../testing/fixtures
 import { fromPgPool } from "../sql.ts";
 import { postgresUpkeepStore } from "./postgres-upkeep-store.ts";
 
-/** More than go in one bite. */
+/** More than one batch. */
 const EXPIRED = 5_001;
 
 let database: TestDatabase;
@@ -12,7 +12,7 @@ beforeAll(async () => {
 });
 afterAll(() => database.drop());
 
-it("upkeep forgets all receipts that have expired, bite by bite, and then ends", async () => {
+it("upkeep deletes all expired receipts in batches, and then stops", async () => {
   await database.pool.query(
     `INSERT INTO sagascope.inbox (scope, key, fingerprint, receipt, expires_at)
      SELECT 'order-' || n, 'e', 'f', '{}', clock_timestamp() FROM generate_series(1, $1::int) n`,

@@ -10,10 +10,10 @@ import { indexFields } from "../search/index-fields.ts";
 import type { SqlPool } from "../sql.ts";
 
 const PARTITION_DAYS_AHEAD = 14;
-/** A small bite, so that no lock is held for long. */
+/** Small, so that no lock is held for long. */
 const RECEIPTS_MAX = 5_000;
 
-const FORGET_RECEIPTS = `
+const DELETE_RECEIPTS = `
   WITH expired AS (
     SELECT scope, key FROM sagascope.inbox WHERE expires_at <= ${NOW} ORDER BY expires_at LIMIT $1
     FOR UPDATE SKIP LOCKED
@@ -22,7 +22,7 @@ const FORGET_RECEIPTS = `
   )
   SELECT count(*)::int AS count FROM forgotten`;
 
-/** As a rule nothing changed: then nobody takes a lock. */
+/** Usually nothing has changed, and then no lock is taken. */
 const FOLD = `
   SELECT CASE WHEN EXISTS (SELECT 1 FROM sagascope.letter_tally_change) THEN sagascope.fold_letter_tallies($1) ELSE 0 END
     AS folded`;
@@ -37,7 +37,6 @@ async function purgeByPolicy(sql: SqlPool, purge: Omit<LetterPurge, "dryRun">): 
   return done.letters;
 }
 
-/** {@link UpkeepStore} over Postgres. */
 export function postgresUpkeepStore(sql: SqlPool, project: string): UpkeepStore {
   return {
     ensurePartitions: async () => {
@@ -48,14 +47,14 @@ export function postgresUpkeepStore(sql: SqlPool, project: string): UpkeepStore 
     forgetExpiredReceipts: async () => {
       await expireErasures(sql);
       await expireApprovals(sql);
-      let forgotten = 0;
+      let deleted = 0;
       for (;;) {
-        const [row] = await sql.query<{ count: number }>("forget receipts", FORGET_RECEIPTS, [
+        const [row] = await sql.query<{ count: number }>("forget receipts", DELETE_RECEIPTS, [
           RECEIPTS_MAX,
         ]);
         const count = row?.count ?? 0;
-        forgotten += count;
-        if (count < RECEIPTS_MAX) return forgotten;
+        deleted += count;
+        if (count < RECEIPTS_MAX) return deleted;
       }
     },
     foldCounts: () => foldCounts(sql),

@@ -15,7 +15,7 @@ const REGISTER = `
     SET backend_pid = excluded.backend_pid, backend_start = excluded.backend_start, machines = excluded.machines,
         missing_versions = excluded.missing_versions, heartbeat_at = clock_timestamp(), stopped_at = NULL, session_lost_at = NULL`;
 
-const BEAT = `
+const HEARTBEAT = `
   UPDATE sagascope.worker SET heartbeat_at = clock_timestamp(), stopped_at = NULL, session_lost_at = NULL,
     progressed_at = CASE WHEN $2 THEN clock_timestamp() ELSE progressed_at END
   WHERE id = $1`;
@@ -24,7 +24,7 @@ const RELEASE_SHARDS = `
   UPDATE sagascope.lane_shard SET owner = NULL, leased_until = NULL
   WHERE project = $1 AND owner = $2 AND shard = ANY ($3::smallint[])`;
 
-/** A lease that ran out and was not taken by anybody is still ours: the token did not move. */
+/** An expired lease that no other worker has acquired is still ours, because the token is unchanged. */
 const RENEW_SHARDS = `
   UPDATE sagascope.lane_shard
   SET leased_until = clock_timestamp() + $3::double precision * interval '1 millisecond'
@@ -57,21 +57,21 @@ export const LEAVE = `
   )
   UPDATE sagascope.worker SET stopped_at = clock_timestamp() WHERE id = $2`;
 
-/** Shards may have become free, or have to be shared with one more. */
-const TELL_WORKERS = `SELECT pg_notify('${WORKERS_CHANNEL}', $1)`;
+/** Shards may have become free, or must be rebalanced for a new worker. */
+const NOTIFY_WORKERS = `SELECT pg_notify('${WORKERS_CHANNEL}', $1)`;
 
 export interface WorkerStoreSettings {
   readonly project: string;
   readonly workerId: string;
   readonly leaseMs: number;
-  /** How long another worker whose database session broke may take to be heard of again; 2 s by default. */
+  /** How long another worker has to reconnect after its database session broke; 2 s by default. */
   readonly sessionGraceMs?: number;
   readonly logger?: Logger;
   /** Whether the worker has committed work since this was last called. */
   readonly hasProgressed?: () => boolean;
 }
 
-/** {@link WorkerStore} of one worker over Postgres. */
+/** {@link WorkerStore} for one worker, on PostgreSQL. */
 export function postgresWorkerStore(sql: SqlPool, settings: WorkerStoreSettings): WorkerStore {
   const { project, workerId, leaseMs } = settings;
   return {
@@ -79,10 +79,10 @@ export function postgresWorkerStore(sql: SqlPool, settings: WorkerStoreSettings)
 
     balance: ({ release }) =>
       sql.transaction("balance shards", async (tx) => {
-        await tx.query("beat", BEAT, [workerId, settings.hasProgressed?.() ?? false]);
+        await tx.query("beat", HEARTBEAT, [workerId, settings.hasProgressed?.() ?? false]);
         if (release.length > 0) {
           await tx.query("release shards", RELEASE_SHARDS, [project, workerId, release]);
-          await tx.query("tell other workers", TELL_WORKERS, [project]);
+          await tx.query("tell other workers", NOTIFY_WORKERS, [project]);
         }
         const held = await tx.query<ShardFence>("renew shards", RENEW_SHARDS, [
           project,
@@ -112,7 +112,7 @@ export function postgresWorkerStore(sql: SqlPool, settings: WorkerStoreSettings)
     leave: async () => {
       await sql.query("leave", LEAVE, [project, workerId]);
       await sql.query("hint at changes", "SELECT pg_notify('sagascope_change', '{\"w\":1}')");
-      await sql.query("tell other workers", TELL_WORKERS, [project]);
+      await sql.query("tell other workers", NOTIFY_WORKERS, [project]);
     },
   };
 }
@@ -132,10 +132,10 @@ async function register(
     worker.backendPid ?? null,
     JSON.stringify(worker.missingVersions ?? {}),
   ]);
-  await sql.query("tell other workers", TELL_WORKERS, [project]);
+  await sql.query("tell other workers", NOTIFY_WORKERS, [project]);
 }
 
-/** The same shards are surplus at each balance, so that they can drain. */
+/** A stable order keeps the same shards surplus at each rebalance, so that they can drain. */
 function byShard(one: ShardFence, other: ShardFence): number {
   return one.shard - other.shard;
 }
