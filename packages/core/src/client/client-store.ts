@@ -14,8 +14,8 @@ export interface LetterSummary {
 export interface InstanceReading {
   readonly instance: Pick<InstanceRecord, "status" | "phase" | "states" | "snapshot"> | undefined;
   /**
-   * A dead letter without whose replay it cannot go on: of its start, of a service call or timer that it waits for, or of a state.
-   * For a saga that has ended, also that of a step whose outcome is unknown.
+   * A dead letter that blocks the instance until it is replayed: that of its start, of a service call or timer that it
+   * waits for, or of a state. For a saga that has ended, it may also be that of a step whose outcome is unknown.
    */
   readonly blocker: LetterSummary | undefined;
 }
@@ -38,11 +38,11 @@ export interface PendingCall {
   readonly error?: string | null;
   /** It is due, and only its service's limits hold it back. */
   readonly waitsForLimit: boolean;
-  /** It has a `total` if the call stands for the items of a `forEach`. */
+  /** It has a `total` if the call is the group of a `forEach`. */
   readonly items?: GroupProgress | null;
 }
 
-/** What a client needs of a database. */
+/** The database operations that a client needs. */
 export interface ClientStore {
   /** @throws {UnknownMachineError} if the machine is not registered */
   requireMachine(machineId: string): Promise<void>;
@@ -59,7 +59,7 @@ export interface ClientStore {
 
 /** Waits until an instance has ended or is blocked. */
 export interface Settling {
-  /** @returns the last reading, which is not settled if the time ran out */
+  /** @returns the last reading, which is not settled if the wait timed out */
   wait(key: InstanceKey, timeoutMs: number, signal?: AbortSignal): Promise<InstanceReading>;
   close(): Promise<void>;
 }

@@ -135,7 +135,7 @@ describe("a client on the database", () => {
     void (() => client.send(booking, "b-1", { type: "APPROVE" }));
   });
 
-  it("says whether the subject was already known", async () => {
+  it("reports whether the subject was already known", async () => {
     const start = (subject: string) => client.start(booking, subject, { nights: 1 });
     expect(await start("b-known")).toEqual({ alreadyKnown: false });
     expect(await start("b-known")).toEqual({ alreadyKnown: true });
@@ -147,7 +147,7 @@ describe("a client on the database", () => {
     expectTypeOf(start).returns.toExtend<Promise<void>>();
   });
 
-  it("answers each start for its own subject when starts and events share a statement", async () => {
+  it("returns each start's own result when starts and events share a statement", async () => {
     const start = (subject: string) => client.start(booking, subject, { nights: 1 });
     await Promise.all(["b-old-1", "b-old-2"].map(start));
     const answers = await Promise.all([
@@ -203,7 +203,7 @@ describe("a client on the database", () => {
     );
   });
 
-  it("says why there is no result", async () => {
+  it("explains why there is no result", async () => {
     await client.start(booking, "b-stuck", { nights: -1 });
     await found("booking", "b-stuck");
     await expect(client.result(booking, "b-stuck", { timeoutMs: 0 })).rejects.toMatchObject({
@@ -223,7 +223,7 @@ describe("a client on the database", () => {
     await expect(client.result(booking, "b-no-input")).rejects.toThrow("could not start");
   });
 
-  it("refuses what it could not deliver as given", async () => {
+  it("rejects requests that it cannot deliver unchanged", async () => {
     await expect(client.start("bokking", "b")).rejects.toMatchObject({ code: "UNKNOWN_MACHINE" });
     await expect(client.start("booking", " ")).rejects.toThrow(
       "subject must be a string that is not blank",
@@ -261,7 +261,7 @@ describe("two workers", () => {
       await eventually(subject, async () => (await client.get(echo, subject))?.context.heard === 1);
   });
 
-  it("together keep to a service's concurrency limit, and use all of it", async () => {
+  it("together respect a service's concurrency limit, and use all of it", async () => {
     for (const subject of subjects) await client.start(limited, subject, undefined);
     for (const subject of subjects) await found("limited", subject);
     for (let left = subjects.length; left > 0; left--) {

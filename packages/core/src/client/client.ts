@@ -72,8 +72,8 @@ export interface Client {
     // biome-ignore lint/suspicious/noConfusingVoidType: callers may return this promise as a Promise<void>
   ): Promise<StartResult & void>;
   /**
-   * Send an event to an instance, behind everything sent to it before. Resolves once the event is stored. If the instance does
-   * not exist or is done, the event becomes a dead letter.
+   * Send an event to an instance, ordered after everything sent to it before. Resolves once the event is stored. If the
+   * instance does not exist or is done, the event becomes a dead letter.
    *
    * @throws {UnknownMachineError} if no worker has registered the machine
    */
@@ -84,9 +84,10 @@ export interface Client {
     options?: SendOptions,
   ): Promise<void>;
   /**
-   * Cancel an instance, behind everything sent to it before. Resolves once the request is stored. A saga lets its running calls
-   * settle, compensates in reverse and ends as cancelled. Any other machine receives the event `sagascope.cancel`. If the instance
-   * does not exist, has completed or does not handle that event, the request becomes a dead letter.
+   * Cancel an instance, ordered after everything sent to it before. Resolves once the request is stored. A saga lets
+   * its running calls settle, compensates in reverse and ends as cancelled. Any other machine receives the event
+   * `sagascope.cancel`. If the instance does not exist, has completed or does not handle that event, the request
+   * becomes a dead letter.
    *
    * @throws {UnknownMachineError} if no worker has registered the machine
    */

@@ -23,7 +23,7 @@ export class UnknownMachineError extends SagascopeError {
  */
 export type NoResultReason = "failed" | "cancelled" | "stuck" | "timeout";
 
-/** What a {@link NoResultError} says besides its message. */
+/** The details of a {@link NoResultError}. */
 export interface NoResult {
   readonly reason: NoResultReason;
   /** The active states; empty if the instance does not exist. */

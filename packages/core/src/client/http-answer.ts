@@ -1,7 +1,10 @@
 import type { JsonObject } from "../kernel/json.ts";
 import { NotDurableError, type Revival, reviveValue, storeValue } from "../kernel/stored-value.ts";
 
-/** The fields of an unmasked answer as JSON. `revive` lists the parts that JSON cannot hold, such as dates and bigints. */
+/**
+ * The fields of an unmasked response as JSON. `revive` lists the parts that JSON cannot hold, such as dates and
+ * bigints.
+ */
 export function answerJson(fields: Readonly<Record<string, unknown>>): object {
   const present = Object.fromEntries(
     Object.entries(fields).filter(([, value]) => value !== undefined),
@@ -16,7 +19,7 @@ export function answerJson(fields: Readonly<Record<string, unknown>>): object {
   }
 }
 
-/** The body of a response, with what {@link answerJson} listed restored; undefined if it is not JSON. */
+/** Parse a response body, restoring the values that {@link answerJson} listed. Undefined if it is not JSON. */
 export function parseAnswer(text: string): JsonObject | undefined {
   try {
     const { revive, ...answer } = JSON.parse(text) as JsonObject;

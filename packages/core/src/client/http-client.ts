@@ -17,14 +17,14 @@ import {
 
 /** The longest wait of one HTTP request for a result: below the idle timeouts of common proxies. */
 export const HTTP_WAIT_MAX_MS = 25_000;
-/** Time for the console to answer, besides a wait that was asked for. */
-const ANSWER_MS = 30_000;
-/** The pause before `result` asks again during an outage. */
+/** The console's response timeout, in addition to any requested wait. */
+const RESPONSE_TIMEOUT_MS = 30_000;
+/** The delay before `result` retries during an outage. */
 const RETRY_MS = 500;
 /** No response, or that of a proxy or console whose upstream is down. */
 const OUTAGE_STATUSES = [undefined, 502, 503, 504];
 
-/** Where the console is, and an API token with the scopes that the operations need. */
+/** The console's URL, and an API token with the scopes that the operations need. */
 export interface HttpClientOptions {
   readonly url: string;
   readonly token: string;
@@ -52,7 +52,7 @@ export function createHttpClient(options: HttpClientOptions): Client {
   const exchange = async (path: string, { body, signal }: Call) => {
     const controller = new AbortController();
     const abort = () => controller.abort();
-    const timer = setTimeout(abort, HTTP_WAIT_MAX_MS + ANSWER_MS);
+    const timer = setTimeout(abort, HTTP_WAIT_MAX_MS + RESPONSE_TIMEOUT_MS);
     inFlight.add(abort);
     signal?.addEventListener("abort", abort);
     if (isClosed || signal?.aborted) abort();

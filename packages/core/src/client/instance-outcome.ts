@@ -50,7 +50,7 @@ export function failureOf(key: InstanceKey, reading: InstanceReading): NoResultE
   });
 }
 
-/** The error of a wait that ran out, saying what the instance waits for. */
+/** The error for a wait that timed out, which describes what the instance is waiting for. */
 export function timeoutOf(
   key: InstanceKey,
   { instance }: InstanceReading,
@@ -76,7 +76,7 @@ export function timeoutOf(
   });
 }
 
-/** Each reason once. The progress of a `forEach` stands for its running items. */
+/** Lists each reason once. A `forEach` is described by its progress instead of by its running items. */
 function callTexts(calls: readonly PendingCall[]): readonly string[] {
   const lists = calls.map(({ src }) => serviceOfGroup(src));
   const texts = calls.flatMap(({ src, error, waitsForLimit, items }) => {
@@ -90,7 +90,7 @@ function callTexts(calls: readonly PendingCall[]): readonly string[] {
   return [...new Set(texts)];
 }
 
-/** By the context that `sagaBuilder` gives every saga. */
+/** Detects a saga by the context that `sagaBuilder` gives it. */
 function isSaga(snapshot: Instance["snapshot"]): boolean {
   const { context } = snapshot as { readonly context?: JsonObject };
   const hasFields = ["results", "compensated", "error", "input"].every(

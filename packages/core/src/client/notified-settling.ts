@@ -25,8 +25,8 @@ interface Waiter {
 }
 
 /**
- * Waits by notification. However many callers wait, they share one subscription and one read at a time. A read that fails because
- * the database is unavailable is repeated until the caller's time is up.
+ * Waits using notifications. All waiting callers share one subscription and one read at a time. A read that fails
+ * because the database is unavailable is retried until the caller's timeout.
  */
 export function notifiedSettling(store: Pick<ClientStore, "read">, subscribe: Subscribe): Settling {
   const waiters = new Map<string, Set<Waiter>>();
@@ -71,7 +71,7 @@ export function notifiedSettling(store: Pick<ClientStore, "read">, subscribe: Su
     subscription ??= subscribe((names) =>
       check(names?.flatMap((name) => [...(waiters.get(name) ?? [])]) ?? all()),
     ).catch(() => {
-      subscription = undefined; // polling carries on, and tries again
+      subscription = undefined; // polling continues, and retries the subscription
       return undefined;
     });
   };

@@ -8,7 +8,7 @@ import type { MachineRef } from "../projects/machine-types.ts";
 
 export const DEFAULT_RESULT_TIMEOUT_MS = 30_000;
 
-/** The id behind each way of naming a machine. */
+/** The machine id of any kind of `MachineRef`. */
 export function idOfMachine(machine: MachineRef): string {
   if (typeof machine === "string") return machine;
   if (typeof machine === "object" && machine !== null) {
@@ -36,13 +36,13 @@ export function requireTimeout(timeoutMs: number): void {
 /**
  * An input as the JSON that the machine will receive.
  *
- * @throws {InvalidConfigError} naming the part that would arrive as something else, such as a Date
+ * @throws {InvalidConfigError} naming the part that JSON would not preserve, such as a Date
  */
 export function inputJson(input: unknown): JsonValue | undefined {
   return jsonOf("input", input);
 }
 
-/** The same for an event, split into its type and its other fields. */
+/** Like {@link inputJson}, for an event, which is split into its type and its other fields. */
 export function eventJson(event: unknown): { readonly type: string; readonly data: JsonObject } {
   const { type, ...data } = Object(jsonOf("event", event)) as JsonObject;
   if (typeof type !== "string" || type.trim() === "")

@@ -18,7 +18,7 @@ import {
   requireTimeout,
 } from "./requests.ts";
 
-/** The `source` of what clients send, which scopes their idempotency ids. */
+/** The `source` of events that clients send, which scopes their idempotency ids. */
 const CLIENT_SOURCE = "sagascope/client";
 /** The longest CloudEvents attribute that is indexed. */
 const CORRELATION_MAX = 512;
@@ -28,7 +28,7 @@ interface ClientEvent {
   readonly data: JsonValue | undefined;
 }
 
-/** A {@link Client} that works on the database itself. */
+/** A {@link Client} that accesses the database directly. */
 export function createStoreClient(
   store: ClientStore,
   settling: Settling,
@@ -113,7 +113,7 @@ export function createStoreClient(
   };
 }
 
-/** Run the tasks of one instance in the order of the calls. Different transactions never wait for each other. */
+/** Run each instance's tasks in call order. Different transactions never wait for each other. */
 function createTurns() {
   const scopes = new WeakMap<object, Map<string, Promise<unknown>>>();
   return <Result>(

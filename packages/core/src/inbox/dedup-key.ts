@@ -2,24 +2,24 @@ import { type Envelope, MAX_ATTRIBUTE_CHARACTERS } from "../envelope/envelope.ts
 import { InvalidDedupKeyError } from "./errors.ts";
 
 /**
- * What makes an envelope the same as one that was handled before: its id; or the id of the envelope that led to it, so that
- * an upstream event published anew under another id is not handled twice; or what a function of the project says, where
- * undefined means never the same. A function that throws fails the envelope like a step that throws.
+ * How envelopes are deduplicated. `id` uses the envelope's id. `causationid` uses the id of the envelope that caused
+ * it, so that an upstream event republished under a new id is not handled twice. A function returns the key, or
+ * undefined to skip deduplication. If it throws, the envelope fails as if its step had thrown.
  */
 export type DedupKey = "id" | "causationid" | ((envelope: Envelope) => string | null | undefined);
 
-/** What no store keeps as text: control characters and half surrogate pairs. */
+/** Characters that stores cannot keep as text: control characters and lone surrogates. */
 const FORBIDDEN = /[\p{Cc}\p{Cs}]/u;
 
 /**
- * The key of an envelope by a rule; undefined if it is not to be deduplicated.
+ * An envelope's deduplication key, or undefined if it is not deduplicated.
  *
- * @throws {InvalidDedupKeyError} if the project's function gives a key that is no text, empty, longer than an id may be, or
- *   not printable; and whatever that function throws
+ * @throws {InvalidDedupKeyError} if the project's function returns a key that is not a string, is empty, is longer than
+ *   an id may be, or is not printable. Errors thrown by that function propagate.
  */
 export function dedupKeyOf(rule: DedupKey, envelope: Envelope): string | undefined {
   if (rule === "id") return envelope.id;
-  // Senders may write an empty causationid; it leads to no envelope.
+  // Senders may write an empty causationid, which refers to no envelope.
   if (rule === "causationid") return envelope.causationid || envelope.id;
   return checkKey(rule(envelope));
 }

@@ -1,6 +1,9 @@
 import { SagascopeError } from "../kernel/errors.ts";
 
-/** A project's function gave a key that the inbox cannot hold. Fails the envelope like a step that throws. */
+/**
+ * A project's `dedupKey` function returned a key that the inbox cannot store. The envelope fails as if its step had
+ * thrown.
+ */
 export class InvalidDedupKeyError extends SagascopeError {
   readonly code = "INVALID_DEDUP_KEY";
   readonly fault = "message";

@@ -2,12 +2,12 @@ import { createHash } from "node:crypto";
 import { canonicalJson } from "../kernel/canonical-json.ts";
 import type { JsonObject, JsonValue } from "../kernel/json.ts";
 
-/** Top-level payload fields that name the message rather than say anything. */
+/** Top-level payload fields that identify the message rather than carry content. */
 const IDENTITY_FIELDS = new Set(["id", "idempotency_key"]);
 
 /**
- * Hex SHA-256 over canonical `{payload, type}` with non-ASCII escaped, leaving out the identity fields of the payload.
- * Tells a redelivery from a reused id: same key and other fingerprint is a mismatch.
+ * Hex SHA-256 of the canonical `{payload, type}`, with non-ASCII escaped and the payload's identity fields omitted. It
+ * distinguishes a redelivery from a reused id: the same key with a different fingerprint is a mismatch.
  */
 export function fingerprintOf(event: {
   readonly type: string;

@@ -20,14 +20,14 @@ interface FingerprintCase {
 }
 
 describe("inboxScope", () => {
-  it("joins principal, machine and instance so that no two meet [INB-03][SEC-03]", () => {
+  it("joins principal, machine and instance without collisions [INB-03] [SEC-03]", () => {
     for (const { principal, machine, key, scope } of readGolden<ScopeCase[]>("inbox_scope")) {
       expect(inboxScope(principal, machine, key)).toBe(scope);
     }
   });
 });
 
-describe("inboxScope of anything", () => {
+describe("inboxScope for arbitrary input", () => {
   it("gives two different triples two different scopes [INB-03]", () => {
     const part = fc.stringMatching(/^[a/%2F5]{0,6}$/);
     const triple = fc.tuple(part, part, part);
@@ -43,7 +43,7 @@ describe("inboxScope of anything", () => {
 describe("fingerprintOf", () => {
   const { cases } = readGolden<{ cases: FingerprintCase[] }>("idempotency_fingerprint");
 
-  // JSON here has one number type: 1.0 is 1.
+  // JavaScript has one number type, so 1.0 cannot be distinguished from 1.
   it.each(cases.filter(({ canonical }) => !canonical.includes("1.0")))(
     "hashes $canonical [INB-07]",
     ({ type, payload, canonical, sha256 }) => {
@@ -54,7 +54,7 @@ describe("fingerprintOf", () => {
 });
 
 describe("matchReceipt", () => {
-  it("tells a redelivery from a reused id", () => {
+  it("distinguishes a redelivery from a reused id", () => {
     expect(matchReceipt(undefined, "a")).toBe("new");
     expect(matchReceipt({ fingerprint: "a" }, "a")).toBe("duplicate");
     expect(matchReceipt({ fingerprint: "b" }, "a")).toBe("mismatch");

@@ -1,4 +1,4 @@
-/** Proof that an envelope was handled by a machine, kept so that a redelivery is not. */
+/** The record that a machine handled an envelope, kept so that a redelivery is not handled again. */
 export interface Receipt {
   /** See {@link inboxScope}. */
   readonly scope: string;
@@ -6,26 +6,26 @@ export interface Receipt {
   readonly key: string;
   readonly fingerprint: string;
   readonly result: ReceiptResult;
-  /** How long it answers for its envelope; null for ever. */
+  /** How long it deduplicates its envelope; null means forever. */
   readonly ttlMs: number | null;
 }
 
-/** What handling the envelope did. */
+/** The instance's state after handling the envelope. */
 export interface ReceiptResult {
   readonly revision: number;
   /** Active state paths afterwards. */
   readonly states: readonly string[];
 }
 
-/** How long a receipt answers for its envelope unless a machine says otherwise: 7 days. */
+/** The deduplication window of a machine that sets none: 7 days. */
 export const DEFAULT_RECEIPT_TTL_MS = 7 * 24 * 60 * 60 * 1000;
 
-/** Stands for the fingerprint of a receipt that was erased within its deduplication window. */
+/** Replaces the fingerprint of a receipt that was erased within its deduplication window. */
 export const ERASED_FINGERPRINT = "erased";
 
 export type ReceiptMatch = "new" | "duplicate" | "mismatch";
 
-/** Compare an arriving envelope's fingerprint with what the inbox holds for its key. */
+/** Compare an arriving envelope's fingerprint with the receipt stored for its key. */
 export function matchReceipt(
   stored: { readonly fingerprint: string } | undefined,
   fingerprint: string,

@@ -1,6 +1,6 @@
 /**
- * The inbox scope of one sender, machine and instance: `principal/machine/instance`, each part escaped so that the join
- * is injective. The one place that builds it, since two spellings would let a duplicate through.
+ * The inbox scope of one sender, machine and instance: `principal/machine/instance`, with each part escaped so that
+ * different triples never collide. Always build scopes here, because two spellings would let a duplicate through.
  */
 export function inboxScope(principal: string, machineId: string, instanceKey: string): string {
   return [principal, machineId, instanceKey].map(escapePart).join("/");

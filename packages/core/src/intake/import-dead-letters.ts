@@ -14,7 +14,6 @@ import type { ReadOutcomes } from "./input-watch.ts";
 
 const BACKOFF = { baseMs: 100, factor: 2, maxMs: 5_000 };
 
-/** What an import reads from and writes to. */
 export interface ImportOptions {
   readonly project: string;
   readonly source: DeadLetterSourceDefinition;

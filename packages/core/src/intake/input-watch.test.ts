@@ -23,7 +23,7 @@ function scene({ countsImported = false, isPaused = false } = {}) {
   return { world, watch, probeAfter };
 }
 
-it("does not count empty reads as a success while the broker does not answer", async () => {
+it("does not count empty reads as a success while the broker is unresponsive", async () => {
   const { world, watch, probeAfter } = scene();
   watch.worked(0);
   expect(await probeAfter(0)).toMatchObject({ state: "reading", readAgoMs: 0, depth: 0 });
@@ -55,7 +55,7 @@ it("stays failing while the queue can be inspected but not read, and masks the e
   expect(watch.report()).toMatchObject({ state: "reading", error: { agoMs: 30_000 } });
 });
 
-it("calls a silent reader stalled only if messages may be waiting", async () => {
+it("reports a silent reader as stalled only if messages may be waiting", async () => {
   const { probeAfter } = scene();
   expect((await probeAfter(2 * READ_TIMEOUT_MS)).state).toBe("reading");
   expect((await probeAfter(0, { messages: 3 })).state).toBe("failing");

@@ -10,7 +10,7 @@ export const PROBE_TIMEOUT_MS = 10_000;
 export const READ_TIMEOUT_MS = 45_000;
 const ERROR_CHARACTERS_MAX = 500;
 
-/** Notified of the outcome of each read. */
+/** Receives the outcome of each read. */
 export interface ReadOutcomes {
   /** A batch was stored and acknowledged. An empty one does not prove that the broker is reachable. */
   worked(messages: number): void;
@@ -19,12 +19,11 @@ export interface ReadOutcomes {
 
 /** Derives an input's status from its reads and from probes, since an idle reader cannot tell a quiet queue from a dead connection. */
 export interface InputWatch extends ReadOutcomes {
-  /** Ask the broker, unless a probe is in flight. Never rejects. */
+  /** Probe the broker, unless a probe is in flight. Never rejects. */
   probe(): Promise<void>;
   report(): InputReport;
 }
 
-/** What is watched, and how. */
 export interface InputWatchOptions {
   readonly input: Pick<
     InputReport,
@@ -44,7 +43,6 @@ interface Problem {
   readonly atMs: number;
 }
 
-/** See {@link InputWatch}. */
 export function watchInput(options: InputWatchOptions): InputWatch {
   const { input, isPaused = false, nowMs = () => performance.now() } = options;
   const problems: { read?: Problem; probe?: Problem; last?: Problem; sinceMs?: number } = {};
@@ -84,7 +82,8 @@ export function watchInput(options: InputWatchOptions): InputWatch {
     }
     if (times.returned === undefined && !isReadOverdue()) return;
     times.read = Math.max(times.read ?? askedMs, askedMs);
-    // Under a steady flow no read is empty. What was in flight when the queue was last empty is stored by now.
+    // Under a steady flow no read is empty. Messages that were in flight when the queue was last empty are stored by
+    // now.
     const candidates = [times.caughtUp, times.zero];
     // An empty read is not enough: the rest may be assigned to another reader.
     const mayHaveBacklog = !input.countsImported && hasCounted && depth !== 0;

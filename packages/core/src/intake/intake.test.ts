@@ -23,7 +23,7 @@ afterEach(async () => {
   await Promise.all(started.splice(0).map((intake) => intake.stop()));
 });
 
-/** An intake over a store that fails as it is told to. */
+/** An intake over a store whose failures the test controls. */
 function begin(
   fail: (events: readonly ReceivedEvent[]) => void = () => undefined,
   { driverOf = memoryDriver, logger = silentLogger, hasKeys = true } = {},
@@ -61,7 +61,7 @@ const envelopeOf = (subject: string, n: number) =>
   createEnvelope({ type: "t", source: "/s", subject, data: { n } });
 
 describe("an intake", () => {
-  it("records what a topic brings, to the byte and in order, and acknowledges it then", async () => {
+  it("stores a topic's messages byte for byte and in order, then acknowledges them", async () => {
     const { broker, stored, intake } = begin();
     const text =
       '{"specversion":"1.0","id":"1","source":"/s","type":"t","subject":"a", "data":{"n":1.0}}';
@@ -77,7 +77,7 @@ describe("an intake", () => {
     expect(left).toBeUndefined();
   });
 
-  it("says in the engine's log why a broker does not let it consume", () => {
+  it("logs why a broker refuses to let it consume", () => {
     const lines: object[] = [];
     const { broker, intake } = begin(undefined, {
       logger: jsonLogger((line) => lines.push(JSON.parse(line))),
@@ -95,7 +95,7 @@ describe("an intake", () => {
     expect(broker.health()).toMatchObject({ healthy: false, problem });
   });
 
-  it("hands back what it cannot record while the store is down, and records it later, in order", async () => {
+  it("releases messages while the store is down, and stores them later, in order", async () => {
     let calls = 0;
     const { broker, stored, intake, letters } = begin(() => {
       calls += 1;
@@ -109,7 +109,7 @@ describe("an intake", () => {
     expect(stored[0]?.text).toContain('"n":1');
   });
 
-  it("gives up an envelope that the store does not take, and that one alone", async () => {
+  it("dead-letters only the envelope that the store rejects", async () => {
     const { broker, stored, letters, intake } = begin((events) => {
       if (events.some(({ envelope }) => envelope.subject === "bad")) throw new RangeError("no");
     });
@@ -124,7 +124,7 @@ describe("an intake", () => {
     });
   });
 
-  it("leaves a dead letter of a message that is no envelope: its body and headers sealed, and none of them in the clear [BRK-29]", async () => {
+  it("dead-letters a message that is not an envelope, with its body and headers sealed and not in the clear [BRK-29]", async () => {
     const { server, stored, letters, broker, intake } = begin();
     server.put("in", "x", Buffer.from("password=hunter2"), { pin: "hunter2" });
     await broker.publish("in", envelopeOf("a", 1));
@@ -143,7 +143,7 @@ describe("an intake", () => {
     expect(JSON.stringify(letter)).not.toContain("hunter2");
   });
 
-  it("acknowledges nothing that it cannot seal, and says what to set [BRK-29]", async () => {
+  it("acknowledges nothing that it cannot seal, and names the missing setting [BRK-29]", async () => {
     const reject = (events: readonly ReceivedEvent[]) => {
       if (events.some(({ envelope }) => envelope.subject === "bad")) throw new RangeError("no");
     };

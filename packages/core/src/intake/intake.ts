@@ -21,19 +21,21 @@ import { fromName, type IntakeDefinition, inputOf, intakeTopic } from "../projec
 import { type InputWatch, watchInput } from "./input-watch.ts";
 import { receivedEventOf } from "./received-event.ts";
 
-/** Envelopes recorded in one statement: more would hold up others, fewer cost more of them. */
+/** Envelopes stored per statement. Larger batches would delay other work, and smaller ones need more statements. */
 const BATCH_MAX = 500;
-/** Waits after failures of the store in a row. */
+/** Backoff for consecutive store failures. */
 const OUTAGE_DELAY = { baseMs: 100, factor: 2, maxMs: 5_000 };
 /** A message that cannot be stored is redelivered well within this time, unless another worker has stored it. */
 const STORE_FAILURE_MS = 30_000;
 
-/** Records what a broker's topic brings as received, in order per subject, and acknowledges what is recorded. */
+/**
+ * Stores the messages of a broker topic as received events, in order per subject, and acknowledges them once stored.
+ */
 export interface Intake {
   start(): void;
-  /** Hand back what is held, and wait until what was being recorded is acknowledged. May be repeated. */
+  /** Release buffered messages, and wait until those being stored are acknowledged. Idempotent. */
   stop(): Promise<void>;
-  /** Recorded so far. */
+  /** The number of events stored so far. */
   received(): number;
   readonly watch: InputWatch;
 }
@@ -42,7 +44,7 @@ export interface IntakeOptions {
   readonly project: string;
   readonly intake: IntakeDefinition;
   readonly store: IntakeStore;
-  /** Where what cannot be recorded is given up. */
+  /** Used to dead-letter messages that cannot be stored. */
   readonly lanes: Pick<LaneStore, "commit">;
   readonly capture: LetterCapture;
   readonly clock: Clock;
@@ -50,8 +52,8 @@ export interface IntakeOptions {
 }
 
 /**
- * One subscription, recorded batch by batch. Nothing is acknowledged before it is stored, so what a crash interrupts comes
- * again under its id and is answered as a duplicate by the inbox of whoever handles it.
+ * Consume one subscription in batches. Nothing is acknowledged before it is stored, so after a crash a message is
+ * redelivered with the same id, and its consumer's inbox recognises the duplicate.
  */
 export function createIntake(options: IntakeOptions): Intake {
   const { intake, store, lanes, logger } = options;
@@ -90,7 +92,7 @@ export function createIntake(options: IntakeOptions): Intake {
     },
   });
 
-  /** @throws unless the whole message is committed, so that it is not acknowledged */
+  /** @throws unless the dead letter is committed with the whole message, so that the message is not acknowledged */
   const deadLetter = async (error: unknown, raw: RawMessage | undefined): Promise<void> => {
     const { project, capture, clock } = options;
     if (raw === undefined)
@@ -189,7 +191,7 @@ export function createIntake(options: IntakeOptions): Intake {
   };
 }
 
-/** Intakes of one broker are its subscriptions; this is what people see of it. */
+/** An intake's display name: its broker and the address that it subscribes to. */
 export function intakeName({ broker, from }: Pick<IntakeDefinition, "from"> & { broker: Broker }) {
   return `${broker.name} ${fromName({ from })}`;
 }

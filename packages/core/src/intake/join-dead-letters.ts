@@ -18,7 +18,7 @@ import {
 } from "./message-keys.ts";
 import { pairWithTwins } from "./pair-copies.ts";
 
-/** A source, and what seals its messages. */
+/** A source, with the capture that seals its messages. */
 export interface JoiningSource extends KeyedSource {
   readonly capture: LetterCapture;
 }
@@ -80,8 +80,9 @@ async function joinByKey(
 }
 
 /**
- * A replay that reaches every consumer can fail in several. The first failure reopens the dead letter that was sent. Each other one
- * gets a dead letter of its own, so that its error is grouped, with the same message key, so that the next replay covers it.
+ * A replay that reaches every consumer can fail in several. The first failure reopens the dead letter that was sent.
+ * Each further failure gets its own dead letter, so that its error is grouped. They share the message key, so that the
+ * next replay covers them all.
  */
 async function joinByMarker(
   source: JoiningSource,

@@ -23,9 +23,10 @@ export function findStoredMessage(
 }
 
 /**
- * What the dead letters of one message share: its position and body if the queue can `identify` it, and otherwise the failure's `key`.
+ * The key that the dead letters of one message share: its position and body if the queue can `identify` it, and
+ * otherwise the failure's `key`.
  *
- * @returns an empty text if the message has no identity, and undefined if it cannot be unsealed
+ * @returns an empty string if the message has no identity, and undefined if it cannot be unsealed
  */
 export function messageKeyOf(
   queue: DeadLetterQueue,

@@ -3,7 +3,7 @@ import { type Twin, twinEntry } from "../dead-letters/twin.ts";
 import type { ImportedLetterStore } from "../ports/imported-letter-store.ts";
 import type { LetterRecord } from "../ports/records.ts";
 
-/** The entry of a failure whose twin has not arrived, or has. */
+/** Matches a failure's twin entry: `copy` or `original` until its twin arrives, then `paired`. */
 const TWIN_ENTRY = /^(copy|original|paired):(.+)$/;
 
 interface PairingSource {
@@ -14,8 +14,8 @@ interface PairingSource {
 type Pairable = NewDeadLetter & { readonly twin: Twin };
 
 /**
- * Pair each failure with an unpaired twin that is already stored, one for one. Only the twin's delivery ids change.
- * May be repeated with the same batch.
+ * Pair each failure one-to-one with a stored, unpaired twin. Only the twin's delivery ids change. Idempotent for the
+ * same batch.
  *
  * @returns the failures that still have to be stored
  */

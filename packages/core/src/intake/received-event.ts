@@ -7,7 +7,7 @@ type Received = Pick<BrokerDelivery, "envelope" | "body" | "isStructured">;
 /** Drops a byte order mark, which the store's JSON type rejects. */
 const UTF8 = new TextDecoder();
 
-/** The event to record for a message. A structured message is kept byte for byte, also when it is redelivered. */
+/** The event to store for a message. A structured message is kept byte for byte, even when it is redelivered. */
 export function receivedEventOf(topic: string, message: Received): ReceivedEvent {
   const envelope = stampAttempt(message.envelope, 0);
   return (message.isStructured ?? isWholeEnvelope(message))

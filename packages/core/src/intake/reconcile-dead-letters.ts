@@ -6,7 +6,7 @@ import type { ImportedLetter, LetterClosure } from "../ports/imported-letter-sto
 import { findStoredMessage, type KeyedSource } from "./message-keys.ts";
 
 const PAGE = 200;
-/** Between scans: at least this, and so long that scanning takes at most 5% of the time. */
+/** The minimum pause between scans. It is extended so that scanning takes at most 5% of the time. */
 const PAUSE_MS = 2_000;
 const PAUSE_PER_SCAN_MS = 19;
 const PAUSE_MAX_MS = 300_000;
@@ -17,8 +17,8 @@ const REASONS = {
 } as const;
 
 /**
- * Resolve a source's dead letters whose messages another tool has retried or removed, until the signal is aborted. Never rejects.
- * It asks about each open dead letter, so it also finds what happened while no worker ran.
+ * Resolve a source's dead letters whose messages another tool has retried or removed, until the signal is aborted.
+ * Never rejects. It checks every open dead letter, so it also finds changes made while no worker ran.
  */
 export async function reconcileDeadLetters(
   source: KeyedSource,

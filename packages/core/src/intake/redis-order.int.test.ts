@@ -22,7 +22,7 @@ import { createIntake } from "./intake.ts";
 const isMissing = await isRedisMissing();
 const range = (from: number, to: number) => Array.from({ length: to - from }, (_, n) => from + n);
 
-/** A broker of two shards, whose connection loses the answer to each fetch that `isLost` selects. */
+/** A broker with two shards, whose connection loses the response to each fetch that `isLost` selects. */
 async function open(options: BrokerOptions, isLost = (_entries: readonly unknown[]) => false) {
   const redis = await createClient({ url: TEST_REDIS_URL }).connect();
   const keyPrefix = `sagascope-test-${newId()}`;
@@ -61,7 +61,7 @@ describe.skipIf(isMissing)(
       expect(await firstDeliveries(subscription, 4)).toEqual(range(0, 4));
     });
 
-    it("survives a lost answer while hundreds of messages are buffered", async () => {
+    it("survives a lost response while hundreds of messages are buffered", async () => {
       let losses = 0;
       const { broker, publish } = await open({}, (entries) => entries.length > 0 && losses-- > 0);
       await publish(range(0, 450));

@@ -1,58 +1,60 @@
 import type { CallRetries } from "../charts/logic.ts";
 import type { ServicePolicy } from "../projects/project.ts";
 
-/** How long a call may take where nobody says anything. */
+/** The timeout of a call that declares none. */
 const DEFAULT_TIMEOUT_MS = 30_000;
 const DEFAULT_BACKOFF_MS = 500;
 const BACKOFF_CAP_MS = 60_000;
-/** Tries of a call whose failure the chart has no answer to, and of side-effect actions. */
-const UNANSWERED_ATTEMPTS_MAX = 5;
+/** Default attempts for side-effect actions, and for calls whose failure the chart does not handle. */
+const UNHANDLED_ATTEMPTS_MAX = 5;
 
 /**
- * Tries that ended the worker, with nothing else under way, before a call is given up, however few it may fail. A chart that answers
- * the first failure itself says nothing about deaths, and some of them may have been anybody's.
+ * Minimum isolated attempts that must crash a worker before a call is failed, even if its policy allows fewer attempts.
+ * A chart that handles the first error says nothing about crashes, and some crashes may have had another cause.
  */
 export const KILLS_MIN = 5;
 
-/** How one call is run and tried again. */
+/** A call's timeout and retry settings. */
 export interface EffectPolicy {
   readonly timeoutMs: number;
   readonly attemptsMax: number;
   readonly backoffMs: number;
-  /** In place of the doubling wait. */
+  /** Replaces the default exponential backoff. */
   readonly retry?: CallRetries;
 }
 
-/** What says how a service is called. */
+/** The sources of a service's policy. */
 export interface DeclaredPolicies {
-  /** The project's own word. */
+  /** The project's setting, which takes precedence. */
   readonly declared?: ServicePolicy;
-  /** What comes with the machine's logic: the compensations of a saga. */
+  /** From the machine's logic: set for a saga's compensations. */
   readonly retry?: CallRetries;
-  /** The same: the steps of a saga. */
+  /** From the machine's logic: set for a saga's steps. */
   readonly timeoutMs?: number;
 }
 
 /**
- * The policy of a call. If the chart answers the service's error itself, the error is the chart's business at the first
- * failure; if not, the engine tries again before it gives up. A policy that somebody declared goes before both.
+ * A call's effective policy. By default, a chart that handles the service's error receives the first failure, and
+ * otherwise the engine retries before dead-lettering. A declared policy overrides both defaults.
  */
 export function effectPolicyOf(
   { declared = {}, retry: ofLogic, timeoutMs: byLogic = DEFAULT_TIMEOUT_MS }: DeclaredPolicies,
-  chartAnswersErrors: boolean,
+  chartHandlesErrors: boolean,
 ): EffectPolicy {
   const { timeoutMs = byLogic, backoffMs = DEFAULT_BACKOFF_MS } = declared;
   const isDeclared = declared.attemptsMax !== undefined || declared.backoffMs !== undefined;
   const retry = declared.retry ?? (isDeclared ? undefined : ofLogic);
   if (retry !== undefined) return { timeoutMs, backoffMs, attemptsMax: retry.maxAttempts, retry };
-  const byDefault = chartAnswersErrors ? 1 : UNANSWERED_ATTEMPTS_MAX;
+  const byDefault = chartHandlesErrors ? 1 : UNHANDLED_ATTEMPTS_MAX;
   return { timeoutMs, backoffMs, attemptsMax: declared.attemptsMax ?? byDefault };
 }
 
-/** Waits stop growing long before so many. */
+/** Backoff reaches its cap long before this many retries. */
 const WAITS_SUMMED_MAX = 100;
 
-/** The longest a call takes until its chart hears of it, if a worker takes up each try when it is due. */
+/**
+ * The longest time until a call's outcome reaches its chart, assuming that a worker starts each attempt when it is due.
+ */
 export function longestCallMs(policy: EffectPolicy): number {
   const waits = policy.attemptsMax - 1;
   const summed = Math.min(waits, WAITS_SUMMED_MAX);
@@ -66,9 +68,10 @@ export function longestCallMs(policy: EffectPolicy): number {
 }
 
 /**
- * Wait before the next try of a call: by its policy, or doubled for each failed one with a quarter of it random.
+ * The delay before a call's next attempt: from its retry policy, or else exponential backoff of which a quarter is
+ * jitter.
  *
- * @param attempts - failed tries so far, at least 1
+ * @param attempts - failed attempts so far, at least 1
  */
 export function effectBackoffMs(
   policy: EffectPolicy,
@@ -81,8 +84,8 @@ export function effectBackoffMs(
 }
 
 /**
- * A wait that depends on the one before it, as decorrelated jitter does, is drawn along a walk of its own: the row keeps no
- * waits, and each walk is as good as the one that was really waited.
+ * With decorrelated jitter each delay depends on the previous one, which is not stored. The sequence is therefore drawn
+ * again from the start, which gives the same distribution.
  */
 function retryWaitMs(retry: CallRetries, attempts: number, random: () => number): number {
   let previousMs: number | undefined;

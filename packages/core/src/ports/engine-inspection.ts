@@ -20,7 +20,7 @@ export interface EngineInspection {
   /** Dead letters, oldest first, resolved ones included. */
   letters(): Promise<readonly LetterState[]>;
   findCommand(id: string): Promise<CommandState | undefined>;
-  /** What each machine did since counting began. */
+  /** Each machine's work counters since counting began. */
   counts(): Promise<ReadonlyMap<string, WorkCounts>>;
   audit(): Promise<readonly AuditState[]>;
 }
@@ -62,7 +62,7 @@ export interface EffectState {
   readonly deaths: number;
   readonly errors: readonly ErrorRecord[];
   readonly output?: JsonValue;
-  /** A result that came after the state was left. */
+  /** A result that arrived after the state was exited. */
   readonly late?: JsonObject;
   readonly commandId?: string;
 }

@@ -32,7 +32,7 @@ export interface ReceiptKey {
   readonly key: string;
 }
 
-/** What the store knows about a batch of work, read in one go. */
+/** The instances and receipts for a batch of work, read together. */
 export interface LoadedWork {
   instance(key: InstanceKey): InstanceRecord | undefined;
   receipt(key: ReceiptKey): { readonly fingerprint: string } | undefined;
@@ -42,20 +42,20 @@ export interface LoadedWork {
 export interface CommittedSteps {
   /** The service calls created, leased to this worker. */
   readonly effects: readonly EffectRecord[];
-  /** Whether what was published is something that this project has to do. */
+  /** Whether the published events created deliveries for this project. */
   readonly hasDeliveries: boolean;
 }
 
-/** What to read of the deliveries that wait. */
+/** Selects the pending deliveries to read. */
 export interface DeliveryRequest {
   readonly shards: readonly ShardFence[];
   readonly exceptIds: readonly string[];
   readonly limit: number;
-  /** Default all. `machineId` is the consumer or relay. */
+  /** Defaults to all lanes. `machineId` is the consumer or relay. */
   readonly lanes?: LaneChoice;
   /**
-   * Say in the same breath that this worker may be handling what is read, and these as well, as {@link LaneStore.holdDeliveries}
-   * does, and bring the instances. For few deliveries that are handled at once.
+   * If set, the same round trip claims the deliveries read plus these ids, as {@link LaneStore.holdDeliveries} does,
+   * and returns their instances. Meant for a few deliveries that are handled immediately.
    */
   readonly claimWith?: readonly string[];
 }
@@ -69,56 +69,60 @@ export interface LaneChoice {
 /** Reading and committing lane work. Every implementation passes `laneStoreContract`. */
 export interface LaneStore {
   /**
-   * Deliveries of the given shards, as far as they are still held, that are not among `exceptIds`, in id order from the first
-   * on. One read is one view of the store: who sees a delivery in it sees every one of its lane that was there before.
-   * A read that went on behind an id would not: a row with a lower id may commit later, and one that follows it in its lane
-   * lie behind.
+   * Pending deliveries of the given shards whose leases are still held, excluding `exceptIds`, in id order from the
+   * oldest. Each read is one snapshot: if it sees a delivery, it sees all earlier ones of that lane. Resuming from a
+   * cursor would break this, because a row with a lower id may commit late and be overtaken by a later row of its lane.
    *
-   * Reading alone claims nothing: the shard lease does, and {@link holdDeliveries} records what a crash may have touched.
+   * Reading claims nothing. The shard lease gives ownership, and {@link holdDeliveries} records which deliveries a
+   * crash may be attributed to.
    */
   readDeliveries(request: DeliveryRequest): Promise<readonly DeliveryRecord[]>;
 
-  /** Record which deliveries this worker may be handling; replaces what it recorded before. */
+  /** Record which deliveries this worker may be handling, replacing its previous claim. */
   holdDeliveries(ids: readonly string[], alone: boolean): Promise<void>;
 
   load(instances: readonly InstanceKey[], receipts: readonly ReceiptKey[]): Promise<LoadedWork>;
 
   /**
-   * Write commits in one transaction and lease the effects they create to this worker. Commits of one lane are adjacent, consecutive
-   * steps of an existing instance, which set no timers, cancel nothing and settle only their own delivery or call.
+   * Write commits in one transaction and lease the effects they create to this worker. Several commits of one lane must
+   * be adjacent, consecutive steps of an existing instance that set no timers, cancel nothing and settle only their own
+   * delivery or call.
    *
-   * @throws {CommitConflictError} if any part no longer fits; then nothing was written
-   * @throws {StoreUnavailableError} if the store cannot be reached: then it may or may not be written, and doing it again
-   *   ends in a conflict if it was
+   * @throws {CommitConflictError} if any part conflicts with the stored state; nothing was written
+   * @throws {StoreUnavailableError} if the store is unreachable. The commit may or may not have been written, and
+   *   repeating it conflicts if it was.
    */
   commit(commits: readonly StepCommit[]): Promise<CommittedSteps>;
 
   /**
-   * Due timers of the given shards, soonest first; those that this worker had not taken up before are counted as handed out.
-   * What another transaction is just ending may be left out.
+   * Due timers of the given shards, soonest first. A timer's `deliveries` is incremented the first time that this
+   * worker reads it. Timers that another transaction is settling may be omitted.
    *
-   * A timer is left out, although it counts towards `limit`, while its instance has a pending event that was stored before the timer
-   * was due. A scheduled event counts as stored when it became due, whether or not it has been published. Later events are
-   * marked by {@link DeliveryRecord.waitsForTimer}.
+   * A timer is left out, although it counts towards `limit`, while its instance has a pending event that was stored
+   * before the timer was due. A scheduled event counts as stored when it became due, whether or not it has been
+   * published. Later events are marked by {@link DeliveryRecord.waitsForTimer}.
    *
-   * @param after - only those behind this place
+   * @param after - return only timers after this position
    */
   dueTimers(shards: readonly number[], limit: number, after?: TimerPlace): Promise<TimerPage>;
 
   /**
-   * A timer is about to be fired by itself, or that is over: in between it counts as a try more, which stays if the worker dies.
-   * Of a timer that is gone or was set again nothing is counted.
+   * Mark the start or end of firing a timer in isolation. The start counts an attempt and the end undoes it, so it
+   * stays counted only if the worker dies. Does nothing if the timer was deleted or reset.
    */
   countTimerTry(timer: TimerRecord, change: "begins" | "is over"): Promise<void>;
 
   /**
-   * The envelope with this id, as it was sent. Different events may share an id: `use` says which is meant, and nothing is returned
-   * if that is ambiguous. Without it, the first is returned.
+   * The envelope with this id, as it was sent. Different events may share an id: `use` selects among them, and nothing
+   * is returned if it is ambiguous. Without `use`, the first is returned.
    */
   findEnvelope(envelopeId: string, use?: EnvelopeUse): Promise<string | undefined>;
 }
 
-/** An instance that had taken the envelope by this revision, or the dead letter of a delivery of it. */
+/**
+ * Identifies an envelope by its use: an instance that had handled it by this revision, or the dead letter of its
+ * delivery.
+ */
 export type EnvelopeUse =
   | { readonly machineId: string; readonly subject: string; readonly revision: number }
   | {
@@ -128,19 +132,19 @@ export type EnvelopeUse =
       readonly eventType: string;
     };
 
-/** A place among timers in the order in which they fall due; only the store that gave it reads it. */
+/** An opaque cursor into the timers, in due order. Only the store that returned it interprets it. */
 export interface TimerPlace {
-  /** As exact as the store keeps it. */
+  /** In the store's full precision. */
   readonly dueAt: string;
   readonly machineId: string;
   readonly subject: string;
   readonly ref: string;
 }
 
-/** What one read of due timers brought. */
+/** One page of due timers. */
 export interface TimerPage {
   readonly timers: readonly TimerRecord[];
-  /** The read ended at its limit, here: there may be more behind. */
+  /** Where the read stopped, if it reached its limit and more may remain. */
   readonly cutAt: TimerPlace | undefined;
   /** Due timers were left out because they wait for earlier work of their instances. */
   readonly hasWaiting?: boolean;
@@ -149,8 +153,8 @@ export interface TimerPage {
 /** Leases of service calls. A store without the methods of {@link ItemStore} cannot run a `forEach`. */
 export interface EffectStore extends Partial<ItemStore> {
   /**
-   * Lease due calls nobody holds, in this worker's shards, counting the try that is about to begin. One whose lease ran out had a
-   * try that never ended: that is a death, and a try only if the call was tried alone.
+   * Lease due, unleased calls in the given shards, and count the attempt that is about to begin. An expired lease
+   * counts as a crash, and its unfinished attempt counts only if the call ran in isolation.
    *
    * @param except - services whose queues are left to `claimLimited`
    */
@@ -160,8 +164,9 @@ export interface EffectStore extends Partial<ItemStore> {
     except?: readonly ServiceLimit[],
   ): Promise<readonly EffectRecord[]>;
   /**
-   * The same for the queues of one service, within its limits and atomically across workers. It takes the oldest calls of any shard,
-   * and keys take turns. A store without this method cannot run a project that sets a limit.
+   * Like `claimEffects`, but for the queues of one service, within its limits and atomically across workers. It takes
+   * the oldest calls of any shard, round-robin across keys. A store without this method cannot run a project that sets
+   * a limit.
    *
    * @param onNext - receives the time after which another claim may admit more, if that is known
    */
@@ -177,42 +182,46 @@ export interface EffectStore extends Partial<ItemStore> {
    * `reportPermits`, `concurrency` is the only limit that a project can set.
    */
   queueCalls?(calls: readonly QueuedCall[]): Promise<void>;
-  /** Renew or end the permits that `claimLimited` gave. One that is not renewed ends with its lease. */
+  /** Renew or end the permits that `claimLimited` granted. A permit that is not renewed ends with its lease. */
   reportPermits?(permits: readonly PermitReport[]): Promise<void>;
   /** @returns false, and stores nothing, if the attempt no longer holds the call's lease */
   saveProgress?(effect: EffectRecord, progress: JsonValue): Promise<boolean>;
-  /** The progress saved last by the `call.earlierAttempts` calls of the same saga step before this one. */
+  /** The latest progress saved by the `call.earlierAttempts` previous calls of the same saga step. */
   findEarlierProgress?(effect: EffectRecord): Promise<JsonValue | undefined>;
-  /** Those of these calls whose subjects are in none of these shards. Without this method, a callback actor stays with its worker when its shard moves. */
+  /**
+   * The given calls whose subjects are outside these shards. Without this method, a callback actor stays with its
+   * worker when its shard moves.
+   */
   findOutside?(ids: readonly string[], shards: readonly number[]): Promise<readonly string[]>;
   /**
-   * Lease again what this worker holds already, but for the calls it knows of. The try that was counted when they were leased
-   * has not begun: none is counted.
+   * Re-lease the calls that this worker already holds, excluding `exceptIds`. No attempt is counted, because the one
+   * counted with the original lease never began.
    */
   reclaimEffects(request: {
     readonly lanes: LaneChoice;
     readonly exceptIds: readonly string[];
   }): Promise<readonly EffectRecord[]>;
   /**
-   * A call is about to be tried while this worker does nothing else, or that is over: if the worker dies in between, that is this
-   * call's doing and a try, and no other call that it holds was under way.
+   * Mark or unmark a call as running in isolation. If the worker dies while the call is marked, the crash counts as an
+   * attempt of this call, and against none of the worker's other calls.
    *
-   * @returns whether this worker still holds it
+   * @returns whether this worker still holds the call
    */
   markAlone(effectId: string, alone: boolean): Promise<boolean>;
-  /** @returns the ids still held; the others were taken or ended */
+  /** @returns the ids that are still leased; the others were taken over or have ended */
   renewEffects(ids: readonly string[]): Promise<readonly string[]>;
-  /** Give a call back to be tried again after a wait. */
+  /** Release a call, to be retried after a delay. */
   rescheduleEffect(
     effect: EffectRecord,
     delayMs: number,
     errors: readonly ErrorRecord[],
   ): Promise<void>;
-  /** Keep a result that came after its state was left. */
+  /** Record a result that arrived after the call's state was exited. */
   recordLateResult(effectId: string, result: JsonObject): Promise<void>;
   /**
-   * Keep what a try answered after its time limit, whatever has come of the call since. It ends nothing: the next try may be under
-   * way, and its answer is the one that counts. The first one is kept as it is, others under its `more`.
+   * Record a result that arrived after its attempt's timeout, whatever the call's status. This does not settle the
+   * call: the next attempt may be in flight, and its result is the one that counts. The first late result is stored as
+   * is, and later ones under its `more`.
    */
   recordLateAnswer(effectId: string, answer: JsonObject): Promise<void>;
   /**
@@ -227,24 +236,24 @@ export interface EffectStore extends Partial<ItemStore> {
   ): Promise<void>;
 }
 
-/** Operators' requests. */
+/** Operator commands, and the reads needed to execute them. */
 export interface CommandStore {
   /**
-   * Requests nobody works on, oldest first, about subjects of these shards: each goes through the lane of its subject. One
-   * about something that does not exist belongs to no shard, and to whoever asks.
+   * Claim unclaimed commands for subjects of these shards, oldest first. Each then runs in its subject's lane. A
+   * command whose target does not exist has no shard, so any worker may claim it.
    */
   claimCommands(shards: readonly number[], limit: number): Promise<readonly CommandRecord[]>;
   findLetter(letterId: string): Promise<LetterRecord | undefined>;
   readonly imported?: ImportedLetterStore;
   findEffect(effectId: string): Promise<(EffectRecord & { readonly status: string }) | undefined>;
   /**
-   * What an instance waits for. Ask after the instance was loaded: then whatever came in between moved its revision, and the
-   * commit that builds on this finds out.
+   * An instance's pending work. Call it after loading the instance: any change in between then raises the revision, so
+   * a commit based on both reads conflicts.
    */
   findWork(key: InstanceKey): Promise<InstanceWork>;
-  /** The instance as it was after a step, while its history is kept. */
+  /** The instance as it was after a step, if that history is still retained. */
   findRevision(key: InstanceKey, revision: number): Promise<RevisionRecord | undefined>;
-  /** Of each of these service calls the one asked for last up to a revision, and whether it was over by then. */
+  /** For each ref, the last service call made up to a revision, and whether it had ended by then. */
   findCalls(
     key: InstanceKey,
     refs: readonly string[],
@@ -259,23 +268,24 @@ export interface CommandStore {
   ): Promise<void>;
 }
 
-/** Who works on what. */
+/** Worker registrations and shard leases. */
 export interface WorkerStore {
   register(worker: WorkerRegistration): Promise<void>;
   /**
-   * Beat, renew the shards held, take free ones up to a fair share, and say what is held now. Shards and claims of
-   * workers that are gone are freed, and their open deliveries counted up.
+   * Send a heartbeat, renew this worker's shards, acquire free ones up to a fair share, and return the shards now held.
+   * The shards and claims of dead workers are released, and the `deliveries` counters of their claimed deliveries are
+   * incremented.
    */
   balance(request: { readonly release: readonly number[] }): Promise<{
     readonly shards: readonly ShardFence[];
-    /** Held beyond the fair share: to be drained and released. */
+    /** Shards held beyond the fair share, to be drained and released. */
     readonly surplus: readonly number[];
-    /** The store's time, if it has a clock of its own. */
+    /** The store's time, if it has its own clock. */
     readonly nowMs?: number;
   }>;
   /** Replace what is stored about this worker's dead-letter sources and intakes. */
   reportInputs?(reports: readonly InputReport[]): Promise<void>;
-  /** Leave: everything held is free at once. */
+  /** Deregister, which releases everything that this worker holds immediately. */
   leave(): Promise<void>;
 }
 
@@ -285,14 +295,14 @@ export interface WorkerRegistration {
   readonly version: string;
   readonly machines: readonly { readonly machineId: string; readonly version: string }[];
   readonly backendPid?: number;
-  /** Why it cannot run the versions that it was asked to and has no code for, by chart id. */
+  /** By chart id, why this worker cannot run a version that has work. */
   readonly missingVersions?: Readonly<Record<number, string>>;
 }
 
 /** Chart versions. */
 export interface ChartStore {
   findChart(chartId: number): Promise<ChartRecord | undefined>;
-  /** The version of a machine that was registered last under this name. */
+  /** The most recently registered chart of a machine with this version name. */
   findVersion(machineId: string, version: string): Promise<ChartRecord | undefined>;
   /** The distinct names of a machine's versions, newest first; empty for an unknown machine. */
   listVersions?(machineId: string): Promise<readonly string[]>;

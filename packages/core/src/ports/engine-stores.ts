@@ -12,9 +12,9 @@ import type { IntakeStore } from "./intake-store.ts";
 import type { ReplayJobStore } from "./replay-jobs.ts";
 import type { ScheduleStore } from "./schedule-store.ts";
 
-/** Everything a running engine needs of its stores. */
+/** All the stores that an engine needs. */
 export interface EngineStores {
-  /** What the log calls the system behind these stores. */
+  /** The name of the underlying system, for logs. */
   readonly name?: string;
   readonly lanes: LaneStore;
   readonly effects: EffectStore;
@@ -32,40 +32,41 @@ export interface EngineStores {
 
 /** Housekeeping that any worker may do at any time. */
 export interface UpkeepStore {
-  /** Make room for the days to come. */
+  /** Create the partitions for the coming days. */
   ensurePartitions(): Promise<void>;
-  /** Forget the receipts that have expired by now. @returns how many; those that expire meanwhile wait for the next time */
+  /** Delete expired receipts. @returns the number deleted; receipts that expire meanwhile are left for the next call */
   forgetExpiredReceipts(): Promise<number>;
-  /** Add up what was counted since. Nothing may be lost or counted twice, whoever else does it and whenever one of them dies. */
+  /**
+   * Aggregate the counts recorded since the last call. Nothing may be lost or counted twice, even with concurrent
+   * callers or crashes.
+   */
   foldCounts(): Promise<void>;
-  /** Record how much waits in each pipe and for how long, once a minute whoever asks. */
+  /** Sample the size and age of each queue's backlog, at most once per minute across all callers. */
   recordPipes(): Promise<void>;
-  /** Forget counts and records by the minute and hour that are long past. */
+  /** Delete old per-minute and per-hour counts and samples. */
   forgetOldCounts(): Promise<number>;
-  /** Add what changed of the letters to their tallies; may be called as often as one likes. */
+  /** Apply dead-letter changes to their tallies. Safe to call at any frequency. */
   foldTallies(): Promise<void>;
-  /** Keep tallies of some days ago by the day instead of by the hour. */
+  /** Roll up older hourly tallies into daily ones. */
   rollUpTallies(): Promise<void>;
   /** Update the index of searchable fields. @returns whether more work is ready */
   indexFields?(): Promise<boolean>;
   /** Put failed sagas into their groups. @returns whether more are ready */
   groupFailures?(): Promise<boolean>;
-  /** Delete dead letters whose time is over. @returns how many; what it deletes stands in the audit */
+  /** Delete dead letters past their retention period, and audit the deletion. @returns the number deleted */
   purgeLetters(retention: LetterRetention): Promise<number>;
 }
 
-/**
- * `workers`: shards may have become free. A topic: feeds may read more of it.
- */
+/** What a notification is about. `workers`: shards may have become free. A topic: feeds may have new events to read. */
 export type WakeReason = "deliveries" | "commands" | "workers" | { readonly topic: string };
 
-/** Hints that something may have come. Hints get lost: polling stays behind them. */
+/** Notifications that there may be new work. They can be lost, so polling remains the fallback. */
 export interface WakeUps {
   /**
-   * Listen until closed, reconnecting by itself.
+   * Listen until closed, reconnecting automatically.
    *
-   * @param onWake - told what to look for; nothing when it may be anything
-   * @param onSession - told the server's session id each time a connection stands
+   * @param onWake - receives what to check for, or undefined if it may be anything
+   * @param onSession - receives the server's session id each time a connection is established
    */
   listen(
     onWake: (about?: WakeReason) => void,

@@ -1,6 +1,6 @@
 import { SagascopeError } from "../kernel/errors.ts";
 
-/** Part of a commit no longer fits what the store holds: somebody else ended the work first. Nothing was written. */
+/** Part of a commit conflicts with the stored state, because another writer got there first. Nothing was written. */
 export class CommitConflictError extends SagascopeError {
   readonly code = "COMMIT_CONFLICT";
   readonly fault = "infrastructure";
@@ -10,7 +10,7 @@ export class CommitConflictError extends SagascopeError {
   }
 }
 
-/** A worker's leases were left with it. */
+/** A worker's leases could not be released. */
 export class LeasesNotHandedBackError extends SagascopeError {
   readonly code = "LEASES_NOT_HANDED_BACK";
   readonly fault = "caller";

@@ -21,7 +21,7 @@ export interface DeliveryIdSearch {
   readonly anyOf: readonly string[];
 }
 
-/** Resolves a dead letter whose message another tool has dealt with. */
+/** Resolves a dead letter whose message another tool has retried or removed. */
 export interface LetterClosure {
   readonly letterId: string;
   readonly occurrences: number;
@@ -29,14 +29,14 @@ export interface LetterClosure {
   readonly audit: AuditEntry;
 }
 
-/** What relates a project's imported dead letters to each other and to their queues. */
+/** Relates a project's imported dead letters to each other and to their queues. */
 export interface ImportedLetterStore {
-  /** Those with one of these message keys, in any source, oldest first. */
+  /** The dead letters of any source that have one of these message keys, oldest first. */
   listByMessageKeys(messageKeys: readonly string[]): Promise<readonly ImportedLetter[]>;
   listByWorkKeys(source: string, workKeys: readonly string[]): Promise<readonly ImportedLetter[]>;
   listOpen(page: LetterPage): Promise<readonly ImportedLetter[]>;
   listWithoutMessageKey(page: LetterPage): Promise<readonly ImportedLetter[]>;
-  /** The delivery ids of each dead letter that is found, by its id, oldest first. */
+  /** The delivery ids of each matching dead letter, keyed by its id, oldest first. */
   listDeliveryIds(search: DeliveryIdSearch): Promise<Map<string, readonly string[]>>;
   /** @returns false, and changes nothing, unless the dead letter's delivery ids are still `before` */
   replaceDeliveryIds(
@@ -44,7 +44,7 @@ export interface ImportedLetterStore {
     before: readonly string[],
     after: readonly string[],
   ): Promise<boolean>;
-  /** A key that is already set stays. */
+  /** A key that is already set is not overwritten. */
   setMessageKeys(keys: readonly (readonly [letterId: string, messageKey: string])[]): Promise<void>;
   /**
    * Reserve a message for a command until the command finishes.

@@ -4,22 +4,22 @@ import type { Envelope } from "../envelope/envelope.ts";
 export interface ReceivedEvent {
   readonly topic: string;
   readonly envelope: Envelope;
-  /** The envelope as it came, where it came as JSON: kept to the byte. */
+  /** The envelope's original JSON text, if it arrived as JSON. Stored byte for byte. */
   readonly text?: string;
 }
 
-/** What was recorded: an envelope nobody subscribes to is an event without deliveries. */
+/** The rows that were stored. An envelope without subscribers is an event without deliveries. */
 export interface ReceivedCounts {
   readonly events: number;
   readonly deliveries: number;
 }
 
-/** Where envelopes from outside are recorded: a broker's, and those that are handed in one by one. */
+/** Stores external envelopes, both from brokers and from `handle`. */
 export interface IntakeStore {
   /**
-   * Store envelopes in order, with what subscribers have to do with them: all or none.
+   * Store envelopes and their deliveries atomically, in order.
    *
-   * @throws {StoreUnavailableError} if the store cannot be reached; any other error is about what was to be stored
+   * @throws {StoreUnavailableError} if the store is unreachable; any other error is caused by the envelopes
    */
   receive(events: readonly ReceivedEvent[]): Promise<ReceivedCounts>;
 }

@@ -2,16 +2,17 @@ import type { ErrorRecord } from "../dead-letters/letter.ts";
 import type { JsonObject, JsonValue } from "../kernel/json.ts";
 
 /*
- * A group is the one call that a chart makes for a `forEach` step, or for its compensation. It runs twice: first it stores a call
- * for each item and is parked until `PAUSED_DUE_AT`, and when the last item has ended it is due again and collects their outcomes. In between, an item's
- * commit moves only counters on the group's row, so its cost does not depend on the size of the snapshot.
+ * A group is the single call that a chart makes for a `forEach` step, or for its compensation. It runs twice. First it
+ * stores a call for each item and is parked until `PAUSED_DUE_AT`. When the last item has ended, it is due again and
+ * collects their outcomes. In between, an item's commit updates only counters on the group's row, so its cost does not
+ * depend on the size of the snapshot.
  */
 
 /** Marks the call of one item. The call's `input` is the item, and its context is stored once, with the group. */
 export interface ItemOfGroup {
   readonly groupId: string;
   readonly index: number;
-  /** Of a compensation: what the item's call returned. */
+  /** For a compensation: what the item's call returned. */
   readonly result?: JsonValue;
   /** Not stored: the group had stopped when this attempt began. */
   readonly isStopped?: boolean;
@@ -19,7 +20,7 @@ export interface ItemOfGroup {
   readonly context?: () => JsonObject;
 }
 
-/** The counters of a group. They are absent until it has started, but it can be stopped before. */
+/** A group's counters. They are absent until it has started, although it can be stopped earlier. */
 export interface GroupProgress {
   readonly total?: number;
   readonly succeeded?: number;
@@ -60,7 +61,7 @@ export type ItemSettlement =
       readonly ref: string;
     }
   | {
-      /** An operator's result for an item that the same commit cuts. */
+      /** An operator's result for an item that the same commit ends with `effect-cut`. */
       readonly kind: "item-supplied";
       readonly effectId: string;
       readonly output: JsonValue;
@@ -84,7 +85,7 @@ export interface ItemStore {
   findGroupProgress(
     effectId: string,
   ): Promise<(GroupProgress & { readonly status: string }) | undefined>;
-  /** The context that a group gives to its items. */
+  /** The context that a group passes to its items. */
   findGroupContext(groupId: string): Promise<JsonObject | undefined>;
   /** The items of all groups of an instance with this ref, oldest first. */
   listItems(
@@ -109,13 +110,15 @@ export function countOfItems(count: number, total: number): string {
   return `${some} of ${all} ${total === 1 ? "item" : "items"}`;
 }
 
-/** The progress of a group, for people. */
+/** A group's progress as human-readable text. */
 export function progressText({ total = 0, succeeded = 0, failed = 0 }: GroupProgress): string {
   const failures = failed > 0 ? `, ${failed.toLocaleString("en-US")} failed` : "";
   return `${countOfItems(succeeded, total)} succeeded${failures}`;
 }
 
-/** The item settlements among others. They are applied in this order, so a stop must precede the admission that it prevents. */
+/**
+ * Select the item settlements. They are applied in this order, so a stop must precede the admission that it prevents.
+ */
 export function itemSettlementsOf(
   settlements: readonly { readonly kind: string }[],
 ): readonly ItemSettlement[] {

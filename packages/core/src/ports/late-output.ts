@@ -1,7 +1,7 @@
 import { isJsonObject, type JsonValue } from "../kernel/json.ts";
 import type { EarlierCall } from "./records.ts";
 
-/** The first result among the late outcomes that calls have recorded, which may also be errors. */
+/** The first successful result among calls' recorded late outcomes, which may also include errors. */
 export function lateOutputOf(
   recorded: readonly JsonValue[],
 ): Pick<EarlierCall, "lateOutput" | "hasSucceededLate"> {

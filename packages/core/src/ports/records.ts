@@ -3,7 +3,7 @@ import type { DeadLetterSource, ErrorRecord } from "../dead-letters/letter.ts";
 import type { JsonObject, JsonValue } from "../kernel/json.ts";
 import type { EffectCall, InstancePhase, ReplayOrigin, ShardFence } from "./step-commit.ts";
 
-/** An instance as the store holds it. */
+/** A stored instance. */
 export interface InstanceRecord {
   readonly machineId: string;
   readonly subject: string;
@@ -16,39 +16,39 @@ export interface InstanceRecord {
   readonly correlationId: string;
 }
 
-/** One envelope that a consumer or relay still has to act on. */
+/** An envelope that is pending for one machine or relay. */
 export interface DeliveryRecord {
   readonly id: string;
   readonly fence: ShardFence;
   readonly kind: "queue" | "relay";
-  /** Machine, relay, or the project itself for a type no route takes. */
+  /** The machine or relay, or the project itself for an unrouted type. */
   readonly sink: string;
   readonly subject: string;
   readonly topic: string;
   /** The envelope as it was sent. */
   readonly envelope: string;
-  /** Where the store recorded the event. Unlike the envelope's id, it is unique. */
+  /** The event's sequence number in the store. Unlike the envelope's id, it is unique. */
   readonly eventSeq?: string;
-  /** The chart's event by route; undefined means the type's default name. */
+  /** The chart event that the route names. If undefined, the type's default name is used. */
   readonly event?: string;
   readonly deliveries: number;
   readonly attempts: number;
   readonly errors: readonly ErrorRecord[];
-  /** Time until it may be tried, by the database's clock when it was read; 0 when due. */
+  /** Time until it may be attempted, by the database's clock at the time of the read; 0 if it is due. */
   readonly dueInMs: number;
   /** A timer of its instance was due when it was stored, and must fire first. Read the delivery again afterwards. */
   readonly waitsForTimer?: boolean;
-  /** Its instance as it was then, or that there was none; only where it was asked for. */
+  /** Its instance at the time of the read, or `none` if there was none. Set only by a read with `claimWith`. */
   readonly instance?: InstanceRecord | "none";
 }
 
-/** A service call this worker holds the lease of. */
+/** A service call whose lease this worker holds. */
 export interface EffectRecord {
   readonly id: string;
   readonly token: string;
   readonly machineId: string;
   readonly subject: string;
-  /** The version that its instance stands on; absent when the instance is gone. */
+  /** The chart version of its instance. Absent if the instance was deleted. */
   readonly chartId?: number;
   readonly revision: number;
   readonly ref: string;
@@ -58,13 +58,13 @@ export interface EffectRecord {
   readonly idempotencyKey: string;
   readonly causeEventId: string;
   readonly causeDepth: number;
-  /** Tries that ended with an answer or a failure, or a worker that did nothing else, and the one that begins. */
+  /** The current attempt, plus earlier ones that ended in a result, a failure or a crash in isolation. */
   readonly attempts: number;
-  /** How often a worker died, or lost its lease, while it ran this call: perhaps of it, perhaps of another one. */
+  /** How often a worker died or lost its lease while running this call, which was not necessarily the cause. */
   readonly deaths: number;
   readonly errors: readonly ErrorRecord[];
   readonly commandId?: string;
-  /** Who had it tried again, and why. */
+  /** The operator who requested the retry, and the reason. */
   readonly replay?: ReplayOrigin;
   /** The queue in which it waited for its service's limits. */
   readonly queue?: string;
@@ -81,11 +81,14 @@ export interface TimerRecord {
   readonly label: string;
   readonly causeEventId: string;
   readonly causeDepth: number;
-  /** The trace that it is part of, as W3C `traceparent`. */
+  /** Its trace, as a W3C `traceparent`. */
   readonly traceparent?: string;
-  /** How many workers took it up since it fell due, the reading one included: more than one, and a worker may have died of it. */
+  /**
+   * How many workers have read it since it became due, including this one. More than one means that it may have crashed
+   * a worker.
+   */
   readonly deliveries: number;
-  /** How often a worker died while it fired this timer and did nothing else. */
+  /** How often a worker died while firing this timer in isolation. */
   readonly attempts: number;
 }
 
@@ -96,13 +99,19 @@ export interface ChartRecord {
   readonly version: string;
   readonly structureHash: string;
   readonly chart: JsonValue;
-  /** Of an XState machine's inline functions, from the last worker since 0.3 that registered this chart. */
+  /**
+   * Fingerprints of an XState machine's inline functions, from the last worker of release 0.3 or later that registered
+   * this chart.
+   */
   readonly fingerprints?: Fingerprints;
-  /** For a chart that was already outdated when Sagascope was upgraded to 0.3: the one that was current, whose code ran its instances. */
+  /**
+   * For a chart that was already outdated when Sagascope was upgraded to 0.3: the chart that was current then, whose
+   * code ran its instances.
+   */
   readonly chartAtUpgrade?: JsonValue;
 }
 
-/** A letter as an operator's request needs it. */
+/** A dead letter, with the fields that operator commands need. */
 export interface LetterRecord {
   readonly id: string;
   readonly consumer: string;
@@ -117,9 +126,9 @@ export interface LetterRecord {
   readonly eventType: string;
   readonly envelopeId?: string;
   readonly effectId?: string;
-  /** The instance's when the letter was captured; of a letter of a chart state, the step that entered it. */
+  /** The instance's revision at capture. For a chart state's dead letter, the step that entered the state. */
   readonly revision?: number;
-  /** Of a dead letter of a chart state: the name of its last error. */
+  /** For a chart state's dead letter: the name of its last error. */
   readonly errorName?: string;
   readonly redactedPaths: readonly string[];
   readonly redactedEnvelope?: JsonValue;
@@ -131,12 +140,12 @@ export interface LetterRecord {
   readonly messageKey?: string;
 }
 
-/** An operator's request, claimed by this worker. */
+/** An operator command that this worker has claimed. */
 export interface CommandRecord {
   readonly id: string;
   readonly kind: string;
   readonly target: CommandTarget;
-  /** What the kind of request asks for besides; as it was written, so not checked. */
+  /** Parameters specific to `kind`, as stored and not yet validated. */
   readonly parameters: JsonObject;
   readonly dryRun: boolean;
   readonly force: boolean;
@@ -146,36 +155,36 @@ export interface CommandRecord {
   readonly lane?: { readonly machineId: string; readonly subject: string };
 }
 
-/** What a request is about: a letter, or an instance. */
+/** A command's target: a dead letter or an instance. */
 export interface CommandTarget {
   readonly letterId?: string;
   readonly machineId?: string;
   readonly subject?: string;
 }
 
-/** A service call or side effect that is not over: it runs, waits to be tried again, or gave up. */
+/** An unfinished service call or side effect: running, waiting for a retry, or dead-lettered. */
 export interface OpenCall extends EffectRecord {
   readonly status: "pending" | "dead";
 }
 
 /** A service call as it was at an earlier revision. */
 export interface EarlierCall extends EffectRecord {
-  /** It had answered or failed by then: its state stayed, and waited for it no more. */
+  /** It had returned or failed by then, so its state, although still active, no longer waited for it. */
   readonly wasOver: boolean;
   /** What a call with its idempotency key returned after the instance had stopped waiting for it. */
   readonly lateOutput?: JsonValue;
-  /** Such a call returned, even if its result could not be stored. */
+  /** Whether such a call returned, even if its result could not be stored. */
   readonly hasSucceededLate?: true;
 }
 
-/** Everything that an instance waits for, and what is open about it. */
+/** An instance's open calls, timers and dead letters. */
 export interface InstanceWork {
-  /** In the order in which they were asked for. */
+  /** In creation order. */
   readonly calls: readonly OpenCall[];
   readonly timers: readonly TimerRecord[];
-  /** Its letters that are not resolved, oldest first. */
+  /** Its unresolved dead letters, oldest first. */
   readonly letters: readonly LetterRecord[];
-  /** The envelope it took last; absent when none is kept. */
+  /** The last envelope that it handled. Absent if none is retained. */
   readonly causeEventId?: string;
 }
 
@@ -192,16 +201,16 @@ export interface RevisionRecord {
 export interface PastCall
   extends Pick<EffectRecord, "ref" | "idempotencyKey" | "deaths" | "errors"> {
   readonly status: string;
-  /** Of a compensation: the key of the call that it undoes. */
+  /** For a compensation: the idempotency key of the call that it undoes. */
   readonly stepIdempotencyKey: string | undefined;
   /** It returned after the instance had stopped waiting for it. */
   readonly hasSucceededLate: boolean;
 }
 
-/** What a saga's snapshot does not say about its runs. */
+/** The history of a saga's runs that its snapshot does not contain. */
 export interface SagaPast {
   /** Oldest first. */
   readonly calls: readonly PastCall[];
-  /** A cancellation of any machine with its subject is among the stored events. */
+  /** Whether the stored events include a cancellation for this subject, to any machine. */
   readonly isCancelRequested: boolean;
 }

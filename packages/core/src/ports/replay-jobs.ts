@@ -65,39 +65,41 @@ export interface LetterSelection {
 
 /** How a selection is replayed. */
 export interface JobSettings {
-  /** Only say what would come of each letter. */
+  /** Only report the predicted outcome of each dead letter. */
   readonly dryRun: boolean;
   readonly force: boolean;
   readonly reason?: string;
   readonly actor: string;
-  /** This many letters first, and the rest only if none of them fails; 0 for none. */
+  /** Replay this many dead letters first, and the rest only if none of them fails. 0 disables the canary. */
   readonly canary: number;
-  /** How long a canary with imported messages waits for their failures to come back; 0 for not at all. Default 30 s. */
+  /**
+   * How long a canary with imported messages waits to see whether they fail again. 0 disables the wait. Default 30 s.
+   */
   readonly canaryWaitMs?: number;
-  /** Letters a second; absent: no limit. */
+  /** Dead letters per second. Unlimited if absent. */
   readonly ratePerSecond?: number;
-  /** Letters under way at once, never two of one subject. */
+  /** Maximum dead letters in flight, and never two of one subject. */
   readonly parallel: number;
-  /** Pause by itself once more than this share of the letters fails. */
+  /** Pause automatically once more than this fraction of the dead letters fails. */
   readonly pauseShare: number;
 }
 
 export type JobState = "running" | "paused" | "cancelled" | "done";
 
-/** How far a job has come; what is in none of these waits. */
+/** A job's progress. Dead letters in none of these counts are still waiting. */
 export interface JobCounts {
-  /** With the workers. */
+  /** Dispatched to workers and not finished yet. */
   readonly open: number;
-  /** Processed, or known to have been; in a dry run: would be. */
+  /** Processed now or earlier. In a dry run, predicted to be. */
   readonly succeeded: number;
   readonly failed: number;
-  /** Left alone since an earlier letter of the same subject failed. */
+  /** Not replayed, because an earlier dead letter of the same subject failed. */
   readonly held: number;
-  /** Resolved or gone by the time it was their turn. */
+  /** Already resolved or deleted when their turn came. */
   readonly skipped: number;
 }
 
-/** A bulk replay as a worker takes it up. */
+/** A bulk replay job, as a worker reads it. */
 export interface ReplayJobRecord extends JobSettings {
   readonly id: string;
   readonly kind: JobKind;
@@ -107,38 +109,38 @@ export interface ReplayJobRecord extends JobSettings {
   /** Why it is paused. */
   readonly why?: string;
   readonly letters: number;
-  /** Given to the workers so far. */
+  /** The number of dead letters dispatched so far. */
   readonly handedOut: number;
   readonly counts: JobCounts;
   readonly outcomes: Readonly<Record<string, number>>;
   readonly canaryPassed: boolean;
-  /** Since the last time that somebody let it go on. */
+  /** Counts since the job was started or last resumed. */
   readonly lately: { readonly ended: number; readonly failed: number };
-  /** How long its rate has not been used. */
+  /** The unused rate allowance, as elapsed time. */
   readonly unusedRateMs: number;
-  /** Of the imported messages among `counts.succeeded`; absent if the store does not follow them. */
+  /** Covers the imported messages among `counts.succeeded`. Absent if the store does not track them. */
   readonly sends?: {
     readonly sent: number;
     readonly failedAgain: number;
     /** Sent while their destination had no consumer. */
     readonly withoutConsumer?: number;
-    /** For how long after the last was sent their sources have been read to the end. */
+    /** How long after the last send their sources are known to have been read to the end. */
     readonly watchedMs: number;
   };
 }
 
-/** What is to become of a job now. */
+/** The next action for a job. */
 export interface JobDecision {
-  /** How many letters may be given to the workers, if so many are ready. */
+  /** The maximum number of dead letters to dispatch now. */
   readonly handOut: number;
   readonly state: JobState;
   readonly why?: string;
   readonly canaryPassed: boolean;
-  /** The canary waits for failures to come back, so nothing is gained by polling the job often. */
+  /** The canary is waiting to see whether its messages fail again, so frequent polling gains nothing. */
   readonly isWaiting?: boolean;
 }
 
-/** One look at a job: what had ended, what was handed out, and where it stands. */
+/** The result of advancing a job once: how many commands ended, how many were dispatched, and its state. */
 export interface JobAdvance {
   readonly id: string;
   readonly ended: number;
@@ -150,16 +152,17 @@ export interface JobAdvance {
   readonly claimed?: readonly CommandRecord[];
 }
 
-/** Bulk replays as the workers see them. Every implementation passes `replayJobStoreContract`. */
+/** The workers' side of bulk replays. Every implementation passes `replayJobStoreContract`. */
 export interface ReplayJobStore {
   /**
-   * Take up the job that was longest not looked at, count what ended, ask what comes next, and write it: one transaction. Letters
-   * are handed out as operator's commands like any other, at most one of a subject at a time and in order of capture. Nobody
-   * else looks at the job meanwhile; a worker that dies in the middle has done nothing.
+   * In one transaction, take the least recently advanced job, count its finished commands, call `decide` and apply the
+   * decision. Dead letters are dispatched as ordinary operator commands, in capture order and at most one per subject
+   * at a time. The job is locked meanwhile, and a worker that dies midway changes nothing.
    *
-   * @param exceptIds - jobs that were looked at already
-   * @param shards - the store may claim new commands of these shards for the caller, which saves claiming them separately
-   * @returns undefined when no job is left to look at
+   * @param exceptIds - jobs that were already advanced
+   * @param shards - the store may claim new commands of these shards for the caller, which saves claiming them
+   *   separately
+   * @returns undefined if no job is left to advance
    */
   advanceJob(
     exceptIds: readonly string[],

@@ -1,31 +1,34 @@
 import { InvalidConfigError } from "../kernel/errors.ts";
 
-/** What retention may take away. Dead letters have a policy of their own, since each purge of them is audited: `letterRetention`. */
+/**
+ * The kinds of data that retention may delete. Dead letters have their own policy, `letterRetention`, because each
+ * purge of them is audited.
+ */
 export const RETAINED = ["events", "history", "instances", "receipts", "operations"] as const;
 
 export type Retained = (typeof RETAINED)[number];
 
 /**
- * How long, in ms, what is over is kept; what is not named is kept for ever. Whatever the age, nothing goes that is still needed: events
- * and history of running instances and open letters, events that a delivery or a feed still has to hand on, open letters,
- * unfinished instances, bulk jobs that run or are paused.
+ * How long finished data is kept, in ms. Omitted kinds are kept forever. Data that is still needed is never deleted,
+ * whatever its age: the events and history of running instances and open dead letters, events that a delivery or feed
+ * has yet to deliver, open dead letters, unfinished instances, and running or paused bulk jobs.
  *
- * - `events`: envelopes, since they were recorded
- * - `history`: steps of instances, since they were taken
- * - `instances`: finished ones with their calls, since they finished
- * - `receipts`: of the inbox, since they were written; a redelivery that comes later is handled again. For an engine this
- *   is the window of machines without `receiptTtlMs`, and 7 days when absent
- * - `operations`: what operators asked for: commands and bulk jobs, since they ended, and frozen selections that no job is kept of, since
- *   they were made; the audit of it all stays
+ * - `events`: envelopes, from when they were recorded
+ * - `history`: instance steps, from when they were taken
+ * - `instances`: finished instances and their calls, from when they finished
+ * - `receipts`: inbox receipts, from when they were written. A later redelivery is handled again. For an engine this is
+ *   the deduplication window of machines without `receiptTtlMs`, and 7 days when absent
+ * - `operations`: operator commands and bulk jobs, from when they ended, and frozen selections without a retained job,
+ *   from when they were created. Their audit entries are kept
  */
 export type RetentionPolicy = Readonly<Partial<Record<Retained, number>>>;
 
 const DAY_MS = 86_400_000;
 
 /**
- * Less than a day is refused: it is a slip, and what is gone is gone.
+ * Validate a policy. Less than a day is rejected, because it is probably a mistake and deletion is irreversible.
  *
- * @throws {InvalidConfigError} naming the first setting that cannot be used
+ * @throws {InvalidConfigError} naming the first invalid setting
  */
 export function checkRetention(policy: RetentionPolicy): RetentionPolicy {
   for (const [name, keepMs] of Object.entries(policy)) {
@@ -38,36 +41,37 @@ export function checkRetention(policy: RetentionPolicy): RetentionPolicy {
   return policy;
 }
 
-/** One thing that goes, or would. */
+/** A partition or set of rows that is deleted, or would be in a preview. */
 export interface Purged {
   readonly what: Retained;
-  /** A table's partition that is dropped as a whole, or rows of a table that are deleted. */
+  /** Whether a whole partition is dropped or individual rows are deleted. */
   readonly kind: "partition" | "rows";
   /** The table or partition. */
   readonly name: string;
-  /** How many rows; of a partition that would go, as the server's statistics have it. */
+  /** The number of rows. For a partition in a preview, this is the server's estimate. */
   readonly rows: number;
-  /** Rows of a dropped partition that are still needed, and were moved aside. */
+  /** Rows of a dropped partition that are still needed, and were moved out of it first. */
   readonly kept: number;
-  /** What it takes on disk; of rows nothing comes back at once. */
+  /** A partition's size on disk. Undefined for rows, whose deletion frees no space immediately. */
   readonly bytes: number | undefined;
-  /** Why it stays although its time is over; undefined: it goes. */
+  /** Why it is kept although it has expired. Undefined if it is deleted. */
   readonly heldBy: string | undefined;
 }
 
-/** What one run of retention did. */
+/** The result of one retention run. */
 export interface PurgeReport {
   readonly purged: readonly Purged[];
 }
 
-/** Retention of a store. */
+/** Applies a retention policy to a store. */
 export interface RetentionStore {
   /**
-   * Take away what is over, in small transactions. Any number of callers; all but one find nothing to do. May be stopped anywhere.
+   * Delete expired data in small transactions. Safe to call concurrently: all callers but one find nothing to do. It
+   * may be aborted at any point.
    *
-   * @throws {StoreUnavailableError} if the store cannot be reached; what was taken away until then is gone
+   * @throws {StoreUnavailableError} if the store is unreachable; earlier deletions are not rolled back
    */
   purge(policy: RetentionPolicy, signal?: AbortSignal): Promise<PurgeReport>;
-  /** Say what {@link purge} would do now, and change nothing. */
+  /** Report what {@link purge} would do now, without changing anything. */
   preview(policy: RetentionPolicy): Promise<PurgeReport>;
 }

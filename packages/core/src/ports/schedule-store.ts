@@ -4,36 +4,43 @@ import { newId } from "../kernel/ids.ts";
 import { isDate } from "../kernel/realm.ts";
 import type { SchedulePlan } from "../schedules/plan-runs.ts";
 
-/** When a scheduled event is published: one of the two. The store's clock decides, also from when a delay counts. */
+/** When a scheduled event is published: after a delay or at a time. Both are measured by the store's clock. */
 export type ScheduleTime =
   | { readonly delayMs: number; readonly deliverAt?: undefined }
   | { readonly deliverAt: Date; readonly delayMs?: undefined };
 
-/** An envelope that is to be published on a topic later. */
+/** An envelope to publish on a topic later. */
 export type ScheduledEvent = ScheduleTime & {
   readonly topic: string;
   readonly envelope: Envelope;
-  /** Its name on the topic: setting it again replaces what waits under it. Default a fresh one, which nothing replaces. */
+  /**
+   * Identifies it within the topic: scheduling the same key again replaces the pending event. Defaults to a unique key.
+   */
   readonly key?: string;
 };
 
-/** What one promotion did. */
+/** The result of one `promoteDue` call. */
 export interface Promotion {
-  /** Events published. */
+  /** The number of events published. */
   readonly promoted: number;
-  /** Due, but held: somebody is replacing or cancelling them, or one before them of the same subject. */
+  /**
+   * Due events that were skipped because another transaction is replacing or cancelling them, or an earlier event of
+   * the same subject.
+   */
   readonly held: number;
-  /** How long until the next one that nobody holds falls due; undefined if none waits. 0: more are due already. */
+  /**
+   * Time until the next event that is not held becomes due: 0 if more are due already, undefined if none is pending.
+   */
   readonly nextDueInMs: number | undefined;
 }
 
-/** Events that wait for their time. Every implementation passes `scheduleStoreContract`. */
+/** Stores scheduled events until they are due. Every implementation passes `scheduleStoreContract`. */
 export interface ScheduleStore {
   /**
-   * Publish what is due, each exactly once and in order per subject: by due time, then in the order in which they were set.
-   * Any number of callers at once; all but one find nothing to do.
+   * Publish due events exactly once and in order per subject: by due time, then in scheduling order. Safe to call
+   * concurrently: all callers but one find nothing to do.
    *
-   * @param limit - how many due ones to look at
+   * @param limit - the maximum number of due events to examine
    */
   promoteDue(limit: number): Promise<Promotion>;
   /** Start or skip due occurrences of the project's recurring schedules, each exactly once among any number of callers. */
@@ -47,17 +54,17 @@ export interface DueSchedules {
   readonly nextDueInMs: number | undefined;
 }
 
-/** A scheduled event whose key is known and whose settings can be used. */
+/** A validated scheduled event with its key assigned. */
 export type PlannedSchedule = ScheduledEvent & { readonly key: string };
 
 const KEY_CHARACTERS_MAX = 255;
-/** Ten years: whoever means more means something else. */
+/** Ten years. A longer delay is almost certainly a mistake. */
 const DELAY_MAX_MS = 10 * 366 * 86_400_000;
 
 /**
- * Check what is to be scheduled, name what has no name, and leave the last of those that share one.
+ * Validate events to schedule, generate missing keys, and keep only the last of those that share a topic and key.
  *
- * @throws {InvalidConfigError} naming the first setting that cannot be used
+ * @throws {InvalidConfigError} naming the first invalid setting
  */
 export function planSchedule(events: readonly ScheduledEvent[]): readonly PlannedSchedule[] {
   const byKey = new Map<string, PlannedSchedule>();
@@ -66,13 +73,13 @@ export function planSchedule(events: readonly ScheduledEvent[]): readonly Planne
     const planned = { ...event, key: event.key ?? newId() };
     checkScheduleKey("key", planned.key);
     const name = `${event.topic}\0${planned.key}`;
-    byKey.delete(name); // so that it takes the place of the last one
+    byKey.delete(name); // so that the event takes the position of its last occurrence
     byKey.set(name, planned);
   }
   return [...byKey.values()];
 }
 
-/** @throws {InvalidConfigError} unless it is a delay or a time, and one that can be used */
+/** @throws {InvalidConfigError} unless exactly one of `delayMs` and `deliverAt` is set, and is valid */
 export function checkScheduleTime({
   delayMs,
   deliverAt,
@@ -91,7 +98,7 @@ export function checkScheduleTime({
   throw new InvalidConfigError("delayMs", `must be 0 to ${DELAY_MAX_MS}, got ${delayMs}`);
 }
 
-/** @throws {InvalidConfigError} unless something can be named so */
+/** @throws {InvalidConfigError} if the key is empty, too long or contains control characters */
 export function checkScheduleKey(setting: string, key: string): void {
   if (key.length > 0 && key.length <= KEY_CHARACTERS_MAX && !/\p{Cc}/u.test(key)) return;
   throw new InvalidConfigError(

@@ -7,7 +7,7 @@ import type { MachineEvent } from "../instances/machine-events.ts";
 import type { JsonObject, JsonValue } from "../kernel/json.ts";
 import type { ItemOfGroup, ItemSettlement } from "./item-groups.ts";
 
-/** How far an instance's story has come, for lists and counts. */
+/** An instance's lifecycle phase, for lists and counts. */
 export type InstancePhase =
   | "running"
   | "compensating"
@@ -16,15 +16,15 @@ export type InstancePhase =
   | "failed"
   | "cancelled";
 
-/** The shard lease under which a delivery was read; a stale token commits nothing. */
+/** The shard lease under which a delivery was read. A commit with a stale fencing token is rejected. */
 export interface ShardFence {
   readonly shard: number;
   readonly token: string;
 }
 
 /**
- * How the piece of work that led to a commit ends. Each must find its row as it was left: if not, somebody else
- * ended it first and the whole commit is void.
+ * How a commit settles the work that caused it. Each settlement expects its row to be unchanged. Otherwise another
+ * writer settled it first, and the whole commit is rolled back.
  */
 export type Settlement =
   | ItemSettlement
@@ -56,7 +56,10 @@ export type Settlement =
       readonly errors: readonly ErrorRecord[];
     }
   | {
-      /** An operator ends a call from outside, in the status it was found in: what still comes of it moves nothing. A group's waiting items are deleted. */
+      /**
+       * An operator ends a call, which must still have this status. A later result does not step the instance. A
+       * group's waiting items are deleted.
+       */
       readonly kind: "effect-cut";
       readonly effectId: string;
       readonly status: "pending" | "dead";
@@ -74,7 +77,7 @@ export type Settlement =
       readonly result: object;
     }
   | {
-      /** A call that gave up starts over; its command stays open until the call ends. */
+      /** Restarts a dead-lettered call. Its command stays open until the call ends. */
       readonly kind: "effect-again";
       readonly effectId: string;
       readonly commandId: string;
@@ -101,18 +104,18 @@ export type Settlement =
       readonly resolution: string;
     };
 
-/** The operator's request behind a call that is tried again, as the audit names it when the call ends. */
+/** The operator command behind a retried call, for the audit entry written when the call ends. */
 export interface ReplayOrigin {
-  /** The call's letter, which is resolved when it answers. */
+  /** The call's dead letter, which is resolved when the call succeeds. */
   readonly letterId?: string;
-  /** Default: the replay of that letter. */
+  /** Defaults to a replay of that dead letter. */
   readonly action?: string;
   readonly target?: string;
   readonly actor: string;
   readonly reason?: string;
 }
 
-/** The instance row to write; `expectedRevision` 0 makes a new one. */
+/** The instance row to write. An `expectedRevision` of 0 creates it. */
 export interface InstanceWrite {
   readonly expectedRevision: number;
   readonly revision: number;
@@ -153,16 +156,18 @@ export interface EffectWrite {
   readonly isQueued?: true;
   readonly queue?: string;
   readonly idempotencyKey: string;
-  /** The envelope that led here: the cause of what follows, and what a dead letter of this call shows. */
+  /**
+   * The envelope that caused the call. It is also the cause of follow-up work, and is shown in the call's dead letter.
+   */
   readonly causeEventId: string;
-  /** How long the chain of envelopes up to that one is. */
+  /** The length of the causation chain up to that envelope. */
   readonly causeDepth: number;
-  /** The operator's command that ends with this call. */
+  /** The operator command that ends with this call. */
   readonly commandId?: string;
   readonly replay?: ReplayOrigin;
 }
 
-/** What a service is given, fixed when the step commits. */
+/** A service's arguments, fixed when the step commits. */
 export interface EffectCall {
   readonly input: JsonValue;
   readonly params?: JsonValue;
@@ -176,16 +181,18 @@ export interface EffectCall {
   readonly earlierAttempts?: number;
   /** What an earlier attempt saved. It is stored beside the call, and added when the call is read. */
   readonly progress?: JsonValue;
-  /** Of a saga's compensation: the idempotency key of the step's call. */
+  /** For a saga's compensation: the idempotency key of the step's call. */
   readonly stepIdempotencyKey?: string;
-  /** Of a compensation that the replay of a dead letter runs as a side effect: that dead letter. */
+  /** For a compensation that a replay runs as a side effect: the replayed dead letter. */
   readonly replays?: { readonly workKey: string; readonly occurrences: number };
-  /** The trace of the envelope that led here, as W3C `traceparent`; what the result leads to is part of it. */
+  /** The causing envelope's trace, as a W3C `traceparent`. Work caused by the result joins that trace. */
   readonly traceparent?: string;
 }
 
 export interface TimerWrite {
-  /** It is the timeout of this call: it pauses while the call waits in a queue, and restarts with each attempt. */
+  /**
+   * Set if the timer is this call's timeout. It then pauses while the call is queued, and restarts with each attempt.
+   */
   readonly callRef?: string;
   readonly revision: number;
   readonly ref: string;
@@ -194,16 +201,16 @@ export interface TimerWrite {
   readonly state: string;
   readonly delayMs: number;
   readonly causeEventId: string;
-  /** How long the chain of envelopes up to that one is. */
+  /** The length of the causation chain up to `causeEventId`. */
   readonly causeDepth: number;
-  /** The trace of the step that sets it, as W3C `traceparent`; firing it is part of it. */
+  /** The trace of the step that sets the timer, as a W3C `traceparent`. Firing the timer joins that trace. */
   readonly traceparent?: string;
 }
 
 /** An envelope a step publishes. */
 export interface EventWrite {
   readonly topic: string;
-  /** The step that publishes it; absent where no step does. */
+  /** The step that publishes it, if any. */
   readonly revision?: number;
   readonly envelope: Envelope;
 }
@@ -218,7 +225,7 @@ export interface AuditEntry {
   readonly detail: JsonObject;
 }
 
-/** Everything one piece of work writes, in one transaction: all of it or nothing. */
+/** Everything that one work item writes, atomically. */
 export interface StepCommit {
   readonly machineId: string;
   readonly subject: string;
@@ -230,7 +237,7 @@ export interface StepCommit {
   readonly previousSnapshot?: JsonValue;
   readonly events: readonly EventWrite[];
   readonly effects: readonly EffectWrite[];
-  /** Refs of pending calls whose state was left. */
+  /** Refs of pending calls whose state was exited. */
   readonly cancelledEffects: readonly string[];
   readonly timers: readonly TimerWrite[];
   readonly cancelledTimers: readonly string[];

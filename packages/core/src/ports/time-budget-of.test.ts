@@ -5,9 +5,9 @@ import { readGolden } from "../testing/fixtures/golden.ts";
 import { declareSaga, type SagaGolden } from "../testing/fixtures/saga-golden.ts";
 import { timeBudgetOf } from "./time-budget-of.ts";
 
-const CALL_MS = 30_000; // of a service of which nobody said otherwise, tried once where the chart answers its errors
+const CALL_MS = 30_000; // the default timeout; a call whose errors the chart handles gets one attempt
 
-/** What each golden saga's timeouts and retries add up to, by hand. Jitter never makes a wait longer. */
+/** The expected sum of each golden saga's timeouts and retries. Jitter never lengthens a delay. */
 const GOLDEN_MS: Readonly<Record<string, number>> = {
   doc_fulfil_immediate: 3 * 5_000 + (200 + 400 + 800) + 2 * CALL_MS,
   doc_fulfil_start_event: 2 * CALL_MS,
@@ -28,7 +28,7 @@ describe("timeBudgetOf", () => {
     expect(timeBudgetOf({ chart, logic })).toBe(GOLDEN_MS[golden.name]);
   });
 
-  it("bounds a saga of the builder by what its project says of its services, too", () => {
+  it("also applies the project's service policies to a built saga", () => {
     const saga = sagaBuilder("fulfil", { startEvent: "START" })
       .step("reserve", { invoke: "reserveStock", compensate: "release", timeoutMs: 2_000 })
       .step("charge", {
@@ -46,7 +46,7 @@ describe("timeBudgetOf", () => {
     );
   });
 
-  it("knows no bound where somebody decides between two steps", () => {
+  it("has no bound if the chart waits for an external event between steps", () => {
     const states = {
       charge: { invoke: { id: "charge", src: "charge", onDone: "approval" } },
       approval: { on: { APPROVED: "end" } },

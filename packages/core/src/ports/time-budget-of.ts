@@ -6,13 +6,13 @@ import { serviceLimitsOf } from "../projects/service-limits.ts";
 import { effectPolicyOf, longestCallMs } from "./effect-policy.ts";
 
 /**
- * The longest an instance of a machine takes by its chart's timers, its logic's retries and its project's word on services; nothing if
- * there is no such bound.
+ * The longest that an instance can take, given its chart's timers, its logic's retries and its project's service
+ * policies. Undefined if there is no such bound.
  *
  * @throws {InvalidChartError} if the chart is malformed
  */
 export function timeBudgetOf(machine: MachineDefinition): number | undefined {
-  if (serviceLimitsOf([machine]).length > 0) return undefined; // a call may wait for any time
+  if (serviceLimitsOf([machine]).length > 0) return undefined; // a limited call may be queued indefinitely
   const { chart, logic, services } = machine;
   if (logic.itemGroups !== undefined) return undefined; // a list may have any length
   const graph = chartGraph(parseChart(chart));

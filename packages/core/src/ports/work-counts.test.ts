@@ -17,26 +17,26 @@ function endedAs(phase: InstanceWrite["phase"], context: object = {}) {
   });
 }
 
-describe("what commits come to", () => {
-  it("is an instance started by its first revision only", () => {
+describe("countWork", () => {
+  it("counts an instance as started only at its first revision", () => {
     const first = commitOf("o-1", [], { instance: instanceWrite(1, 1) });
     const second = commitOf("o-1", [], { instance: instanceWrite(1, 2) });
     expect(countWork([first, second]).get("order")).toEqual({ ...noWork(), started: 1 });
   });
 
   it.each(["completed", "compensated", "failed", "cancelled"] as const)(
-    "is an instance that ended as %s",
+    "counts an instance that ended as %s",
     (phase) => {
       expect(countWork([endedAs(phase)]).get("order")).toEqual({ ...noWork(), [phase]: 1 });
     },
   );
 
-  it("is no end while an instance is active, whatever its phase", () => {
+  it("counts no end for an active instance, whatever its phase", () => {
     const commit = commitOf("o-1", [], { instance: instanceWrite(1, 2, { phase: "failed" }) });
     expect(countWork([commit]).size).toBe(0);
   });
 
-  it("is retry pressure where a step of a completed saga had failed before [OPS-02]", () => {
+  it("counts a completed saga with an earlier step failure as a retried run [OPS-02]", () => {
     const counts = countWork([
       endedAs("completed", { attempt_charge: 2 }),
       endedAs("completed", { attempt_charge: 0, attempts: 7 }),
@@ -45,7 +45,7 @@ describe("what commits come to", () => {
     expect(counts).toEqual({ ...noWork(), completed: 2, compensated: 1, retriedRuns: 1 });
   });
 
-  it("is how deliveries and calls went, and what was asked for", () => {
+  it("counts the outcomes of deliveries and calls, and new calls", () => {
     const error = { name: "Error", message: "no", at: "2026-01-01T00:00:00.000Z", attempt: 1 };
     const commit = commitOf(
       "o-1",

@@ -1,15 +1,15 @@
 import type { Settlement, StepCommit } from "./step-commit.ts";
 
 /**
- * What the engine counts of each machine (and relay), in the transaction that does it:
+ * The counters kept for each machine and relay, updated in the transaction that does the work:
  *
  * - `started`, and how instances ended: `completed`, `compensated`, `failed`, `cancelled`
- * - `retriedRuns`: completed ones of which a step of the saga had to be tried again
- * - `steps` taken, `published` envelopes, `consumed` deliveries (whatever came of them)
- * - `retried`: deliveries that were put back for another try
- * - `deadLettered`: letters written, those that came back included
- * - `calls`: service calls asked for; `callsRetried`: tries that failed and were followed by another; `callsFailed`: calls
- *   that ended with an error
+ * - `retriedRuns`: completed sagas in which a step was retried
+ * - `steps` taken, `published` envelopes, `consumed` deliveries (whatever their outcome)
+ * - `retried`: deliveries that were scheduled for another attempt
+ * - `deadLettered`: dead letters written, including repeat occurrences
+ * - `calls`: service calls created; `callsRetried`: failed attempts that were retried; `callsFailed`: calls that ended
+ *   with an error
  */
 export const WORK_COUNTED = [
   "started",
@@ -37,12 +37,12 @@ const ENDS = ["completed", "compensated", "failed", "cancelled"] as const;
 
 const NO_WORK = Object.fromEntries(WORK_COUNTED.map((what) => [what, 0])) as WorkCounts;
 
-/** Counts of which all are zero. */
+/** All counters at zero. */
 export function noWork(): Record<WorkCounted, number> {
   return { ...NO_WORK };
 }
 
-/** What commits come to, by machine, in the order in which machines first appear; machines with nothing to count are left out. */
+/** Count the work in commits by machine, in order of first appearance. Machines with nothing to count are omitted. */
 export function countWork(commits: readonly StepCommit[]): ReadonlyMap<string, WorkCounts> {
   const byMachine = new Map<string, Record<WorkCounted, number>>();
   for (const commit of commits) {

@@ -1,2 +1,2 @@
-/** Name of the error that stands for a worker that died while it handled something by itself. */
+/** The name of the error recorded when a worker dies while running work in isolation. */
 export const WORKER_DIED = "WorkerDied";

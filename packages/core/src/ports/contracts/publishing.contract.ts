@@ -6,20 +6,20 @@ import {
   type EngineContractOptions,
 } from "../../testing/fixtures/contract-stores.ts";
 
-/** Who gets what is published. */
+/** The contract for routing published events to consumers. */
 export function publishingContract(options: EngineContractOptions): void {
   describe("publishing", () => {
     const bench = contractBench(options);
     const envelope = (type: string, fields = {}) =>
       createEnvelope({ type, source: "/contract", subject: "o-1", ...fields });
-    const takers = async () =>
+    const consumers = async () =>
       (await bench().under.inspect.deliveries()).map(({ kind, sink }) => `${kind} ${sink}`).sort();
 
-    it("hands a type to every machine that a route names, and to relays on it or on all", async () => {
+    it("delivers a type to every routed machine, and to relays for that type or for all types", async () => {
       const counts = await bench().under.publish("events", [envelope("order.placed")]);
 
       expect(counts).toEqual({ events: 1, deliveries: 4 });
-      expect(await takers()).toEqual([
+      expect(await consumers()).toEqual([
         "queue audit",
         "queue order",
         "relay copy",
@@ -27,7 +27,7 @@ export function publishingContract(options: EngineContractOptions): void {
       ]);
     });
 
-    it("takes in what arrives from outside in the same way, and says what it wrote", async () => {
+    it("routes received events in the same way, and returns what it wrote", async () => {
       const { stores, under } = bench();
       const counts = await stores.intake.receive([
         { topic: "events", envelope: envelope("order.placed", { id: "a" }) },
@@ -41,22 +41,22 @@ export function publishingContract(options: EngineContractOptions): void {
       ]);
     });
 
-    it("hands a type that no route takes to the project itself", async () => {
+    it("delivers an unrouted type to the project itself", async () => {
       await bench().under.publish("commands", [envelope("never.heard.of")]);
-      expect(await takers()).toEqual(["queue contract"]);
+      expect(await consumers()).toEqual(["queue contract"]);
     });
 
-    it("does not hand a routed type to the project too", async () => {
+    it("does not also deliver a routed type to the project", async () => {
       await bench().under.publish("commands", [envelope("order.place")]);
-      expect(await takers()).toEqual(["queue order"]);
+      expect(await consumers()).toEqual(["queue order"]);
     });
 
-    it("only records an unknown type on a shared topic, besides what relays take", async () => {
+    it("delivers an unknown type on a shared topic only to relays", async () => {
       await bench().under.publish("events", [envelope("of.somebody.else")]);
-      expect(await takers()).toEqual(["relay copy"]);
+      expect(await consumers()).toEqual(["relay copy"]);
     });
 
-    it("records what is published on a topic without subscriptions", async () => {
+    it("records events published on a topic without subscriptions", async () => {
       const counts = await bench().under.publish("elsewhere", [envelope("order.place")]);
 
       expect(counts).toEqual({ events: 1, deliveries: 0 });
@@ -65,7 +65,7 @@ export function publishingContract(options: EngineContractOptions): void {
       ]);
     });
 
-    it("names the event that a route gives, and none where it gives none", async () => {
+    it("sets a delivery's event name only if its route specifies one", async () => {
       await bench().under.publish("events", [envelope("order.placed")]);
 
       const events = (await bench().read()).map(({ sink, event }) => [sink, event]);
@@ -74,14 +74,14 @@ export function publishingContract(options: EngineContractOptions): void {
       expect(events).toContainEqual(["order", undefined]);
     });
 
-    it("keeps envelopes with one id apart: a redelivery is another delivery", async () => {
+    it("creates a separate delivery for a repeated envelope id", async () => {
       const twice = envelope("order.place", { id: "e-1" });
       await bench().under.publish("commands", [twice]);
       await bench().under.publish("commands", [twice]);
       expect((await bench().read()).length).toBe(2);
     });
 
-    it("hands out what a commit publishes, in its order, marked as published", async () => {
+    it("delivers a commit's events in order, marked as published", async () => {
       const { stores, under } = bench();
       await stores.lanes.commit([
         commitOf("o-1", [], {
@@ -105,7 +105,7 @@ export function publishingContract(options: EngineContractOptions): void {
       ]);
     });
 
-    it("says of a commit whether this project has something to do by what it publishes", async () => {
+    it("reports whether a commit created deliveries for this project", async () => {
       const commit = async (subject: string, ...topics: readonly string[]) => {
         const events = topics.map((topic) => ({
           topic,

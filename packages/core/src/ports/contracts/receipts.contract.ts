@@ -8,7 +8,7 @@ import { CommitConflictError } from "../errors.ts";
 
 const TTL_MS = 60_000;
 
-/** How long a receipt answers for its envelope. */
+/** The contract for receipts and their expiry. */
 export function receiptsContract(options: EngineContractOptions): void {
   describe("receipts", () => {
     const bench = contractBench(options);
@@ -19,7 +19,7 @@ export function receiptsContract(options: EngineContractOptions): void {
         commitOf("o-1", [], { receipt: receiptOf("e-1", { fingerprint, ttlMs }) }),
       ]);
 
-    it("answer until they expire, and no longer [INB-09][INB-10]", async () => {
+    it("are found until they expire [INB-09] [INB-10]", async () => {
       await write("first");
       await bench().under.passTime(TTL_MS - 5_000);
       expect(await find()).toMatchObject({ fingerprint: "first" });
@@ -27,7 +27,7 @@ export function receiptsContract(options: EngineContractOptions): void {
       expect(await find()).toBeUndefined();
     });
 
-    it("without a time to live answer for ever, and upkeep leaves them [INB-10]", async () => {
+    it("without a time to live never expire, and upkeep keeps them [INB-10]", async () => {
       await write("first", null);
       await bench().under.passTime(1_000 * TTL_MS);
       expect(await bench().stores.upkeep.forgetExpiredReceipts()).toBe(0);
@@ -42,7 +42,7 @@ export function receiptsContract(options: EngineContractOptions): void {
       expect(await find()).toMatchObject({ fingerprint: "second" });
     });
 
-    it("are kept apart by scope and by key", async () => {
+    it("are separate per scope and key", async () => {
       await write("first");
       const others = [
         { scope: "/contract/order/o-2", key: "e-1" },
@@ -52,7 +52,7 @@ export function receiptsContract(options: EngineContractOptions): void {
       expect(others.map((other) => loaded.receipt(other))).toEqual([undefined, undefined]);
     });
 
-    it("are forgotten by upkeep when expired, not before [INB-09]", async () => {
+    it("are deleted by upkeep only after they expire [INB-09]", async () => {
       await write("first");
       expect(await bench().stores.upkeep.forgetExpiredReceipts()).toBe(0);
       await bench().under.passTime(TTL_MS);
@@ -60,7 +60,7 @@ export function receiptsContract(options: EngineContractOptions): void {
       expect(await bench().stores.upkeep.forgetExpiredReceipts()).toBe(0);
     });
 
-    it("leave room for days to come, as often as asked", async () => {
+    it("have partitions that can be ensured repeatedly", async () => {
       await bench().stores.upkeep.ensurePartitions();
       await expect(bench().stores.upkeep.ensurePartitions()).resolves.toBeUndefined();
     });

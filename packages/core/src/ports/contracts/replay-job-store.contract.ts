@@ -12,7 +12,7 @@ import {
 
 const HASH_OF_NONE = createHash("sha256").digest("hex");
 
-/** What every `ReplayJobStore`, and whoever feeds it, owes an engine and an operator. */
+/** The contract of `ReplayJobStore`, and of the operations that create and control its jobs. */
 export function replayJobStoreContract(options: EngineContractOptions): void {
   describe("bulk replays", () => {
     const bench = contractBench(options);
@@ -20,7 +20,7 @@ export function replayJobStoreContract(options: EngineContractOptions): void {
       bench().stores.lanes.commit([
         commitOf(subject, [], { deadLetters: [letterOf(id, { subject, ...changes })] }),
       ]);
-    /** Letters with ids in order of capture. */
+    /** Write dead letters whose ids are in capture order. */
     const writeAll = async (...subjects: readonly string[]) => {
       for (const [at, subject] of subjects.entries()) await write(`l-${at + 1}`, subject);
     };
@@ -31,8 +31,8 @@ export function replayJobStoreContract(options: EngineContractOptions): void {
     };
     const change = (id: string, what: "pause" | "resume" | "cancel") =>
       bench().under.jobs.change({ id, change: what, actor: "mara", reason: "asked" });
-    const look = async () => (await advanceJobs(bench().stores.jobs))[0];
-    /** Take what was handed out, and say how each letter ended. */
+    const advance = async () => (await advanceJobs(bench().stores.jobs))[0];
+    /** Claim the dispatched commands, and finish each with the given outcome. */
     const perform = async (outcomeOf: (letterId: string) => string = () => "processed") => {
       const { stores, shards } = bench();
       const commands = await stores.commands.claimCommands(shards, 100);
@@ -43,11 +43,11 @@ export function replayJobStoreContract(options: EngineContractOptions): void {
       }
       return commands.map(({ target }) => target.letterId);
     };
-    /** Look and perform until nothing more comes. */
+    /** Advance the job and perform its commands until it stops running. */
     const run = async (outcomeOf?: (letterId: string) => string) => {
       const performed: (string | undefined)[] = [];
       for (let round = 0; round < 50; round += 1) {
-        const seen = await look();
+        const seen = await advance();
         if (seen === undefined || seen.state !== "running")
           return { performed, state: seen?.state };
         performed.push(...(await perform(outcomeOf)));
@@ -55,7 +55,7 @@ export function replayJobStoreContract(options: EngineContractOptions): void {
       return { performed, state: "running" };
     };
 
-    it("freeze what a filter finds: open letters that can be replayed, in order of capture", async () => {
+    it("freeze the open, replayable dead letters that match a filter, in capture order", async () => {
       await writeAll("o-1", "o-2", "o-1");
       await write("l-4", "o-4", { source: "state" });
       await write("l-5", "O-5X", { reason: "corrupt", eventType: "order.paid" });
@@ -78,7 +78,7 @@ export function replayJobStoreContract(options: EngineContractOptions): void {
       await expect(jobs.freeze({ ids: tooMany })).rejects.toMatchObject({ code: "REPLAY_REFUSED" });
     });
 
-    it("freeze for a resolution every open letter, and resolve these without a replay", async () => {
+    it("freeze every open dead letter for a bulk resolve, and resolve them without a replay", async () => {
       await writeAll("o-1", "o-2", "o-1");
       await write("l-4", "o-4", { source: "state" });
       const { jobs } = bench().under;
@@ -89,7 +89,7 @@ export function replayJobStoreContract(options: EngineContractOptions): void {
         code: "REPLAY_REFUSED",
       });
       await jobs.start({ ...request, canary: 0, kind: "resolve" });
-      await look();
+      await advance();
       const commands = await bench().stores.commands.claimCommands(bench().shards, 100);
       expect(commands.map(({ kind, target }) => [kind, target.letterId])).toEqual([
         ["resolve", "l-1"],
@@ -98,7 +98,7 @@ export function replayJobStoreContract(options: EngineContractOptions): void {
       ]);
     });
 
-    it("do nothing with a selection that was frozen for something else", async () => {
+    it("refuse a selection that was frozen for another purpose", async () => {
       await writeAll("o-1");
       const { jobs } = bench().under;
       expect(await jobs.freeze({}, "assign")).toMatchObject({ letters: 1, purpose: "assign" });
@@ -110,7 +110,7 @@ export function replayJobStoreContract(options: EngineContractOptions): void {
       ).rejects.toMatchObject({ code: "REPLAY_REFUSED" });
     });
 
-    it("tell whoever comes second who is at it", async () => {
+    it("refuse a second start, naming the actor and job of the first", async () => {
       await writeAll("o-1", "o-2");
       const { id: selectionId, hash } = await bench().under.jobs.freeze({});
       const request = { selectionId, hash, dryRun: false, reason: "mended" };
@@ -125,22 +125,22 @@ export function replayJobStoreContract(options: EngineContractOptions): void {
       });
     });
 
-    it("replay what was frozen and nothing that came later", async () => {
+    it("replay only the frozen dead letters, not later ones", async () => {
       await writeAll("o-1", "o-2");
       await start();
       await write("l-9", "o-9");
       expect(await run()).toEqual({ performed: ["l-1", "l-2"], state: "done" });
     });
 
-    it("hand out one letter of a subject at a time, in order of capture", async () => {
+    it("dispatch one dead letter per subject at a time, in capture order", async () => {
       await writeAll("o-1", "o-1", "o-2", "o-1");
       await start();
       const rounds: (readonly (string | undefined)[])[] = [];
-      while ((await look())?.state === "running") rounds.push(await perform());
+      while ((await advance())?.state === "running") rounds.push(await perform());
       expect(rounds).toEqual([["l-1", "l-3"], ["l-2"], ["l-4"]]);
     });
 
-    it("hold back the later letters of a subject that failed, but for a rehearsal", async () => {
+    it("hold back a subject's later dead letters after a failure, except in a dry run", async () => {
       await writeAll("o-1", "o-1", "o-2", "o-1");
       const outcomeOf = (id: string) => (id === "l-1" ? "dead_lettered" : "processed");
       await start({ pauseShare: 1 });
@@ -149,7 +149,7 @@ export function replayJobStoreContract(options: EngineContractOptions): void {
       expect((await run(outcomeOf)).performed).toEqual(["l-1", "l-3", "l-2", "l-4"]);
     });
 
-    it("pass over letters that somebody resolved meanwhile", async () => {
+    it("skip dead letters that were resolved meanwhile", async () => {
       await writeAll("o-1", "o-1");
       await start();
       await bench().stores.lanes.commit([
@@ -158,7 +158,7 @@ export function replayJobStoreContract(options: EngineContractOptions): void {
       expect(await run()).toEqual({ performed: ["l-2"], state: "done" });
     });
 
-    it("try the canary first, and pause if any of it fails", async () => {
+    it("run the canary first, and pause if any of it fails", async () => {
       await writeAll("o-1", "o-2", "o-3", "o-4");
       const id = await start({ canary: 2 });
       const outcomeOf = (letter: string) => (letter === "l-2" ? "refused" : "processed");
@@ -167,41 +167,41 @@ export function replayJobStoreContract(options: EngineContractOptions): void {
       expect(await run()).toEqual({ performed: ["l-3", "l-4"], state: "done" });
     });
 
-    it("take back on a pause what no worker has taken, and hand it out again", async () => {
+    it("withdraw unclaimed commands on pause, and dispatch them again on resume", async () => {
       await writeAll("o-1", "o-2", "o-3");
       const id = await start();
-      await look();
+      await advance();
       await bench().stores.commands.claimCommands(bench().shards, 1);
       await change(id, "pause");
       expect(await perform()).toEqual([]);
       await expect(change(id, "pause")).rejects.toMatchObject({ code: "REPLAY_REFUSED" });
       await change(id, "resume");
-      await look();
+      await advance();
       expect((await perform()).sort()).toEqual(["l-2", "l-3"]);
     });
 
-    it("hand out nothing more once they are cancelled", async () => {
+    it("dispatch nothing once they are cancelled", async () => {
       await writeAll("o-1", "o-2", "o-2");
       const id = await start();
-      await look();
+      await advance();
       await change(id, "cancel");
       expect(await run()).toEqual({ performed: [], state: undefined });
       await expect(change(id, "resume")).rejects.toMatchObject({ code: "REPLAY_REFUSED" });
     });
 
-    it("go no faster than their rate", async () => {
+    it("respect their rate limit", async () => {
       await writeAll("o-1", "o-2", "o-3", "o-4");
       await start({ ratePerSecond: 0.1 });
       const rounds: number[] = [];
       for (const ms of [0, 5_000, 6_000, 25_000]) {
         await bench().under.passTime(ms);
-        await look();
+        await advance();
         rounds.push((await perform()).length);
       }
       expect(rounds).toEqual([1, 0, 1, 1]);
     });
 
-    it("belong to one selection, of a known hash, one real one at a time", async () => {
+    it("require a known selection and its hash, and allow one real job per selection at a time", async () => {
       await writeAll("o-1");
       const { jobs } = bench().under;
       const { id: selectionId, hash } = await jobs.freeze({});
@@ -217,7 +217,7 @@ export function replayJobStoreContract(options: EngineContractOptions): void {
       expect(await run()).toMatchObject({ performed: ["l-1"] });
     });
 
-    it("stand in the audit with everything that was done to them, rehearsals do not", async () => {
+    it("audit every state change, unless they are dry runs", async () => {
       await writeAll("o-1");
       await start({ dryRun: true });
       await run();
@@ -235,7 +235,7 @@ export function replayJobStoreContract(options: EngineContractOptions): void {
       ]);
     });
 
-    it("are looked at by one worker at a time, and whoever dies in it has done nothing", async () => {
+    it("are advanced by one worker at a time, and a crash while advancing changes nothing", async () => {
       await writeAll("o-1", "o-2");
       await start();
       const dying = bench().stores.jobs.advanceJob([], (job) => {
@@ -244,7 +244,7 @@ export function replayJobStoreContract(options: EngineContractOptions): void {
       });
       await expect(dying).rejects.toThrow("the worker died");
       expect(await perform()).toEqual([]);
-      await Promise.all(Array.from({ length: 5 }, look));
+      await Promise.all(Array.from({ length: 5 }, advance));
       expect((await perform()).sort()).toEqual(["l-1", "l-2"]);
     });
   });

@@ -11,7 +11,7 @@ import type { ScheduledEvent } from "../schedule-store.ts";
 const HOUR_MS = 3_600_000;
 const LIMIT = 100;
 
-/** Events that are published later. */
+/** The contract of `ScheduleStore`. */
 export function scheduleStoreContract(options: EngineContractOptions): void {
   describe("scheduled events", () => {
     const bench = contractBench(options);
@@ -23,7 +23,7 @@ export function scheduleStoreContract(options: EngineContractOptions): void {
     const promote = () => bench().stores.schedule.promoteDue(LIMIT);
     const events = async () => (await bench().under.inspect.events()).map(({ id }) => id);
 
-    it("are published when due, not before, with what subscribers have to do [OBX-35]", async () => {
+    it("are published with their deliveries when due, and not before [OBX-35]", async () => {
       const { under } = bench();
       await under.schedule([of("a", HOUR_MS)]);
       const early = await promote();
@@ -41,7 +41,7 @@ export function scheduleStoreContract(options: EngineContractOptions): void {
       expect(await events()).toEqual(["a"]);
     });
 
-    it("keep the envelope as it was sent, and where it came from", async () => {
+    it("keep the envelope as it was sent, and its direction", async () => {
       const { under } = bench();
       const event = of("a", 0);
       await under.schedule([event]);
@@ -53,13 +53,13 @@ export function scheduleStoreContract(options: EngineContractOptions): void {
       expect(JSON.parse(recorded?.envelope ?? "")).toMatchObject({ id: "a", source: "/contract" });
     });
 
-    it("may name a time; one that has passed is due at once", async () => {
+    it("accept an absolute time, and are due immediately if it has passed", async () => {
       const { envelope, topic } = of("a", 0);
       await bench().under.schedule([{ topic, envelope, deliverAt: new Date(0) }]);
       expect(await promote()).toMatchObject({ promoted: 1 });
     });
 
-    it("set again under their key are replaced: only the last one is published [INB-21]", async () => {
+    it("are replaced when scheduled again under their key, so only the last is published [INB-21]", async () => {
       const { under } = bench();
       expect(await under.schedule([of("a", 0, { key: "t" })])).toEqual({
         keys: ["t"],
@@ -75,26 +75,26 @@ export function scheduleStoreContract(options: EngineContractOptions): void {
       expect(await events()).toEqual(["b"]);
     });
 
-    it("with one key in one call come to the last of them", async () => {
+    it("with the same key in one call collapse to the last", async () => {
       await bench().under.schedule([of("a", 0, { key: "t" }), of("b", 0, { key: "t" })]);
       await promote();
       expect(await events()).toEqual(["b"]);
     });
 
-    it("with one key on two topics are two", async () => {
+    it("with the same key on different topics are separate", async () => {
       const other = { ...of("b", 0, { key: "t" }), topic: "events" };
       const { replaced } = await bench().under.schedule([of("a", 0, { key: "t" }), other]);
       expect(replaced).toBe(0);
       expect(await promote()).toMatchObject({ promoted: 2 });
     });
 
-    it("without keys are never taken for each other, and are told their names", async () => {
+    it("without keys get distinct generated keys, which are returned", async () => {
       const { keys } = await bench().under.schedule([of("a", 0), of("b", 0)]);
       expect(new Set(keys).size).toBe(2);
       expect(await promote()).toMatchObject({ promoted: 2 });
     });
 
-    it("cancelled are never published, and cancelling says which were still there", async () => {
+    it("are never published once cancelled, and cancelling returns the keys that were pending", async () => {
       const { under } = bench();
       await under.schedule([of("a", 0, { key: "t" }), of("b", 0, { key: "u" })]);
       expect(await under.cancelScheduled("commands", ["t", "never-set"])).toEqual(["t"]);
@@ -104,7 +104,7 @@ export function scheduleStoreContract(options: EngineContractOptions): void {
       expect(await under.cancelScheduled("commands", ["u"])).toEqual([]);
     });
 
-    it("go out by due time, then in the order in which they were set", async () => {
+    it("are published by due time, then in scheduling order", async () => {
       const { under } = bench();
       await under.schedule([of("late", 20), of("first", 10), of("second", 10)]);
       await under.schedule([of("moved", 0, { key: "t" })]);
@@ -117,7 +117,7 @@ export function scheduleStoreContract(options: EngineContractOptions): void {
       );
     });
 
-    it("are promoted no more than asked at a time, and say that more are due", async () => {
+    it("are promoted up to the limit, which reports that more are due", async () => {
       const { under, stores } = bench();
       await under.schedule([of("a", 0), of("b", 0), of("c", 0)]);
       await under.passTime(1);
@@ -129,7 +129,7 @@ export function scheduleStoreContract(options: EngineContractOptions): void {
       expect(await stores.schedule.promoteDue(2)).toMatchObject({ promoted: 1 });
     });
 
-    it("are published once, whoever promotes", async () => {
+    it("are published once when several workers promote concurrently", async () => {
       const { under, stores } = bench();
       const second = (await joinAs(under, "second")).stores;
       const many = Array.from({ length: 40 }, (_event, at) =>
@@ -154,14 +154,17 @@ export function scheduleStoreContract(options: EngineContractOptions): void {
       ["an empty key", { key: "" }, "key"],
       ["a key with a control character", { key: "a\0b" }, "key"],
       ["a key too long", { key: "k".repeat(256) }, "key"],
-    ])("refuse %s, and schedule nothing of the call [OBX-35]", async (_case, change, setting) => {
-      const refused = { ...of("b", 0), ...change } as ScheduledEvent;
-      const error = await Promise.resolve()
-        .then(() => bench().under.schedule([of("a", 0), refused]))
-        .catch((thrown: unknown) => thrown);
-      expect(error).toBeInstanceOf(InvalidConfigError);
-      expect(error).toMatchObject({ setting });
-      expect(await promote()).toMatchObject({ promoted: 0 });
-    });
+    ])(
+      "reject %s, and schedule none of the call's events [OBX-35]",
+      async (_case, change, setting) => {
+        const refused = { ...of("b", 0), ...change } as ScheduledEvent;
+        const error = await Promise.resolve()
+          .then(() => bench().under.schedule([of("a", 0), refused]))
+          .catch((thrown: unknown) => thrown);
+        expect(error).toBeInstanceOf(InvalidConfigError);
+        expect(error).toMatchObject({ setting });
+        expect(await promote()).toMatchObject({ promoted: 0 });
+      },
+    );
   });
 }

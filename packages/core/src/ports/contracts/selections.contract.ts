@@ -22,13 +22,13 @@ const FILTERS_PER_STORE = sized(30, 100);
 type Letter = ReturnType<typeof letterOf>;
 
 /**
- * What is replayed is what was previewed, whatever the filter, while letters arrive.
+ * The contract that a job replays exactly the previewed dead letters, for any filter, while new ones arrive.
  *
- * @param seeds - each tries its filters on stores of its own
+ * @param seeds - each seed runs its filters on separate stores
  */
 export function selectionsContract(options: EngineContractOptions, seeds: readonly number[]): void {
   it.each(seeds)(
-    "replay what was previewed for any filter while letters arrive, seed %i",
+    "replay exactly the previewed dead letters for any filter while new ones arrive, seed %i",
     async (seed) => {
       const under = await options.makeStores({
         project: CONTRACT_PROJECT,
@@ -82,7 +82,7 @@ export function selectionsContract(options: EngineContractOptions, seeds: readon
       for (let made = 0; made < 12; made += 1) await arrive();
       for (let tried = 0; tried < FILTERS_PER_STORE; tried += 1) {
         const filter = filterOf();
-        const before = known.filter((letter) => isMeant(filter, letter)).map(({ id }) => id);
+        const before = known.filter((letter) => matchesFilter(filter, letter)).map(({ id }) => id);
         const [{ id: selectionId, hash, letters }] = await Promise.all([
           under.jobs.freeze(filter),
           ...(number(4) === 0 ? [arrive()] : []),
@@ -92,7 +92,7 @@ export function selectionsContract(options: EngineContractOptions, seeds: readon
         const executed = await execute();
         expect(executed).toHaveLength(letters);
         expect(createHash("sha256").update(executed.join("\n")).digest("hex")).toBe(hash);
-        // Whatever was there when it was frozen is in; of what arrived at that moment it may be.
+        // All dead letters from before the freeze are included. One that arrived concurrently may be.
         expect(executed.slice(0, before.length)).toEqual(before);
         expect(executed.length).toBeLessThanOrEqual(before.length + 1);
       }
@@ -101,7 +101,7 @@ export function selectionsContract(options: EngineContractOptions, seeds: readon
   );
 }
 
-function isMeant(filter: LetterFilter, letter: Letter): boolean {
+function matchesFilter(filter: LetterFilter, letter: Letter): boolean {
   const { consumer, reason, cause, eventType, subject, ids } = filter;
   const wanted = [
     [consumer, letter.consumer],

@@ -14,12 +14,12 @@ import {
 } from "../../testing/fixtures/contract-stores.ts";
 import { CommitConflictError } from "../errors.ts";
 
-/** What is done is counted with it: all of it or nothing. */
+/** The contract that work is counted atomically with its commit. */
 export function workCountsContract(options: EngineContractOptions): void {
   describe("counting", () => {
     const bench = contractBench(options);
 
-    it("counts what commits did, by machine", async () => {
+    it("counts committed work by machine", async () => {
       const { stores, under, chartId, deliver } = bench();
       const delivery = await deliver("o-1");
       await stores.lanes.commit([
@@ -59,7 +59,7 @@ export function workCountsContract(options: EngineContractOptions): void {
       expect(counted).toEqual([1, 1, 2, 3]);
     });
 
-    it("counts nothing of a commit that is void", async () => {
+    it("counts nothing for a commit that was rolled back", async () => {
       const { stores, under, chartId } = bench();
       const first = { instance: instanceWrite(chartId, 1), receipt: receiptOf("e-1") };
       await stores.lanes.commit([commitOf("o-1", [], first)]);
@@ -73,7 +73,7 @@ export function workCountsContract(options: EngineContractOptions): void {
       expect((await under.inspect.counts()).get("order")).toMatchObject({ started: 1 });
     });
 
-    it("counts a call that is put off for another try, unless somebody else ended it", async () => {
+    it("counts a rescheduled call as retried, unless its token is stale", async () => {
       const { stores, under } = bench();
       const {
         effects: [effect],
@@ -85,7 +85,7 @@ export function workCountsContract(options: EngineContractOptions): void {
       expect((await under.inspect.counts()).get("order")).toMatchObject({ callsRetried: 1 });
     });
 
-    it("says the same before and after what was counted is added up", async () => {
+    it("returns the same counts before and after aggregation", async () => {
       const { stores, under, chartId } = bench();
       const start = (subject: string) =>
         stores.lanes.commit([commitOf(subject, [], { instance: instanceWrite(chartId, 1) })]);

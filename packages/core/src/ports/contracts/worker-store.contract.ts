@@ -10,7 +10,7 @@ import {
 /** Every project has this many shards. */
 const SHARDS = 64;
 
-/** What every `WorkerStore` owes an engine. */
+/** The contract of `WorkerStore`. */
 export function workerStoreContract(options: EngineContractOptions): void {
   describe("workers", () => {
     const bench = contractBench(options);
@@ -26,7 +26,7 @@ export function workerStoreContract(options: EngineContractOptions): void {
       expect([...renewed].sort(byShard)).toEqual([...fences].sort(byShard));
     });
 
-    it("name what they hold beyond a fair share, and hand it over when they release it", async () => {
+    it("report shards beyond their fair share, which others take once they are released", async () => {
       const second = await joinAs(bench().under, "second");
       expect(second.fences).toEqual([]);
 
@@ -41,7 +41,7 @@ export function workerStoreContract(options: EngineContractOptions): void {
       expect(taken.shards.map(({ shard }) => shard).sort()).toEqual([...surplus].sort());
     });
 
-    it("never hold one shard together, however many balance at once", async () => {
+    it("never share a shard, however many rebalance concurrently", async () => {
       const names = Array.from({ length: 20 }, (_name, index) => `w-${index}`);
       const { stores, under } = bench();
       await stores.workers.leave();
@@ -63,7 +63,7 @@ export function workerStoreContract(options: EngineContractOptions): void {
       expect(held).toHaveLength(SHARDS);
     });
 
-    it("that are silent for a lease lose everything to the others, under new tokens [LEA-06]", async () => {
+    it("that let their lease expire lose all shards to others, under new tokens [LEA-06]", async () => {
       const { under, fences } = bench();
       await under.passTime(CONTRACT_LEASE_MS + 1);
 
@@ -75,7 +75,7 @@ export function workerStoreContract(options: EngineContractOptions): void {
       expect((await balance("first")).shards).toEqual([]);
     });
 
-    it("that die have what they held counted as handed out, not as tried", async () => {
+    it("that die have their claimed deliveries counted as dispatched, not as attempted", async () => {
       const { stores, under, deliver } = bench();
       const held = await deliver("o-1");
       await deliver("o-2");
@@ -95,7 +95,7 @@ export function workerStoreContract(options: EngineContractOptions): void {
       ]);
     });
 
-    it("that die have counted what they claimed as they read it, with what they handled beside it", async () => {
+    it("that die have both the deliveries that a read claimed and those already in flight counted", async () => {
       const { stores, under, deliver, fences } = bench();
       const held = await deliver("o-1");
       await deliver("o-2");
@@ -120,7 +120,7 @@ export function workerStoreContract(options: EngineContractOptions): void {
       ]);
     });
 
-    it("that die of a delivery tried alone have it counted as tried, and why", async () => {
+    it("that die during an isolated delivery have it counted as an attempt, with an error", async () => {
       const { stores, under, deliver } = bench();
       const held = await deliver("o-1");
       await stores.lanes.holdDeliveries([held.id], true);
@@ -132,7 +132,7 @@ export function workerStoreContract(options: EngineContractOptions): void {
       ]);
     });
 
-    it("are counted for what they held last, once", async () => {
+    it("have only their last claim counted, and only once", async () => {
       const { stores, under, deliver } = bench();
       const [first, second] = [await deliver("o-1"), await deliver("o-2")];
       await stores.lanes.holdDeliveries([first.id], true);
@@ -146,7 +146,7 @@ export function workerStoreContract(options: EngineContractOptions): void {
       ]);
     });
 
-    it("that die free their service calls at once", async () => {
+    it("that die release their service calls immediately", async () => {
       const { stores, under, shards } = bench();
       await stores.lanes.commit([commitOf("o-1", [], { effects: [effectWrite("a")] })]);
       await under.passTime(CONTRACT_LEASE_MS + 1);
@@ -154,7 +154,7 @@ export function workerStoreContract(options: EngineContractOptions): void {
       expect(await second.stores.effects.claimEffects(shards, 10)).toHaveLength(1);
     });
 
-    it("that die have the calls that they ran counted as died with, not as tried [LEA-11]", async () => {
+    it("that die have their running calls counted as crashes, not as attempts [LEA-11]", async () => {
       const { stores, under, shards } = bench();
       await stores.lanes.commit([
         commitOf("o-1", [], { effects: [effectWrite("a"), effectWrite("b")] }),
@@ -172,7 +172,7 @@ export function workerStoreContract(options: EngineContractOptions): void {
       ]);
     });
 
-    it("that die of a call tried alone have it counted as tried, and why; what waited beside it is not counted", async () => {
+    it("that die during an isolated call have it counted as an attempt, with an error, and other calls not at all", async () => {
       const { stores, under } = bench();
       const {
         effects: [alone],
@@ -189,7 +189,7 @@ export function workerStoreContract(options: EngineContractOptions): void {
       ]);
     });
 
-    it("that leave free everything at once, and nothing they held is counted [LEA-18]", async () => {
+    it("that leave release everything immediately, and nothing that they held is counted [LEA-18]", async () => {
       const { stores, under, deliver } = bench();
       const held = await deliver("o-1");
       await stores.lanes.holdDeliveries([held.id], false);
