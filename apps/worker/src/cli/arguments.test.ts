@@ -1,7 +1,8 @@
 import { readGolden } from "@sagascope/core/testing";
 import { describe, expect, it } from "vitest";
-import { argumentsOf, durationMsOf, instantOf, limitOf, oneOf } from "./arguments.ts";
+import { argumentsOf, durationMsOf, instantOf, oneOf } from "./arguments.ts";
 import { UsageError } from "./errors.ts";
+import { rowLimit } from "./options.ts";
 
 interface ReplayVectors {
   readonly age_parse: readonly (readonly [string, number | null])[];
@@ -48,14 +49,16 @@ describe("instantOf", () => {
   });
 });
 
-describe("limitOf", () => {
+describe("rowLimit", () => {
   it("takes a whole number of at least 1, or what is given instead of none [CLI-06]", () => {
-    expect(limitOf({ limit: "7" }, 50)).toBe(7);
-    expect(limitOf({}, 50)).toBe(50);
+    expect(rowLimit(50).read("--limit", "7")).toBe(7);
+    expect(rowLimit(50).read("--limit", undefined)).toBe(50);
   });
 
   it.each(["0", "-1", "1.5", "many", ""])("refuses %j [CLI-06]", (limit) => {
-    expect(() => limitOf({ limit }, 50)).toThrow(`--limit must be >= 1, got '${limit}'`);
+    expect(() => rowLimit(50).read("--limit", limit)).toThrow(
+      `--limit must be >= 1, got '${limit}'`,
+    );
   });
 });
 

@@ -11,14 +11,6 @@ const UNIT_MS: Readonly<Record<string, number>> = {
   w: 604_800_000,
 };
 
-type Options = Readonly<Record<string, string | boolean | undefined>>;
-
-/** The text of an option; undefined where it was not given. */
-export function textOf(options: Options, name: string): string | undefined {
-  const value = options[name];
-  return typeof value === "string" ? value : undefined;
-}
-
 /**
  * Exactly the arguments a command takes, by their names in its usage.
  *
@@ -44,9 +36,7 @@ export function argumentsOf<Name extends string>(
  *
  * @throws {UsageError} unless it is a whole number of at least 1
  */
-export function limitOf(options: Options, fallback: number): number {
-  const text = textOf(options, "limit");
-  if (text === undefined) return fallback;
+export function limitOf(text: string): number {
   const limit = Number(text);
   if (!/^\d+$/.test(text) || limit < 1 || !Number.isSafeInteger(limit)) {
     throw new UsageError(`--limit must be >= 1, got '${text}'`);
@@ -55,40 +45,33 @@ export function limitOf(options: Options, fallback: number): number {
 }
 
 /**
- * A whole number of at least 1; undefined where there is no text.
+ * A whole number of at least 1.
  *
  * @throws {UsageError} if it is none
  */
-export function wholeNumberOf(name: string, text: string | undefined): number | undefined {
-  if (text === undefined) return undefined;
+export function wholeNumberOf(name: string, text: string): number {
   const number = Number(text);
   if (/^\d+$/.test(text) && number >= 1 && Number.isSafeInteger(number)) return number;
   throw new UsageError(`${name} must be a whole number >= 1, got '${text}'`);
 }
 
 /**
- * A number that need not be whole, of at least a least; undefined where there is no text.
+ * A number that need not be whole, of at least a least.
  *
  * @throws {UsageError} if it is none
  */
-export function numberOf(
-  name: string,
-  text: string | undefined,
-  least: number,
-): number | undefined {
-  if (text === undefined) return undefined;
+export function numberOf(name: string, text: string, least: number): number {
   const number = Number(text);
   if (/^\d+(\.\d+)?$/.test(text) && number >= least) return number;
   throw new UsageError(`${name} must be a number >= ${least}, got '${text}'`);
 }
 
 /**
- * An instant in ISO 8601, such as `2026-11-30T06:00:00Z`; undefined where there is no text.
+ * An instant in ISO 8601, such as `2026-11-30T06:00:00Z`.
  *
  * @throws {UsageError} if it is none
  */
-export function instantOf(name: string, text: string | undefined): Date | undefined {
-  if (text === undefined) return undefined;
+export function instantOf(name: string, text: string): Date {
   const at = new Date(text);
   const [day] = /^\d{4}-\d\d-\d\d/.exec(text) ?? [];
   // Date would move 30 February to March.
@@ -132,9 +115,7 @@ export function durationMsOf(name: string, text: string): number {
 }
 
 /** A TCP port; 0 asks for any free one. @throws {UsageError} if the option's value is not a port */
-export function portOf(options: Parameters<typeof textOf>[0], name: string): number | undefined {
-  const text = textOf(options, name);
-  if (text === undefined) return undefined;
+export function portOf(name: string, text: string): number {
   if (/^\d+$/.test(text) && Number(text) <= 65_535) return Number(text);
-  throw new UsageError(`--${name} must be an integer from 0 to 65535, got '${text}'`);
+  throw new UsageError(`${name} must be an integer from 0 to 65535, got '${text}'`);
 }

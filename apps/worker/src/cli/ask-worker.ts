@@ -1,51 +1,58 @@
 import type { CommandReport } from "@sagascope/core";
 import type { CommandRequest, CommandView, SqlPool } from "@sagascope/core/postgres";
-import { durationMsOf, textOf } from "./arguments.ts";
-import type { Invocation } from "./command.ts";
+import { durationMsOf } from "./arguments.ts";
 import { CommandFailedError, UsageError } from "./errors.ts";
+import { flag, type Option, type OptionValues, text } from "./options.ts";
 
 const DEFAULT_WAIT = "30s";
 
 /** The refusal of every command that needs `--yes`. */
 export const NEEDS_YES = "cannot proceed without --yes: add it to confirm";
 
-/** Options of every command that may change something. */
-export const ACT_OPTIONS = {
-  reason: { type: "string" },
-  "no-dry-run": { type: "boolean" },
-  yes: { type: "boolean" },
-  wait: { type: "string" },
-} as const;
+export const REASON = text("reason for the audit log");
 
-export const ACT_HELP = {
-  reason: "reason for the audit log; required unless this is a dry run",
-  "no-dry-run": "apply the change (default: dry run)",
-  yes: "confirm; required with --no-dry-run",
-  wait: `how long to wait for a worker (default: ${DEFAULT_WAIT})`,
+/** Options of every command that is a dry run by default. */
+export const CONSENT_OPTIONS = {
+  reason: text("reason for the audit log; required unless this is a dry run"),
+  "no-dry-run": flag("apply the change (default: dry run)"),
+  yes: flag("confirm; required with --no-dry-run"),
 };
+
+const WAIT: Option<number> = {
+  type: "string",
+  help: `how long to wait for a worker (default: ${DEFAULT_WAIT})`,
+  read: (name, given = DEFAULT_WAIT) => durationMsOf(name, String(given)),
+};
+
+/** Options of every command that a worker carries out. */
+export const ACT_OPTIONS = { ...CONSENT_OPTIONS, wait: WAIT };
+
+type ConsentValues = Partial<OptionValues<typeof CONSENT_OPTIONS>>;
 
 /**
  * A dry run unless all is said that a real one needs.
  *
  * @throws {UsageError} naming what is missing
  */
-export function readConsent(options: Invocation["options"]): {
+export function readConsent(options: ConsentValues): {
   readonly dryRun: boolean;
   readonly reason?: string;
 } {
-  const reason = textOf(options, "reason");
-  if (options["no-dry-run"] !== true) {
-    if (options.yes === true) throw new UsageError("--yes needs --no-dry-run");
-    return { dryRun: true, ...(reason === undefined ? {} : { reason }) };
-  }
-  if (options.yes !== true) throw new UsageError(NEEDS_YES);
-  if ((reason ?? "").trim() === "") throw new UsageError("--reason is required for the audit log");
-  return { dryRun: false, reason };
+  if (options["no-dry-run"]) return { dryRun: false, reason: confirmedReason(options) };
+  if (options.yes) throw new UsageError("--yes needs --no-dry-run");
+  return { dryRun: true, reason: options.reason };
 }
 
-/** @throws {UsageError} if `--wait` is no length of time */
-export function waitMsOf(options: Invocation["options"]): number {
-  return durationMsOf("--wait", textOf(options, "wait") ?? DEFAULT_WAIT);
+/** @throws {UsageError} without `--yes`, or if `--reason` is missing or blank */
+export function confirmedReason(options: ConsentValues): string {
+  if (!options.yes) throw new UsageError(NEEDS_YES);
+  return requireReason(options);
+}
+
+/** @throws {UsageError} if `--reason` is missing or blank */
+export function requireReason({ reason = "" }: ConsentValues): string {
+  if (reason.trim() === "") throw new UsageError("--reason is required for the audit log");
+  return reason;
 }
 
 /**

@@ -9,5 +9,5 @@ it("sagascope dlq list shows as many letters as the page of defaults says [CFG-0
   );
   const said = /^\| rows that `dlq list` shows \| ([\d,]+) \|/m.exec(page)?.[1];
   expect(Number(said?.replaceAll(",", ""))).toBe(1_000);
-  expect(dlqList.help?.limit).toContain("(default: 1000)");
+  expect(dlqList.options.limit?.help).toContain("(default: 1000)");
 });

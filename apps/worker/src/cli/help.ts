@@ -16,12 +16,12 @@ export function overviewText(commands: Readonly<Record<string, Command>>): strin
 
 /** How one command is used. */
 export function commandText(name: string, command: Command): string {
-  const rows = Object.entries(command.options).map(([option, { type }]) => {
+  const rows = Object.entries(command.options).map(([option, { type, help }]) => {
     const value = type === "string" ? " VALUE" : "";
-    return [`--${option}${value}`, command.help?.[option] ?? ""] as const;
+    return [`--${option}${value}`, help] as const;
   });
   return [
-    `usage: sagascope ${name} ${command.usage}`.trim(),
+    `usage: sagascope ${name} ${command.usage ?? ""}`.trim(),
     "",
     command.summary,
     ...(command.aliases ?? []).map((alias) => `Alias: sagascope ${alias}`),

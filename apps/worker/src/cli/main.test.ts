@@ -1,20 +1,21 @@
 import { describe, expect, it } from "vitest";
-import type { Command } from "./command.ts";
+import { defineCommand } from "./command.ts";
 import { NotFoundError } from "./errors.ts";
 import { main } from "./main.ts";
+import { flag } from "./options.ts";
 
-const greet: Command = {
+const greet = defineCommand({
   summary: "Greet somebody.",
   usage: "NAME [--loud]",
-  options: { loud: { type: "boolean" } },
-  help: { loud: "in capitals" },
-  run: async ({ positionals: [name], options, output }) => {
+  arguments: ["NAME"],
+  options: { loud: flag("in capitals") },
+  run: async ({ args: { NAME: name }, options, output }) => {
     if (name === "nobody") throw new NotFoundError("'nobody' is not here");
     if (name === "bug") throw new TypeError("x is undefined\nat x");
     const text = options.loud === true ? `HELLO ${name}` : `hello ${name}`;
     output.result({ greeting: text }, text);
   },
-};
+});
 
 async function run(...argv: string[]) {
   const stdout: string[] = [];
@@ -58,6 +59,8 @@ describe("sagascope", () => {
   it.each([
     [["sing"], "sagascope: command 'sing' does not exist: see sagascope --help"],
     [["say", "--help"], "sagascope: 'say' needs a subcommand: say hello"],
+    [["say", "hello"], "sagascope: NAME is missing"],
+    [["say", "hello", "Ada", "Bob"], "sagascope: unexpected argument 'Bob'"],
     [["say", "hello", "--quiet"], "sagascope: Unknown option '--quiet'"],
   ])("refuses %j with exit code 2 and one line", async (argv, stderr) => {
     expect(await run(...argv)).toEqual({ code: 2, stdout: "", stderr });

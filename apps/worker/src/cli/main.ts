@@ -3,6 +3,7 @@ import { SagascopeError } from "@sagascope/core/errors";
 import { stringifyTagged } from "@sagascope/core/internal/json-text";
 import packageJson from "../../package.json" with { type: "json" };
 import { parseEnv } from "../env.ts";
+import { argumentsOf } from "./arguments.ts";
 import type { Command, Output } from "./command.ts";
 import { COMMANDS } from "./commands.ts";
 import { readEnvFile } from "./env-file.ts";
@@ -66,10 +67,17 @@ async function runCommand(
   const fromFile = command.ignoresEnv ? {} : readEnvFile(host.cwd, host.variables, warn);
   const variables = { ...host.variables, ...fromFile };
   host.setVariables?.(fromFile);
+  const env = parseEnv(command.ignoresEnv ? {} : variables, warn);
   await command.run({
-    options: values,
+    args: command.arguments === "any" ? {} : argumentsOf(positionals, command.arguments ?? []),
+    options: Object.fromEntries(
+      Object.entries(command.options).map(([option, { read }]) => [
+        option,
+        read(`--${option}`, values[option]),
+      ]),
+    ),
     positionals,
-    env: parseEnv(command.ignoresEnv ? {} : variables, warn),
+    env,
     variables,
     envFileNames: Object.keys(fromFile),
     cwd: host.cwd,

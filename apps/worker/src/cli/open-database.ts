@@ -1,6 +1,4 @@
-import { sqlStateOf } from "@sagascope/core/internal";
-import { fromPgPool, openPool, type SqlPool } from "@sagascope/core/postgres";
-import { checkDatabase } from "../services/up/check-database.ts";
+import type { SqlPool } from "@sagascope/core/postgres";
 import { checkIgnoredConsole, type DatabaseInvocation, getDatabaseUrl } from "./database-url.ts";
 import { UsageError } from "./errors.ts";
 
@@ -21,6 +19,10 @@ export async function withDatabase<Result>(
 ): Promise<Result> {
   checkIgnoredConsole(invocation);
   const databaseUrl = getDatabaseUrl(invocation);
+  // Loaded here, so that commands can import this file without slowing down `--help`.
+  const { sqlStateOf } = await import("@sagascope/core/internal");
+  const { fromPgPool, openPool } = await import("@sagascope/core/postgres");
+  const { checkDatabase } = await import("../services/up/check-database.ts");
   await checkDatabase(databaseUrl).catch(blameCaller);
   const pool = openPool(databaseUrl, { max: 2, name: "sagascope-cli" });
   try {

@@ -1,6 +1,4 @@
-import { existsSync, readFileSync } from "node:fs";
-import path from "node:path";
-import { type Project, parseSealKeys, type SealKeyRing } from "@sagascope/core";
+import type { Project } from "@sagascope/core";
 import {
   type LettersReport,
   type Preview,
@@ -12,10 +10,10 @@ import {
 } from "@sagascope/core/internal";
 import type { SqlPool } from "@sagascope/core/postgres";
 import { plural } from "../services/plural.ts";
-import { dataFolderAt } from "../services/up/data-folder.ts";
 import { currentActor } from "./actor.ts";
 import type { Invocation } from "./command.ts";
 import { CommandFailedError } from "./errors.ts";
+import { findRing } from "./find-ring.ts";
 import type { PreviewRequest } from "./preview-options.ts";
 import { historyText, lettersText, type ShownHistory } from "./preview-text.ts";
 import { readPublicUrl } from "./public-url.ts";
@@ -35,7 +33,7 @@ export async function previewDeploy(
   project: Project,
   { periodMs, saves }: PreviewRequest,
 ): Promise<DeployPreview> {
-  const keys = readSealKeys(invocation);
+  const keys = await findRing(invocation);
   const origin = saves ? readPublicUrl(invocation) : undefined;
   const preview = await preparePreview(project, postgresPreviewSource(sql, project.name));
   if (preview.versions.length === 0)
@@ -91,13 +89,4 @@ function progressOf({ output, signal }: Invocation, what: string): (state: strin
     printedAtMs = performance.now();
     output.note(`  ${state}`);
   };
-}
-
-/** The local stack keeps its keys in the data folder. */
-function readSealKeys({ env, cwd }: Invocation): SealKeyRing | undefined {
-  if (env.sealKeys !== undefined) return parseSealKeys(env.sealKeys);
-  const { sealKeysFile } = dataFolderAt(path.resolve(cwd, env.dataDir));
-  return existsSync(sealKeysFile)
-    ? parseSealKeys(readFileSync(sealKeysFile, "utf8").trim())
-    : undefined;
 }

@@ -1,19 +1,17 @@
-import { durationMsOf, textOf } from "./arguments.ts";
-import type { Invocation } from "./command.ts";
+import { durationMsOf } from "./arguments.ts";
 import { UsageError } from "./errors.ts";
+import { flag, type OptionValues, parsed } from "./options.ts";
 
 /** The options with which `project check` tries the code on recorded data. */
 export const PREVIEW_OPTIONS = {
-  history: { type: "string" },
-  save: { type: "boolean" },
-  "dead-letters": { type: "boolean" },
-} as const;
-
-export const PREVIEW_HELP = {
-  history:
+  history: parsed(
     "run the steps of this period (such as 30d) again on this code, and exit with 3 if any differ; includes --dead-letters",
-  save: "with --history: store each group of affected instances, for the console and bulk actions",
-  "dead-letters": "report which open dead letters would succeed with this code",
+    durationMsOf,
+  ),
+  save: flag(
+    "with --history: store each group of affected instances, for the console and bulk actions",
+  ),
+  "dead-letters": flag("report which open dead letters would succeed with this code"),
 };
 
 export interface PreviewRequest {
@@ -27,13 +25,15 @@ export interface PreviewRequest {
  *
  * @throws {UsageError} if the options cannot be used
  */
-export function previewRequestOf(options: Invocation["options"]): PreviewRequest | undefined {
-  const saves = options.save === true;
-  if (options.history === undefined) {
+export function previewRequestOf(
+  options: OptionValues<typeof PREVIEW_OPTIONS>,
+): PreviewRequest | undefined {
+  const { save: saves, history: periodMs } = options;
+  if (periodMs === undefined) {
     if (saves) throw new UsageError("--save needs --history");
-    return options["dead-letters"] === true ? { periodMs: undefined, saves } : undefined;
+    return options["dead-letters"] ? { periodMs: undefined, saves } : undefined;
   }
-  const periodMs = durationMsOf("--history", textOf(options, "history") ?? "");
+
   if (periodMs === 0) throw new UsageError("--history must be longer than 0, such as 30d");
   return { periodMs, saves };
 }

@@ -1,6 +1,6 @@
 import type { InstanceReport, ReplayReport } from "@sagascope/core";
 import { stringifyTagged } from "@sagascope/core/internal/json-text";
-import { fieldsText } from "./table-text.ts";
+import { fieldsText, shortened } from "./table-text.ts";
 
 type Field = readonly [name: string, value: string];
 
@@ -69,11 +69,8 @@ function changeText({ path, before, after }: InstanceReport["contextChanges"][nu
   return `${path}: ${valueText(before)} → ${valueText(after)}`;
 }
 
-const VALUE_CHARS_MAX = 60;
-
 function valueText(value: unknown): string {
-  const text = value === undefined ? "-" : stringifyTagged(value);
-  return text.length > VALUE_CHARS_MAX ? `${text.slice(0, VALUE_CHARS_MAX - 1)}…` : text;
+  return value === undefined ? "-" : shortened(stringifyTagged(value));
 }
 
 /** Passed checks that describe work after this step, which the rest of the report does not show. */

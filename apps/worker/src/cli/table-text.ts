@@ -35,6 +35,9 @@ export function timeText(at: Date | null): string {
 }
 
 function cellText(text: string): string {
-  const line = text.replace(/\s+/g, " ");
-  return line.length > CELL_CHARS_MAX ? `${line.slice(0, CELL_CHARS_MAX - 1)}…` : line;
+  return shortened(text.replace(/\s+/g, " "));
+}
+
+export function shortened(text: string): string {
+  return text.length > CELL_CHARS_MAX ? `${text.slice(0, CELL_CHARS_MAX - 1)}…` : text;
 }

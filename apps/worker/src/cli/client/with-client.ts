@@ -1,15 +1,15 @@
 import { isHttpUrl } from "../../env.ts";
 import { currentActor } from "../actor.ts";
-import { textOf } from "../arguments.ts";
 import type { Invocation } from "../command.ts";
-import type { DatabaseInvocation } from "../database-url.ts";
 import { UsageError } from "../errors.ts";
+import { findRing } from "../find-ring.ts";
+import { withDatabase } from "../open-database.ts";
+import { text } from "../options.ts";
 import type { OperatorClient } from "./operator-client.ts";
 
 /** Option of every command that works on the database or on a console. */
-export const CLIENT_OPTIONS = { console: { type: "string" } } as const;
-export const CLIENT_HELP = {
-  console: "use this console's API with SAGASCOPE_TOKEN instead of the database",
+export const CLIENT_OPTIONS = {
+  console: text("use this console's API with SAGASCOPE_TOKEN instead of the database"),
 };
 
 /**
@@ -19,15 +19,14 @@ export const CLIENT_HELP = {
  * @throws {UsageError} if the address is no URL, there is no token, or there is no database
  */
 export async function withClient<Result>(
-  invocation: DatabaseInvocation & Pick<Invocation, "options">,
+  invocation: Invocation<typeof CLIENT_OPTIONS>,
   use: (client: OperatorClient) => Promise<Result>,
 ): Promise<Result> {
   const { env, options } = invocation;
-  const base = textOf(options, "console") ?? env.askedConsole;
+  const base = options.console ?? env.askedConsole;
   if (base === undefined) {
     const { databaseClient } = await import("./database-client.ts");
-    const { findRing } = await import("../commands/seal-keys.ts");
-    const { withDatabase } = await import("../open-database.ts");
+
     return refusalsAsUsage(() =>
       withDatabase(invocation, (sql) =>
         use(databaseClient(sql, currentActor(), () => findRing(invocation))),

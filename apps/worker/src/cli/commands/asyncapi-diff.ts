@@ -1,38 +1,38 @@
 import type { JsonObject } from "@sagascope/core";
 import type { ChangeClass, DocumentChange } from "@sagascope/core/internal";
 import { plural } from "../../services/plural.ts";
-import { argumentsOf, oneOf, textOf } from "../arguments.ts";
-import type { Command, Invocation } from "../command.ts";
+import { argumentsOf } from "../arguments.ts";
+import { defineCommand, type Invocation } from "../command.ts";
 import { CommandFailedError, UsageError } from "../errors.ts";
+import { withDatabase } from "../open-database.ts";
+import { choice, text } from "../options.ts";
+import { shortened } from "../table-text.ts";
 
 const NAMED = ["machine", "system", "service"] as const;
 const FAIL_ON = ["breaking", "unclear", "never"] as const;
-const VALUE_CHARS_MAX = 60;
+
+const OPTIONS = {
+  machine: text("compare registered versions of a machine instead of two files"),
+  system: text("compare registered versions of a project"),
+  service: text("compare imported versions of a service"),
+  from: text("the old version (default: the previous one)"),
+  to: text("the new version (default: the current one)"),
+  "fail-on": choice(
+    "exit with 1 on: breaking, unclear (includes breaking) or never (default: breaking)",
+    FAIL_ON,
+  ),
+};
 
 /** `sagascope asyncapi diff` */
-export const asyncapiDiff: Command = {
+export const asyncapiDiff = defineCommand({
   summary: "Compare two AsyncAPI documents; exit with 1 on breaking changes.",
   usage: "BEFORE AFTER | --machine ID | --system PROJECT | --service NAME [--from V] [--to V]",
-  options: {
-    machine: { type: "string" },
-    system: { type: "string" },
-    service: { type: "string" },
-    from: { type: "string" },
-    to: { type: "string" },
-    "fail-on": { type: "string" },
-  },
-  help: {
-    machine: "compare registered versions of a machine instead of two files",
-    system: "compare registered versions of a project",
-    service: "compare imported versions of a service",
-    from: "the old version (default: the previous one)",
-    to: "the new version (default: the current one)",
-    "fail-on": "exit with 1 on: breaking, unclear (includes breaking) or never (default: breaking)",
-  },
+  arguments: "any",
+  options: OPTIONS,
   run: async (invocation) => {
     const { compareDocuments, countChanges } = await import("@sagascope/core/internal");
     const { options, output } = invocation;
-    const failOn = oneOf("--fail-on", textOf(options, "fail-on") ?? "breaking", FAIL_ON);
+    const failOn = options["fail-on"] ?? "breaking";
     const [before, after] = await documentsOf(invocation);
     const changes = compareDocuments(before, after);
     const counts = countChanges(changes);
@@ -41,11 +41,13 @@ export const asyncapiDiff: Command = {
       failOn === "never" ? 0 : counts.breaking + (failOn === "unclear" ? counts.unclear : 0);
     if (bad > 0) throw new CommandFailedError(`${plural(bad, "change")} may break other services`);
   },
-};
+});
 
-async function documentsOf(invocation: Invocation): Promise<readonly [JsonObject, JsonObject]> {
+async function documentsOf(
+  invocation: Invocation<typeof OPTIONS>,
+): Promise<readonly [JsonObject, JsonObject]> {
   const { options, positionals } = invocation;
-  const [named, another] = NAMED.filter((name) => textOf(options, name) !== undefined);
+  const [named, another] = NAMED.filter((name) => options[name] !== undefined);
   if (another !== undefined)
     throw new UsageError("specify only one of --machine, --system or --service");
   if (named !== undefined) {
@@ -60,17 +62,16 @@ async function documentsOf(invocation: Invocation): Promise<readonly [JsonObject
 }
 
 async function ofRegistered(
-  invocation: Invocation,
+  invocation: Invocation<typeof OPTIONS>,
   named: (typeof NAMED)[number],
 ): Promise<readonly [JsonObject, JsonObject]> {
-  const { withDatabase } = await import("../open-database.ts");
   const { findKept, PREVIOUS } = await import("../../services/documents/find-kept.ts");
   const { options } = invocation;
   const kind = named === "service" ? "import" : named;
-  const name = textOf(options, named) ?? "";
+  const name = options[named] ?? "";
   return withDatabase(invocation, async (sql) => {
-    const from = await findKept(sql, kind, name, textOf(options, "from") ?? PREVIOUS);
-    const to = await findKept(sql, kind, name, textOf(options, "to"));
+    const from = await findKept(sql, kind, name, options.from ?? PREVIOUS);
+    const to = await findKept(sql, kind, name, options.to);
     return [from.document, to.document];
   });
 }
@@ -94,10 +95,5 @@ function changesText(changes: readonly DocumentChange[]): string {
 
 function valuesText(before: unknown, after: unknown): string {
   if (before === undefined || after === undefined) return "";
-  return ` (${short(before)} → ${short(after)})`;
-}
-
-function short(value: unknown): string {
-  const text = JSON.stringify(value);
-  return text.length > VALUE_CHARS_MAX ? `${text.slice(0, VALUE_CHARS_MAX - 1)}…` : text;
+  return ` (${shortened(JSON.stringify(before))} → ${shortened(JSON.stringify(after))})`;
 }

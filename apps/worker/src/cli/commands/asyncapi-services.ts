@@ -1,21 +1,18 @@
 import { currentActor } from "../actor.ts";
-import { argumentsOf, textOf } from "../arguments.ts";
 import { NEEDS_YES } from "../ask-worker.ts";
-import type { Command } from "../command.ts";
+import { defineCommand } from "../command.ts";
 import { NotFoundError, UsageError } from "../errors.ts";
+import { withDatabase } from "../open-database.ts";
+import { flag, text } from "../options.ts";
 import { tableText, timeText } from "../table-text.ts";
 
 const DOCUMENTS_MAX = 1_000;
 
 /** `sagascope asyncapi list` */
-export const asyncapiList: Command = {
+export const asyncapiList = defineCommand({
   summary: "List the stored AsyncAPI documents of machines, projects and imported services.",
-  usage: "",
-  options: {},
   run: async (invocation) => {
     const { listCurrentDocuments } = await import("@sagascope/core/internal");
-    const { withDatabase } = await import("../open-database.ts");
-    argumentsOf(invocation.positionals, []);
     const found = await withDatabase(invocation, (sql) =>
       listCurrentDocuments(sql, { limit: DOCUMENTS_MAX }),
     );
@@ -36,31 +33,26 @@ export const asyncapiList: Command = {
     );
     invocation.output.result({ count: documents.length, documents }, text);
   },
-};
+});
 
 /** `sagascope asyncapi import` */
-export const asyncapiImport: Command = {
+export const asyncapiImport = defineCommand({
   summary: "Import the AsyncAPI document of an external service, so the console shows it by name.",
   usage: "FILE [--name NAME]",
-  options: { name: { type: "string" } },
-  help: { name: "service name (default: the document's title)" },
+  arguments: ["FILE"],
+  options: { name: text("service name (default: the document's title)") },
   run: async (invocation) => {
     const { InvalidDocumentError } = await import("@sagascope/core");
     const { readForeignDocument, importDocument } = await import("@sagascope/core/internal");
-    const { withDatabase } = await import("../open-database.ts");
     const { readDocument } = await import("../read-document.ts");
-    const { FILE: file } = argumentsOf(invocation.positionals, ["FILE"]);
+    const { FILE: file } = invocation.args;
     const document = await readDocument(file, invocation, (text, location) =>
       readForeignDocument(text, undefined, location),
     );
-    const name = textOf(invocation.options, "name");
+    const { name } = invocation.options;
     try {
       const kept = await withDatabase(invocation, (sql) =>
-        importDocument(sql, {
-          document,
-          actor: currentActor(),
-          ...(name === undefined ? {} : { name }),
-        }),
+        importDocument(sql, { document, actor: currentActor(), name }),
       );
       invocation.output.result(kept, kept.name);
     } catch (error) {
@@ -68,24 +60,23 @@ export const asyncapiImport: Command = {
       throw new UsageError(`${file}: ${error.message}`, { cause: error });
     }
   },
-};
+});
 
 /** `sagascope asyncapi delete` */
-export const asyncapiDelete: Command = {
+export const asyncapiDelete = defineCommand({
   aliases: ["asyncapi forget"],
   summary: "Delete the imported document of a service.",
   usage: "NAME --yes",
-  options: { yes: { type: "boolean" } },
-  help: { yes: "confirm the change" },
+  arguments: ["NAME"],
+  options: { yes: flag("confirm the change") },
   run: async (invocation) => {
     const { forgetImport } = await import("@sagascope/core/internal");
-    const { withDatabase } = await import("../open-database.ts");
-    const { NAME: name } = argumentsOf(invocation.positionals, ["NAME"]);
-    if (invocation.options.yes !== true) throw new UsageError(NEEDS_YES);
+    const { NAME: name } = invocation.args;
+    if (!invocation.options.yes) throw new UsageError(NEEDS_YES);
     const versions = await withDatabase(invocation, (sql) =>
       forgetImport(sql, name, currentActor()),
     );
     if (versions === 0) throw new NotFoundError(`no service '${name}' was imported`);
     invocation.output.result({ name, versions }, `${name} was deleted`);
   },
-};
+});

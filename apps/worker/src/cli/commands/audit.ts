@@ -2,12 +2,15 @@ import { createWriteStream } from "node:fs";
 import path from "node:path";
 import { pipeline } from "node:stream/promises";
 import type { AuditFilter, AuditRow, AuditView } from "@sagascope/core/internal";
+import type { SqlPool } from "@sagascope/core/postgres";
 import { plural } from "../../services/plural.ts";
-import { argumentsOf, instantOf, limitOf, oneOf, textOf } from "../arguments.ts";
+import { instantOf } from "../arguments.ts";
 import type { OperatorClient } from "../client/operator-client.ts";
-import { CLIENT_HELP, CLIENT_OPTIONS, withClient } from "../client/with-client.ts";
-import type { Command, Invocation } from "../command.ts";
+import { CLIENT_OPTIONS, withClient } from "../client/with-client.ts";
+import { defineCommand } from "../command.ts";
 import { CommandFailedError, UsageError } from "../errors.ts";
+import { withDatabase } from "../open-database.ts";
+import { choice, parsed, rowLimit, text } from "../options.ts";
 import { tableText } from "../table-text.ts";
 
 const LIST_LIMIT = 50;
@@ -17,36 +20,22 @@ const FILE_MODE = 0o600;
 
 const FILTER_OPTIONS = {
   ...CLIENT_OPTIONS,
-  actor: { type: "string" },
-  action: { type: "string" },
-  text: { type: "string" },
-  from: { type: "string" },
-  before: { type: "string" },
-  limit: { type: "string" },
-} as const;
+  actor: text("filter by actor"),
+  action: text("filter by action, such as replay, resolve, purge, replay-job"),
+  text: text("search target, reason and outcome for this text"),
+  from: parsed("at this time or later, such as 2026-11-30T06:00:00Z", instantOf),
+  before: parsed("before this time", instantOf),
+};
 const FILTER_USAGE =
   "[--actor WHO] [--action WHAT] [--text PART] [--from T] [--before T] [--limit N]";
-const FILTER_HELP = {
-  ...CLIENT_HELP,
-  actor: "filter by actor",
-  action: "filter by action, such as replay, resolve, purge, replay-job",
-  text: "search target, reason and outcome for this text",
-  from: "at this time or later, such as 2026-11-30T06:00:00Z",
-  before: "before this time",
-};
-
-type Sql = Parameters<typeof import("@sagascope/core/internal").listAudit>[0];
 
 /** `sagascope audit list` */
-export const auditList: Command = {
+export const auditList = defineCommand({
   summary: "List audit log entries, newest first.",
   usage: FILTER_USAGE,
-  options: FILTER_OPTIONS,
-  help: { ...FILTER_HELP, limit: `maximum number of rows (default: ${LIST_LIMIT})` },
+  options: { ...FILTER_OPTIONS, limit: rowLimit(LIST_LIMIT) },
   run: async (invocation) => {
-    argumentsOf(invocation.positionals, []);
-    const limit = limitOf(invocation.options, LIST_LIMIT);
-    const filter = filterOf(invocation);
+    const { console: _console, limit, ...filter } = invocation.options;
     const audit = await withClient(invocation, async (client) => {
       const rows: AuditView[] = [];
       for await (const page of pagesOf(client, filter, limit)) rows.push(...page);
@@ -54,40 +43,34 @@ export const auditList: Command = {
     });
     invocation.output.result({ count: audit.length, audit }, rowsText(audit));
   },
-};
+});
 
 /** `sagascope audit export` */
-export const auditExport: Command = {
+export const auditExport = defineCommand({
   summary: "Export the audit log as CSV or JSON Lines, newest first.",
   usage: `FILE [--format csv|json] ${FILTER_USAGE}`,
-  options: { ...FILTER_OPTIONS, format: { type: "string" } },
-  help: {
-    ...FILTER_HELP,
-    format: "csv or json (default: from the file extension)",
-    limit: "maximum number of rows (default: all)",
+  arguments: ["FILE"],
+  options: {
+    ...FILTER_OPTIONS,
+    limit: rowLimit(Number.MAX_SAFE_INTEGER, "all"),
+    format: choice("csv or json (default: from the file extension)", ["csv", "json"]),
   },
   run: async (invocation) => {
-    const { options, positionals, cwd, output } = invocation;
-    const { FILE: name } = argumentsOf(positionals, ["FILE"]);
+    const { options, args, cwd, output } = invocation;
+    const { FILE: name } = args;
     const named = name.endsWith(".csv") ? "csv" : "json";
-    const format = oneOf("--format", textOf(options, "format") ?? named, ["csv", "json"]);
-    const limit = limitOf(options, Number.MAX_SAFE_INTEGER);
-    const filter = filterOf(invocation);
+    const { console: _console, format = named, limit, ...filter } = options;
     const rows = await withClient(invocation, (client) =>
       write(path.resolve(cwd, name), format, pagesOf(client, filter, limit, true)),
     );
     output.result({ file: name, format, rows }, `${plural(rows, "row")} written to ${name}`);
   },
-};
+});
 
 /** `sagascope audit verify` */
-export const auditVerify: Command = {
+export const auditVerify = defineCommand({
   summary: "Verify the audit log's hash chain: no row was changed, removed or inserted.",
-  usage: "",
-  options: {},
   run: async (invocation) => {
-    const { withDatabase } = await import("../open-database.ts");
-    argumentsOf(invocation.positionals, []);
     const { rows, broken } = await withDatabase(invocation, walkChain);
     if (broken !== undefined) {
       throw new CommandFailedError(`audit row ${broken} breaks the hash chain`);
@@ -97,17 +80,7 @@ export const auditVerify: Command = {
       `${plural(rows, "row")}, the hash chain is intact`,
     );
   },
-};
-
-function filterOf({ options }: Invocation): AuditFilter {
-  return {
-    actor: textOf(options, "actor"),
-    action: textOf(options, "action"),
-    text: textOf(options, "text"),
-    from: instantOf("--from", textOf(options, "from")),
-    before: instantOf("--before", textOf(options, "before")),
-  };
-}
+});
 
 async function* pagesOf(
   client: OperatorClient,
@@ -158,7 +131,7 @@ async function write(
 }
 
 async function walkChain(
-  sql: Sql,
+  sql: SqlPool,
 ): Promise<{ readonly rows: number; readonly broken: string | undefined }> {
   const { findBrokenRow, listAudit } = await import("@sagascope/core/internal");
   let rows = 0;

@@ -1,36 +1,37 @@
-import { argumentsOf } from "../arguments.ts";
-import type { Command } from "../command.ts";
+import { defineCommand } from "../command.ts";
 import { CommandFailedError } from "../errors.ts";
 import { fieldsText } from "../table-text.ts";
 
 const CHART_BYTES_MAX = 4 * 1_048_576;
 
 /** `sagascope chart check` */
-export const chartCheck: Command = {
+export const chartCheck = defineCommand({
   summary: "Check a chart strictly, as a worker would when it loads it.",
   usage: "FILE",
-  options: {},
-  run: async ({ positionals, cwd, output }) => {
+  arguments: ["FILE"],
+  run: async ({ args, cwd, output }) => {
     const { InvalidChartError, parseChart } = await import("@sagascope/core");
     const { structureHashOf } = await import("@sagascope/core/internal");
     const { chartGraph, chartWarningsOf } = await import("@sagascope/core/internal/charts");
     const { readText } = await import("../read-text.ts");
-    const { FILE: file } = argumentsOf(positionals, ["FILE"]);
+    const { FILE: file } = args;
     const source = parseFile(file, await readText(file, cwd, CHART_BYTES_MAX));
     try {
       const chart = parseChart(source);
-      const states = chartGraph(chart).states.map(({ path }) => path);
+      const states = chartGraph(chart)
+        .states.map(({ path }) => path)
+        .filter((path) => path !== "");
       const { id, version = "0.0.0" } = chart;
       const hash = structureHashOf(chart);
       const text = fieldsText([
         ["id", id],
         ["version", version],
-        ["states", states.filter((path) => path !== "").join(", ")],
+        ["states", states.join(", ")],
         ["hash", hash],
       ]);
       const warnings = chartWarningsOf(chart);
       for (const { path, problem } of warnings) output.note(`warning: ${path}: ${problem}`);
-      const facts = { id, version, states: states.filter((path) => path !== ""), hash };
+      const facts = { id, version, states, hash };
       output.result(warnings.length === 0 ? facts : { ...facts, warnings }, text);
     } catch (error) {
       if (!(error instanceof InvalidChartError)) throw error;
@@ -40,7 +41,7 @@ export const chartCheck: Command = {
       throw new CommandFailedError(`${file}: ${error.message}`, { cause: error });
     }
   },
-};
+});
 
 function parseFile(file: string, text: string): unknown {
   try {

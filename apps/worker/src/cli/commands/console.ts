@@ -1,27 +1,26 @@
 import path from "node:path";
-import { argumentsOf, portOf, textOf } from "../arguments.ts";
-import type { Command } from "../command.ts";
+import { portOf } from "../arguments.ts";
+import { defineCommand } from "../command.ts";
 import { getDatabaseUrl } from "../database-url.ts";
 import { UsageError } from "../errors.ts";
+import { parsed, text } from "../options.ts";
 import { readPublicUrl } from "../public-url.ts";
 
 const SECRET_LENGTH_MIN = 32;
 
 /** `sagascope console` */
-export const consoleCommand: Command = {
+export const consoleCommand = defineCommand({
   summary: "Serve the web console and the HTTP endpoint for events, without a worker.",
   usage: "[--port N] [--host ADDRESS]",
-  options: { port: { type: "string" }, host: { type: "string" } },
-  help: {
-    port: "the port to listen on (PORT, or 4280); 0 for any free one",
-    host: "the address to listen on (HOST, or 127.0.0.1)",
+  options: {
+    port: parsed("the port to listen on (PORT, or 4280); 0 for any free one", portOf),
+    host: text("the address to listen on (HOST, or 127.0.0.1)"),
   },
   run: async (invocation) => {
     const { options, env, variables, cwd, signal, output } = invocation;
-    argumentsOf(invocation.positionals, []);
     const settings = {
-      port: portOf(options, "port") ?? env.port,
-      host: textOf(options, "host") ?? env.host,
+      port: options.port ?? env.port,
+      host: options.host ?? env.host,
       publicUrl: readPublicUrl(invocation),
       databaseUrl: getDatabaseUrl(invocation),
       directDatabaseUrl: env.directDatabaseUrl,
@@ -46,4 +45,4 @@ export const consoleCommand: Command = {
       },
     });
   },
-};
+});

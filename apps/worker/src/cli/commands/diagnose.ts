@@ -1,19 +1,18 @@
 import type { Diagnosis, SubjectReport } from "@sagascope/core/internal";
 import type { DisplayStatus } from "@sagascope/core/internal/status";
-import { argumentsOf } from "../arguments.ts";
-import { CLIENT_HELP, CLIENT_OPTIONS, withClient } from "../client/with-client.ts";
-import type { Command } from "../command.ts";
+import { CLIENT_OPTIONS, withClient } from "../client/with-client.ts";
+import { defineCommand } from "../command.ts";
 import { NotFoundError } from "../errors.ts";
 import { tableText, timeText } from "../table-text.ts";
 
 /** `sagascope diagnose` */
-export const diagnose: Command = {
+export const diagnose = defineCommand({
   summary: "Show where a subject is in every machine, and the root cause if it is not moving.",
   usage: "SUBJECT",
+  arguments: ["SUBJECT"],
   options: CLIENT_OPTIONS,
-  help: CLIENT_HELP,
   run: async (invocation) => {
-    const { SUBJECT: subject } = argumentsOf(invocation.positionals, ["SUBJECT"]);
+    const { SUBJECT: subject } = invocation.args;
     const found = await withClient(invocation, (client) => client.diagnoseSubject(subject));
     if (found.diagnosis === undefined) {
       throw new NotFoundError(`subject '${subject}' has no instance and no open dead letter`);
@@ -24,7 +23,7 @@ export const diagnose: Command = {
       `${status}${diagnosisText(found.diagnosis)}\n\n${positionsText(found)}`,
     );
   },
-};
+});
 
 /** An instance's status. The console of an earlier release sends only its phase. */
 export function statusText(instance: {

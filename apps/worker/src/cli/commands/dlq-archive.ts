@@ -1,35 +1,35 @@
 import { plural } from "../../services/plural.ts";
-import { argumentsOf } from "../arguments.ts";
-import { ACT_HELP, ACT_OPTIONS, readConsent } from "../ask-worker.ts";
-import { CLIENT_HELP, CLIENT_OPTIONS, withClient } from "../client/with-client.ts";
-import type { Command, Invocation } from "../command.ts";
+import { CONSENT_OPTIONS, readConsent } from "../ask-worker.ts";
+import { CLIENT_OPTIONS, withClient } from "../client/with-client.ts";
+import { defineCommand, type Invocation } from "../command.ts";
 
-const { wait: _wait, ...OPTIONS } = ACT_OPTIONS;
-const { wait: _waitHelp, ...HELP } = ACT_HELP;
+const OPTIONS = { ...CLIENT_OPTIONS, ...CONSENT_OPTIONS };
 const USAGE = "ID[,ID] [--no-dry-run --yes --reason TEXT]";
 
 /** `sagascope dlq archive` */
-export const dlqArchive: Command = {
+export const dlqArchive = defineCommand({
   summary: "Archive resolved dead letters: hide them from lists without deleting them.",
   usage: USAGE,
-  options: { ...CLIENT_OPTIONS, ...OPTIONS },
-  help: { ...CLIENT_HELP, ...HELP },
+  arguments: ["ID"],
+  options: OPTIONS,
   run: (invocation) => move(invocation, "archive"),
-};
+});
 
 /** `sagascope dlq restore` */
-export const dlqRestore: Command = {
+export const dlqRestore = defineCommand({
   summary: "Restore archived dead letters to the lists.",
   usage: USAGE,
-  options: { ...CLIENT_OPTIONS, ...OPTIONS },
-  help: { ...CLIENT_HELP, ...HELP },
+  arguments: ["ID"],
+  options: OPTIONS,
   run: (invocation) => move(invocation, "restore"),
-};
+});
 
-async function move(invocation: Invocation, kind: "archive" | "restore"): Promise<void> {
-  const { options, positionals, output } = invocation;
-  const { ID } = argumentsOf(positionals, ["ID"]);
-  const ids = ID.split(",").filter((id) => id !== "");
+async function move(
+  invocation: Invocation<typeof OPTIONS, "ID">,
+  kind: "archive" | "restore",
+): Promise<void> {
+  const { options, args, output } = invocation;
+  const ids = args.ID.split(",").filter((id) => id !== "");
   const consent = readConsent(options);
   const moved = await withClient(invocation, (client) => client.archive({ kind, ids, ...consent }));
   const word = kind === "archive" ? "archived" : "restored";

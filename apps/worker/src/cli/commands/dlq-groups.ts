@@ -1,75 +1,52 @@
 import type { LetterCare, LetterGroup } from "@sagascope/core/internal";
-import { argumentsOf, limitOf, textOf } from "../arguments.ts";
-import { ACT_HELP, readConsent } from "../ask-worker.ts";
-import { CLIENT_HELP, CLIENT_OPTIONS, withClient } from "../client/with-client.ts";
-import type { Command } from "../command.ts";
+import { CONSENT_OPTIONS, readConsent } from "../ask-worker.ts";
+import { CLIENT_OPTIONS, withClient } from "../client/with-client.ts";
+import { defineCommand } from "../command.ts";
 import { UsageError } from "../errors.ts";
+import { flag, rowLimit, text } from "../options.ts";
 import { fieldsText, tableText, timeText } from "../table-text.ts";
 
 const LIST_LIMIT = 100;
 
 /** `sagascope dlq groups` */
-export const dlqGroups: Command = {
+export const dlqGroups = defineCommand({
   summary: "List dead letters grouped by cause, most recent first.",
   usage: "[--all] [--machine ID] [--limit N]",
   options: {
     ...CLIENT_OPTIONS,
-    all: { type: "boolean" },
-    machine: { type: "string" },
-    limit: { type: "string" },
-  },
-  help: {
-    ...CLIENT_HELP,
-    all: "include resolved dead letters",
-    machine: "filter by machine",
-    limit: `maximum number of rows (default: ${LIST_LIMIT})`,
+    all: flag("include resolved dead letters"),
+    machine: text("filter by machine"),
+    limit: rowLimit(LIST_LIMIT),
   },
   run: async (invocation) => {
-    const { options, positionals, output } = invocation;
-    argumentsOf(positionals, []);
-    const all = options.all === true;
-    const filter = {
-      all,
-      consumer: textOf(options, "machine"),
-      limit: limitOf(options, LIST_LIMIT),
-    };
+    const { options, output } = invocation;
+    const filter = { all: options.all, consumer: options.machine, limit: options.limit };
     const groups = await withClient(invocation, (client) => client.listGroups(filter));
     output.result({ count: groups.length, groups }, groupsText(groups));
   },
-};
+});
 
 /** `sagascope dlq group` */
-export const dlqGroup: Command = {
+export const dlqGroup = defineCommand({
   summary: "Show a cause's assignee and notes, assign it, or add a note.",
   usage:
     "FINGERPRINT [--assign NAME | --unassign] [--note TEXT] [--no-dry-run --yes --reason TEXT]",
+  arguments: ["FINGERPRINT"],
   options: {
     ...CLIENT_OPTIONS,
-    reason: { type: "string" },
-    "no-dry-run": { type: "boolean" },
-    yes: { type: "boolean" },
-    assign: { type: "string" },
-    unassign: { type: "boolean" },
-    note: { type: "string" },
-  },
-  help: {
-    ...CLIENT_HELP,
-    assign: "assign the cause to this person",
-    unassign: "remove the assignee",
-    note: "add a note; secrets in it are masked",
-    reason: ACT_HELP.reason,
-    "no-dry-run": ACT_HELP["no-dry-run"],
-    yes: ACT_HELP.yes,
+    ...CONSENT_OPTIONS,
+    assign: text("assign the cause to this person"),
+    unassign: flag("remove the assignee"),
+    note: text("add a note; secrets in it are masked"),
   },
   run: async (invocation) => {
-    const { options, positionals, output } = invocation;
-    const { FINGERPRINT: cause } = argumentsOf(positionals, ["FINGERPRINT"]);
-    const assignee = textOf(options, "assign");
-    const note = textOf(options, "note");
-    if (assignee !== undefined && options.unassign === true) {
+    const { options, args, output } = invocation;
+    const { FINGERPRINT: cause } = args;
+    const { assign: assignee, note } = options;
+    if (assignee !== undefined && options.unassign) {
       throw new UsageError("--assign and --unassign cannot be used together");
     }
-    const assigns = assignee !== undefined || options.unassign === true;
+    const assigns = assignee !== undefined || options.unassign;
     const { dryRun, reason } = readConsent(options);
     const care = await withClient(invocation, async (client) => {
       if (!dryRun && assigns) await client.assign(cause, assignee, reason);
@@ -87,7 +64,7 @@ export const dlqGroup: Command = {
       [careText(care), ...wouldLines(would)].join("\n"),
     );
   },
-};
+});
 
 function wouldLines(would: {
   readonly assignee?: string | null;

@@ -1,10 +1,11 @@
 import { plural } from "../../services/plural.ts";
-import { argumentsOf, textOf } from "../arguments.ts";
-import { ACT_HELP, ACT_OPTIONS, readConsent, throwUnlessDone, waitMsOf } from "../ask-worker.ts";
+import { argumentsOf } from "../arguments.ts";
+import { ACT_OPTIONS, readConsent, throwUnlessDone } from "../ask-worker.ts";
 import type { LetterAct, OperatorClient } from "../client/operator-client.ts";
-import { CLIENT_HELP, CLIENT_OPTIONS, withClient } from "../client/with-client.ts";
-import type { Command } from "../command.ts";
+import { CLIENT_OPTIONS, withClient } from "../client/with-client.ts";
+import { defineCommand } from "../command.ts";
 import { UsageError } from "../errors.ts";
+import { flag, text } from "../options.ts";
 import { reportText } from "../report-text.ts";
 
 const PAGE = 1_000;
@@ -12,29 +13,24 @@ const PAGE = 1_000;
 type PutBack = Omit<LetterAct, "letterId">;
 
 /** `sagascope dlq put-back` */
-export const dlqPutBack: Command = {
+export const dlqPutBack = defineCommand({
   summary: "Return imported dead letters to the queue they came from. Pause their source first.",
   usage: "(ID | --source NAME) [--no-dry-run --yes --reason TEXT] [--force] [--wait 30s]",
+  arguments: "any",
   options: {
     ...CLIENT_OPTIONS,
     ...ACT_OPTIONS,
-    source: { type: "string" },
-    force: { type: "boolean" },
-  },
-  help: {
-    ...CLIENT_HELP,
-    ...ACT_HELP,
-    source: "all open dead letters of this source, oldest first; a dry run checks the first",
-    force: "put back a dead letter that is already resolved",
+    source: text("all open dead letters of this source, oldest first; a dry run checks the first"),
+    force: flag("put back a dead letter that is already resolved"),
   },
   run: async (invocation) => {
     const { options, positionals, output } = invocation;
-    const source = textOf(options, "source");
+    const { source } = options;
     const act: PutBack = {
       kind: "put-back",
       ...readConsent(options),
-      force: options.force === true,
-      timeoutMs: waitMsOf(options),
+      force: options.force,
+      timeoutMs: options.wait,
     };
     if (source === undefined) {
       const { ID: letterId } = argumentsOf(positionals, ["ID"]);
@@ -50,7 +46,7 @@ export const dlqPutBack: Command = {
     const none = `no open dead letters have the source '${source}'`;
     output.result({ source, dryRun: act.dryRun, count }, count === 0 ? none : text);
   },
-};
+});
 
 /** Stops at the first that is refused. Those before it are resolved, so the command can be run again. */
 async function putBackAll(client: OperatorClient, source: string, act: PutBack): Promise<number> {

@@ -1,92 +1,80 @@
 import { parseTagged, stringifyTagged } from "@sagascope/core/internal/json-text";
 import type { LetterSummary, LetterView } from "@sagascope/core/postgres";
 import { plural } from "../../services/plural.ts";
-import { argumentsOf, limitOf, textOf } from "../arguments.ts";
-import { ACT_HELP, ACT_OPTIONS, readConsent, throwUnlessDone, waitMsOf } from "../ask-worker.ts";
+import { ACT_OPTIONS, readConsent, throwUnlessDone } from "../ask-worker.ts";
 import type { LetterAct, OperatorClient } from "../client/operator-client.ts";
-import { CLIENT_HELP, CLIENT_OPTIONS, withClient } from "../client/with-client.ts";
-import type { Command, Invocation } from "../command.ts";
+import { CLIENT_OPTIONS, withClient } from "../client/with-client.ts";
+import { defineCommand, type Invocation } from "../command.ts";
 import { UsageError } from "../errors.ts";
+import { flag, parsed, rowLimit, text } from "../options.ts";
 import { reportText } from "../report-text.ts";
 import { fieldsText, tableText, timeText } from "../table-text.ts";
 
 const LIST_LIMIT = 1_000;
 
 /** `sagascope dlq list` */
-export const dlqList: Command = {
+export const dlqList = defineCommand({
   summary: "List open dead letters, oldest first.",
   usage: "[--all] [--machine ID] [--cause FINGERPRINT] [--archived] [--limit N]",
   options: {
     ...CLIENT_OPTIONS,
-    all: { type: "boolean" },
-    machine: { type: "string" },
-    cause: { type: "string" },
-    archived: { type: "boolean" },
-    limit: { type: "string" },
-  },
-  help: {
-    ...CLIENT_HELP,
-    all: "include resolved dead letters",
-    machine: "filter by machine or dead-letter source",
-    cause: "filter by cause fingerprint (see dlq groups)",
-    archived: "list archived dead letters instead",
-    limit: `maximum number of rows (default: ${LIST_LIMIT})`,
+    all: flag("include resolved dead letters"),
+    machine: text("filter by machine or dead-letter source"),
+    cause: text("filter by cause fingerprint (see dlq groups)"),
+    archived: flag("list archived dead letters instead"),
+    limit: rowLimit(LIST_LIMIT),
   },
   run: async (invocation) => {
-    const { options, positionals, output } = invocation;
-    argumentsOf(positionals, []);
-    const filter = {
-      all: options.all === true,
-      machineId: textOf(options, "machine"),
-      cause: textOf(options, "cause"),
-      archived: options.archived === true,
-      limit: limitOf(options, LIST_LIMIT),
-    };
+    const { options, output } = invocation;
+    const { all, machine: machineId, cause, archived, limit } = options;
+    const filter = { all, machineId, cause, archived, limit };
     const letters = await withClient(invocation, (client) => client.listLetters(filter));
     output.result({ count: letters.length, dead_letters: letters }, lettersText(letters));
   },
-};
+});
 
 /** `sagascope dlq show` */
-export const dlqShow: Command = {
+export const dlqShow = defineCommand({
   summary: "Show one dead letter: its errors, and its envelope and snapshot with secrets masked.",
   usage: "ID",
+  arguments: ["ID"],
   options: CLIENT_OPTIONS,
-  help: CLIENT_HELP,
   run: async (invocation) => {
-    const { ID: id } = argumentsOf(invocation.positionals, ["ID"]);
-    const letter = await withClient(invocation, (client) => getLetter(client, id));
+    const letter = await withClient(invocation, (client) => getLetter(client, invocation.args.ID));
     invocation.output.result(letter, letterText(letter));
   },
-};
+});
 
 /** `sagascope dlq replay` */
-export const dlqReplay: Command = {
+export const dlqReplay = defineCommand({
   summary: "Replay a dead letter (dry run by default).",
   usage: "ID [--no-dry-run --yes --reason TEXT] [--force] [--edit JSON] [--wait 30s]",
+  arguments: ["ID"],
   options: {
     ...CLIENT_OPTIONS,
     ...ACT_OPTIONS,
-    force: { type: "boolean" },
-    edit: { type: "string" },
+    force: flag("replay even if the chart changed or only the redacted payload is stored"),
+    edit: parsed(
+      'edit the data first, with JSON Patch: [{"op":"replace","path":"/data/amount","value":5}]; in an imported message, paths begin with /body, or remove /headers/NAME',
+      editOf,
+    ),
   },
-  help: {
-    ...CLIENT_HELP,
-    ...ACT_HELP,
-    edit: 'edit the data first, with JSON Patch: [{"op":"replace","path":"/data/amount","value":5}]; in an imported message, paths begin with /body, or remove /headers/NAME',
-    force: "replay even if the chart changed or only the redacted payload is stored",
-  },
-  run: (invocation) => act(invocation, "replay"),
-};
+  run: (invocation) =>
+    act(invocation, {
+      kind: "replay",
+      force: invocation.options.force,
+      edit: invocation.options.edit,
+    }),
+});
 
 /** `sagascope dlq resolve` */
-export const dlqResolve: Command = {
+export const dlqResolve = defineCommand({
   summary: "Mark a dead letter as resolved without replaying it.",
   usage: "ID [--no-dry-run --yes --reason TEXT] [--wait 30s]",
+  arguments: ["ID"],
   options: { ...CLIENT_OPTIONS, ...ACT_OPTIONS },
-  help: { ...CLIENT_HELP, ...ACT_HELP },
-  run: (invocation) => act(invocation, "resolve"),
-};
+  run: (invocation) => act(invocation, { kind: "resolve", force: false }),
+});
 
 /** @throws {UsageError} if there is no such letter */
 async function getLetter(client: OperatorClient, id: string): Promise<LetterView> {
@@ -96,16 +84,15 @@ async function getLetter(client: OperatorClient, id: string): Promise<LetterView
 }
 
 /** Ask a worker, wait for its answer, print it, and fail unless it is what was asked for. */
-async function act(invocation: Invocation, kind: LetterAct["kind"]): Promise<void> {
-  const { options, positionals, output } = invocation;
-  const { ID: letterId } = argumentsOf(positionals, ["ID"]);
-  const consent = readConsent(options);
-  const timeoutMs = waitMsOf(options);
-  const force = options.force === true;
-  const edit = editOf(options);
+async function act(
+  invocation: Invocation<typeof CLIENT_OPTIONS & typeof ACT_OPTIONS, "ID">,
+  { kind, force, edit }: Pick<LetterAct, "kind" | "force" | "edit">,
+): Promise<void> {
+  const { options, args, output } = invocation;
+  const request = { kind, letterId: args.ID, ...readConsent(options), force, edit };
   const report = await withClient(invocation, async (client) => {
-    await getLetter(client, letterId);
-    return client.act({ kind, letterId, ...consent, force, timeoutMs, ...edit });
+    await getLetter(client, args.ID);
+    return client.act({ ...request, timeoutMs: options.wait });
   });
   const isSent = !report.dryRun && report.outcome === "processed" && report.delivery !== undefined;
   output.result(isSent ? { ...report, sent: true } : report, reportText(kind, report));
@@ -113,13 +100,11 @@ async function act(invocation: Invocation, kind: LetterAct["kind"]): Promise<voi
 }
 
 /** What is to be changed; its steps are checked where they are used. */
-function editOf(options: Invocation["options"]): Pick<LetterAct, "edit"> {
-  const text = textOf(options, "edit");
-  if (text === undefined) return {};
+function editOf(name: string, json: string): LetterAct["edit"] {
   try {
-    return { edit: parseTagged(text) as unknown as NonNullable<LetterAct["edit"]> };
+    return parseTagged(json) as unknown as LetterAct["edit"];
   } catch (cause) {
-    throw new UsageError("--edit must be JSON", { cause });
+    throw new UsageError(`${name} must be JSON`, { cause });
   }
 }
 

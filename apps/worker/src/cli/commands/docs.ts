@@ -1,56 +1,54 @@
 import type { SiteDocument } from "@sagascope/core/internal";
 import { plural } from "../../services/plural.ts";
-import { argumentsOf, textOf } from "../arguments.ts";
-import type { Command, Invocation } from "../command.ts";
+import { defineCommand, type Invocation } from "../command.ts";
 import { UsageError } from "../errors.ts";
+import { withDatabase } from "../open-database.ts";
+import { flag, text } from "../options.ts";
 
 const DOCUMENTS_MAX = 5_000;
 
 /** `sagascope docs` */
-export const docs: Command = {
+export const docs = defineCommand({
   summary: "Generate a static site of all AsyncAPI pages except hidden ones.",
   usage: "--out DIR [--config FILE] [--title TEXT] [--with-traffic]",
   options: {
-    out: { type: "string" },
-    config: { type: "string" },
-    title: { type: "string" },
-    "with-traffic": { type: "boolean" },
-  },
-  help: {
-    out: "output folder; created if missing",
-    config: "a sagascope.config.ts to read instead of the database",
-    title: "site title (default: AsyncAPI)",
-    "with-traffic": "include inferred schemas and masked examples from real envelopes",
+    out: text("output folder; created if missing"),
+    config: text("a sagascope.config.ts to read instead of the database"),
+    title: text("site title (default: AsyncAPI)"),
+    "with-traffic": flag("include inferred schemas and masked examples from real envelopes"),
   },
   run: async (invocation) => {
     const { docsSite } = await import("@sagascope/core/internal");
     const { writeFiles } = await import("../../services/documents/write-output.ts");
-    const { options, positionals, cwd, output } = invocation;
-    argumentsOf(positionals, []);
-    const out = textOf(options, "out");
+    const { options, cwd, output } = invocation;
+    const { out, config } = options;
     if (out === undefined || out.trim() === "") throw new UsageError("--out is missing");
-    const config = textOf(options, "config");
-    if (config !== undefined && options["with-traffic"] === true) {
+
+    if (config !== undefined && options["with-traffic"]) {
       throw new UsageError("--with-traffic needs the database: omit --config");
     }
     const documents =
-      config === undefined ? await ofDatabase(invocation) : await ofConfig(config, cwd);
-    const site = docsSite(documents, textOf(options, "title"));
+      config === undefined
+        ? await ofDatabase(invocation, options["with-traffic"])
+        : await ofConfig(config, cwd);
+    const site = docsSite(documents, options.title);
     await writeFiles(out, cwd, site);
     const text = `${plural(documents.length, "document")}, ${site.size} files in ${out}`;
     output.result({ out, documents: documents.length, files: site.size }, text);
   },
-};
+});
 
-async function ofDatabase(invocation: Invocation): Promise<readonly SiteDocument[]> {
+async function ofDatabase(
+  invocation: Invocation,
+  hasTraffic: boolean,
+): Promise<readonly SiteDocument[]> {
   const { withTraffic, listCurrentDocuments, readDisplayRedaction, sampleEnvelopes } = await import(
     "@sagascope/core/internal"
   );
-  const { withDatabase } = await import("../open-database.ts");
   return withDatabase(invocation, async (sql) => {
     const all = await listCurrentDocuments(sql, { limit: DOCUMENTS_MAX });
     const found = all.filter(({ isHidden }) => !isHidden);
-    if (invocation.options["with-traffic"] !== true) return found;
+    if (!hasTraffic) return found;
     const { shared } = await readDisplayRedaction(sql);
     const described: SiteDocument[] = [];
     for (const { kind, name, document, passages } of found) {

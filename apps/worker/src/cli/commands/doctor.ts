@@ -5,22 +5,18 @@ import type { Finding } from "../../services/doctor/finding.ts";
 import { plural } from "../../services/plural.ts";
 import { dataFolderAt } from "../../services/up/data-folder.ts";
 import { findConfig } from "../../services/up/locate-project.ts";
-import { argumentsOf } from "../arguments.ts";
-import type { Command, Invocation } from "../command.ts";
+import { defineCommand, type Invocation } from "../command.ts";
 import { findDatabaseUrl } from "../database-url.ts";
 import { CommandFailedError } from "../errors.ts";
-import { findRing } from "./seal-keys.ts";
+import { findRing } from "../find-ring.ts";
 
 const MARKS = { ok: "ok     ", warning: "warning", problem: "PROBLEM" } as const;
 
 /** `sagascope doctor`: exit code 0 if nothing is wrong, warnings included; 1 if something does not work. */
-export const doctor: Command = {
+export const doctor = defineCommand({
   summary:
     "Check permissions, keys, database, clock, schema, held instances, console, sign-in, trace collector and brokers, and suggest fixes.",
-  usage: "",
-  options: {},
   run: async (invocation) => {
-    argumentsOf(invocation.positionals, []);
     const findings = await examine(invocation);
     const count = (state: Finding["state"]) =>
       findings.filter((each) => each.state === state).length;
@@ -29,7 +25,7 @@ export const doctor: Command = {
     invocation.output.result(result, findings.map(lineOf).join("\n"));
     if (problems > 0) throw new CommandFailedError(`${plural(problems, "problem")} found`);
   },
-};
+});
 
 async function examine(invocation: Invocation): Promise<readonly Finding[]> {
   const { checkFiles, checkSecretFile } = await import("../../services/doctor/check-files.ts");

@@ -1,87 +1,73 @@
 import type { Erasure } from "@sagascope/core/internal";
 import { plural } from "../../services/plural.ts";
-import { argumentsOf, textOf } from "../arguments.ts";
-import { NEEDS_YES } from "../ask-worker.ts";
-import { CLIENT_HELP, CLIENT_OPTIONS, withClient } from "../client/with-client.ts";
-import type { Command, Invocation } from "../command.ts";
+import { confirmedReason, REASON } from "../ask-worker.ts";
+import { CLIENT_OPTIONS, withClient } from "../client/with-client.ts";
+import { defineCommand, type Invocation } from "../command.ts";
 import { UsageError } from "../errors.ts";
+import { flag, text } from "../options.ts";
 import { tableText } from "../table-text.ts";
 
 /** `sagascope erase dry-run` */
-export const eraseDryRun: Command = {
+export const eraseDryRun = defineCommand({
   summary: "Find and freeze one customer's data for erasure. Nothing is deleted.",
   usage: "[SUBJECT...] [--field NAME --value TEXT] [--include-mentions] [--end-running]",
+  arguments: "any",
   options: {
     ...CLIENT_OPTIONS,
-    field: { type: "string" },
-    value: { type: "string" },
-    "include-mentions": { type: "boolean" },
-    "end-running": { type: "boolean" },
-  },
-  help: {
-    ...CLIENT_HELP,
-    field: "a searchable field, such as customer",
-    value: "its whole value; case, accents and punctuation are ignored",
-    "include-mentions": "also erase other subjects whose data mentions the customer",
-    "end-running": "also delete running instances, without compensating them",
+    field: text("a searchable field, such as customer"),
+    value: text("its whole value; case, accents and punctuation are ignored"),
+    "include-mentions": flag("also erase other subjects whose data mentions the customer"),
+    "end-running": flag("also delete running instances, without compensating them"),
   },
   run: async (invocation) => {
     const { options, positionals } = invocation;
     const target = {
       subjects: positionals,
-      field: textOf(options, "field"),
-      value: textOf(options, "value"),
-      includeMentions: options["include-mentions"] === true,
-      endRunning: options["end-running"] === true,
+      field: options.field,
+      value: options.value,
+      includeMentions: options["include-mentions"],
+      endRunning: options["end-running"],
     };
     print(invocation, await withClient(invocation, (client) => client.planErasure(target)));
   },
-};
+});
 
 /** `sagascope erase run` */
-export const eraseRun: Command = {
+export const eraseRun = defineCommand({
   summary: "Permanently erase what a dry run found.",
   usage: "ID --hash HASH --yes --reason TEXT",
+  arguments: ["ID"],
   options: {
     ...CLIENT_OPTIONS,
-    hash: { type: "string" },
-    yes: { type: "boolean" },
-    reason: { type: "string" },
-  },
-  help: {
-    ...CLIENT_HELP,
-    hash: "the hash that the dry run printed",
-    yes: "confirm the erasure",
-    reason: "reason for the audit log",
+    hash: text("the hash that the dry run printed"),
+    yes: flag("confirm the erasure"),
+    reason: REASON,
   },
   run: async (invocation) => {
-    const { options, positionals } = invocation;
-    const { ID: id } = argumentsOf(positionals, ["ID"]);
-    const hash = textOf(options, "hash");
-    const reason = textOf(options, "reason") ?? "";
+    const { options, args } = invocation;
+    const { hash } = options;
     if (hash === undefined) throw new UsageError("--hash is required; `erase dry-run` prints it");
-    if (options.yes !== true) throw new UsageError(NEEDS_YES);
-    if (reason.trim() === "") throw new UsageError("--reason is required for the audit log");
+    const reason = confirmedReason(options);
     print(
       invocation,
-      await withClient(invocation, (client) => client.runErasure({ id, hash, reason })),
+      await withClient(invocation, (client) => client.runErasure({ id: args.ID, hash, reason })),
     );
   },
-};
+});
 
 /** `sagascope erase show` */
-export const eraseShow: Command = {
+export const eraseShow = defineCommand({
   summary: "Show the dry run of an erasure, or its result.",
   usage: "ID",
+  arguments: ["ID"],
   options: CLIENT_OPTIONS,
-  help: CLIENT_HELP,
   run: async (invocation) => {
-    const { ID: id } = argumentsOf(invocation.positionals, ["ID"]);
+    const { ID: id } = invocation.args;
     const erasure = await withClient(invocation, (client) => client.findErasure(id));
     if (erasure === undefined) throw new UsageError(`there is no erasure '${id}'`);
     print(invocation, erasure);
   },
-};
+});
 
 function print({ output }: Invocation, erasure: Erasure): void {
   const { id, hash, status, plan } = erasure;

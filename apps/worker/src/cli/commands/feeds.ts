@@ -1,26 +1,30 @@
 import type { FeedStart } from "@sagascope/core";
 import type { FeedHolder, FeedView } from "@sagascope/core/internal";
 import { ageText } from "../age-text.ts";
-import { argumentsOf, textOf } from "../arguments.ts";
-import { NEEDS_YES } from "../ask-worker.ts";
+import { NEEDS_YES, REASON, requireReason } from "../ask-worker.ts";
 import type { EngineClient } from "../client/engine-client.ts";
-import { CLIENT_HELP, CLIENT_OPTIONS, withClient } from "../client/with-client.ts";
-import type { Command, Invocation } from "../command.ts";
+import { CLIENT_OPTIONS, withClient } from "../client/with-client.ts";
+import { defineCommand } from "../command.ts";
 import { NotFoundError, UsageError } from "../errors.ts";
+import { flag, text } from "../options.ts";
 import { tableText } from "../table-text.ts";
 
 const POSITION = /^\d{1,19}$/;
 const DATE = /^\d{4}-\d\d-\d\d/;
 
+const CHANGE_OPTIONS = {
+  reason: REASON,
+  yes: flag("confirm the change"),
+  project: text("required if several projects have a feed with this name"),
+};
+
 /** `sagascope feeds list` */
-export const feedsList: Command = {
+export const feedsList = defineCommand({
   summary: "List feeds with each partition's position, leader and errors.",
   usage: "[--project NAME]",
-  options: { ...CLIENT_OPTIONS, project: { type: "string" } },
-  help: { ...CLIENT_HELP, project: "filter by project" },
+  options: { ...CLIENT_OPTIONS, project: text("filter by project") },
   run: async (invocation) => {
-    argumentsOf(invocation.positionals, []);
-    const project = textOf(invocation.options, "project");
+    const project = invocation.options.project;
     const { feeds, holders } = await withClient(invocation, async (client) => ({
       feeds: await client.listFeeds(project),
       holders: await client.listFeedHolders(),
@@ -28,30 +32,24 @@ export const feedsList: Command = {
     for (const holder of holders) invocation.output.note(holderText(holder));
     invocation.output.result({ count: feeds.length, feeds, holders }, feedsText(feeds));
   },
-};
+});
 
 /** `sagascope feeds move` */
-export const feedsMove: Command = {
+export const feedsMove = defineCommand({
   summary:
     "Move a feed's cursors. Events after the new position are delivered, including any already delivered.",
   usage: "FEED --to START --reason TEXT --yes [--project NAME]",
+  arguments: ["FEED"],
   options: {
     ...CLIENT_OPTIONS,
-    to: { type: "string" },
-    reason: { type: "string" },
-    yes: { type: "boolean" },
-    project: { type: "string" },
-  },
-  help: {
-    ...CLIENT_HELP,
-    to: "earliest, latest, a position, or a time such as 2026-03-01T10:00:00Z; delivery resumes there",
-    reason: "reason for the audit log",
-    yes: "confirm the change",
-    project: "required if several projects have a feed with this name",
+    to: text(
+      "earliest, latest, a position, or a time such as 2026-03-01T10:00:00Z; delivery resumes there",
+    ),
+    ...CHANGE_OPTIONS,
   },
   run: async (invocation) => {
-    const { options, positionals, output } = invocation;
-    const { FEED: feed } = argumentsOf(positionals, ["FEED"]);
+    const { options, args, output } = invocation;
+    const { FEED: feed } = args;
     const to = readStart(options);
     const reason = readReason(options);
     const { project, moved } = await withClient(invocation, async (client) => {
@@ -65,28 +63,18 @@ export const feedsMove: Command = {
       `feed ${project}/${feed}: from ${from} to ${target}`,
     );
   },
-};
+});
 
 /** `sagascope feeds delete` */
-export const feedsDelete: Command = {
+export const feedsDelete = defineCommand({
   aliases: ["feeds forget"],
   summary: "Delete the cursors of a feed that is no longer declared.",
   usage: "FEED --reason TEXT --yes [--project NAME]",
-  options: {
-    ...CLIENT_OPTIONS,
-    reason: { type: "string" },
-    yes: { type: "boolean" },
-    project: { type: "string" },
-  },
-  help: {
-    ...CLIENT_HELP,
-    reason: "reason for the audit log",
-    yes: "confirm the change",
-    project: "required if several projects have a feed with this name",
-  },
+  arguments: ["FEED"],
+  options: { ...CLIENT_OPTIONS, ...CHANGE_OPTIONS },
   run: async (invocation) => {
-    const { options, positionals, output } = invocation;
-    const { FEED: feed } = argumentsOf(positionals, ["FEED"]);
+    const { options, args, output } = invocation;
+    const { FEED: feed } = args;
     const reason = readReason(options);
     const project = await withClient(invocation, async (client) => {
       const owner = await findProject(client, feed, options);
@@ -95,24 +83,22 @@ export const feedsDelete: Command = {
     });
     output.result({ project, feed, forgotten: true }, `feed ${project}/${feed} was deleted`);
   },
-};
+});
 
 /** @throws {UsageError} unless it is a start */
-export function readStart(options: Invocation["options"]): FeedStart {
-  const text = textOf(options, "to");
-  if (text === undefined) throw new UsageError("--to is missing");
-  if (text === "earliest" || text === "latest") return text;
-  if (POSITION.test(text)) return { position: text };
-  const time = new Date(DATE.test(text) ? text : Number.NaN);
+export function readStart({ to }: { readonly to?: string }): FeedStart {
+  if (to === undefined) throw new UsageError("--to is missing");
+  if (to === "earliest" || to === "latest") return to;
+  if (POSITION.test(to)) return { position: to };
+  const time = new Date(DATE.test(to) ? to : Number.NaN);
   if (!Number.isNaN(time.getTime())) return { time };
-  throw new UsageError(`--to must be earliest, latest, a position or a time, got '${text}'`);
+  throw new UsageError(`--to must be earliest, latest, a position or a time, got '${to}'`);
 }
 
 /** @throws {UsageError} unless all is said that the operation needs */
-export function readReason(options: Invocation["options"]): string {
-  const reason = textOf(options, "reason") ?? "";
-  if (reason.trim() === "") throw new UsageError("--reason is required for the audit log");
-  if (options.yes !== true) throw new UsageError(NEEDS_YES);
+export function readReason(options: { readonly reason?: string; readonly yes?: boolean }): string {
+  const reason = requireReason(options);
+  if (!options.yes) throw new UsageError(NEEDS_YES);
   return reason;
 }
 
@@ -120,9 +106,9 @@ export function readReason(options: Invocation["options"]): string {
 async function findProject(
   client: Pick<EngineClient, "listFeeds">,
   feed: string,
-  options: Invocation["options"],
+  options: { readonly project?: string },
 ): Promise<string> {
-  const views = await client.listFeeds(textOf(options, "project"));
+  const views = await client.listFeeds(options.project);
   const named = views.filter(({ name }) => name === feed);
   const [project, ...others] = new Set(named.map((view) => view.project));
   if (project === undefined) throw new NotFoundError(`no feed '${feed}'`);

@@ -1,17 +1,15 @@
-import { argumentsOf } from "../arguments.ts";
-import type { Command } from "../command.ts";
+import { defineCommand } from "../command.ts";
+import { flag } from "../options.ts";
 
 /** `sagascope init` */
-export const init: Command = {
+export const init = defineCommand({
   summary: "Create a small saga, its test and sagascope.config.ts here; overwrites nothing.",
   usage: "[--docker]",
-  options: { docker: { type: "boolean" } },
-  help: { docker: "also create a Dockerfile and a production compose file" },
+  options: { docker: flag("also create a Dockerfile and a production compose file") },
   ignoresEnv: true,
-  run: async ({ options, positionals, cwd, output }) => {
+  run: async ({ options, cwd, output }) => {
     const { scaffold, STARTER_TEST } = await import("../../services/init/scaffold.ts");
-    argumentsOf(positionals, []);
-    const { created, kept } = scaffold(cwd, { docker: options.docker === true });
+    const { created, kept } = scaffold(cwd, { docker: options.docker });
     const lines = [
       ...created.map((file) => `created  ${file}`),
       ...kept.map((file) => `kept     ${file} (already exists)`),
@@ -23,4 +21,4 @@ export const init: Command = {
     ];
     output.result({ created, kept }, lines.join("\n"));
   },
-};
+});

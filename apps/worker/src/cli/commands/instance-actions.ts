@@ -1,111 +1,94 @@
 import type { InstanceAction } from "@sagascope/core";
 import { parseExact } from "@sagascope/core/internal/json-text";
-import { argumentsOf, textOf, wholeNumberOf } from "../arguments.ts";
-import { ACT_HELP, ACT_OPTIONS, readConsent, throwUnlessDone, waitMsOf } from "../ask-worker.ts";
-import { CLIENT_HELP, CLIENT_OPTIONS, withClient } from "../client/with-client.ts";
-import type { Command, Invocation } from "../command.ts";
+import { wholeNumberOf } from "../arguments.ts";
+import { ACT_OPTIONS, readConsent, throwUnlessDone } from "../ask-worker.ts";
+import { CLIENT_OPTIONS, withClient } from "../client/with-client.ts";
+import { type Command, defineCommand, type Invocation } from "../command.ts";
 import { UsageError } from "../errors.ts";
 import { findByKey } from "../find-key.ts";
+import { commaList, type Option, parsed, text } from "../options.ts";
 import { instanceReportText } from "../report-text.ts";
 
 const CONSENT = "[--no-dry-run --yes --reason TEXT] [--if-revision N] [--wait 30s]";
-const OPTIONS = { ...CLIENT_OPTIONS, ...ACT_OPTIONS, "if-revision": { type: "string" } } as const;
-const HELP = {
-  ...CLIENT_HELP,
-  ...ACT_HELP,
-  "if-revision": "refuse unless the instance is at this revision",
+const OPTIONS = {
+  ...CLIENT_OPTIONS,
+  ...ACT_OPTIONS,
+  "if-revision": parsed("refuse unless the instance is at this revision", wholeNumberOf),
 };
 /** As much as an envelope may hold. */
 const JSON_BYTES_MAX = 1_048_576;
 
 /** `sagascope instances send` */
-export const instancesSend: Command = {
+export const instancesSend = defineCommand({
   summary: "Send an event to an instance (dry run by default).",
   usage: `KEY EVENT [--payload JSON | --payload-file FILE] ${CONSENT}`,
-  options: { ...OPTIONS, payload: { type: "string" }, "payload-file": { type: "string" } },
-  help: {
-    ...HELP,
-    payload: "event payload, as JSON",
-    "payload-file": "read the payload from a file, or from stdin with -",
-  },
-  run: async (invocation) => {
-    const { KEY, EVENT: event } = argumentsOf(invocation.positionals, ["KEY", "EVENT"]);
-    const payload = await readPayload(invocation);
-    await act(invocation, KEY, { kind: "send", event, payload });
-  },
-};
-
-/** `sagascope instances skip` */
-export const instancesSkip: Command = {
-  summary: "Skip the service call an instance is waiting for, and supply its result.",
-  usage: `KEY [--call ID] [--output JSON] ${CONSENT}`,
-  options: { ...OPTIONS, call: { type: "string" }, output: { type: "string" } },
-  help: {
-    ...HELP,
-    call: "the call to skip, if several are pending",
-    output: "the result to use, as JSON (default: null)",
-  },
-  run: async (invocation) => {
-    const { options, positionals } = invocation;
-    const { KEY } = argumentsOf(positionals, ["KEY"]);
-    const output = jsonOf("--output", textOf(options, "output"));
-    await act(invocation, KEY, { kind: "skip", call: textOf(options, "call"), output });
-  },
-};
-
-/** `sagascope instances resume` */
-export const instancesResume: Command = {
-  summary: "Retry an instance's failed call, compensation or timer.",
-  usage: `KEY [--letter ID] [--call ID] [--revision N] ${CONSENT}`,
+  arguments: ["KEY", "EVENT"],
   options: {
     ...OPTIONS,
-    letter: { type: "string" },
-    call: { type: "string" },
-    revision: { type: "string" },
-  },
-  help: {
-    ...HELP,
-    letter: "the dead letter to resume from, if there are several",
-    call: "the failed call to retry, if there are several",
-    revision: "resume from this revision (default: the one just before the failure)",
+    payload: text("event payload, as JSON"),
+    "payload-file": text("read the payload from a file, or from stdin with -"),
   },
   run: async (invocation) => {
-    const { options, positionals } = invocation;
-    const { KEY } = argumentsOf(positionals, ["KEY"]);
-    await act(invocation, KEY, {
-      kind: "resume",
-      letterId: textOf(options, "letter"),
-      call: textOf(options, "call"),
-      revision: wholeNumberOf("--revision", textOf(options, "revision")),
-    });
+    const payload = await readPayload(invocation);
+    await act(invocation, { kind: "send", event: invocation.args.EVENT, payload });
   },
-};
+});
+
+/** `sagascope instances skip` */
+export const instancesSkip = defineCommand({
+  summary: "Skip the service call an instance is waiting for, and supply its result.",
+  usage: `KEY [--call ID] [--output JSON] ${CONSENT}`,
+  arguments: ["KEY"],
+  options: {
+    ...OPTIONS,
+    call: text("the call to skip, if several are pending"),
+    output: parsed("the result to use, as JSON (default: null)", jsonOf),
+  },
+  run: async (invocation) => {
+    const { call, output } = invocation.options;
+    await act(invocation, { kind: "skip", call, output });
+  },
+});
+
+/** `sagascope instances resume` */
+export const instancesResume = defineCommand({
+  summary: "Retry an instance's failed call, compensation or timer.",
+  usage: `KEY [--letter ID] [--call ID] [--revision N] ${CONSENT}`,
+  arguments: ["KEY"],
+  options: {
+    ...OPTIONS,
+    letter: text("the dead letter to resume from, if there are several"),
+    call: text("the failed call to retry, if there are several"),
+    revision: parsed(
+      "resume from this revision (default: the one just before the failure)",
+      wholeNumberOf,
+    ),
+  },
+  run: async (invocation) => {
+    const { letter, call, revision } = invocation.options;
+    await act(invocation, { kind: "resume", letterId: letter, call, revision });
+  },
+});
 
 /** `sagascope instances compensate` */
-export const instancesCompensate: Command = {
+export const instancesCompensate = defineCommand({
   summary:
     "Cancel an instance with compensation: a saga lets running calls settle, then compensates in reverse.",
   usage: `KEY ${CONSENT}`,
+  arguments: ["KEY"],
   options: OPTIONS,
-  help: HELP,
-  run: async (invocation) => {
-    const { KEY } = argumentsOf(invocation.positionals, ["KEY"]);
-    await act(invocation, KEY, { kind: "compensate" });
-  },
-};
+  run: (invocation) => act(invocation, { kind: "compensate" }),
+});
 
 /** `sagascope instances terminate` */
-export const instancesTerminate: Command = {
+export const instancesTerminate = defineCommand({
   summary:
     "End an instance at once, without compensation. To compensate, use instances compensate.",
   usage: `KEY ${CONSENT}`,
+  arguments: ["KEY"],
   options: OPTIONS,
-  help: HELP,
-  run: async (invocation) => {
-    const { KEY } = argumentsOf(invocation.positionals, ["KEY"]);
-    await act(invocation, KEY, { kind: "cancel" });
-  },
-};
+  run: (invocation) => act(invocation, { kind: "cancel" }),
+});
 
 /** `sagascope instances cancel` */
 export const instancesCancel: Command = {
@@ -119,58 +102,53 @@ export const REPEAT_HELP =
   "steps without a compensation that are safe to run twice, comma-separated";
 
 /** `sagascope instances restart` */
-export const instancesRestart: Command = {
+export const instancesRestart = defineCommand({
   summary: "Run a failed saga again from its first step, with new idempotency keys.",
   usage: `KEY [--repeat STEP,…] ${CONSENT}`,
-  options: { ...OPTIONS, repeat: { type: "string" } },
-  help: { ...HELP, repeat: REPEAT_HELP },
-  run: async (invocation) => {
-    const { KEY } = argumentsOf(invocation.positionals, ["KEY"]);
-    const repeat = textOf(invocation.options, "repeat")?.split(",");
-    await act(invocation, KEY, { kind: "restart", repeat });
-  },
-};
+  arguments: ["KEY"],
+  options: { ...OPTIONS, repeat: commaList(REPEAT_HELP) },
+  run: (invocation) => act(invocation, { kind: "restart", repeat: invocation.options.repeat }),
+});
 
 /** `sagascope instances rewind` */
-export const instancesRewind: Command = {
+export const instancesRewind = defineCommand({
   summary: "Restore an instance to an earlier revision.",
   usage: `KEY REVISION ${CONSENT}`,
+  arguments: ["KEY", "REVISION"],
   options: OPTIONS,
-  help: HELP,
   run: async (invocation) => {
-    const { KEY, REVISION } = argumentsOf(invocation.positionals, ["KEY", "REVISION"]);
-    const revision = wholeNumberOf("REVISION", REVISION) ?? 0;
-    await act(invocation, KEY, { kind: "rewind", revision });
+    const revision = wholeNumberOf("REVISION", invocation.args.REVISION);
+    await act(invocation, { kind: "rewind", revision });
   },
-};
+});
 
 /** `sagascope instances migrate` */
-export const instancesMigrate: Command = {
+export const instancesMigrate = defineCommand({
   summary: "Move a running instance to another version of its chart.",
   usage: `KEY [--to VERSION] [--states OLD=NEW,…] ${CONSENT}`,
-  options: { ...OPTIONS, to: { type: "string" }, states: { type: "string" } },
-  help: {
-    ...HELP,
-    to: "target version (default: the current one)",
-    states: "map removed states to new ones",
+  arguments: ["KEY"],
+  options: {
+    ...OPTIONS,
+    to: text("target version (default: the current one)"),
+    states: parsed("map removed states to new ones", mappingOf),
   },
   run: async (invocation) => {
-    const { options, positionals } = invocation;
-    const { KEY } = argumentsOf(positionals, ["KEY"]);
-    const states = mappingOf(textOf(options, "states"));
-    await act(invocation, KEY, { kind: "migrate", version: textOf(options, "to"), states });
+    const { to: version, states } = invocation.options;
+    await act(invocation, { kind: "migrate", version, states });
   },
-};
+});
 
 /** Ask a worker, wait for its answer, print it, and fail unless it is what was asked for. */
-async function act(invocation: Invocation, key: string, asked: InstanceAction): Promise<void> {
-  const { options, output } = invocation;
+async function act(
+  invocation: Invocation<typeof OPTIONS, "KEY">,
+  asked: InstanceAction,
+): Promise<void> {
+  const { options, args, output } = invocation;
   const consent = readConsent(options);
-  const timeoutMs = waitMsOf(options);
-  const ifRevision = wholeNumberOf("--if-revision", textOf(options, "if-revision"));
-  const action = { ...asked, ...(ifRevision === undefined ? {} : { ifRevision }) };
+  const { wait: timeoutMs, "if-revision": ifRevision } = options;
+  const action = ifRevision === undefined ? asked : { ...asked, ifRevision };
   const report = await withClient(invocation, async (client) => {
-    const { project, machineId, subject } = await findByKey(client, key);
+    const { project, machineId, subject } = await findByKey(client, args.KEY);
     return client.actOnInstance({ project, machineId, subject, action, ...consent, timeoutMs });
   });
   output.result(report, instanceReportText(report));
@@ -178,20 +156,21 @@ async function act(invocation: Invocation, key: string, asked: InstanceAction): 
 }
 
 /** The JSON of `--payload` or `--payload-file`. */
-export async function readPayload({ options, cwd }: Invocation) {
-  const file = textOf(options, "payload-file");
-  const text = textOf(options, "payload");
-  if (file === undefined) return jsonOf("--payload", text);
-  if (text !== undefined) throw new UsageError("give --payload or --payload-file, not both");
+export async function readPayload({
+  options,
+  cwd,
+}: Invocation<Record<"payload" | "payload-file", Option<string | undefined>>>) {
+  const { payload, "payload-file": file } = options;
+  if (file === undefined) return payload === undefined ? undefined : jsonOf("--payload", payload);
+  if (payload !== undefined) throw new UsageError("give --payload or --payload-file, not both");
   const { readText } = await import("../read-text.ts");
   return jsonOf("--payload-file", await readText(file, cwd, JSON_BYTES_MAX));
 }
 
 /** @throws {UsageError} if the text is not JSON */
-function jsonOf(option: string, text: string | undefined) {
-  if (text === undefined) return undefined;
+function jsonOf(option: string, json: string) {
   try {
-    return parseExact(text);
+    return parseExact(json);
   } catch (cause) {
     throw new UsageError(`${option} is not JSON: ${(cause as Error).message}`, { cause });
   }
@@ -202,12 +181,11 @@ function jsonOf(option: string, text: string | undefined) {
  *
  * @throws {UsageError} if a part of it is none
  */
-export function mappingOf(text: string | undefined): Readonly<Record<string, string>> | undefined {
-  if (text === undefined) return undefined;
-  const pairs = text.split(",").map((pair) => {
+export function mappingOf(name: string, given: string): Readonly<Record<string, string>> {
+  const pairs = given.split(",").map((pair) => {
     const [from, to, ...rest] = pair.split("=").map((side) => side.trim());
     if (!from || !to || rest.length > 0) {
-      throw new UsageError(`--states must be OLD=NEW, comma-separated, got '${pair}'`);
+      throw new UsageError(`${name} must be OLD=NEW, comma-separated, got '${pair}'`);
     }
     return [from, to] as const;
   });

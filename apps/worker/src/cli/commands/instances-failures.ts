@@ -1,23 +1,23 @@
 import type { FailureGroups } from "@sagascope/core/internal";
-import { argumentsOf, textOf } from "../arguments.ts";
-import { CLIENT_HELP, CLIENT_OPTIONS, withClient } from "../client/with-client.ts";
-import type { Command } from "../command.ts";
+import { CLIENT_OPTIONS, withClient } from "../client/with-client.ts";
+import { defineCommand } from "../command.ts";
+import { text } from "../options.ts";
 import { tableText, timeText } from "../table-text.ts";
 
 /** `sagascope instances failures` */
-export const instancesFailures: Command = {
+export const instancesFailures = defineCommand({
   summary: "List failed sagas grouped by failed step and error.",
   usage: "[--machine ID]",
-  options: { ...CLIENT_OPTIONS, machine: { type: "string" } },
-  help: { ...CLIENT_HELP, machine: "filter by machine" },
+  options: { ...CLIENT_OPTIONS, machine: text("filter by machine") },
   run: async (invocation) => {
-    const { options, positionals, output } = invocation;
-    argumentsOf(positionals, []);
-    const machine = textOf(options, "machine");
-    const found = await withClient(invocation, (client) => client.listFailureGroups(machine));
+    const { options, output } = invocation;
+
+    const found = await withClient(invocation, (client) =>
+      client.listFailureGroups(options.machine),
+    );
     output.result(found, groupsText(found));
   },
-};
+});
 
 function groupsText({ groups, groupCount, ungrouped }: FailureGroups): string {
   const table = tableText(

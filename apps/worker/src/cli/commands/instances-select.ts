@@ -1,23 +1,24 @@
 import type { BulkAction, InstanceSelection, InstanceTargetFilter } from "@sagascope/core/internal";
-import { argumentsOf, instantOf, oneOf, textOf } from "../arguments.ts";
-import { CLIENT_HELP, CLIENT_OPTIONS, withClient } from "../client/with-client.ts";
-import type { Command, Invocation } from "../command.ts";
+import { instantOf, oneOf } from "../arguments.ts";
+import { CLIENT_OPTIONS, withClient } from "../client/with-client.ts";
+import { defineCommand, type Invocation } from "../command.ts";
 import { UsageError } from "../errors.ts";
+import { commaList, type OptionValues, parsed, text } from "../options.ts";
 import { terminationFields } from "../report-text.ts";
 import { fieldsText, timeText } from "../table-text.ts";
 import { mappingOf, REPEAT_HELP, readPayload } from "./instance-actions.ts";
 import { PHASES } from "./instances.ts";
 
-const FILTER_HELP = {
-  machine: "instances of this machine (required)",
-  "chart-version": "on this version",
-  state: "in this state, or a state inside it",
-  phase: PHASES.join(", "),
-  field: "whose searchable field has this value",
-  subjects: "only these, comma-separated",
-  preview: "only those that project check --save stored under this id",
-  failure: "only the failed sagas of this group; see instances failures",
-  from: "only those that started at or after this time",
+const FILTER_OPTIONS = {
+  machine: text("instances of this machine (required)"),
+  "chart-version": text("on this version"),
+  state: text("in this state, or a state inside it"),
+  phase: text(PHASES.join(", ")),
+  field: text("whose searchable field has this value"),
+  subjects: text("only these, comma-separated"),
+  preview: text("only those that project check --save stored under this id"),
+  failure: text("only the failed sagas of this group; see instances failures"),
+  from: text("only those that started at or after this time"),
 };
 
 const ACTIONS = [
@@ -31,100 +32,100 @@ const ACTIONS = [
 ] as const;
 
 /** The options that each action takes. */
-const ACTION_HELP = {
+const ACTION_OPTIONS = {
   send: {
-    event: "send: the event (required)",
-    payload: "send: its payload, as JSON",
-    "payload-file": "send: read the payload from a file, or from stdin with -",
+    event: text("send: the event (required)"),
+    payload: text("send: its payload, as JSON"),
+    "payload-file": text("send: read the payload from a file, or from stdin with -"),
   },
-  resume: { call: "resume: the call to retry, if several failed" },
+  resume: { call: text("resume: the call to retry, if several failed") },
   compensate: {},
   cancel: {},
-  restart: { repeat: `restart: ${REPEAT_HELP}` },
+  restart: { repeat: commaList(`restart: ${REPEAT_HELP}`) },
   migrate: {
-    to: "migrate: the target version (default: the current one)",
-    states: "migrate: OLD=NEW,… for states missing from the target version",
+    to: text("migrate: the target version (default: the current one)"),
+    states: parsed("migrate: OLD=NEW,… for states missing from the target version", mappingOf),
   },
-} as const;
+};
 
-const HELP: Readonly<Record<string, string>> = Object.assign(
-  {},
-  FILTER_HELP,
-  ...Object.values(ACTION_HELP),
-);
+const OPTIONS = {
+  ...CLIENT_OPTIONS,
+  ...FILTER_OPTIONS,
+  ...ACTION_OPTIONS.send,
+  ...ACTION_OPTIONS.resume,
+  ...ACTION_OPTIONS.restart,
+  ...ACTION_OPTIONS.migrate,
+};
+
+type Options = OptionValues<typeof OPTIONS>;
 
 /** `sagascope instances select` */
-export const instancesSelect: Command = {
+export const instancesSelect = defineCommand({
   summary:
     "Freeze a selection of instances that match a filter, for a bulk action. Run it with replay-job start. cancel is the same as terminate: it does not compensate.",
   usage:
     "send|resume|compensate|terminate|cancel|migrate|restart --machine ID [--chart-version V] [--state S] [--phase P] [--field NAME=VALUE] [--subjects A,B] [--preview ID] [--failure FINGERPRINT] [--from TIME] [--repeat STEP,…] [--event E --payload JSON] [--to VERSION --states OLD=NEW,…]",
-  options: {
-    ...CLIENT_OPTIONS,
-    ...Object.fromEntries(Object.keys(HELP).map((name) => [name, { type: "string" as const }])),
-  },
-  help: { ...CLIENT_HELP, ...HELP },
+  arguments: ["ACTION"],
+  options: OPTIONS,
   run: async (invocation) => {
     const action = await actionOf(invocation);
-    const filter = filterOf(invocation);
+    const filter = filterOf(invocation.options);
     const selection = await withClient(invocation, (client) =>
       client.selectInstances(filter, action),
     );
     invocation.output.result(selection, selectionText(selection));
   },
-};
+});
 
-async function actionOf(invocation: Invocation): Promise<BulkAction> {
-  const { options, positionals } = invocation;
-  const { ACTION } = argumentsOf(positionals, ["ACTION"]);
-  const action = oneOf("ACTION", ACTION, ACTIONS);
+async function actionOf(invocation: Invocation<typeof OPTIONS, "ACTION">): Promise<BulkAction> {
+  const { options, args } = invocation;
+  const action = oneOf("ACTION", args.ACTION, ACTIONS);
   const kind = action === "terminate" ? "cancel" : action;
-  const foreign = Object.keys(HELP).find(
-    (name) => options[name] !== undefined && !(name in FILTER_HELP) && !(name in ACTION_HELP[kind]),
-  );
+  const own = { ...CLIENT_OPTIONS, ...FILTER_OPTIONS, ...ACTION_OPTIONS[kind] };
+  const [foreign] =
+    Object.entries(options).find(([name, value]) => value !== undefined && !(name in own)) ?? [];
   if (foreign !== undefined) throw new UsageError(`--${foreign} does not apply to ${action}`);
   switch (kind) {
     case "send":
       return { kind, event: required(options, "event"), payload: await readPayload(invocation) };
     case "resume":
-      return { kind, call: textOf(options, "call") };
+      return { kind, call: options.call };
     case "compensate":
     case "cancel":
       return { kind };
     case "restart":
-      return { kind, repeat: textOf(options, "repeat")?.split(",") };
+      return { kind, repeat: options.repeat };
     case "migrate":
-      return { kind, version: textOf(options, "to"), states: mappingOf(textOf(options, "states")) };
+      return { kind, version: options.to, states: options.states };
   }
 }
 
-function filterOf({ options }: Invocation): InstanceTargetFilter {
+function filterOf(options: Options): InstanceTargetFilter {
   // An unset shell variable must not widen the selection.
-  const empty = Object.keys(FILTER_HELP).find((name) => options[name] === "");
+  const empty = Object.keys(FILTER_OPTIONS).find((name) => options[name as keyof Options] === "");
   if (empty !== undefined) throw new UsageError(`--${empty} is empty`);
-  const phase = textOf(options, "phase");
-  const pair = textOf(options, "field");
+  const { phase, from, field: pair } = options;
   const [, field, value] = /^([^=]+)=(.*\S.*)$/s.exec(pair ?? "") ?? [];
   if (pair !== undefined && value === undefined)
     throw new UsageError(`--field must be NAME=VALUE, got '${pair}'`);
   return {
     machine: required(options, "machine"),
-    version: textOf(options, "chart-version"),
-    state: textOf(options, "state"),
+    version: options["chart-version"],
+    state: options.state,
     phase: phase === undefined ? undefined : oneOf("--phase", phase, PHASES),
     field,
     value,
-    subjects: textOf(options, "subjects")?.split(","),
-    preview: textOf(options, "preview"),
-    failure: textOf(options, "failure"),
-    from: instantOf("--from", textOf(options, "from"))?.toISOString(),
+    subjects: options.subjects?.split(","),
+    preview: options.preview,
+    failure: options.failure,
+    from: from === undefined ? undefined : instantOf("--from", from).toISOString(),
   };
 }
 
-function required(options: Invocation["options"], name: string): string {
-  const text = textOf(options, name);
-  if (text === undefined) throw new UsageError(`--${name} is missing`);
-  return text;
+function required(options: Options, name: "event" | "machine"): string {
+  const value = options[name];
+  if (value === undefined) throw new UsageError(`--${name} is missing`);
+  return value;
 }
 
 function selectionText({

@@ -1,11 +1,12 @@
 import type { ListedInstance } from "@sagascope/core/internal";
 import { DISPLAY_STATUSES, type DisplayStatus } from "@sagascope/core/internal/status";
-import { argumentsOf, limitOf, oneOf, textOf } from "../arguments.ts";
+import { argumentsOf } from "../arguments.ts";
 import type { ShownInstance } from "../client/engine-client.ts";
-import { CLIENT_HELP, CLIENT_OPTIONS, withClient } from "../client/with-client.ts";
-import type { Command } from "../command.ts";
+import { CLIENT_OPTIONS, withClient } from "../client/with-client.ts";
+import { defineCommand } from "../command.ts";
 import { NotFoundError, UsageError } from "../errors.ts";
 import { findByKey } from "../find-key.ts";
+import { choice, rowLimit, text } from "../options.ts";
 import { fieldsText, tableText, timeText } from "../table-text.ts";
 import { diagnosisText, statusText } from "./diagnose.ts";
 
@@ -23,11 +24,11 @@ export const PHASES = [
 ] as const;
 
 /** `sagascope instances show` */
-export const instancesShow: Command = {
+export const instancesShow = defineCommand({
   summary: "Show an instance's current state and its diagnosis; secrets in its context are masked.",
   usage: "KEY | MACHINE SUBJECT",
+  arguments: "any",
   options: CLIENT_OPTIONS,
-  help: CLIENT_HELP,
   run: async (invocation) => {
     const { positionals } = invocation;
     const found = await withClient(invocation, async (client) => {
@@ -47,37 +48,23 @@ export const instancesShow: Command = {
     const why = diagnosis === undefined ? "" : `\n${diagnosisText(diagnosis)}`;
     invocation.output.result({ ...shown, diagnosis }, `${instanceText(shown)}${why}`);
   },
-};
+});
 
 /** `sagascope instances list` */
-export const instancesList: Command = {
+export const instancesList = defineCommand({
   summary: "List instances, most recently started first.",
   usage: "[--machine ID] [--status STATUS] [--phase PHASE] [--limit N]",
   options: {
     ...CLIENT_OPTIONS,
-    machine: { type: "string" },
-    status: { type: "string" },
-    phase: { type: "string" },
-    limit: { type: "string" },
-  },
-  help: {
-    ...CLIENT_HELP,
-    machine: "filter by machine",
-    status: DISPLAY_STATUSES.join(", "),
-    phase: `the stored phase: ${PHASES.join(", ")}`,
-    limit: `maximum number of rows (default: ${LIST_LIMIT})`,
+    machine: text("filter by machine"),
+    status: choice(DISPLAY_STATUSES.join(", "), DISPLAY_STATUSES),
+    phase: choice(`the stored phase: ${PHASES.join(", ")}`, PHASES),
+    limit: rowLimit(LIST_LIMIT),
   },
   run: async (invocation) => {
-    const { options, positionals, output } = invocation;
-    argumentsOf(positionals, []);
-    const phase = textOf(options, "phase");
-    const status = textOf(options, "status");
-    const filter = {
-      machineId: textOf(options, "machine"),
-      is: status === undefined ? undefined : oneOf("--status", status, DISPLAY_STATUSES),
-      phase: phase === undefined ? undefined : oneOf("--phase", phase, PHASES),
-      limit: limitOf(options, LIST_LIMIT),
-    };
+    const { options, output } = invocation;
+    const { machine: machineId, status: is, phase, limit } = options;
+    const filter = { machineId, is, phase, limit };
     const found = await withClient(invocation, (client) => client.listInstances(filter));
     if (filter.is !== undefined && found.some(({ displayStatus }) => displayStatus === undefined)) {
       throw new UsageError("this console is too old for --status: upgrade it, or use --phase");
@@ -85,14 +72,14 @@ export const instancesList: Command = {
     const instances = found.map(toSummary);
     output.result({ count: instances.length, instances }, listText(found, filter.is));
   },
-};
+});
 
 function namesOf({ MACHINE, SUBJECT }: Readonly<Record<"MACHINE" | "SUBJECT", string>>) {
   return { machineId: MACHINE, subject: SUBJECT };
 }
 
 /** The state as scripts want it: its path, or all of them where several are active at once. */
-export function stateOf(states: readonly string[]): string | readonly string[] {
+function stateOf(states: readonly string[]): string | readonly string[] {
   const [only, ...others] = states;
   return only !== undefined && others.length === 0 ? only : states;
 }

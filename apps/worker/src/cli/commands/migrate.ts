@@ -1,11 +1,10 @@
-import type { Command } from "../command.ts";
+import { defineCommand } from "../command.ts";
 import { checkIgnoredConsole, getDatabaseUrl } from "../database-url.ts";
 
 /** `sagascope migrate` */
-export const migrate: Command = {
+export const migrate = defineCommand({
   summary: "Apply pending database migrations.",
-  usage: "",
-  options: {},
+  arguments: "any",
   run: async (invocation) => {
     const { checkDatabase } = await import("../../services/up/check-database.ts");
     const { migrate: applyMigrations } = await import("@sagascope/database/migrate");
@@ -18,4 +17,4 @@ export const migrate: Command = {
     const text = applied.length === 0 ? "nothing to apply" : `applied ${applied.join(", ")}`;
     invocation.output.result({ applied }, text);
   },
-};
+});

@@ -2,57 +2,50 @@ import type { Purged, RetentionPolicy } from "@sagascope/core";
 import type { Backlog, PartitionView } from "@sagascope/core/internal";
 import { currentActor } from "../actor.ts";
 import { ageText } from "../age-text.ts";
-import { argumentsOf, durationMsOf, textOf } from "../arguments.ts";
-import { readConsent } from "../ask-worker.ts";
-import type { Command, Invocation } from "../command.ts";
+import { durationMsOf } from "../arguments.ts";
+import { REASON, readConsent } from "../ask-worker.ts";
+import { defineCommand } from "../command.ts";
 import { UsageError } from "../errors.ts";
+import { withDatabase } from "../open-database.ts";
+import { flag, parsed } from "../options.ts";
 import { tableText } from "../table-text.ts";
 
 /** `sagascope outbox stats` */
-export const outboxStats: Command = {
+export const outboxStats = defineCommand({
   summary: "Show the outbox backlog, its age and storage use.",
-  usage: "",
-  options: {},
   run: async (invocation) => {
     const { listPartitions, measureBacklog } = await import("@sagascope/core/internal");
-    const { withDatabase } = await import("../open-database.ts");
-    argumentsOf(invocation.positionals, []);
     const { backlog, partitions } = await withDatabase(invocation, async (sql) => ({
       backlog: await measureBacklog(sql),
       partitions: await listPartitions(sql),
     }));
     invocation.output.result({ ...backlog, partitions }, statsText(backlog, partitions));
   },
-};
+});
 
 const AGES = ["events", "history", "instances", "receipts", "operations"] as const;
 
 /** `sagascope outbox purge` */
-export const outboxPurge: Command = {
+export const outboxPurge = defineCommand({
   summary:
     "Delete data that is older than the given ages and no longer needed (dry run by default).",
   usage:
     "[--events AGE] [--history AGE] [--instances AGE] [--receipts AGE] [--operations AGE] [--no-dry-run --yes --reason TEXT]",
   options: {
-    ...Object.fromEntries(AGES.map((name) => [name, { type: "string" } as const])),
-    "no-dry-run": { type: "boolean" },
-    yes: { type: "boolean" },
-    reason: { type: "string" },
-  },
-  help: {
-    events: "envelopes older than this, such as 30d",
-    history: "history of finished instances",
-    instances: "finished instances, with their service calls",
-    receipts: "inbox receipts; a later redelivery is then processed again",
-    operations: "finished operator commands and bulk jobs, and frozen selections",
-    "no-dry-run": "delete the data (default: dry run)",
-    yes: "confirm; required with --no-dry-run",
-    reason: "reason for the audit log",
+    events: parsed("envelopes older than this, such as 30d", durationMsOf),
+    history: parsed("history of finished instances", durationMsOf),
+    instances: parsed("finished instances, with their service calls", durationMsOf),
+    receipts: parsed("inbox receipts; a later redelivery is then processed again", durationMsOf),
+    operations: parsed(
+      "finished operator commands and bulk jobs, and frozen selections",
+      durationMsOf,
+    ),
+    "no-dry-run": flag("delete the data (default: dry run)"),
+    yes: flag("confirm; required with --no-dry-run"),
+    reason: REASON,
   },
   run: async (invocation) => {
     const { postgresRetentionStore, purgeByHand } = await import("@sagascope/core/internal");
-    const { withDatabase } = await import("../open-database.ts");
-    argumentsOf(invocation.positionals, []);
     const policy = readPolicy(invocation.options);
     const { dryRun, reason = "" } = readConsent(invocation.options);
     const { purged } = await withDatabase(invocation, (sql) =>
@@ -62,12 +55,14 @@ export const outboxPurge: Command = {
     );
     invocation.output.result({ dryRun, purged }, purgedText(purged, dryRun));
   },
-};
+});
 
-function readPolicy(options: Invocation["options"]): RetentionPolicy {
+function readPolicy(
+  options: Readonly<Record<(typeof AGES)[number], number | undefined>>,
+): RetentionPolicy {
   const given = AGES.flatMap((name) => {
-    const text = textOf(options, name);
-    return text === undefined ? [] : [[name, durationMsOf(`--${name}`, text)] as const];
+    const keepMs = options[name];
+    return keepMs === undefined ? [] : [[name, keepMs] as const];
   });
   if (given.length === 0) throw new UsageError("specify what to purge, for example --events 30d");
   const tooShort = given.find(([, keepMs]) => keepMs < DAY_MS);

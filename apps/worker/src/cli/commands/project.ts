@@ -1,27 +1,23 @@
 import type { VersionVerdict } from "@sagascope/core/internal";
 import { plural } from "../../services/plural.ts";
 import { locateProject } from "../../services/up/locate-project.ts";
-import { argumentsOf, textOf } from "../arguments.ts";
-import type { Command } from "../command.ts";
+import { defineCommand } from "../command.ts";
 import { CommandFailedError, HistoryDiffersError } from "../errors.ts";
-import { PREVIEW_HELP, PREVIEW_OPTIONS, previewRequestOf } from "../preview-options.ts";
+import { withDatabase } from "../open-database.ts";
+import { PROJECT_FILE } from "../options.ts";
+import { PREVIEW_OPTIONS, previewRequestOf } from "../preview-options.ts";
 import { tableText } from "../table-text.ts";
 
 /** `sagascope project check` */
-export const projectCheck: Command = {
+export const projectCheck = defineCommand({
   summary:
     "Before a deploy, count the running instances that this code could not continue or may not be meant for, by chart version, and name removed sources that have open dead letters.",
   usage: "[--project FILE] [--history AGE [--save]] [--dead-letters]",
-  options: { project: { type: "string" }, ...PREVIEW_OPTIONS },
-  help: {
-    project: "the project file (SAGASCOPE_PROJECT, or sagascope.config.ts)",
-    ...PREVIEW_HELP,
-  },
+  options: { project: PROJECT_FILE, ...PREVIEW_OPTIONS },
   run: async (invocation) => {
-    const { options, positionals, env, cwd, output } = invocation;
-    argumentsOf(positionals, []);
+    const { options, env, cwd, output } = invocation;
     const request = previewRequestOf(options);
-    const file = locateProject({ named: textOf(options, "project") ?? env.project, cwd });
+    const file = locateProject({ named: options.project ?? env.project, cwd });
     const {
       checkDeploy,
       listOpenImports,
@@ -31,7 +27,6 @@ export const projectCheck: Command = {
       withSampledInstances,
     } = await import("@sagascope/core/internal");
     const { checkProject } = await import("../../services/worker/check-project.ts");
-    const { withDatabase } = await import("../open-database.ts");
     const { previewDeploy } = await import("../preview-deploy.ts");
     const project = await checkProject(file);
     for (const warning of projectWarningsOf(project)) output.note(`sagascope: warning: ${warning}`);
@@ -81,7 +76,7 @@ export const projectCheck: Command = {
       `this code could not continue ${plural(count, "running instance")}`,
     );
   },
-};
+});
 
 function outcomeOf({ problem, risk, unchecked, warning }: Partial<VersionVerdict>): string {
   if (problem !== undefined) return "held";

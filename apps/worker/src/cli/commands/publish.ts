@@ -1,34 +1,35 @@
 import type { Envelope, ScheduleTime } from "@sagascope/core";
+import type { SqlPool } from "@sagascope/core/postgres";
 import { plural } from "../../services/plural.ts";
 import type { RefusedEnvelope } from "../../services/publish/read-envelopes.ts";
-import { argumentsOf, textOf } from "../arguments.ts";
-import type { Command } from "../command.ts";
+import { defineCommand } from "../command.ts";
 import { UsageError } from "../errors.ts";
+import { withDatabase } from "../open-database.ts";
+import { text } from "../options.ts";
 
 const FILE_BYTES_MAX = 32 * 1_048_576;
 /** More in one transaction would hold up everybody else. */
 const EVENTS_MAX = 10_000;
 
 /** `sagascope publish` */
-export const publish: Command = {
+export const publish = defineCommand({
   summary: "Publish a file of CloudEvents to a topic atomically, now or later.",
   usage: "TOPIC FILE [--delay AGE | --at TIME] [--key KEY]",
-  options: { delay: { type: "string" }, at: { type: "string" }, key: { type: "string" } },
-  help: {
-    delay: "publish after this delay, by the database clock: 90s, 15m, 12h, 2d",
-    at: "publish at this time, such as 2026-03-01T10:00:00Z",
-    key: "key for a single scheduled event; replaces a pending event with the same key",
+  arguments: ["TOPIC", "FILE"],
+  options: {
+    delay: text("publish after this delay, by the database clock: 90s, 15m, 12h, 2d"),
+    at: text("publish at this time, such as 2026-03-01T10:00:00Z"),
+    key: text("key for a single scheduled event; replaces a pending event with the same key"),
   },
   run: async (invocation) => {
     const { findTopicRouting } = await import("@sagascope/core/internal");
     const { readEnvelopes } = await import("../../services/publish/read-envelopes.ts");
     const { scheduleTimeOf } = await import("../../services/publish/schedule-time.ts");
-    const { withDatabase } = await import("../open-database.ts");
     const { readText } = await import("../read-text.ts");
-    const { positionals, cwd, output } = invocation;
-    const { TOPIC: topic, FILE: file } = argumentsOf(positionals, ["TOPIC", "FILE"]);
+    const { args, cwd, output } = invocation;
+    const { TOPIC: topic, FILE: file } = args;
     const time = scheduleTimeOf(invocation.options);
-    const key = textOf(invocation.options, "key");
+    const { key } = invocation.options;
     const text = await readText(file, cwd, FILE_BYTES_MAX);
     const routing = await withDatabase(invocation, (sql) => findTopicRouting(sql, topic));
     const { envelopes, refused } = readEnvelopes(text, routing);
@@ -48,23 +49,21 @@ export const publish: Command = {
     const done = await withDatabase(invocation, async (sql) => {
       return time === undefined
         ? publishNow(sql, topic, envelopes)
-        : publishLater(sql, topic, envelopes, { ...time, ...(key === undefined ? {} : { key }) });
+        : publishLater(sql, topic, envelopes, { ...time, key });
     });
     const ids = envelopes.map(({ id }) => id);
     output.result({ topic, ids, ...done }, ids.join("\n"));
   },
-};
+});
 
-type Sql = Parameters<typeof import("@sagascope/core/postgres").publishEvents>[0];
-
-async function publishNow(sql: Sql, topic: string, envelopes: readonly Envelope[]) {
+async function publishNow(sql: SqlPool, topic: string, envelopes: readonly Envelope[]) {
   const { publishEvents } = await import("@sagascope/core/postgres");
   const { deliveries } = await publishEvents(sql, { topic, envelopes, direction: "received" });
   return { deliveries };
 }
 
 async function publishLater(
-  sql: Sql,
+  sql: SqlPool,
   topic: string,
   envelopes: readonly Envelope[],
   when: ScheduleTime & { readonly key?: string },

@@ -1,44 +1,41 @@
 import type { ScheduledEventView } from "@sagascope/core/internal";
 import { currentActor } from "../actor.ts";
 import { ageText } from "../age-text.ts";
-import { argumentsOf, limitOf, textOf } from "../arguments.ts";
-import type { Command, Invocation } from "../command.ts";
-import { NotFoundError, UsageError } from "../errors.ts";
+import { REASON, requireReason } from "../ask-worker.ts";
+import { defineCommand } from "../command.ts";
+import { NotFoundError } from "../errors.ts";
+import { withDatabase } from "../open-database.ts";
+import { rowLimit, text } from "../options.ts";
 import { tableText } from "../table-text.ts";
 
 const LIST_LIMIT = 50;
 
 /** `sagascope scheduled list` */
-export const scheduledList: Command = {
+export const scheduledList = defineCommand({
   summary: "List scheduled events, soonest first.",
   usage: "[--topic NAME] [--limit N]",
-  options: { topic: { type: "string" }, limit: { type: "string" } },
-  help: { topic: "filter by topic", limit: `maximum number of rows (default: ${LIST_LIMIT})` },
+  options: { topic: text("filter by topic"), limit: rowLimit(LIST_LIMIT) },
   run: async (invocation) => {
     const { listScheduled } = await import("@sagascope/core/internal");
-    const { withDatabase } = await import("../open-database.ts");
-    argumentsOf(invocation.positionals, []);
-    const limit = limitOf(invocation.options, LIST_LIMIT);
-    const topic = textOf(invocation.options, "topic");
+
     const scheduled = await withDatabase(invocation, (sql) =>
-      listScheduled(sql, { limit, ...(topic === undefined ? {} : { topic }) }),
+      listScheduled(sql, invocation.options),
     );
     invocation.output.result({ count: scheduled.length, scheduled }, rowsText(scheduled));
   },
-};
+});
 
 /** `sagascope scheduled cancel` */
-export const scheduledCancel: Command = {
+export const scheduledCancel = defineCommand({
   summary: "Cancel a scheduled event.",
   usage: "TOPIC KEY --reason TEXT",
-  options: { reason: { type: "string" } },
-  help: { reason: "reason for the audit log" },
+  arguments: ["TOPIC", "KEY"],
+  options: { reason: REASON },
   run: async (invocation) => {
     const { cancelScheduledByHand } = await import("@sagascope/core/internal");
-    const { withDatabase } = await import("../open-database.ts");
-    const { options, positionals, output } = invocation;
-    const { TOPIC: topic, KEY: key } = argumentsOf(positionals, ["TOPIC", "KEY"]);
-    const reason = reasonOf(options);
+    const { options, args, output } = invocation;
+    const { TOPIC: topic, KEY: key } = args;
+    const reason = requireReason(options);
     const cancellation = { topic, key, actor: currentActor(), reason };
     const cancelled = await withDatabase(invocation, (sql) =>
       cancelScheduledByHand(sql, cancellation),
@@ -53,14 +50,7 @@ export const scheduledCancel: Command = {
       `'${key}' on topic '${topic}' is cancelled`,
     );
   },
-};
-
-/** @throws {UsageError} if `--reason` is missing or blank */
-export function reasonOf(options: Invocation["options"]): string {
-  const reason = textOf(options, "reason") ?? "";
-  if (reason.trim() === "") throw new UsageError("--reason is required for the audit log");
-  return reason;
-}
+});
 
 function rowsText(rows: readonly ScheduledEventView[]): string {
   return tableText(

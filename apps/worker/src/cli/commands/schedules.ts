@@ -1,26 +1,21 @@
 import type { ScheduleAction, ScheduleView } from "@sagascope/core/internal";
 import { plural } from "../../services/plural.ts";
 import { currentActor } from "../actor.ts";
-import { argumentsOf } from "../arguments.ts";
-import type { Command } from "../command.ts";
+import { REASON, requireReason } from "../ask-worker.ts";
+import { type Command, defineCommand } from "../command.ts";
 import { NotFoundError, UsageError } from "../errors.ts";
+import { withDatabase } from "../open-database.ts";
 import { tableText } from "../table-text.ts";
-import { reasonOf } from "./scheduled.ts";
 
 /** `sagascope schedules list` */
-export const schedulesList: Command = {
+export const schedulesList = defineCommand({
   summary: "List recurring schedules with their next and last runs.",
-  usage: "",
-  options: {},
-  help: {},
   run: async (invocation) => {
     const { listSchedules } = await import("@sagascope/core/internal");
-    const { withDatabase } = await import("../open-database.ts");
-    argumentsOf(invocation.positionals, []);
     const schedules = await withDatabase(invocation, listSchedules);
     invocation.output.result({ schedules }, schedulesText(schedules));
   },
-};
+});
 
 /** `sagascope schedules pause` */
 export const schedulesPause: Command = actionCommand(
@@ -38,24 +33,22 @@ export const schedulesRun: Command = actionCommand(
 );
 
 function actionCommand(action: ScheduleAction["action"], summary: string): Command {
-  return {
+  return defineCommand({
     summary,
     usage: "[PROJECT/]NAME --reason TEXT",
-    options: { reason: { type: "string" } },
-    help: { reason: "reason for the audit log" },
+    arguments: ["NAME"],
+    options: { reason: REASON },
     run: async (invocation) => {
       const { actOnSchedule, listSchedules } = await import("@sagascope/core/internal");
-      const { withDatabase } = await import("../open-database.ts");
-      const { NAME: wanted } = argumentsOf(invocation.positionals, ["NAME"]);
-      const request = { action, actor: currentActor(), reason: reasonOf(invocation.options) };
+      const request = { action, actor: currentActor(), reason: requireReason(invocation.options) };
       const done = await withDatabase(invocation, async (sql) => {
-        const { project, name } = scheduleNamed(await listSchedules(sql), wanted);
+        const { project, name } = scheduleNamed(await listSchedules(sql), invocation.args.NAME);
         return { project, name, ...(await actOnSchedule(sql, { ...request, project, name })) };
       });
       const outcome = action === "run" ? `started '${done.subject}'` : `is ${action}d`;
       invocation.output.result(done, `schedule '${done.name}' ${outcome}`);
     },
-  };
+  });
 }
 
 function scheduleNamed(schedules: readonly ScheduleView[], wanted: string): ScheduleView {

@@ -1,39 +1,26 @@
 import { randomBytes } from "node:crypto";
-import { existsSync, readFileSync } from "node:fs";
-import path from "node:path";
-import type { SealKeyRing } from "@sagascope/core";
 import { plural } from "../../services/plural.ts";
-import { dataFolderAt } from "../../services/up/data-folder.ts";
 import { currentActor } from "../actor.ts";
-import { argumentsOf, textOf } from "../arguments.ts";
-import type { Command, Invocation } from "../command.ts";
+import { CONSENT_OPTIONS, readConsent } from "../ask-worker.ts";
+import { defineCommand } from "../command.ts";
 import { CommandFailedError, UsageError } from "../errors.ts";
+import { findRing } from "../find-ring.ts";
+import { withDatabase } from "../open-database.ts";
+import { text } from "../options.ts";
 import { tableText } from "../table-text.ts";
 
-const CONSENT: Pick<Command, "usage" | "options" | "help"> = {
+const { reason, ...CONFIRMATION } = CONSENT_OPTIONS;
+const CONSENT = {
   usage: "[--no-dry-run --yes --reason TEXT]",
-  options: {
-    "no-dry-run": { type: "boolean" },
-    yes: { type: "boolean" },
-    reason: { type: "string" },
-  },
-  help: {
-    "no-dry-run": "apply the change (default: dry run)",
-    yes: "confirm; required with --no-dry-run",
-    reason: "reason for the audit log; required unless this is a dry run",
-  },
+  options: { ...CONFIRMATION, reason },
 };
 
 /** `sagascope seal-keys list` */
-export const sealKeysList: Command = {
+export const sealKeysList = defineCommand({
   summary:
     "List seal keys, how many original payloads and alert channels each encrypted, and whether it is in the key ring.",
-  usage: "",
-  options: {},
   run: async (invocation) => {
     const { surveySealed } = await import("@sagascope/core/internal");
-    const { withDatabase } = await import("../open-database.ts");
-    argumentsOf(invocation.positionals, []);
     const ring = await findRing(invocation);
     const survey = await withDatabase(invocation, (sql) => surveySealed(sql, ring));
     const held = survey.keys.map((key, position) => ({
@@ -92,27 +79,25 @@ export const sealKeysList: Command = {
     );
     invocation.output.result({ count: keys.length, keys }, text);
   },
-};
+});
 
 /** `sagascope seal-keys new` */
-export const sealKeysNew: Command = {
+export const sealKeysNew = defineCommand({
   summary: "Generate a key for SAGASCOPE_SEAL_KEYS; list it before the existing keys.",
   usage: "[--id k2]",
-  options: { id: { type: "string" } },
-  help: { id: "key id (default: today's date and a random suffix)" },
-  run: async ({ options, positionals, output }) => {
+  options: { id: text("key id (default: today's date and a random suffix)") },
+  run: async ({ options, output }) => {
     const { generateSealKey, parseSealKeys } = await import("@sagascope/core");
-    argumentsOf(positionals, []);
     const day = new Date().toISOString().slice(0, 10).replaceAll("-", "");
-    const id = textOf(options, "id") ?? `k${day}${randomBytes(3).toString("hex")}`;
+    const id = options.id ?? `k${day}${randomBytes(3).toString("hex")}`;
     const entry = `${id}:${generateSealKey()}`;
     parseSealKeys(entry);
     output.result({ key: entry }, entry);
   },
-};
+});
 
 /** `sagascope seal-keys reseal` */
-export const sealKeysReseal: Command = {
+export const sealKeysReseal = defineCommand({
   summary:
     "Re-encrypt all original payloads and alert channels with the current key, so older keys can be removed.",
   ...CONSENT,
@@ -120,9 +105,7 @@ export const sealKeysReseal: Command = {
     const { listUnusableSealKeys, resealLetters, surveySealed } = await import(
       "@sagascope/core/internal"
     );
-    const { readConsent } = await import("../ask-worker.ts");
-    const { withDatabase } = await import("../open-database.ts");
-    argumentsOf(invocation.positionals, []);
+
     const consent = readConsent(invocation.options);
     const ring = await findRing(invocation);
     if (ring === undefined) throw new UsageError("no keys: set SAGASCOPE_SEAL_KEYS");
@@ -151,17 +134,15 @@ export const sealKeysReseal: Command = {
         `values sealed with key '${unusable.join("', '")}' cannot be decrypted and were not resealed; see 'sagascope seal-keys list'`,
       );
   },
-};
+});
 
 /** `sagascope seal-keys accept-loss` */
-export const sealKeysAcceptLoss: Command = {
+export const sealKeysAcceptLoss = defineCommand({
   summary: "Let workers import again although the key of some original payloads is lost.",
   ...CONSENT,
   run: async (invocation) => {
     const { acceptKeyLoss, surveySealed } = await import("@sagascope/core/internal");
-    const { readConsent } = await import("../ask-worker.ts");
-    const { withDatabase } = await import("../open-database.ts");
-    argumentsOf(invocation.positionals, []);
+
     const consent = readConsent(invocation.options);
     const ring = await findRing(invocation);
     if (ring === undefined)
@@ -177,25 +158,8 @@ export const sealKeysAcceptLoss: Command = {
     const text = `${plural(lost, "original")} ${verb} as lost: kept, but not readable or replayable without the key`;
     invocation.output.result({ dryRun: consent.dryRun, lost }, text);
   },
-};
+});
 
 function sumOf<Kind extends string>(uses: readonly Record<Kind, number>[], kind: Kind): number {
   return uses.reduce((sum, use) => sum + use[kind], 0);
-}
-
-/**
- * The keys of SAGASCOPE_SEAL_KEYS, or of the house in this folder.
- *
- * @throws {InvalidConfigError} if they are malformed
- */
-export async function findRing({
-  env,
-  cwd,
-}: Pick<Invocation, "env" | "cwd">): Promise<SealKeyRing | undefined> {
-  const { parseSealKeys } = await import("@sagascope/core");
-  if (env.sealKeys !== undefined) return parseSealKeys(env.sealKeys);
-  const { sealKeysFile } = dataFolderAt(path.resolve(cwd, env.dataDir));
-  return existsSync(sealKeysFile)
-    ? parseSealKeys(readFileSync(sealKeysFile, "utf8").trim())
-    : undefined;
 }

@@ -1,40 +1,38 @@
 import type { ApiTokenView, TokenScope } from "@sagascope/core/internal";
 import { currentActor } from "../actor.ts";
-import { argumentsOf, durationMsOf, limitOf, oneOf, textOf } from "../arguments.ts";
-import type { Command, Invocation } from "../command.ts";
+import { durationMsOf, oneOf } from "../arguments.ts";
+import { defineCommand } from "../command.ts";
 import { NotFoundError, UsageError } from "../errors.ts";
+import { withDatabase } from "../open-database.ts";
+import { parsed, rowLimit, text } from "../options.ts";
 import { tableText, timeText } from "../table-text.ts";
 
 const LIST_LIMIT = 1_000;
 
 /** `sagascope token create` */
-export const tokenCreate: Command = {
+export const tokenCreate = defineCommand({
   summary: "Create an API token; it is shown once, on the last line.",
   usage: "--scope SCOPE[,SCOPE] [--name NAME] [--expires 30d] [--machines A,B] [--topics A,B]",
   options: {
-    scope: { type: "string" },
-    name: { type: "string" },
-    expires: { type: "string" },
-    machines: { type: "string" },
-    topics: { type: "string" },
-  },
-  help: {
-    scope:
+    scope: text(
       "comma-separated scopes: ingest, read, operate, metrics, administer, client, unmasked (needs client)",
-    name: "display name",
-    expires: "lifetime, such as 12h or 30d (default: never expires)",
-    machines:
+    ),
+    name: text("display name"),
+    expires: parsed(
+      "lifetime, such as 12h or 30d (default: never expires)",
+      (name, age) => new Date(Date.now() + durationMsOf(name, age)),
+    ),
+    machines: text(
       "limit client, read and operate to these machines, and to dead-letter sources as source:NAME",
-    topics: "limit ingest to these topics",
+    ),
+    topics: text("limit ingest to these topics"),
   },
   run: async (invocation) => {
     const { appendAudit, createApiToken, TOKEN_SCOPES } = await import("@sagascope/core/internal");
-    const { withDatabase } = await import("../open-database.ts");
-    const { options, positionals, output } = invocation;
-    argumentsOf(positionals, []);
-    const scopes = readScopes(options, TOKEN_SCOPES);
-    const name = textOf(options, "name") ?? `${scopes.join(" ")} from the command line`;
-    const expiresAt = readExpiry(options);
+    const { options, output } = invocation;
+    const scopes = readScopes(options.scope, TOKEN_SCOPES);
+    const name = options.name ?? `${scopes.join(" ")} from the command line`;
+    const expiresAt = options.expires;
     const limits = readLimits(options);
     const actor = currentActor();
     const created = await withDatabase(invocation, (pool) =>
@@ -57,33 +55,29 @@ export const tokenCreate: Command = {
     output.note(`token ${created.id} '${name}', shown only once:`);
     output.result(created, created.token);
   },
-};
+});
 
 /** `sagascope token list` */
-export const tokenList: Command = {
+export const tokenList = defineCommand({
   summary: "List API tokens, without their secret values.",
   usage: "[--limit N]",
-  options: { limit: { type: "string" } },
-  help: { limit: `maximum number of rows (default: ${LIST_LIMIT})` },
+  options: { limit: rowLimit(LIST_LIMIT) },
   run: async (invocation) => {
     const { listApiTokens } = await import("@sagascope/core/internal");
-    const { withDatabase } = await import("../open-database.ts");
-    argumentsOf(invocation.positionals, []);
-    const limit = limitOf(invocation.options, LIST_LIMIT);
+    const { limit } = invocation.options;
     const tokens = await withDatabase(invocation, (sql) => listApiTokens(sql, limit));
     invocation.output.result({ count: tokens.length, tokens }, tokensText(tokens));
   },
-};
+});
 
 /** `sagascope token revoke` */
-export const tokenRevoke: Command = {
+export const tokenRevoke = defineCommand({
   summary: "Revoke an API token.",
   usage: "ID",
-  options: {},
+  arguments: ["ID"],
   run: async (invocation) => {
     const { appendAudit, revokeApiToken } = await import("@sagascope/core/internal");
-    const { withDatabase } = await import("../open-database.ts");
-    const { ID: id } = argumentsOf(invocation.positionals, ["ID"]);
+    const { ID: id } = invocation.args;
     const actor = currentActor();
     const name = await withDatabase(invocation, (pool) =>
       pool.transaction("revoke api token", async (sql) => {
@@ -103,30 +97,26 @@ export const tokenRevoke: Command = {
     );
     invocation.output.result({ id, revoked: true }, `token ${id} '${name}' is revoked`);
   },
-};
+});
 
 function readScopes(
-  options: Invocation["options"],
+  given: string | undefined,
   known: readonly TokenScope[],
 ): readonly TokenScope[] {
-  const text = textOf(options, "scope");
-  if (text === undefined) throw new UsageError(`--scope is missing: ${known.join(", ")}`);
-  return [...new Set(text.split(",").map((word) => oneOf("--scope", word.trim(), known)))];
+  if (given === undefined) throw new UsageError(`--scope is missing: ${known.join(", ")}`);
+  return [...new Set(given.split(",").map((word) => oneOf("--scope", word.trim(), known)))];
 }
 
 /** An empty value is passed on and refused: an unset shell variable must not produce an unlimited token. */
-function readLimits(options: Invocation["options"]): Record<string, readonly string[]> {
+function readLimits(
+  options: Readonly<Record<"machines" | "topics", string | undefined>>,
+): Record<string, readonly string[]> {
   return Object.fromEntries(
-    ["machines", "topics"].flatMap((list) => {
-      const text = options[list];
-      return typeof text === "string" ? [[list, text.split(",").map((name) => name.trim())]] : [];
+    (["machines", "topics"] as const).flatMap((list) => {
+      const names = options[list]?.split(",").map((name) => name.trim());
+      return names === undefined ? [] : [[list, names]];
     }),
   );
-}
-
-function readExpiry(options: Invocation["options"]): Date | undefined {
-  const text = textOf(options, "expires");
-  return text === undefined ? undefined : new Date(Date.now() + durationMsOf("--expires", text));
 }
 
 function tokensText(tokens: readonly ApiTokenView[]): string {

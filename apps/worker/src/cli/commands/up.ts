@@ -7,56 +7,56 @@ import { EXAMPLE_PROJECT, locateProject } from "../../services/up/locate-project
 import type { Program } from "../../services/up/programs.ts";
 import type { Demo, StackSettings } from "../../services/up/stack-settings.ts";
 import type { ReadyStack } from "../../services/up/start-local-stack.ts";
-import { portOf, textOf } from "../arguments.ts";
-import type { Command, Invocation } from "../command.ts";
+import { portOf } from "../arguments.ts";
+import { defineCommand, type Invocation } from "../command.ts";
+import { flag, PROJECT_FILE, parsed, text } from "../options.ts";
 import { readPublicUrl } from "../public-url.ts";
 
 const OPTIONS = {
-  port: { type: "string" },
-  data: { type: "string" },
-  project: { type: "string" },
-} as const;
-const HELP = {
-  port: "the console's port (PORT, or 4280); 0 for any free one",
-  data: "the folder for the database, keys and logs (SAGASCOPE_DATA, or .sagascope)",
-  project: "the project file (SAGASCOPE_PROJECT, or sagascope.config.ts)",
+  port: parsed("the console's port (PORT, or 4280); 0 for any free one", portOf),
+  data: text("the folder for the database, keys and logs (SAGASCOPE_DATA, or .sagascope)"),
+  project: PROJECT_FILE,
 };
 
 /** `sagascope up`, which is also `npm start` */
-export const up: Command = {
+export const up = defineCommand({
   summary:
     "Start the console, a worker and, unless DATABASE_URL is set, a database; stop with Ctrl-C.",
   usage: "[--port N] [--data DIR] [--project FILE] [--no-demo | --no-traffic]",
-  options: { ...OPTIONS, "no-demo": { type: "boolean" }, "no-traffic": { type: "boolean" } },
-  help: {
-    ...HELP,
-    "no-demo": "do not run the example's simulated services and customers",
-    "no-traffic": "do not run the example's simulated customers or inject random failures",
+  arguments: "any",
+  options: {
+    ...OPTIONS,
+    "no-demo": flag("do not run the example's simulated services and customers"),
+    "no-traffic": flag("do not run the example's simulated customers or inject random failures"),
   },
-  run: async (invocation) => runStack(invocation, readSettings(invocation)),
-};
+  run: async (invocation) => {
+    const { "no-demo": noDemo, "no-traffic": noTraffic } = invocation.options;
+    const demo = noTraffic ? "calm world" : "world and traffic";
+    await runStack(invocation, readSettings(invocation, noDemo ? "none" : demo));
+  },
+});
 
 /** `sagascope dev` */
-export const dev: Command = {
+export const dev = defineCommand({
   summary: "Run a database, the console and a worker that reloads when you save a file.",
   usage: "[--port N] [--data DIR] [--project FILE] [--yes]",
-  options: { ...OPTIONS, yes: { type: "boolean" } },
-  help: { ...HELP, yes: "drain the project's dead-letter queues without asking" },
+  arguments: "any",
+  options: { ...OPTIONS, yes: flag("drain the project's dead-letter queues without asking") },
   run: async (invocation) => {
     const { startReloadingWorker } = await import("../../services/dev/reloading-worker.ts");
-    const settings = readSettings(invocation);
+    const settings = readSettings(invocation, "world and traffic");
     const { askTerminal, hasTerminal } = await import("../ask-terminal.ts");
     const isInteractive = hasTerminal() && !invocation.variables.CI;
     await runStack(invocation, settings, {
       launch: (worker, signal) =>
         startReloadingWorker({ worker, settings, signal, print: invocation.output.note }),
       consent: {
-        isGiven: invocation.options.yes === true,
+        isGiven: invocation.options.yes,
         ask: isInteractive ? (question) => askTerminal(question, invocation.signal) : undefined,
       },
     });
   },
-};
+});
 
 async function runStack(
   { signal, output, env, cwd, variables, envFileNames }: Invocation,
@@ -100,20 +100,20 @@ async function runStack(
 }
 
 /** @throws {UsageError} if there is no project file, or the port or public URL is invalid */
-function readSettings(invocation: Invocation): StackSettings {
+function readSettings(invocation: Invocation<typeof OPTIONS>, demo: Demo): StackSettings {
   const { options, env, cwd, variables, envFileNames } = invocation;
-  const named = textOf(options, "project") ?? env.project;
+  const named = options.project ?? env.project;
   const project = locateProject({ named, cwd, root: IS_CHECKOUT ? ROOT : undefined });
   const isExample = project === path.join(ROOT, EXAMPLE_PROJECT);
   return {
     root: ROOT,
-    dataDir: path.resolve(cwd, textOf(options, "data") ?? env.dataDir),
-    port: portOf(options, "port") ?? env.port,
+    dataDir: path.resolve(cwd, options.data ?? env.dataDir),
+    port: options.port ?? env.port,
     host: env.host,
     databaseUrl: env.databaseUrl,
     directDatabaseUrl: env.databaseUrl && env.directDatabaseUrl,
     project,
-    demo: isExample ? readDemo(options) : "none",
+    demo: isExample ? demo : "none",
     sealKeys: env.sealKeys,
     authSecret: env.authSecret,
     consoleUrl: env.consoleUrl,
@@ -121,11 +121,6 @@ function readSettings(invocation: Invocation): StackSettings {
     variables,
     envFileNames,
   };
-}
-
-function readDemo(options: Invocation["options"]): Demo {
-  if (options["no-demo"] === true) return "none";
-  return options["no-traffic"] === true ? "calm world" : "world and traffic";
 }
 
 const DEMO_TEXT: Readonly<Record<Exclude<Demo, "none">, string>> = {

@@ -2,9 +2,10 @@ import { SagascopeError } from "@sagascope/core/errors";
 import type { Finding, MachineVerification, Severity } from "@sagascope/core/internal";
 import { plural } from "../../services/plural.ts";
 import { locateProject } from "../../services/up/locate-project.ts";
-import { oneOf, textOf, wholeNumberOf } from "../arguments.ts";
-import type { Command } from "../command.ts";
+import { wholeNumberOf } from "../arguments.ts";
+import { defineCommand } from "../command.ts";
 import { CommandFailedError, UsageError } from "../errors.ts";
+import { choice, flag, PROJECT_FILE, parsed } from "../options.ts";
 
 const THRESHOLDS = ["silent", "warning", "dead-letter"] as const;
 
@@ -15,30 +16,30 @@ const LEGEND: Readonly<Record<Severity, string>> = {
 };
 
 /** `sagascope verify` */
-export const verify: Command = {
+export const verify = defineCommand({
   summary:
     "Explore every failure path of the project's machines, without a database or a service call. Exits with 1 if a finding is silent or a search was bounded.",
   usage:
     "[MACHINE...] [--project FILE] [--fail-on SEVERITY] [--paths] [--states-max N] [--allow-bounded]",
+  arguments: "any",
   options: {
-    project: { type: "string" },
-    "fail-on": { type: "string" },
-    paths: { type: "boolean" },
-    "states-max": { type: "string" },
-    "allow-bounded": { type: "boolean" },
-  },
-  help: {
-    project: "the project file (SAGASCOPE_PROJECT, or sagascope.config.ts)",
-    "fail-on": "the least severe finding that fails: silent (default), warning or dead-letter",
-    paths: "print the path of every finding, not only of those that fail",
-    "states-max": "stop the search of a machine after this many states (default 20,000)",
-    "allow-bounded": "do not fail because a search was bounded",
+    project: PROJECT_FILE,
+    "fail-on": choice(
+      "the least severe finding that fails: silent (default), warning or dead-letter",
+      THRESHOLDS,
+    ),
+    paths: flag("print the path of every finding, not only of those that fail"),
+    "states-max": parsed(
+      "stop the search of a machine after this many states (default 20,000)",
+      wholeNumberOf,
+    ),
+    "allow-bounded": flag("do not fail because a search was bounded"),
   },
   run: async ({ options, positionals, env, cwd, output, signal }) => {
-    const threshold = oneOf("fail-on", textOf(options, "fail-on") ?? "silent", THRESHOLDS);
+    const { "fail-on": threshold = "silent", "states-max": statesMax } = options;
     const failOn = threshold.replace("-", "_") as Severity;
-    const statesMax = wholeNumberOf("states-max", textOf(options, "states-max"));
-    const file = locateProject({ named: textOf(options, "project") ?? env.project, cwd });
+
+    const file = locateProject({ named: options.project ?? env.project, cwd });
     const { isFailing, runInSlices, verificationLines, verifyMachines } = await import(
       "@sagascope/core/internal"
     );
@@ -61,7 +62,7 @@ export const verify: Command = {
       ...(failing === 0 ? [] : [`${plural(failing, "finding")} to fix or accept`]),
       ...(options["allow-bounded"] ? [] : bounded.map(boundedText)),
     ];
-    const hasDetails = (finding: Finding) => options.paths === true || fails(finding);
+    const hasDetails = (finding: Finding) => options.paths || fails(finding);
     output.result(
       {
         project: project.name,
@@ -77,7 +78,7 @@ export const verify: Command = {
     );
     if (problems.length > 0) throw new CommandFailedError(problems.join("; "));
   },
-};
+});
 
 function boundedText({ machine }: MachineVerification): string {
   return `the search of '${machine}' was bounded and may have missed findings`;

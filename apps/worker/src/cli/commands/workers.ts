@@ -1,21 +1,18 @@
 import type { InputStatus, WorkerView } from "@sagascope/core/internal";
 import { currentActor } from "../actor.ts";
 import { ageText } from "../age-text.ts";
-import { argumentsOf, textOf } from "../arguments.ts";
-import type { Command } from "../command.ts";
-import { UsageError } from "../errors.ts";
+import { REASON, requireReason } from "../ask-worker.ts";
+import { defineCommand } from "../command.ts";
+import { withDatabase } from "../open-database.ts";
+import { flag } from "../options.ts";
 import { tableText } from "../table-text.ts";
 
 /** `sagascope workers list` */
-export const workersList: Command = {
+export const workersList = defineCommand({
   summary:
     "List workers with their leases and last heartbeat, and the status of sources and intakes.",
-  usage: "",
-  options: {},
   run: async (invocation) => {
     const { listInputs, listWorkers, WORKER_ALIVE_MS } = await import("@sagascope/core/internal");
-    const { withDatabase } = await import("../open-database.ts");
-    argumentsOf(invocation.positionals, []);
     const { workers, inputs } = await withDatabase(invocation, async (sql) => ({
       workers: await listWorkers(sql),
       inputs: await listInputs(sql),
@@ -28,27 +25,21 @@ export const workersList: Command = {
       invocation.output.result({ ...result, inputs }, `${text}\n\n${inputsText(inputs, now)}`);
     }
   },
-};
+});
 
 /** `sagascope workers release` */
-export const workersRelease: Command = {
+export const workersRelease = defineCommand({
   aliases: ["workers hand-back"],
   summary: "Release a dead worker's leases so other workers take over immediately.",
   usage: "WORKER [--reason TEXT --yes]",
-  options: { reason: { type: "string" }, yes: { type: "boolean" } },
-  help: {
-    reason: "reason for the audit log",
-    yes: "confirm (default: dry run)",
-  },
+  arguments: ["WORKER"],
+  options: { reason: REASON, yes: flag("confirm (default: dry run)") },
   run: async (invocation) => {
     const { handBackLeases } = await import("@sagascope/core/internal");
-    const { withDatabase } = await import("../open-database.ts");
-    const { options, positionals, output } = invocation;
-    const { WORKER: workerId } = argumentsOf(positionals, ["WORKER"]);
-    const dryRun = options.yes !== true;
-    const reason = textOf(options, "reason") ?? "";
-    if (!dryRun && reason.trim() === "")
-      throw new UsageError("--reason is required for the audit log");
+    const { options, args, output } = invocation;
+    const { WORKER: workerId } = args;
+    const dryRun = !options.yes;
+    const reason = dryRun ? (options.reason ?? "") : requireReason(options);
     const held = await withDatabase(invocation, (sql) =>
       handBackLeases(sql, { workerId, dryRun, reason, actor: currentActor() }),
     );
@@ -58,7 +49,7 @@ export const workersRelease: Command = {
       `${dryRun ? "WOULD release" : "released"} ${shards} shards, ${deliveries} deliveries, ${calls} service calls`,
     );
   },
-};
+});
 
 function workersText(workers: readonly WorkerView[], aliveMs: number): string {
   const stateOf = ({ stoppedAt, heartbeatAt, now }: WorkerView) => {
