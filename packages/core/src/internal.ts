@@ -45,6 +45,8 @@ export { deferredEventsOf } from "./instances/deferred-events.ts";
 export { serviceDone, serviceFailed, timerFired } from "./instances/machine-events.ts";
 export { startInstance, stepInstance } from "./instances/step.ts";
 export { csvText } from "./kernel/csv-text.ts";
+export { exponentialDelayMs } from "./kernel/exponential-delay.ts";
+export { sleep, waitAtMost } from "./kernel/wait.ts";
 export type { ApprovalPermission, ApprovalRequester } from "./operations/approval.ts";
 export { findBrokenRow } from "./operations/audit-chain.ts";
 export { AUDIT_CSV_HEADING, auditCsvLine } from "./operations/audit-csv.ts";

@@ -4,6 +4,7 @@ import { readEnvelope } from "../envelope/read-envelope.ts";
 import { systemTimers } from "../kernel/clock.ts";
 import { isDestinationOutage } from "../kernel/destination-outage.ts";
 import { checkByteLimit } from "../kernel/parse-json.ts";
+import { waitAtMost } from "../kernel/wait.ts";
 import type { Broker, BrokerDelivery, SubscribeOptions } from "./broker.ts";
 import { addressName } from "./broker-address.ts";
 import type { BrokerDriver, ExistingDriver, OutgoingMessage } from "./broker-driver.ts";
@@ -14,7 +15,6 @@ import { BrokerAddressMissingError } from "./errors.ts";
 import { addressedMessage } from "./existing-endpoints.ts";
 import { STRUCTURED_CONTENT_TYPE } from "./read-arrival.ts";
 import { createSubscription, type SubscriptionInUse } from "./subscription.ts";
-import { withinMs } from "./within-ms.ts";
 
 const SYSTEM: BrokerClock = { nowMs: () => performance.now(), timers: systemTimers };
 const DEFAULT_DRAIN_MS = 5_000;
@@ -45,7 +45,7 @@ export function createBroker(
   const close = async (drainMs: number): Promise<void> => {
     await Promise.allSettled(all().map((subscription) => subscription.close()));
     const drained = Promise.all(all().map((subscription) => subscription.drained()));
-    await withinMs(drained, drainMs, clock.timers);
+    await waitAtMost(drainMs, drained, clock.timers);
     await Promise.allSettled(all().map((subscription) => subscription.end()));
     await driver.close();
   };

@@ -1,4 +1,6 @@
+import { exponentialDelayMs } from "../kernel/exponential-delay.ts";
 import type { Arrival, BrokerSource, Inflow } from "./broker-driver.ts";
+import { SOURCE_BACKOFF } from "./source-backoff.ts";
 
 /** What a pull-based driver implements for a topic. */
 export interface PullSource {
@@ -16,9 +18,6 @@ export interface PullSource {
   readonly idleMs: number;
 }
 
-/** Backoff after consecutive failures. */
-const BACKOFF_MIN_MS = 50;
-const BACKOFF_MAX_MS = 2_000;
 /** Fallback polling interval for buffer space that became free without a notification. */
 const FULL_POLL_INTERVAL_MS = 60_000;
 
@@ -68,7 +67,7 @@ export function createPullSource(inflow: Inflow, source: PullSource): BrokerSour
       if (signal.aborted) return 0;
       inflow.failed(error);
       failures += 1;
-      return Math.min(BACKOFF_MAX_MS, BACKOFF_MIN_MS * 2 ** (failures - 1));
+      return exponentialDelayMs(SOURCE_BACKOFF, failures);
     }
   };
 

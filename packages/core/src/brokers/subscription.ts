@@ -1,4 +1,5 @@
 import type { Envelope } from "../envelope/envelope.ts";
+import { waitAtMost } from "../kernel/wait.ts";
 import { createBroadcast } from "./broadcast.ts";
 import type { BrokerDelivery, BrokerSubscription, SubscribeOptions } from "./broker.ts";
 import type { BrokerDriver, BrokerSource, Inflow } from "./broker-driver.ts";
@@ -8,7 +9,6 @@ import { BrokerUnavailableError, MessageNotStoredError } from "./errors.ts";
 import { type Held, ignoring, releaseAll, tellUndecodable, toHeld } from "./held-message.ts";
 import { createLanes } from "./lanes.ts";
 import { rawMessageOf, stampAttempt } from "./read-arrival.ts";
-import { withinMs } from "./within-ms.ts";
 
 const DEFAULT_WINDOW = 256;
 /** Delay before retrying to store an undecodable message. */
@@ -311,7 +311,7 @@ export function createSubscription(parts: SubscriptionParts): SubscriptionInUse 
   /** @param waitMs - if infinite, only a change ends the wait */
   const changedOrAt = async (changed: Promise<void>, waitMs: number): Promise<void> => {
     if (!Number.isFinite(waitMs)) return changed;
-    await withinMs(changed, Math.max(1, waitMs), clock.timers);
+    await waitAtMost(Math.max(1, waitMs), changed, clock.timers);
   };
 
   return {

@@ -2,6 +2,7 @@ import type { ErrorRecord } from "../dead-letters/letter.ts";
 import type { EffectCalls } from "../dispatcher/planning/effect-calls.ts";
 import { effectError } from "../dispatcher/planning/plan-effect-result.ts";
 import { systemTimers } from "../kernel/clock.ts";
+import { sleep } from "../kernel/wait.ts";
 import type { EffectRecord } from "../ports/records.ts";
 import { createCallAdmission } from "./call-admission.ts";
 import { createCallBacklog } from "./call-backlog.ts";
@@ -12,7 +13,6 @@ import { createItemCalls } from "./item-calls.ts";
 import { noteLate } from "./record-late.ts";
 import { type EffectRunnerDependencies, isDeadly, policyOf, runCall } from "./run-call.ts";
 import { createRunningCallbacks } from "./running-callbacks.ts";
-import { sleep } from "./sleep.ts";
 import { createSuspectCalls, isSuspectCall } from "./suspect-calls.ts";
 
 /** Runs service calls outside any transaction, each under its lease, and passes their results to the lanes. */
@@ -233,7 +233,10 @@ export function createEffectRunner(deps: EffectRunnerDependencies): EffectRunner
         ...callbacks.stop(() => true),
       ]);
       const all = [...running.values()];
-      await Promise.race([Promise.all(all.map(({ ended }) => ended)), sleep(deadlineMs)]);
+      await Promise.race([
+        Promise.all(all.map(({ ended }) => ended)),
+        sleep(deadlineMs, { ref: false }),
+      ]);
       const unfinished = [...running.values()];
       for (const { controller, effect } of unfinished) {
         const error = new WorkerStoppingError();

@@ -1,5 +1,7 @@
 import type { Timers } from "../kernel/clock.ts";
+import { exponentialDelayMs } from "../kernel/exponential-delay.ts";
 import type { Logger } from "../kernel/logger.ts";
+import { waitAtMost } from "../kernel/wait.ts";
 import type { EffectStore } from "../ports/engine-store.ts";
 import type { EffectRecord } from "../ports/records.ts";
 import { whenAvailable } from "./when-available.ts";
@@ -59,15 +61,6 @@ export function createSuspectCalls(deps: SuspectCallsDependencies): SuspectCalls
   let isPostponed = false;
   let waitMs = DRAIN_WAIT_MS;
 
-  const settlesWithin = async (ms: number, task: Promise<unknown>): Promise<void> => {
-    let cancel = () => {};
-    const reached = new Promise<void>((resolve) => {
-      cancel = timers.after(ms, resolve);
-    });
-    await Promise.race([task, reached]);
-    cancel();
-  };
-
   const postpone = (): void => {
     isPostponed = true;
     timers.after(waitMs, () => {
@@ -88,7 +81,7 @@ export function createSuspectCalls(deps: SuspectCallsDependencies): SuspectCalls
         "retrying a service call in isolation because workers crashed while running it",
         facts,
       );
-      await settlesWithin(isolationMs(effect, deps.timeoutMsOf(effect)), deps.launch(effect));
+      await waitAtMost(isolationMs(effect, deps.timeoutMsOf(effect)), deps.launch(effect), timers);
     } finally {
       // Nothing else may start until the mark is cleared in the store, or a crash would be blamed on this call.
       await whenAvailable(
@@ -101,7 +94,7 @@ export function createSuspectCalls(deps: SuspectCallsDependencies): SuspectCalls
   const tryAlone = async (effect: EffectRecord): Promise<void> => {
     isAlone = true;
     try {
-      await settlesWithin(waitMs, deps.othersEnd());
+      await waitAtMost(waitMs, deps.othersEnd(), timers);
       if (!waiting.has(effect.id)) return; // released, or its state was exited
       if (!deps.isQuiet()) return postpone();
       waitMs = DRAIN_WAIT_MS;
@@ -139,5 +132,6 @@ export function createSuspectCalls(deps: SuspectCallsDependencies): SuspectCalls
 
 /** Capped at the call's timeout, when it ends anyway. */
 function isolationMs({ deaths }: EffectRecord, timeoutMs: number): number {
-  return Math.min(timeoutMs, ISOLATION_MS * 2 ** (deaths - SUSPECT_DEATHS));
+  const delay = { baseMs: ISOLATION_MS, factor: 2, maxMs: timeoutMs };
+  return exponentialDelayMs(delay, deaths - SUSPECT_DEATHS + 1);
 }

@@ -1,6 +1,6 @@
 import { StoreClosedError, StoreUnavailableError } from "../kernel/errors.ts";
+import { sleep } from "../kernel/wait.ts";
 import { WorkerStoppingError } from "./errors.ts";
-import { sleep } from "./sleep.ts";
 
 /** Delay between retries while the store is unavailable. */
 const OUTAGE_WAIT_MS = 500;
@@ -19,7 +19,7 @@ export async function whenAvailable<Result>(
     } catch (error) {
       const again = error instanceof StoreUnavailableError && !(error instanceof StoreClosedError);
       if (!again || signal.reason instanceof WorkerStoppingError) throw error;
-      await sleep(OUTAGE_WAIT_MS);
+      await sleep(OUTAGE_WAIT_MS, { ref: false });
     }
   }
 }

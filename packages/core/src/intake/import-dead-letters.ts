@@ -1,5 +1,4 @@
 import type { DeadLetterQueue, DeadLetterReader } from "../brokers/dead-letter-queue.ts";
-import { waitUnlessAborted } from "../brokers/wait-unless-aborted.ts";
 import type { LetterCapture } from "../dead-letters/capture.ts";
 import { importedLetter } from "../dead-letters/imported-letter.ts";
 import type { NewDeadLetter } from "../dead-letters/letter.ts";
@@ -7,6 +6,7 @@ import type { Clock } from "../kernel/clock.ts";
 import { watchDestination } from "../kernel/destination-outage.ts";
 import { exponentialDelayMs } from "../kernel/exponential-delay.ts";
 import type { Logger } from "../kernel/logger.ts";
+import { sleep } from "../kernel/wait.ts";
 import type { LaneStore } from "../ports/engine-store.ts";
 import { settleOnly } from "../ports/step-commit.ts";
 import type { DeadLetterSourceDefinition } from "../projects/dead-letter-source.ts";
@@ -52,7 +52,7 @@ export async function importDeadLetters(
         database.failed(error);
         outcomes.failed(error);
         if (signal.aborted) throw error;
-        await waitUnlessAborted(exponentialDelayMs(BACKOFF, attempt), signal);
+        await sleep(exponentialDelayMs(BACKOFF, attempt), { signal });
       }
     }
   };
@@ -82,6 +82,6 @@ export async function importDeadLetters(
       failures += 1;
     }
     await reader?.close().catch(() => undefined);
-    await waitUnlessAborted(exponentialDelayMs(BACKOFF, Math.max(1, failures)), signal);
+    await sleep(exponentialDelayMs(BACKOFF, Math.max(1, failures)), { signal });
   }
 }

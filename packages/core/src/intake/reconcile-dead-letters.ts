@@ -1,7 +1,7 @@
 import type { KeptState } from "../brokers/dead-letter-queue.ts";
-import { waitUnlessAborted } from "../brokers/wait-unless-aborted.ts";
 import { watchDestination } from "../kernel/destination-outage.ts";
 import type { Logger } from "../kernel/logger.ts";
+import { sleep } from "../kernel/wait.ts";
 import type { ImportedLetter, LetterClosure } from "../ports/imported-letter-store.ts";
 import { findStoredMessage, type KeyedSource } from "./message-keys.ts";
 
@@ -39,7 +39,7 @@ export async function reconcileDeadLetters(
     } catch (error) {
       if (!signal.aborted) outage.failed(error);
     }
-    await waitUnlessAborted(Math.min(pauseMs, PAUSE_MAX_MS), signal);
+    await sleep(Math.min(pauseMs, PAUSE_MAX_MS), { signal });
   }
 }
 

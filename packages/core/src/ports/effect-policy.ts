@@ -1,10 +1,12 @@
 import type { CallRetries } from "../charts/logic.ts";
+import { exponentialDelayMs } from "../kernel/exponential-delay.ts";
 import type { ServicePolicy } from "../projects/project.ts";
 
 /** The timeout of a call that declares none. */
 const DEFAULT_TIMEOUT_MS = 30_000;
 const DEFAULT_BACKOFF_MS = 500;
 const BACKOFF_CAP_MS = 60_000;
+const DOUBLINGS_MAX = 20;
 /** Default attempts for side-effect actions, and for calls whose failure the chart does not handle. */
 const UNHANDLED_ATTEMPTS_MAX = 5;
 
@@ -79,7 +81,8 @@ export function effectBackoffMs(
   random: () => number = Math.random,
 ): number {
   if (policy.retry !== undefined) return retryWaitMs(policy.retry, attempts, random);
-  const full = Math.min(BACKOFF_CAP_MS, policy.backoffMs * 2 ** Math.min(attempts - 1, 20));
+  const delay = { baseMs: policy.backoffMs, factor: 2, maxMs: BACKOFF_CAP_MS };
+  const full = exponentialDelayMs(delay, Math.min(attempts, DOUBLINGS_MAX + 1));
   return Math.round(full * (0.75 + 0.25 * random()));
 }
 

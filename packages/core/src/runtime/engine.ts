@@ -9,6 +9,7 @@ import type { Clock } from "../kernel/clock.ts";
 import { every, type Repeated } from "../kernel/every.ts";
 import type { Logger } from "../kernel/logger.ts";
 import type { SealKeyRing } from "../kernel/seal/seal-key-ring.ts";
+import { sleep } from "../kernel/wait.ts";
 import { groupCommits } from "../operations/group-commits.ts";
 import { groupLoads } from "../operations/group-loads.ts";
 import { advanceJobs, hasMoved } from "../operations/jobs/advance-jobs.ts";
@@ -346,8 +347,6 @@ async function leave({ workers }: EngineStores, logger: Logger): Promise<void> {
 
 function startDeadline(ms: number) {
   const atMs = performance.now() + ms;
-  const reached = new Promise<void>((resolve) => {
-    setTimeout(resolve, ms).unref();
-  });
+  const reached = sleep(ms, { ref: false });
   return { reached, leftMs: () => Math.max(0, atMs - performance.now()) };
 }

@@ -1,8 +1,8 @@
-import { withinMs } from "../brokers/within-ms.ts";
 import type { InputWatch } from "../intake/input-watch.ts";
 import { systemTimers } from "../kernel/clock.ts";
 import { every, type Repeated } from "../kernel/every.ts";
 import type { Logger } from "../kernel/logger.ts";
+import { waitAtMost } from "../kernel/wait.ts";
 
 /** How long a report waits for its probes. A slower result goes into the next report. */
 const PROBE_WAIT_MS = 1_000;
@@ -23,7 +23,7 @@ export function reportInputs(
       (watch) => turn % 2 === 0 || !["reading", "paused"].includes(watch.report().state),
     );
     turn += 1;
-    await withinMs(Promise.all(due.map((watch) => watch.probe())), PROBE_WAIT_MS, systemTimers);
+    await waitAtMost(PROBE_WAIT_MS, Promise.all(due.map((watch) => watch.probe())), systemTimers);
     await store();
   };
   return every(intervalMs, report, logger, "the status of sources and intakes could not be stored");

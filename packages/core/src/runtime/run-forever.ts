@@ -1,5 +1,6 @@
 import { createChangeSignal } from "../kernel/change-signal.ts";
 import { StoreUnavailableError } from "../kernel/errors.ts";
+import { waitAtMost } from "../kernel/wait.ts";
 import type { WakeUps } from "../ports/engine-stores.ts";
 import type { OnceRunner } from "./run-once.ts";
 import { isQuiet } from "./run-result.ts";
@@ -22,7 +23,7 @@ export async function runForever(
   const listening = await wakeUps.listen(changes.raise, () => undefined);
   try {
     while (!signal.aborted) {
-      if (await foundNothing(runner)) await changeOrTimeout(changes.wait(), pollMs);
+      if (await foundNothing(runner)) await waitAtMost(pollMs, changes.wait());
     }
   } finally {
     await listening.close();
@@ -36,13 +37,4 @@ async function foundNothing(runner: OnceRunner): Promise<boolean> {
     if (error instanceof StoreUnavailableError) return true;
     throw error;
   }
-}
-
-async function changeOrTimeout(change: Promise<void>, ms: number): Promise<void> {
-  let timer: NodeJS.Timeout | undefined;
-  const timeout = new Promise<void>((resolve) => {
-    timer = setTimeout(resolve, ms);
-  });
-  await Promise.race([change, timeout]);
-  clearTimeout(timer);
 }

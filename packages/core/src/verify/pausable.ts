@@ -1,3 +1,5 @@
+import { sleep } from "../kernel/wait.ts";
+
 /** Long work that yields often, so that its caller can let other work run. */
 export type Pausable<Result> = Generator<undefined, Result>;
 
@@ -27,6 +29,6 @@ export async function runInSlices<Result>(
       const { done, value } = work.next();
       if (done) return value;
     } while (performance.now() < untilMs);
-    await new Promise<void>((resolve) => setTimeout(resolve, pauseMs));
+    await sleep(pauseMs);
   }
 }

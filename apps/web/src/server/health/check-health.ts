@@ -1,4 +1,9 @@
-import { listInputs, listStalledWork, type StalledWork } from "@sagascope/core/internal";
+import {
+  listInputs,
+  listStalledWork,
+  type StalledWork,
+  waitAtMost,
+} from "@sagascope/core/internal";
 import { fromPrisma } from "@sagascope/core/postgres";
 import type { PrismaClient } from "@sagascope/database";
 import type { SchemaDifference } from "@sagascope/database/schema-check";
@@ -51,7 +56,7 @@ export async function checkHealth(
     const alive = differences.some(isMissing) ? 0 : await countWorkersAlive(prisma);
     return { differences, alive };
   };
-  const answer = await withinMs(read(), answerMs).catch(() => undefined);
+  const answer = await waitAtMost(answerMs, read()).catch(() => undefined);
   if (answer === undefined) {
     return {
       status: "unavailable",
@@ -67,8 +72,8 @@ export async function checkHealth(
   // A lock that stalls the workers can block this query too; that does not make the console unavailable.
   const sql = fromPrisma(prisma);
   const [stalled, inputs = []] = await Promise.all([
-    withinMs(listStalledWork(sql), answerMs).catch(() => undefined),
-    withinMs(listInputs(sql), answerMs).catch(() => undefined),
+    waitAtMost(answerMs, listStalledWork(sql)).catch(() => undefined),
+    waitAtMost(answerMs, listInputs(sql)).catch(() => undefined),
   ]);
   const failingInputs = inputs.filter(
     ({ failingMs, state }) => failingMs !== null || state === "no-worker",
@@ -80,13 +85,4 @@ export async function checkHealth(
 
 function isMissing({ kind }: SchemaDifference): boolean {
   return kind === "missing";
-}
-
-async function withinMs<T>(answer: Promise<T>, ms: number): Promise<T> {
-  let timer: NodeJS.Timeout | undefined;
-  const late = new Promise<never>((_, reject) => {
-    timer = setTimeout(() => reject(new Error("no answer in time")), ms);
-  });
-  answer.catch(() => {}); // it may fail after nobody waits for it any more
-  return Promise.race([answer, late]).finally(() => clearTimeout(timer));
 }

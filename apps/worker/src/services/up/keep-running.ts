@@ -1,4 +1,4 @@
-import { setTimeout as delay } from "node:timers/promises";
+import { exponentialDelayMs, sleep } from "@sagascope/core/internal";
 
 /** Something that runs until it is told to stop, or ends by itself. */
 export interface RunningPart {
@@ -39,8 +39,7 @@ export interface KeepOptions {
 const DEATHS_MAX = 5;
 const DEATHS_WITHIN_MS = 60_000;
 /** Waits before the first start after a death, doubled for each further one: at once feels right, and a crash loop costs little. */
-const AGAIN_MIN_MS = 500;
-const AGAIN_MAX_MS = 8_000;
+const RESTART_BACKOFF = { baseMs: 500, factor: 2, maxMs: 8_000 };
 
 /**
  * Start a part again in its place whenever it ends by itself, until it has died {@link DEATHS_MAX} times within
@@ -68,9 +67,9 @@ export function keepRunning(first: RunningPart, options: KeepOptions): KeptPart 
       deathsAtMs = [...deathsAtMs.filter((atMs) => nowMs - atMs < DEATHS_WITHIN_MS), nowMs];
       const deaths = deathsAtMs.length;
       if (!mayRestart() || deaths >= DEATHS_MAX) return { how, deaths };
-      const waitMs = Math.min(AGAIN_MAX_MS, AGAIN_MIN_MS * 2 ** (deaths - 1));
+      const waitMs = exponentialDelayMs(RESTART_BACKOFF, deaths);
       note(`${name} exited unexpectedly (${how}) and will restart in ${waitMs / 1_000} s`);
-      await delay(waitMs, undefined, { signal }).catch(() => undefined);
+      await sleep(waitMs, { signal });
       if (signal.aborted) break;
     }
     return undefined;

@@ -1,10 +1,9 @@
 import { setTimeout as delay } from "node:timers/promises";
 import { type Broker, type MonitoredEngine, parseSealKeys, SagascopeError } from "@sagascope/core";
-import { brokersOf, sqlStateOf } from "@sagascope/core/internal";
+import { brokersOf, sqlStateOf, waitAtMost } from "@sagascope/core/internal";
 import { checkDatabase } from "../up/check-database.ts";
 import type { InputHealth, WorkerStatus } from "./health-server.ts";
 import { runEngine, type WorkerContext } from "./run-engine.ts";
-import { atMost } from "./waits.ts";
 
 const RETRY_MS = 1_000;
 const CLOSE_BROKERS_MS = 5_000;
@@ -108,6 +107,6 @@ export async function withWorkerContext<Result>(
     const closed = brokers
       .filter((broker) => countUsers(broker, -1) === 0)
       .map((broker) => broker.close());
-    await atMost(CLOSE_BROKERS_MS, Promise.allSettled(closed));
+    await waitAtMost(CLOSE_BROKERS_MS, Promise.allSettled(closed));
   }
 }

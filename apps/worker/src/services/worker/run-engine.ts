@@ -15,6 +15,7 @@ import {
   postgresRetentionStore,
   retireWorker,
   startAlertWatch,
+  waitAtMost,
 } from "@sagascope/core/internal";
 import {
   createServerPin,
@@ -32,7 +33,7 @@ import { enginePace } from "./engine-pace.ts";
 import { logDeadLetters } from "./log-dead-letters.ts";
 import { prepareSchema } from "./prepare-schema.ts";
 import { readProcessFacts } from "./process-facts.ts";
-import { aborted, atMost, unlessAborted } from "./waits.ts";
+import { aborted, unlessAborted } from "./waits.ts";
 
 const SESSION_SWEEP_MS = 10_000;
 /** For each shutdown step that the engine's own deadline does not cover. */
@@ -103,7 +104,7 @@ export function runEngine(
     else logger.warn("PostgreSQL was restarted or replaced; discarding cached state");
     const alertsStopped = alerts.stop();
     await engine.stop(serverChanged.aborted ? 0 : env.pace.stopMs);
-    await atMost(CLEANUP_MS, alertsStopped);
+    await waitAtMost(CLEANUP_MS, alertsStopped);
   });
 }
 
@@ -133,7 +134,7 @@ export async function withSession<Result>(
   } finally {
     clearInterval(sweeps);
     const released = registering?.then((registration) => registration.release());
-    await atMost(CLEANUP_MS, Promise.allSettled([released]));
+    await waitAtMost(CLEANUP_MS, Promise.allSettled([released]));
     await pools.close();
   }
 }

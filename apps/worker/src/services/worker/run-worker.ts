@@ -1,4 +1,5 @@
 import { jsonLogger, type Project, parseSealKeys, SagascopeError } from "@sagascope/core";
+import { waitAtMost } from "@sagascope/core/internal";
 import type { Env } from "../../env.ts";
 import { announceDrains } from "./announce-drains.ts";
 import { startHealthServer, type WorkerStatus } from "./health-server.ts";
@@ -6,7 +7,6 @@ import { type LaunchedWorker, launchWorker } from "./launch-worker.ts";
 import { readProcessFacts } from "./process-facts.ts";
 import { reportCopyQueues, reportToParent } from "./report-to-parent.ts";
 import { startTracing } from "./start-tracing.ts";
-import { atMost } from "./waits.ts";
 
 const FLUSH_TRACES_MS = 5_000;
 
@@ -57,7 +57,7 @@ export async function runWorker(
     const flushed = stopTracing?.().catch((error: unknown) =>
       logger.warn("spans were lost", { error }),
     );
-    await atMost(FLUSH_TRACES_MS, flushed);
+    await waitAtMost(FLUSH_TRACES_MS, flushed);
     await health?.close();
   }
 }

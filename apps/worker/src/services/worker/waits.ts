@@ -20,12 +20,3 @@ export async function unlessAborted<Result>(
   if (!settled.signal.aborted) throw signal.reason;
   return task;
 }
-
-/** Wait for a cleanup task, but no longer than `ms`. */
-export async function atMost(ms: number, task: Promise<unknown> | undefined): Promise<void> {
-  let timer: NodeJS.Timeout | undefined;
-  const timeout = new Promise((resolve) => {
-    timer = setTimeout(resolve, ms);
-  });
-  await Promise.race([task, timeout]).finally(() => clearTimeout(timer));
-}

@@ -1,8 +1,8 @@
 import { valueAt } from "../../kernel/json-pointer.ts";
+import { sleep } from "../../kernel/wait.ts";
 import type { DeadLetterReader, FailedMessage } from "../dead-letter-queue.ts";
 import { bodyJson } from "../message-field.ts";
 import { countOf, textOf, timeOf } from "../raw-headers.ts";
-import { waitUnlessAborted } from "../wait-unless-aborted.ts";
 import { evaluate, type QueueKeys } from "./bullmq-keys.ts";
 
 const PAGE = 100;
@@ -24,7 +24,7 @@ export function createFailedReader(failed: QueueKeys): DeadLetterReader {
   return {
     async read(signal) {
       if (isAtEnd) {
-        await waitUnlessAborted(Math.max(MIN_SCAN_INTERVAL_MS, rank * SCAN_MS_PER_JOB), signal);
+        await sleep(Math.max(MIN_SCAN_INTERVAL_MS, rank * SCAN_MS_PER_JOB), { signal });
         [lastScan, thisScan, rank] = [thisScan, new Set(), 0];
       }
       if (signal.aborted) return [];

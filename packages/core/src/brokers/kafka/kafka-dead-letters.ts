@@ -1,8 +1,8 @@
+import { sleep } from "../../kernel/wait.ts";
 import type { Arrival, Inflow } from "../broker-driver.ts";
 import type { DeadLetterAdapter, DeadLetterReader, FailedMessage } from "../dead-letter-queue.ts";
 import { textHeaders } from "../raw-headers.ts";
 import { rawMessageOf } from "../read-arrival.ts";
-import { waitUnlessAborted } from "../wait-unless-aborted.ts";
 import { kafkaSettingsOf } from "./kafka-broker.ts";
 import { type KafkaConnection, kafkaConnection } from "./kafka-connection.ts";
 import { NAME } from "./kafka-errors.ts";
@@ -104,7 +104,7 @@ async function openReader(
   return {
     async read(signal) {
       if (signal.aborted) return [];
-      if (received.length === 0) await waitUnlessAborted(POLL_MS, signal);
+      if (received.length === 0) await sleep(POLL_MS, { signal });
       if (problem !== undefined) throw problem;
       batch = remove(received);
       return batch.map((arrival) => failedMessageOf(arrival, topic));

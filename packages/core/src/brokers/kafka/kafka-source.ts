@@ -1,6 +1,9 @@
 import { setTimeout as delay } from "node:timers/promises";
+import { exponentialDelayMs } from "../../kernel/exponential-delay.ts";
+import { sleep } from "../../kernel/wait.ts";
 import { withinTime } from "../../kernel/within-time.ts";
 import type { BrokerSource, Inflow } from "../broker-driver.ts";
+import { SOURCE_BACKOFF } from "../source-backoff.ts";
 import type { KafkaError, KafkaMessage } from "./kafka-client.ts";
 import type { ConsumerEvents, ConsumerSession } from "./kafka-consumer.ts";
 import { blame, CODES, hasCode, isTransient } from "./kafka-errors.ts";
@@ -37,9 +40,6 @@ const PAUSE_AFTER_FULL_MS = 250;
 /** Pause earlier if this many messages arrived while the buffer was full. */
 const OVERFLOW_MAX = 16;
 const BATCH_MAX = 256;
-/** Backoff after consecutive failures. */
-const BACKOFF_MIN_MS = 50;
-const BACKOFF_MAX_MS = 2_000;
 /** How many times a topic must appear empty, to allow for messages in transit. */
 const EMPTY_CHECKS = 2;
 
@@ -90,8 +90,6 @@ export function createKafkaSource(inflow: Inflow, parts: KafkaSourceParts): Brok
 
   const isLeaving = () => partitions.states().some((state) => state.isLeaving);
 
-  const wait = (ms: number): Promise<void> =>
-    delay(ms, undefined, { signal }).catch(() => undefined);
   const stopping = new Promise<void>((resolve) =>
     signal.addEventListener("abort", () => resolve()),
   );
@@ -225,13 +223,13 @@ export function createKafkaSource(inflow: Inflow, parts: KafkaSourceParts): Brok
       try {
         const waitMs = await pollOnce();
         failures = 0;
-        if (waitMs > 0) await wait(waitMs);
+        if (waitMs > 0) await sleep(waitMs, { signal });
       } catch (error) {
         needsProbe = true;
         inflow.failed(blame(error));
         isBroken ||= hasCode(error, CODES.fatal, CODES.unknownTopic);
         failures += 1;
-        await wait(Math.min(BACKOFF_MAX_MS, BACKOFF_MIN_MS * 2 ** (failures - 1)));
+        await sleep(exponentialDelayMs(SOURCE_BACKOFF, failures), { signal });
       }
     }
   };
@@ -262,7 +260,7 @@ export function createKafkaSource(inflow: Inflow, parts: KafkaSourceParts): Brok
           isJoined &&
           !needsProbe &&
           (await isAtEnd(session).catch(() => false));
-        await wait(POLL_INTERVAL_MS);
+        await sleep(POLL_INTERVAL_MS, { signal });
         if (!isEnd || arrived > before) return false;
       }
       return true;

@@ -1,5 +1,5 @@
+import { sleep } from "../../kernel/wait.ts";
 import { shardOfSubject } from "../shard-of-subject.ts";
-import { waitUnlessAborted } from "../wait-unless-aborted.ts";
 import { type JetStreamConnection, rawHeadersOf } from "./nats-connection.ts";
 
 const SWEEP_MS = 5_000;
@@ -23,7 +23,7 @@ export async function moveStrayMessages(
   while (!signal.aborted) {
     // The shards' consumers report outages, and another worker may have moved a message first.
     await sweep(nats, topic, signal).catch(() => undefined);
-    await waitUnlessAborted(SWEEP_MS, signal);
+    await sleep(SWEEP_MS, { signal });
   }
 }
 

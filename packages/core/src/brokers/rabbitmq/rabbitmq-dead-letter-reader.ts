@@ -1,6 +1,7 @@
 import { createHash } from "node:crypto";
 import type { Channel, ConsumeMessage } from "amqplib";
 import type { RawMessage } from "../../envelope/messages/raw-message.ts";
+import { sleep } from "../../kernel/wait.ts";
 import { withinTime } from "../../kernel/within-time.ts";
 import {
   type DeadLetterReader,
@@ -10,7 +11,6 @@ import {
 } from "../dead-letter-queue.ts";
 import { BrokerUnavailableError } from "../errors.ts";
 import { textHeaders } from "../raw-headers.ts";
-import { waitUnlessAborted } from "../wait-unless-aborted.ts";
 import { exactHeaders } from "./exact-headers.ts";
 import { NAME } from "./rabbitmq-errors.ts";
 
@@ -63,7 +63,7 @@ export async function openRabbitReader(
         wake = new AbortController();
         const onAbort = () => wake.abort();
         signal.addEventListener("abort", onAbort);
-        await waitUnlessAborted(IDLE_MS, wake.signal);
+        await sleep(IDLE_MS, { signal: wake.signal });
         signal.removeEventListener("abort", onAbort);
       }
       if (!isOpen) throw new BrokerUnavailableError(NAME, `the consumer of '${queue}' was closed`);

@@ -1,6 +1,8 @@
 import type { Channel, ConsumeMessage } from "amqplib";
+import { exponentialDelayMs } from "../../kernel/exponential-delay.ts";
 import type { Arrival, BrokerSource, Inflow } from "../broker-driver.ts";
 import { BrokerUnavailableError } from "../errors.ts";
+import { SOURCE_BACKOFF } from "../source-backoff.ts";
 import { blame, NAME } from "./rabbitmq-errors.ts";
 import { headersOf } from "./rabbitmq-headers.ts";
 
@@ -12,9 +14,6 @@ export interface RabbitSourceParts {
   readonly openChannel: () => Promise<Channel>;
 }
 
-/** Backoff after consecutive failures. */
-const BACKOFF_MIN_MS = 50;
-const BACKOFF_MAX_MS = 2_000;
 /** How many times the queues must appear empty, to allow for messages in transit. */
 const EMPTY_CHECKS = 2;
 const EMPTY_CHECK_INTERVAL_MS = 50;
@@ -171,8 +170,8 @@ export function createRabbitSource(inflow: Inflow, parts: RabbitSourceParts): Br
       inflow.failed(problem);
       for (const queue of parts.queues) lose(queue);
       await releaseAllQueues();
-      failures = performance.now() - startedMs > BACKOFF_MAX_MS ? 1 : failures + 1;
-      await wait(Math.min(BACKOFF_MAX_MS, BACKOFF_MIN_MS * 2 ** (failures - 1)));
+      failures = performance.now() - startedMs > SOURCE_BACKOFF.maxMs ? 1 : failures + 1;
+      await wait(exponentialDelayMs(SOURCE_BACKOFF, failures));
     }
   };
   const looping = loop();

@@ -1,3 +1,4 @@
+import { exponentialDelayMs } from "../../kernel/exponential-delay.ts";
 import type { DeliveryRecord } from "../../ports/records.ts";
 import type { BatchWork } from "../batches/sort-work.ts";
 import { type LaneName, laneKey, laneOf, type Work, workKey } from "../batches/work.ts";
@@ -22,8 +23,7 @@ import { createReadyLanes } from "./ready-lanes.ts";
 export const HELD_PER_LANE_MAX = 50;
 
 /** Fallback polling of a lane that waits for a timer, with exponential backoff: another worker may fire or cancel the timer. */
-const TIMER_POLL_MS = 250;
-const TIMER_POLL_MAX_MS = 5_000;
+const TIMER_POLL_BACKOFF = { baseMs: 250, factor: 2, maxMs: 5_000 };
 
 /** The result of one read: the unbuffered deliveries of its lanes, starting from the oldest and without gaps. */
 export interface Page {
@@ -178,7 +178,7 @@ export function createLanes(): Lanes {
 
   /** The first read is repeated at once, because it may have begun before the timer's commit. */
   const waitForTimer = (lane: Lane, nowMs: number): void => {
-    const backoffMs = Math.min(TIMER_POLL_MS * 2 ** (lane.timerWaits - 1), TIMER_POLL_MAX_MS);
+    const backoffMs = exponentialDelayMs(TIMER_POLL_BACKOFF, lane.timerWaits);
     lane.readAtMs = lane.timerWaits === 0 ? 0 : nowMs + backoffMs;
     lane.timerWaits += 1;
   };

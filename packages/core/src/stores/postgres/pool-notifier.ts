@@ -1,4 +1,5 @@
 import type { Pool } from "pg";
+import { sleep } from "../../kernel/wait.ts";
 
 /**
  * Send a notification, after the caller's earlier work has committed. Best effort: it may be lost, and polling is the
@@ -65,7 +66,7 @@ function createPoolNotifier(pool: Pool): PoolNotifier {
       waiting = new Map();
       const values = [sent.map(([channel]) => channel), sent.map(([, payload]) => payload)];
       await pool.query(SEND, values).catch(() => undefined);
-      await pause(pauseMs);
+      await sleep(pauseMs, { ref: false });
     }
     isBusy = false;
   };
@@ -87,8 +88,4 @@ function createPoolNotifier(pool: Pool): PoolNotifier {
       });
     },
   };
-}
-
-function pause(ms: number): Promise<void> {
-  return new Promise((resolve) => setTimeout(resolve, ms).unref());
 }

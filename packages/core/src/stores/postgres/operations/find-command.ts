@@ -1,3 +1,4 @@
+import { sleep } from "../../../kernel/wait.ts";
 import type { CommandReport } from "../../../operations/instance-report.ts";
 import type { CommandTarget } from "../../../ports/records.ts";
 import type { Sql } from "../sql.ts";
@@ -47,6 +48,6 @@ export async function awaitCommand(
     const command = await findCommand(sql, id);
     const open = command?.status === "waiting" || command?.status === "running";
     if (!open || performance.now() + waitMs > deadline) return command;
-    await new Promise((resolve) => setTimeout(resolve, waitMs));
+    await sleep(waitMs);
   }
 }

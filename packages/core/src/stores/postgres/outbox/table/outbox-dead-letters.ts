@@ -7,8 +7,8 @@ import {
 } from "../../../../brokers/dead-letter-queue.ts";
 import { BrokerAddressMissingError } from "../../../../brokers/errors.ts";
 import { textHeaders, textOf, withMarker } from "../../../../brokers/raw-headers.ts";
-import { waitUnlessAborted } from "../../../../brokers/wait-unless-aborted.ts";
 import type { HeaderValue } from "../../../../envelope/messages/raw-message.ts";
+import { sleep } from "../../../../kernel/wait.ts";
 import type { Sql, TransactionalSql } from "../../sql.ts";
 import type { OutboxTable } from "./outbox-table.ts";
 import { publishMessages } from "./publish-messages.ts";
@@ -116,7 +116,7 @@ function createReader(sql: Sql, outbox: OutboxTable, statement: string): DeadLet
     async read(signal) {
       if (signal.aborted) return [];
       rows = await sql.query<Row>("read outbox dead letters", statement);
-      if (rows.length === 0) await waitUnlessAborted(POLL_MS, signal);
+      if (rows.length === 0) await sleep(POLL_MS, { signal });
       return rows.map((row) => failedMessageOf(row, outbox.name));
     },
     async ack() {
