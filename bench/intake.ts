@@ -1,6 +1,6 @@
 /**
  * From a broker's backlog to committed steps, against that broker's plain client with one INSERT per message; see bench/README.md.
- * `DATABASE_URL=… node --import ./apps/worker/bin/typescript.mjs bench/intake.ts [rabbitmq] [nats] [redis] [--rounds 5] [--messages 10000] [--shards 16]`
+ * `DATABASE_URL=… node --import ./apps/worker/bin/typescript.mjs bench/intake.ts [rabbitmq] [nats] [redis] [--rounds 5] [--messages 10000] [--shards 16] [--prefetch 1]`
  */
 import { randomUUID } from "node:crypto";
 import { parseArgs } from "node:util";
@@ -37,7 +37,7 @@ import { openServerCpu } from "./server-cpu.ts";
 
 interface Target {
   readonly url: string;
-  readonly open: (options: { readonly url: string; readonly shards?: number }) => Broker;
+  readonly open: (options: { url: string; shards?: number; prefetch?: number }) => Broker;
   readonly openPlain: OpenPlainQueue;
 }
 
@@ -62,11 +62,12 @@ if (DATABASE_URL === undefined)
 const text = { type: "string" } as const;
 const { values, positionals } = parseArgs({
   allowPositionals: true,
-  options: { rounds: text, messages: text, shards: text },
+  options: { rounds: text, messages: text, shards: text, prefetch: text },
 });
 const rounds = countOf("rounds", values.rounds ?? "5");
 const messages = countOf("messages", values.messages ?? "10000");
 const shards = values.shards === undefined ? undefined : countOf("shards", values.shards);
+const prefetch = values.prefetch === undefined ? undefined : countOf("prefetch", values.prefetch);
 const chosen = (positionals.length > 0 ? positionals : Object.keys(BROKERS)).map((name) => {
   const broker = BROKERS[name];
   if (broker !== undefined) return { name, ...broker };
@@ -101,8 +102,10 @@ try {
   }
   console.table(summary);
   const machine = await describeMachine(DATABASE_URL);
-  const results = { startedAt, machine, messages, shards, summary, brokers: measured };
-  console.log(`written to ${writeResults(startedAt, "intake", results)}`);
+  const results = { startedAt, machine, messages, shards, prefetch, summary, brokers: measured };
+  const name =
+    prefetch !== undefined ? "intake-prefetch" : shards !== undefined ? "intake-shards" : "intake";
+  console.log(`written to ${writeResults(startedAt, name, results)}`);
 } finally {
   await pool.end();
   await databases.drop(database.name);
@@ -112,7 +115,7 @@ try {
 /** One worker with its defaults. Each message is stored as an event, and then causes a step with its receipt, snapshot and history. */
 async function runEngine({ url, open }: Target): Promise<Run> {
   const from = `bench-${randomUUID()}`;
-  const broker = open({ url, shards });
+  const broker = open({ url, shards, prefetch });
   const project = benchProject(async () => {}, [{ broker, from, topic: COMMANDS }]);
   const engine = await openBenchEngine(database.url, project);
   try {

@@ -13,7 +13,7 @@ const SHARDS = 3;
 
 const isMissing = await isServerMissing(TEST_RABBITMQ_URL);
 
-describe.skipIf(isMissing)(`RabbitMQ [BRK-15]${skipReason(isMissing, "a RabbitMQ server")}`, () => {
+const contractWith = (prefetch: number) =>
   brokerContract({
     concurrent: true,
     async open() {
@@ -27,6 +27,7 @@ describe.skipIf(isMissing)(`RabbitMQ [BRK-15]${skipReason(isMissing, "a RabbitMQ
             url: TEST_RABBITMQ_URL,
             prefix,
             shards: SHARDS,
+            prefetch,
             ...options,
           });
           const { createTopics } = broker;
@@ -57,6 +58,10 @@ describe.skipIf(isMissing)(`RabbitMQ [BRK-15]${skipReason(isMissing, "a RabbitMQ
       };
     },
   });
+
+describe.skipIf(isMissing)(`RabbitMQ [BRK-15]${skipReason(isMissing, "a RabbitMQ server")}`, () => {
+  contractWith(1);
+  describe("with prefetch", () => contractWith(4));
 
   it("reads attributes of native AMQP types, and keeps the typed headers of other messages", async () => {
     const [prefix, topic] = ["sagascope-test", newTopic()];

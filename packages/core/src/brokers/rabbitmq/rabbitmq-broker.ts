@@ -23,8 +23,13 @@ export interface RabbitMqOptions extends BrokerOptions {
   readonly socket?: object;
   /** Queues are `<prefix>.<topic>.<shard>`; default `sagascope`. */
   readonly prefix?: string;
-  /** Queues per topic, each with one envelope in flight; default 16. Must be the same for all clients of the topic. */
+  /** Queues per topic; default 16. Must be the same for all clients of the topic. */
   readonly shards?: number;
+  /**
+   * Unacknowledged messages per queue, 1 to 1,000; default 1. It overrides `windowMax`. All consumers of a queue must use the same
+   * value, or a takeover can reorder its messages.
+   */
+  readonly prefetch?: number;
   /** Timeout of each call; default 5,000. */
   readonly timeoutMs?: number;
   /** Whether missing queues are created; default true. */
@@ -35,23 +40,25 @@ const SHARDS = 16;
 const TIMEOUT_MS = 5_000;
 
 /**
- * A broker on RabbitMQ: one quorum queue per shard, with a single active consumer and one envelope in flight. Publishing
- * waits for the broker's confirm, and fails if there is no such queue.
+ * A broker on RabbitMQ: one quorum queue per shard, with a single active consumer. Publishing waits for the broker's
+ * confirm, and fails if there is no such queue.
  *
  * @throws {InvalidConfigError} if a setting cannot be used
  */
 export function rabbitMqBroker(options: RabbitMqOptions): Broker {
-  const { shards = SHARDS, timeoutMs = TIMEOUT_MS } = options;
+  const { shards = SHARDS, prefetch = 1, timeoutMs = TIMEOUT_MS } = options;
   checkUrl("url", options.url, ["amqp", "amqps"]);
   checkWhole("shards", shards, 1, 1_024);
+  checkWhole("prefetch", prefetch, 1, 1_000);
   checkWhole("timeoutMs", timeoutMs, 100, 600_000);
-  return createBroker(() => rabbitMqDriver({ ...options, shards, timeoutMs }), options);
+  return createBroker(() => rabbitMqDriver({ ...options, shards, prefetch, timeoutMs }), options);
 }
 
-type Settings = RabbitMqOptions & Required<Pick<RabbitMqOptions, "shards" | "timeoutMs">>;
+type Settings = RabbitMqOptions &
+  Required<Pick<RabbitMqOptions, "shards" | "prefetch" | "timeoutMs">>;
 
 function rabbitMqDriver(options: Settings): BrokerDriver {
-  const { shards, timeoutMs, prefix = "sagascope" } = options;
+  const { shards, prefetch, timeoutMs, prefix = "sagascope" } = options;
   // A resource alarm blocks any connection that publishes, so consumers use a separate one and can still ack.
   const [publishing, consuming] = [rabbitConnection(options), rabbitConnection(options)];
   const vhost = vhostOf(options.url);
@@ -76,8 +83,12 @@ function rabbitMqDriver(options: Settings): BrokerDriver {
   return {
     name: NAME,
     capabilities: {
-      delaysAlone: "one envelope per shard is in flight, so a delay holds up its whole shard",
-      countsRedeliveries: true,
+      delaysAlone:
+        prefetch === 1
+          ? "one envelope per shard is in flight, so a delay holds up its whole shard"
+          : "a delayed subject can fill its shard's prefetch, which then holds up the whole shard",
+      countsRedeliveries:
+        prefetch === 1 || "retries of a prefetched message are counted in the consumer's memory",
       survivesRestart: true,
     },
     async publish({ topic, id, subject, body, contentType }) {
@@ -93,6 +104,7 @@ function rabbitMqDriver(options: Settings): BrokerDriver {
     open: (topic, inflow) =>
       createRabbitSource(inflow, {
         queues: Array.from({ length: shards }, (_, shard) => queueOf(topic, shard)),
+        prefetch,
         ensure: () => topics.ensure(topic),
         onMissing: () => topics.forget(topic),
         openChannel: () => consuming.use(({ openChannel }) => openChannel()),
@@ -102,7 +114,7 @@ function rabbitMqDriver(options: Settings): BrokerDriver {
       addresses: perShard(shards, (shard) => queueOf(topic, shard)),
       vhost,
     }),
-    existing: rabbitExisting(publishing, consuming, vhost, prefix),
+    existing: rabbitExisting(publishing, consuming, vhost, prefix, prefetch),
     createTopics: async (names) => {
       for (const name of names) await topics.ensure(name);
     },

@@ -15,6 +15,7 @@ export function rabbitExisting(
   consuming: RabbitConnection,
   vhost: string,
   prefix: string,
+  prefetch: number,
 ): ExistingDriver {
   const check = async ({ queue, exchange = "" }: BrokerAddress): Promise<void> => {
     if (queue !== undefined) await consuming.ask(`queue '${queue}'`, (on) => on.checkQueue(queue));
@@ -51,6 +52,7 @@ export function rabbitExisting(
         open: (inflow) =>
           createRabbitSource(inflow, {
             queues: [queue],
+            prefetch,
             ensure,
             onMissing: () => undefined,
             openChannel: () => consuming.use(({ openChannel }) => openChannel()),

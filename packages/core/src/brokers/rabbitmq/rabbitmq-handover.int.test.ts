@@ -29,8 +29,8 @@ describe.skipIf(isMissing)(
     const topics: string[] = [];
     let brokers: Broker[] = [];
     let topic: string;
-    const open = (): Broker => {
-      const broker = rabbitMqBroker(settings);
+    const open = (prefetch?: number): Broker => {
+      const broker = rabbitMqBroker({ ...settings, prefetch });
       brokers.push(broker);
       return broker;
     };
@@ -101,6 +101,34 @@ describe.skipIf(isMissing)(
         await untilSeen(seen, 2 * EACH);
         expect(sorted(seen)).toEqual(inOrder(2 * EACH));
       }
+    });
+
+    it("keeps each subject's order through repeated takeovers of prefetched messages [ORD-03]", async () => {
+      const seen = new Map<string, number[]>();
+      let active = open(8);
+      await active.createTopics([topic]);
+      for (const from of [0, EACH, 2 * EACH]) await publishAll(active, from);
+      let subscription = active.subscribe(topic);
+
+      for (let round = 0; round < 6; round += 1) {
+        const { held } = active;
+        await eventually("prefetched messages", async () => held(topic) > SUBJECTS);
+        const [acked, retried] = await subscription.take(SUBJECTS);
+        const successor = open(8);
+        const waiting = successor.subscribe(topic);
+        await retried?.nack();
+        await subscription.close();
+        if (acked === undefined) throw new Error("no delivery");
+        noteFirst(seen, acked.envelope.subject ?? "", numberOf(acked));
+        await acked.ack();
+        await active.close({ drainMs: 0 });
+        [active, subscription] = [successor, waiting];
+      }
+      await subscription.close();
+      void consumeAll(open(8), seen);
+
+      await untilSeen(seen, 3 * EACH);
+      expect(sorted(seen)).toEqual(inOrder(3 * EACH));
     });
 
     it("hands over a stopping consumer's idle shards immediately", async () => {

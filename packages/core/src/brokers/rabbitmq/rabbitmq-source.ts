@@ -8,6 +8,8 @@ import { headersOf } from "./rabbitmq-headers.ts";
 
 export interface RabbitSourceParts {
   readonly queues: readonly string[];
+  /** Unacked messages per queue; default 1. */
+  readonly prefetch?: number;
   readonly ensure: () => Promise<void>;
   /** Called after consuming fails, since a queue may have been deleted. */
   readonly onMissing: () => void;
@@ -25,12 +27,13 @@ const EMPTY_CHECK_INTERVAL_MS = 50;
  * atomically with activating the next consumer.
  */
 export function createRabbitSource(inflow: Inflow, parts: RabbitSourceParts): BrokerSource {
+  const { prefetch = 1 } = parts;
   const stopped = new AbortController();
   const { signal } = stopped;
   /** By queue name. */
   const channels = new Map<string, Channel>();
-  /** The unacked message of each queue; at most one, since prefetch is 1. */
-  const unacked = new Map<string, Arrival>();
+  /** The unacked messages of each queue that has any. */
+  const unacked = new Map<string, Set<Arrival>>();
   let arrived = 0;
   let isConsuming = false;
   const ended = new Promise<void>((resolve) => signal.addEventListener("abort", () => resolve()));
@@ -49,7 +52,7 @@ export function createRabbitSource(inflow: Inflow, parts: RabbitSourceParts): Br
   /** Channels that are being closed. */
   const closing = new Set<Promise<void>>();
 
-  /** Close a queue's channel, which requeues its unacked message at the head for the next consumer. */
+  /** Close a queue's channel, which requeues its unacked messages at the head for the next consumer. */
   const releaseQueue = async (queue: string): Promise<void> => {
     unacked.delete(queue);
     const channel = channels.get(queue);
@@ -63,12 +66,21 @@ export function createRabbitSource(inflow: Inflow, parts: RabbitSourceParts): Br
   const toArrival = (from: Channel, queue: string, message: ConsumeMessage): Arrival => {
     const { properties } = message;
     let redeliveries = redeliveriesOf(message);
-    const isUnacked = () => unacked.get(queue) === arrival;
-    /** After a stop, a channel stays open only for its unacked message, so closing it does the requeue. */
+    /** Stop tracking the message; false if it was already settled or lost. */
+    const untrack = (): boolean => {
+      const held = unacked.get(queue);
+      if (!held?.delete(arrival)) return false;
+      if (held.size === 0) unacked.delete(queue);
+      return true;
+    };
+    /** After a stop, a channel stays open only until its last message is settled or released. */
+    const closeIfDone = async (): Promise<void> => {
+      if (signal.aborted && !unacked.has(queue)) await releaseQueue(queue);
+    };
     const requeueNow = async (wasDispatched: boolean): Promise<void> => {
-      if (!isUnacked()) return;
-      if (signal.aborted) return releaseQueue(queue);
-      unacked.delete(queue);
+      if (!untrack()) return;
+      // Prefetched messages are released only when the subscription ends, and closing the channel requeues them in order.
+      if (signal.aborted || prefetch > 1) return closeIfDone();
       // From RabbitMQ 4.3 on, only `reject` increments `x-delivery-count`.
       if (wasDispatched) from.reject(message, true);
       else from.nack(message, false, true);
@@ -86,15 +98,15 @@ export function createRabbitSource(inflow: Inflow, parts: RabbitSourceParts): Br
       },
       redeliveries,
       async ack() {
-        if (!isUnacked()) return;
-        unacked.delete(queue);
+        if (!untrack()) return;
         from.ack(message);
-        if (signal.aborted) await releaseQueue(queue);
+        await closeIfDone();
       },
       async requeue(delayMs) {
         redeliveries += 1;
-        // RabbitMQ has no delayed requeue, so the message waits here, unacked.
-        if (delayMs > 0) return { kind: "kept", redeliveries };
+        // RabbitMQ has no delayed requeue, so the message waits here, unacked. With prefetch it always does, because
+        // later messages of its subject may already be here and would overtake it.
+        if (delayMs > 0 || prefetch > 1) return { kind: "kept", redeliveries };
         await requeueNow(true);
         return { kind: "returned" };
       },
@@ -104,9 +116,9 @@ export function createRabbitSource(inflow: Inflow, parts: RabbitSourceParts): Br
   };
 
   const lose = (queue: string): void => {
-    const arrival = unacked.get(queue);
+    const held = unacked.get(queue);
     unacked.delete(queue);
-    if (arrival !== undefined) inflow.lost([arrival]);
+    if (held !== undefined) inflow.lost([...held]);
   };
 
   const consumeQueue = async (queue: string, onGone: () => void): Promise<void> => {
@@ -119,13 +131,13 @@ export function createRabbitSource(inflow: Inflow, parts: RabbitSourceParts): Br
       onGone();
     });
     channels.set(queue, channel);
-    await channel.prefetch(1);
+    await channel.prefetch(prefetch);
     await channel.consume(queue, (message) => {
       if (message === null) return void channel.close().catch(() => undefined); // the queue was deleted
       arrived += 1;
       if (signal.aborted || channels.get(queue) !== channel) return; // requeued when its channel closes
       const arrival = toArrival(channel, queue, message);
-      unacked.set(queue, arrival);
+      unacked.set(queue, (unacked.get(queue) ?? new Set<Arrival>()).add(arrival));
       inflow.push([arrival]);
     });
   };
@@ -196,7 +208,7 @@ export function createRabbitSource(inflow: Inflow, parts: RabbitSourceParts): Br
           return false;
         }
         const before = arrived;
-        // A queue with an unacked message delivers none of its ready messages until that one is settled.
+        // A queue with unacked messages may deliver none of its ready messages until those are settled.
         const blocked = unacked.size === parts.queues.length;
         const waiting = await ready();
         await wait(EMPTY_CHECK_INTERVAL_MS);
