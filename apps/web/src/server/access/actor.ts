@@ -1,29 +1,28 @@
 import { type Permission, permissionsOf, type Role } from "./permissions.ts";
 
-/** A signed-in person or an API token, as procedures and the audit see one. */
+/** A signed-in user or an API token, as seen by procedures and the audit log. */
 export interface Actor {
   readonly id: string;
   readonly name: string;
   readonly email: string;
-  /** What the role is called: built-in, or an admin's own. */
+  /** The name of a built-in or custom role. */
   readonly role: string;
   readonly permissions: readonly Permission[];
-  /** The only machines that this actor may see and act on; absent for all. */
+  /** The machines that this actor is limited to; absent if unrestricted. */
   readonly machines?: readonly string[];
-  /** Of the session that the request came with; absent for a token. */
+  /** The request's session; absent for a token. */
   readonly sessionId?: string;
-  /** Of the API token that the request came with; absent for a person. `findTokenOwners` gives the user behind it. */
+  /** The request's API token; absent for a user. `findTokenOwners` returns the user behind it. */
   readonly tokenId?: string;
-  /** A rule asks for a second factor that this person has not set up: nothing but that is allowed until then. */
+  /** Set when a second factor is required but not set up. Until then the user may only enrol one. */
   readonly mustEnrol?: boolean;
 }
 
-/** Somebody in a built-in role. */
 export function actorInRole(who: Pick<Actor, "id" | "name" | "email">, role: Role): Actor {
   return { ...who, role, permissions: permissionsOf(role) };
 }
 
-/** Whether an actor may do something; nobody may do nothing. */
+/** False for an anonymous caller, and for a user who must first enrol a second factor. */
 export function mayDo(actor: Actor | undefined, permission: Permission): boolean {
   return actor !== undefined && actor.mustEnrol !== true && actor.permissions.includes(permission);
 }

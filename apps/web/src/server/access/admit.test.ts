@@ -7,31 +7,32 @@ import { admitActor, admitToken } from "./admit.ts";
 const ADA = actorInRole({ id: "u", name: "Ada", email: "ada@example.com" }, "admin");
 const headers = new Headers({ authorization: "Bearer sgs_x" });
 
-/** A store that knows the token, with these scopes. */
-const knowing = (scopes: readonly string[]): Sql => ({
+/** A fake store that returns a token with these scopes. */
+const storeWithScopes = (scopes: readonly string[]): Sql => ({
   query: async <Row extends object>() => [
     { id: "t", name: "till", scopes, machines: [], topics: [], stale: false } as unknown as Row,
   ],
 });
 
-describe("the gate of HTTP", () => {
+describe("HTTP route authorization", () => {
   it.each(["/api/nobody-wrote-a-row", "/api/health", "/api/metrics", "/api/trpc/[trpc]"])(
-    "lets nobody in by a permission where the table names none: %s",
+    "refuses a user on a route that lists no permission: %s",
     (path) => {
       expect(admitActor(path, ADA)).toMatchObject({ status: 403 });
     },
   );
 
   it.each(["/api/nobody-wrote-a-row", "/api/health", "/api/export/instances"])(
-    "lets nobody in by a token where the table names no scope: %s",
+    "refuses a token on a route that lists no scope: %s",
     async (path) => {
-      const all = knowing(["ingest", "read", "operate", "metrics", "administer"]);
+      const all = storeWithScopes(["ingest", "read", "operate", "metrics", "administer"]);
       expect(await admitToken(path, all, headers)).toMatchObject({ kind: "refused", status: 403 });
     },
   );
 
-  it("lets in by the scope that the table names, and by no other", async () => {
-    const at = (scopes: readonly string[]) => admitToken("/api/metrics", knowing(scopes), headers);
+  it("admits a token only with the route's scope", async () => {
+    const at = (scopes: readonly string[]) =>
+      admitToken("/api/metrics", storeWithScopes(scopes), headers);
     expect(await at(["metrics"])).toEqual({
       kind: "admitted",
       id: "t",
@@ -41,7 +42,7 @@ describe("the gate of HTTP", () => {
     expect(await at(["administer"])).toMatchObject({ kind: "refused", status: 403 });
   });
 
-  it("lets in who has the permission, unless a second factor is owed", () => {
+  it("admits a user with the permission, unless they must first enrol a second factor", () => {
     const path = "/api/export/instances";
     expect(admitActor(path, ADA)).toEqual({ kind: "admitted", actor: ADA });
     expect(admitActor(path, { ...ADA, mustEnrol: true })).toMatchObject({ status: 403 });

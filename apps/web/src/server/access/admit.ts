@@ -5,14 +5,13 @@ import { bearerOf } from "../http/bearer.ts";
 import { type Actor, mayDo } from "./actor.ts";
 import { HTTP_ROUTES, type HttpAccess } from "./http-routes.ts";
 
-/** Why somebody is not let in. */
 export interface Refusal {
   readonly kind: "refused";
   readonly status: 401 | 403;
   readonly message: string;
 }
 
-/** Whose token opened a path. */
+/** The token that was admitted to a route. */
 export interface Admitted extends TokenGrant {
   readonly kind: "admitted";
 }
@@ -21,8 +20,8 @@ export interface Admitted extends TokenGrant {
 export type Reach = { readonly machine: string } | { readonly topic: string };
 
 /**
- * Let an actor in at a path of HTTP who has the permission that its row in `HTTP_ROUTES` asks for. A path without a row, or whose row
- * asks for something else, lets nobody in.
+ * Admit an actor who has the permission that `HTTP_ROUTES` lists for the path. A path that is unlisted, or has another
+ * kind of access rule, is always refused.
  */
 export function admitActor(
   path: string,
@@ -36,9 +35,9 @@ export function admitActor(
 }
 
 /**
- * Admit a bearer token that has the scope which the path's row asks for.
+ * Admit a bearer token that has the scope that `HTTP_ROUTES` lists for the path.
  *
- * @param reach - without it, the request is for the whole installation, and a limited token is refused
+ * @param reach - if omitted, the request covers the whole installation, so a limited token is refused
  */
 export async function admitToken(
   path: string,

@@ -15,7 +15,7 @@ import {
   statuses,
 } from "./testing/everybody.ts";
 
-vi.setConfig({ testTimeout: 600_000 }); // hashing passwords is slow on purpose
+vi.setConfig({ testTimeout: 600_000 }); // password hashing is deliberately slow
 
 let database: WebTestDatabase;
 
@@ -24,8 +24,8 @@ beforeAll(async () => {
 }, 600_000);
 afterAll(closeEverybody);
 
-describe("what changes an account or signs in", () => {
-  // Wrong in whatever matters, so that only who may try at all is told apart.
+describe("account and sign-in routes", () => {
+  // The credentials are wrong, so the status shows only whether the caller may use the route.
   const BODY = {
     name: "New",
     password: "not the right password",
@@ -35,38 +35,41 @@ describe("what changes an account or signs in", () => {
     provider: "oidc",
   };
 
-  // Signing out comes last: it ends the sessions that the others are asked with.
+  // Sign-out runs last because it ends the sessions that the other cases use.
   const inOrder = Object.entries(AUTH_ROUTES).sort(
     ([one], [other]) => Number(one === "/sign-out") - Number(other === "/sign-out"),
   );
 
-  it.each(inOrder)("is asked as everybody: %s", async (at, { method, who: may }) => {
-    const handlers = await handlersOf("/api/auth/[...all]");
-    const url = `/api/auth${at}`;
-    let asked = 0;
-    const found = await statuses((who) => {
-      asked += 1; // each from elsewhere and as somebody else: tries are counted by both
-      const body = JSON.stringify({ ...BODY, email: `nobody-${asked}@example.com` });
-      const from = { "x-forwarded-for": `10.${at.length}.1.${asked}`, ...who };
-      return ask(
-        handlers[method] as Handler,
-        url,
-        method,
-        from,
-        {},
-        method === "POST" ? body : undefined,
-      );
-    });
-    const isPerson = (name: string) => [...ROLES, OWN].includes(name);
-    if (may === "anybody") {
-      expect(new Set(Object.values(found)).size, JSON.stringify(found)).toBe(1);
-    } else {
-      const people = [...everybody.keys()].filter(isPerson);
-      expect(found).toEqual(only(people, 400, () => 401));
-    }
-  });
+  it.each(inOrder)(
+    "apply their access rule to every kind of caller: %s",
+    async (at, { method, who: may }) => {
+      const handlers = await handlersOf("/api/auth/[...all]");
+      const url = `/api/auth${at}`;
+      let asked = 0;
+      const found = await statuses((who) => {
+        asked += 1; // vary the IP address and email, since attempts are rate-limited by both
+        const body = JSON.stringify({ ...BODY, email: `nobody-${asked}@example.com` });
+        const from = { "x-forwarded-for": `10.${at.length}.1.${asked}`, ...who };
+        return ask(
+          handlers[method] as Handler,
+          url,
+          method,
+          from,
+          {},
+          method === "POST" ? body : undefined,
+        );
+      });
+      const isPerson = (name: string) => [...ROLES, OWN].includes(name);
+      if (may === "anybody") {
+        expect(new Set(Object.values(found)).size, JSON.stringify(found)).toBe(1);
+      } else {
+        const people = [...everybody.keys()].filter(isPerson);
+        expect(found).toEqual(only(people, 400, () => 401));
+      }
+    },
+  );
 
-  it("leaves everybody's account as it was", async () => {
+  it("leave every account unchanged", async () => {
     for (const role of [...ROLES, OWN]) expect(await sessionFor(role)).not.toBe("");
     expect(await database.prisma.twoFactor.count()).toBe(0);
     expect(await database.prisma.user.count()).toBe(ROLES.length + 1);

@@ -1,8 +1,8 @@
 import { SagascopeError } from "@sagascope/core/errors";
 
 /**
- * Somebody who may only see some machines asked for what is not told apart by machine.
- * Every statement goes through `narrowSql`, so a read that nobody thought of ends here and not with everybody's rows.
+ * A role that is limited to some machines requested data that cannot be filtered by machine. Every statement passes
+ * through `narrowSql`, so an unanticipated read fails with this error instead of returning other machines' rows.
  */
 export class NotByMachineError extends SagascopeError {
   readonly code = "NOT_BY_MACHINE";
@@ -13,7 +13,7 @@ export class NotByMachineError extends SagascopeError {
   }
 }
 
-/** A rule of this console asks for a second factor that this person has not set up. */
+/** The console requires a second factor that the user has not set up. */
 export class SecondFactorRequiredError extends SagascopeError {
   readonly code = "SECOND_FACTOR_REQUIRED";
   readonly fault = "caller";
@@ -23,7 +23,6 @@ export class SecondFactorRequiredError extends SagascopeError {
   }
 }
 
-/** Somebody tried something too often. */
 export class TooManyRequestsError extends SagascopeError {
   readonly code = "TOO_MANY_REQUESTS";
   readonly fault = "caller";
@@ -36,7 +35,7 @@ export class TooManyRequestsError extends SagascopeError {
   }
 }
 
-/** A user, role, session or token that is not there. */
+/** The user, role, session or token does not exist. */
 export class AccessNotFoundError extends SagascopeError {
   readonly code = "ACCESS_NOT_FOUND";
   readonly fault = "caller";
@@ -46,7 +45,7 @@ export class AccessNotFoundError extends SagascopeError {
   }
 }
 
-/** A change to users, roles or tokens that may not be made as things are. */
+/** A change to users, roles or tokens that is not allowed in the current state. */
 export class AccessRefusedError extends SagascopeError {
   readonly code = "ACCESS_REFUSED";
   readonly fault = "caller";

@@ -2,10 +2,11 @@ import type { PrismaClient } from "@sagascope/database";
 import type { Actor } from "./actor.ts";
 import { isRole, knownPermissions, permissionsOf } from "./permissions.ts";
 
-/** What a role lets its people do. */
 export type RoleGrant = Pick<Actor, "role" | "permissions" | "machines">;
 
-/** A role by name, built-in or an admin's own; undefined if there is none, so that its people may do nothing. */
+/**
+ * Find a built-in or custom role by name. Returns undefined for an unknown role, whose users then have no permissions.
+ */
 export async function findRole(
   prisma: Pick<PrismaClient, "role">,
   name: string | null | undefined,

@@ -22,7 +22,7 @@ import {
   statuses,
 } from "./testing/everybody.ts";
 
-vi.setConfig({ testTimeout: 600_000 }); // hashing passwords is slow on purpose
+vi.setConfig({ testTimeout: 600_000 }); // password hashing is deliberately slow
 
 let database: WebTestDatabase;
 
@@ -31,7 +31,7 @@ beforeAll(async () => {
 }, 600_000);
 afterAll(closeEverybody);
 
-/** How each path is asked, and what it answers to who is let through. */
+/** A sample request for each path, and the status that an authorized caller gets. */
 const PROBES: Readonly<Record<string, Probe>> = {
   "/api/events/[topic]": {
     url: "/api/events/commands",
@@ -89,8 +89,8 @@ interface Probe {
   readonly through: number;
 }
 
-/** What somebody is answered by the table; undefined: they are let through. */
-function answerTo(name: string, may: HttpAccess): number | undefined {
+/** The refusal status that `HTTP_ROUTES` implies for a caller, or undefined if the caller is admitted. */
+function expectedRefusal(name: string, may: HttpAccess): number | undefined {
   const [isToken, scope] = [name.startsWith("token:"), name.slice("token:".length)];
   switch (may.kind) {
     case "anybody":
@@ -112,8 +112,8 @@ function answerTo(name: string, may: HttpAccess): number | undefined {
   }
 }
 
-describe("paths of HTTP", () => {
-  it("are those of the table, with its methods and no others", async () => {
+describe("HTTP routes", () => {
+  it("match the paths and methods in HTTP_ROUTES exactly", async () => {
     const folders = readdirSync(APP, { recursive: true, encoding: "utf8" })
       .filter((file) => file.endsWith("route.ts"))
       .map((file) => `/${path.dirname(file)}`);
@@ -126,7 +126,7 @@ describe("paths of HTTP", () => {
   });
 
   it.each(HTTP_ROUTES.filter(({ may }) => may.kind !== "inside"))(
-    "let through whom the table names, and nobody else: $path",
+    "admit only the callers that HTTP_ROUTES lists: $path",
     async ({ path: at, methods, may }) => {
       const probe = PROBES[at];
       if (probe === undefined) throw new Error(`${at} is not asked: give it a probe`);
@@ -137,13 +137,13 @@ describe("paths of HTTP", () => {
         );
         const names = [...everybody.keys()];
         const through = method === "OPTIONS" ? 200 : probe.through;
-        const told = names.map((name) => [name, answerTo(name, may) ?? through]);
-        expect(found, method).toEqual(Object.fromEntries(told));
+        const expected = names.map((name) => [name, expectedRefusal(name, may) ?? through]);
+        expect(found, method).toEqual(Object.fromEntries(expected));
       }
     },
   );
 
-  it("show the pages to everybody once an admin has opened them, until they are closed", async () => {
+  it("serve the AsyncAPI pages publicly only while an admin has published them", async () => {
     const { GET } = await handlersOf("/public/asyncapi/[...path]");
     const all = (status: number) => only([...everybody.keys()], status, () => 0);
     const found = () =>
@@ -171,7 +171,7 @@ describe("paths of HTTP", () => {
     ],
     ["a list of people", "users.list", "GET", ["admin", "token:administer"]],
     ["a change", "roles.remove", "POST", ["admin", "token:administer"]],
-  ] as const)("let through to %s whom the table names", async (_what, procedure, method, named) => {
+  ] as const)("admit only authorized callers to %s", async (_what, procedure, method, named) => {
     const route = await handlersOf("/api/trpc/[trpc]");
     const input = JSON.stringify({ json: { filter: {}, name: "nobody-has-it" } });
     const query = method === "GET" ? `?input=${encodeURIComponent(input)}` : "";
@@ -193,7 +193,7 @@ describe("paths of HTTP", () => {
     );
   });
 
-  it("refuse a change from another site's page, whoever's session it comes with", async () => {
+  it("refuse a cross-site mutation regardless of the session", async () => {
     const { POST } = await handlersOf("/api/trpc/[trpc]");
     const forged = { origin: "https://evil.example" };
     const found = await statuses((who) =>
@@ -217,7 +217,7 @@ describe("pages", () => {
     .map((at) => at.replace(/\/\.?$/, "") || "/");
 
   it.each(pages)(
-    "send who is not signed in to the sign-in page, unless it is one for them: %s",
+    "redirect anonymous visitors to sign-in, except public pages: %s",
     async (page) => {
       const { proxy } = await import("../../proxy.ts");
       const answer = proxy(new NextRequest(`http://${HOST}${page}`));
@@ -227,7 +227,7 @@ describe("pages", () => {
     },
   );
 
-  it("have a policy with a nonce of their own each time, and no frame", async () => {
+  it("have a content security policy with a fresh nonce that forbids framing", async () => {
     const { proxy } = await import("../../proxy.ts");
     const policies = [1, 2].map(
       () =>

@@ -2,28 +2,28 @@ import type { TokenScope } from "@sagascope/core/internal";
 import { INSTANCE_PATH } from "../client-api/schemas.ts";
 import type { Permission } from "./permissions.ts";
 
-/** Who is let through at a path; a test asks each as everybody and compares. */
+/** A path's access rule. A test requests each path as every kind of caller and compares the results. */
 export type HttpAccess =
   | { readonly kind: "anybody" }
-  /** Nobody at first; anybody, once an admin has opened it. */
+  /** Closed by default; public once an admin opens it. */
   | { readonly kind: "anybody once opened" }
   | {
       readonly kind: "token";
       readonly scope: TokenScope;
       readonly orScopes?: readonly TokenScope[];
     }
-  /** People with the permission, for their own machines; and tokens that stand in for such people, where it is said. */
+  /** Users with the permission, within their machines. With `byToken`, also tokens that have the permission. */
   | { readonly kind: "permission"; readonly permission: Permission; readonly byToken: boolean }
-  /** What is asked for there says itself who may: `AUTH_ROUTES`, the procedures. */
+  /** Authorization happens in the handler: see `AUTH_ROUTES` and the tRPC procedures. */
   | { readonly kind: "inside" };
 
-/** A path of HTTP that is no page, and who is let through. */
+/** A non-page HTTP route and its access rule. */
 export interface HttpRoute {
-  /** As in `app/`, with the folder's own words for what varies. */
+  /** The folder path under `app/`, including dynamic segments such as `[topic]`. */
   readonly path: string;
   readonly methods: readonly ("GET" | "POST" | "OPTIONS")[];
   readonly may: HttpAccess;
-  /** What the table says besides. */
+  /** Extra text for the documented access table. */
   readonly note?: string;
 }
 
@@ -31,7 +31,10 @@ export interface HttpRoute {
 const CLIENT_WRITE: HttpAccess = { kind: "token", scope: "client", orScopes: ["operate"] };
 const CLIENT_READ: HttpAccess = { kind: "token", scope: "client", orScopes: ["read", "operate"] };
 
-/** Every one there is: a test compares this with the folders of `app/`, and asks each as everybody. Pages go through `proxy.ts`. */
+/**
+ * All non-page routes. A test compares this list with the folders of `app/` and requests each route as every kind of
+ * caller. Pages go through `proxy.ts`.
+ */
 export const HTTP_ROUTES: readonly HttpRoute[] = [
   {
     path: "/api/auth/[...all]",
@@ -88,14 +91,14 @@ export const HTTP_ROUTES: readonly HttpRoute[] = [
   },
 ];
 
-/** Who is let through, in words. */
+/** Describe a route's access rule in words. */
 export function whoMay({ may, note }: HttpRoute): string {
   if (may.kind === "inside") return note ?? "";
-  const words = wordsOf(may);
+  const words = describeAccess(may);
   return note === undefined ? words : `${words}: ${note}`;
 }
 
-function wordsOf(may: Exclude<HttpAccess, { readonly kind: "inside" }>): string {
+function describeAccess(may: Exclude<HttpAccess, { readonly kind: "inside" }>): string {
   switch (may.kind) {
     case "anybody":
       return "public";

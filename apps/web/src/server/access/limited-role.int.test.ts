@@ -21,7 +21,7 @@ import type { Actor } from "./actor.ts";
 import { ACTIONS_BY_MACHINE, isWithinMachines, OWN_ACTIONS } from "./machines-of-action.ts";
 import { narrowDoors } from "./narrow-doors.ts";
 
-const MARK = "hush"; // in everything that belongs to the other machine
+const MARK = "hush"; // appears in all of the other machine's data
 const chart = (id: string) => ({
   id,
   initial: "idle",
@@ -105,8 +105,8 @@ const queries = procedures
   .filter(([, { _def }]) => _def.type === "query" && _def.meta?.access !== "anyone")
   .map(([path]) => path);
 
-/** One input that every query of the console understands in its own way: all about the other machine. */
-const asked = (mark: string) => ({
+/** An input with the fields of every console query, all referring to the machine that `mark` identifies. */
+const inputFor = (mark: string) => ({
   id: `letter-${mark}`,
   machineId: mark === MARK ? `payroll-${MARK}` : "parcel",
   subject: `${mark}-1`,
@@ -122,9 +122,9 @@ const asked = (mark: string) => ({
   filter: {},
 });
 
-describe("somebody who may only see one machine", () => {
-  it.each(queries)("is told nothing of another one by %s", async (path) => {
-    for (const input of [asked(MARK), { ...asked(MARK), id: `event-${MARK}` }]) {
+describe("a role that is limited to one machine", () => {
+  it.each(queries)("gets no data of another machine from %s", async (path) => {
+    for (const input of [inputFor(MARK), { ...inputFor(MARK), id: `event-${MARK}` }]) {
       const answer = await outcomeOf(CLERK, path, input);
       const echo = Object.values(input).filter((value) => typeof value === "string");
       const rest = echo.reduce((text, value) => text.replaceAll(String(value), ""), answer);
@@ -150,24 +150,24 @@ describe("somebody who may only see one machine", () => {
     ["conversations.skeleton", "event-open"],
     ["overview.get", '"machineId":"parcel"'],
     ["shell.counts", '"lettersOpen":1'],
-  ])("sees their own machine in %s", async (path, part) => {
+  ])("sees its own machine in %s", async (path, part) => {
     const others: Record<string, object> = {
       "envelopes.get": { id: "event-open" },
       "conversations.skeleton": { correlationId: "c-open-1" },
     };
-    const input = { ...asked("open"), ...others[path] };
+    const input = { ...inputFor("open"), ...others[path] };
     expect(await outcomeOf(CLERK, path, input)).toContain(part);
   });
 
   it("sees both machines without the limit", async () => {
     const { machines: _none, ...everywhere } = CLERK;
     for (const path of ["instances.list", "deadLetters.list", "instances.machines"]) {
-      expect(await outcomeOf(everywhere, path, asked("open"))).toContain(MARK);
+      expect(await outcomeOf(everywhere, path, inputFor("open"))).toContain(MARK);
     }
-    expect(await outcomeOf(everywhere, "search.all", asked(MARK))).toContain(`payroll-${MARK}`);
+    expect(await outcomeOf(everywhere, "search.all", inputFor(MARK))).toContain(`payroll-${MARK}`);
   });
 
-  it("is shown no envelope of another machine that has the id of one of theirs", async () => {
+  it("does not see another machine's envelope that shares an id with one of its own", async () => {
     const { prisma } = database;
     await seedEvent(prisma, { id: "event-twice", type: "open.type", subject: "open-1" });
     await seedEvent(prisma, { id: "event-twice", type: `${MARK}.type`, subject: `${MARK}-1` });
@@ -185,12 +185,15 @@ describe("somebody who may only see one machine", () => {
   });
 
   it("gets the same refusal for an instance of another machine as for one that does not exist", async () => {
-    const there = await outcomeOf(CLERK, "instances.get", asked(MARK));
-    const nowhere = await outcomeOf(CLERK, "instances.get", { ...asked(MARK), subject: "nobody" });
+    const there = await outcomeOf(CLERK, "instances.get", inputFor(MARK));
+    const nowhere = await outcomeOf(CLERK, "instances.get", {
+      ...inputFor(MARK),
+      subject: "nobody",
+    });
     expect(there.replaceAll(`${MARK}-1`, "X")).toBe(nowhere.replaceAll("nobody", "X"));
   });
 
-  it("sees no source or intake, nor a project that has only those", async () => {
+  it("sees no source or intake, nor a project that contains only those", async () => {
     const projectsOf = async (actor: Actor) => outcomeOf(actor, "shell.counts", undefined);
     expect(await projectsOf(actorAs("viewer"))).toContain('"ops"');
     expect(await projectsOf(CLERK)).not.toContain('"ops"');
@@ -198,13 +201,13 @@ describe("somebody who may only see one machine", () => {
     expect(await outcomeOf(CLERK, "overview.get", {})).toContain('"inputs":[]');
   });
 
-  it("is refused what cannot be told apart by machine, and told why", async () => {
+  it("is refused data that cannot be filtered by machine, with the reason", async () => {
     for (const path of ["audit.list", "choreography.get", "pipes.get", "alerts.list"]) {
       expect(
         await outcomeOf(
           { ...CLERK, permissions: actorAs("admin").permissions },
           path,
-          asked("open"),
+          inputFor("open"),
         ),
       ).toMatch(/^FORBIDDEN: your role is limited to some machines/);
     }
@@ -217,11 +220,11 @@ describe("somebody who may only see one machine", () => {
     )
     .map(([path]) => path)
     .filter((path) => !OWN_ACTIONS.has(path));
-  it.each(mutations)("cannot do %s to another machine", async (path) => {
+  it.each(mutations)("cannot call %s on another machine", async (path) => {
     const everything = { ...CLERK, permissions: actorAs("admin").permissions };
     const inputs = [
-      asked(MARK),
-      { ...asked(MARK), ids: [`letter-${MARK}`, "letter-open"], machine: `payroll-${MARK}` },
+      inputFor(MARK),
+      { ...inputFor(MARK), ids: [`letter-${MARK}`, "letter-open"], machine: `payroll-${MARK}` },
     ];
     for (const input of inputs) {
       expect(await outcomeOf(everything, path, input)).toBe(
@@ -231,7 +234,7 @@ describe("somebody who may only see one machine", () => {
   });
 
   it.each(["dryRun", "replay", "resolve", "unseal", "editAndReplay"])(
-    "cannot pass another machine's letter off as their own in deadLetters.%s",
+    "cannot act on another machine's dead letter by also sending its own ids to deadLetters.%s",
     async (name) => {
       const everything = { ...CLERK, permissions: actorAs("admin").permissions };
       const order = { id: `letter-${MARK}`, ids: ["letter-open"], selectionId: "x", reason: "r" };
@@ -240,22 +243,22 @@ describe("somebody who may only see one machine", () => {
     },
   );
 
-  it("cannot archive a selection with a letter of another machine behind a list of their own", async () => {
-    const { machines: _none, ...boss } = CLERK;
-    const { id: selectionId, hash } = (await call(boss, "replayJobs.preview", {})) as {
+  it("cannot archive a selection with another machine's dead letter by also sending its own ids", async () => {
+    const { machines: _none, ...unrestricted } = CLERK;
+    const { id: selectionId, hash } = (await call(unrestricted, "replayJobs.preview", {})) as {
       id: string;
       hash: string;
     };
     const lists = [["letter-open", 5], ["letter-open", ""], new Array(1_001).fill("letter-open")];
     for (const ids of lists) {
-      const bait = { ids, selectionId, hash, dryRun: true }; // the procedure takes no such list, and so the selection
+      const bait = { ids, selectionId, hash, dryRun: true }; // the procedure rejects this list and would fall back to the selection
       expect(await outcomeOf(CLERK, "deadLetters.archive", bait)).toMatch(/^FORBIDDEN: /);
     }
     const plain = { selectionId, hash, dryRun: true };
     expect(await outcomeOf(CLERK, "deadLetters.archive", plain)).toMatch(/^FORBIDDEN: /);
   });
 
-  it("neither sees nor acts on an imported dead letter, as a role without the limit does", async () => {
+  it("cannot see or act on an imported dead letter, unlike an unrestricted role", async () => {
     const id = "letter-imported";
     await seedLetter(database.prisma, {
       id,
@@ -279,7 +282,7 @@ describe("somebody who may only see one machine", () => {
     });
   });
 
-  it("is judged without reading every letter of a cause", async () => {
+  it("is authorized without reading every dead letter of a cause", async () => {
     const { prisma, pool } = database;
     const like = { consumer: "parcel", eventType: "open.type", fingerprint: "cause-large" };
     for (let n = 0; n < 5; n += 1) {
@@ -303,17 +306,17 @@ describe("somebody who may only see one machine", () => {
     await prisma.deadLetter.deleteMany({ where: { fingerprint: "cause-large" } });
   });
 
-  it("may do to their own machine what is told apart by machine", async () => {
+  it("may run every machine-scoped action on its own machine", async () => {
     const ids = { ids: ["letter-open"], machine: "parcel" };
     for (const path of ACTIONS_BY_MACHINE) {
-      if (/^(replay|instance)Jobs\.(?!preview)/.test(path)) continue; // below, and in instance-job.int.test.ts
+      if (/^(replay|instance)Jobs\.(?!preview)/.test(path)) continue; // covered below and in instance-job.int.test.ts
       if (path.startsWith("approvals.")) continue; // needs a request: see approval.slow.int.test.ts
-      const input = { ...asked("open"), ...ids };
+      const input = { ...inputFor("open"), ...ids };
       expect(await isWithinMachines(database, path, input, ["parcel"]), path).toBe(true);
     }
   });
 
-  it("may replay a selection of their own letters, and see what comes of it", async () => {
+  it("may replay a selection of its own dead letters and see the results", async () => {
     const preview = (await call(CLERK, "replayJobs.preview", { machine: "parcel" })) as {
       id: string;
       hash: string;
@@ -332,12 +335,15 @@ describe("somebody who may only see one machine", () => {
     await call(CLERK, "replayJobs.change", { id: job.id, change: "cancel", reason: "enough" });
   });
 
-  it("may not replay a selection with a letter of another machine, nor see its job", async () => {
-    const { machines: _none, ...boss } = CLERK;
-    const preview = (await call(boss, "replayJobs.preview", {})) as { id: string; hash: string };
+  it("may not replay a selection with another machine's dead letter, or see its job", async () => {
+    const { machines: _none, ...unrestricted } = CLERK;
+    const preview = (await call(unrestricted, "replayJobs.preview", {})) as {
+      id: string;
+      hash: string;
+    };
     const order = { selectionId: preview.id, hash: preview.hash };
     expect(await outcomeOf(CLERK, "replayJobs.rehearse", order)).toMatch(/^FORBIDDEN/);
-    const job = (await call(boss, "replayJobs.rehearse", order)) as { id: string };
+    const job = (await call(unrestricted, "replayJobs.rehearse", order)) as { id: string };
     expect(await outcomeOf(CLERK, "replayJobs.get", { id: job.id })).toMatch(/^NOT_FOUND/);
     expect(await outcomeOf(CLERK, "replayJobs.list", {})).not.toContain(job.id);
     const change = { id: job.id, change: "cancel", reason: "r" };
@@ -356,13 +362,13 @@ describe("somebody who may only see one machine", () => {
     expect(letters).not.toContain(MARK);
   });
 
-  it("hears of no other machine's instances", async () => {
+  it("gets no live updates for another machine's instances", async () => {
     const context = contextAs(undefined, database);
     const caller = createCallerFactory(appRouter)({ ...context, actor: CLERK });
     const filter = { instances: [`payroll-${MARK}/x`, "parcel/x"], anyInstance: true };
-    const hints = await caller.live.changes({ filter });
-    const iterator = hints[Symbol.asyncIterator]();
-    await iterator.next(); // to read again, at once
+    const updates = await caller.live.changes({ filter });
+    const iterator = updates[Symbol.asyncIterator]();
+    await iterator.next(); // the initial message, which asks the client to refetch
     context.hub.publish({
       ...NO_CHANGE,
       instances: [`payroll-${MARK}/x`],
@@ -378,8 +384,8 @@ describe("somebody who may only see one machine", () => {
   });
 });
 
-describe("doors for some machines", () => {
-  it("change nothing, whatever the statement looks like", async () => {
+describe("narrowDatabase", () => {
+  it("rejects every form of write statement", async () => {
     const { pool, prisma } = narrowDoors(database.pool, ["parcel"]);
     for (const text of [
       "DELETE FROM sagascope.instance",
@@ -394,7 +400,7 @@ describe("doors for some machines", () => {
     expect(await database.prisma.instance.count()).toBe(2);
   });
 
-  it("take a machine's name as a name, quotes and all", async () => {
+  it("escapes quotes in machine names", async () => {
     const { prisma } = narrowDoors(database.pool, ["x']) OR true --", "par'cel"]);
     expect(await prisma.instance.count()).toBe(0);
   });
@@ -425,7 +431,7 @@ describe("a role that is limited to a dead-letter source", () => {
       subject: "mail-1",
     });
     expect(await call(MAIL, "deadLetters.sources", undefined)).toEqual(["mail"]);
-    const input = { ...asked(MARK), ...ofSource(`fax-${MARK}`), text: `fax-${MARK}-1` };
+    const input = { ...inputFor(MARK), ...ofSource(`fax-${MARK}`), text: `fax-${MARK}-1` };
     const echo = Object.values(input).filter((value) => typeof value === "string");
     for (const path of queries) {
       const answer = await outcomeOf(MAIL, path, input);

@@ -129,7 +129,7 @@ describe("a limited token", () => {
     expect(await publish(token, "finance")).toBe(403);
   });
 
-  it("is unknown to code that enforces no limits, such as a console of 0.2.0", async () => {
+  it("is not recognized by code that enforces no limits, such as a 0.2.0 console", async () => {
     const token = await tokenFor({ scopes: ["read"], machines: ["parcel"] });
     const hash = createHash("sha256").update(token).digest("hex");
     expect(await database.prisma.apiToken.count({ where: { hash } })).toBe(0);
@@ -152,7 +152,7 @@ describe("a limited token", () => {
 });
 
 describe("the audit log", () => {
-  it("has an operate token's client requests without their payloads, and no client token's", async () => {
+  it("records an operate token's client requests without payloads, and none of a client token's", async () => {
     const token = await tokenFor({ scopes: ["operate"] }, "night");
     const path = "/api/v1/machines/credit/instances/c-2";
     await status(token, `${path}/start`, { input: { name: "Ada Byron" } });
@@ -174,19 +174,19 @@ describe("the audit log", () => {
     await eventually("the instance", async () => (await status(token, path)) === 200);
   });
 
-  it("has exports of instances and of itself", async () => {
+  it("records exports of instances and of the audit log", async () => {
     const token = await tokenFor({ scopes: ["read"] }, "reader");
     await download(token);
     await query(token, "audit.export", { filter: {}, format: "csv" });
     await query(token, "audit.rows", { filter: {} });
     await query(token, "audit.rows", { filter: {}, limit: 5, isExport: true });
-    await query(token, "audit.rows", { filter: {}, limit: 50 }); // a listing
+    await query(token, "audit.rows", { filter: {}, limit: 50 }); // a listing, not an export
     const exports = (await auditOf("reader")).map(({ action, target }) => `${action} ${target}`);
     expect(exports).toEqual(["export instances", ...Array(3).fill("export audit log")]);
   });
 
   it.each(["operate", "ingest"] as const)(
-    "has a bounded number of unseals refused to an %s token",
+    "records a bounded number of refused unseals for an %s token",
     async (scope) => {
       const token = await tokenFor({ scopes: [scope] }, `curious-${scope}`);
       for (let attempt = 0; attempt < REFUSALS_PER_HOUR + 3; attempt += 1)
@@ -202,7 +202,7 @@ describe("the audit log", () => {
     },
   );
 
-  it("is written with the event: without the entry, the event is not stored", async () => {
+  it("is written atomically with the event, so a failed entry stores no event", async () => {
     const token = await tokenFor({ scopes: ["operate"] }, "unlucky");
     await database.pool.query(
       "ALTER TABLE sagascope.audit ADD CHECK (actor <> 'token:unlucky') NOT VALID",

@@ -2,46 +2,50 @@ import { sourceEntry } from "../../lib/role-scope.ts";
 import type { Doors } from "./narrow-doors.ts";
 
 /**
- * Reads what an action's input names as machines; null stands for work that is no machine's. It sees the input before the procedure
- * does, so it must read the very fields that the procedure goes by, and no others: one that is ignored there proves nothing.
+ * Finds the machines that an action's input refers to; null stands for work that belongs to no machine. This runs
+ * before the procedure parses the input, so it must read exactly the fields that the procedure uses. A field that the
+ * procedure ignores proves nothing.
  */
 type MachinesOf = (
-  doors: Doors,
+  db: Doors,
   input: Readonly<Record<string, unknown>>,
 ) => Promise<readonly (string | null)[]>;
 
-/** The columns of a dead letter that say which role may act on it. */
+/** The columns of a dead letter that determine which roles may act on it. */
 interface LetterOwner {
   readonly machineId: string | null;
   readonly source: string | null;
   readonly consumer: string | null;
 }
 
-const ofInstance: MachinesOf = async (_doors, { machineId }) => [textOf(machineId)];
+const ofInstance: MachinesOf = async (_db, { machineId }) => [stringOrNull(machineId)];
 
-const ofLetter: MachinesOf = (doors, { id }) => machinesOfLetters(doors, [id]);
+const ofLetter: MachinesOf = (db, { id }) => machinesOfLetters(db, [id]);
 
-/** Of letters by their ids, or of a frozen selection; of both if both are sent, since which one counts is for the procedure to say. */
-const ofMeant: MachinesOf = async (doors, input) => {
+/**
+ * Covers dead letters given by id and by frozen selection. If both are sent, both are checked, since the procedure
+ * decides which one to use.
+ */
+const ofIdsOrSelection: MachinesOf = async (db, input) => {
   const { ids, selectionId } = input;
-  const letters = ids === undefined ? [] : await machinesOfLetters(doors, ids);
-  const selected = selectionId === undefined ? [] : await ofSelection(doors, input);
+  const letters = ids === undefined ? [] : await machinesOfLetters(db, ids);
+  const selected = selectionId === undefined ? [] : await ofSelection(db, input);
   return [...letters, ...selected];
 };
 
 const ofCause: MachinesOf = async ({ prisma }, { cause }) => {
   const machines = await prisma.deadLetter.groupBy({
-    by: ["machineId", "source", "consumer"], // in the database: a cause may have a million letters
-    where: { fingerprint: textOf(cause) ?? "" },
+    by: ["machineId", "source", "consumer"], // group in the database, since a cause may have a million dead letters
+    where: { fingerprint: stringOrNull(cause) ?? "" },
   });
   return machines.map(ownerOf);
 };
 
-const ofFilter: MachinesOf = async (_doors, { machine }) => [textOf(machine)];
+const ofFilter: MachinesOf = async (_db, { machine }) => [stringOrNull(machine)];
 
-/** A filter of dead letters matches a machine and a source of that name. */
+/** A dead-letter filter matches both a machine and a source with that name. */
 const ofLetterFilter: MachinesOf = async ({ prisma }, { machine }) => {
-  const name = textOf(machine);
+  const name = stringOrNull(machine);
   if (name === null) return [null];
   const has = async (where: { machineId: string } | { source: string; consumer: string }) =>
     (await prisma.deadLetter.findFirst({ where, select: { id: true } })) !== null;
@@ -60,15 +64,18 @@ const ofJob: MachinesOf = async ({ pool }, { id }) =>
   );
 
 /** Without a machine, a filter can still be limited to the dead letters of a dry run. */
-const ofPreview: MachinesOf = (doors, input) =>
+const ofPreview: MachinesOf = (db, input) =>
   input.machine === undefined && input.succeededIn !== undefined
-    ? ofJob(doors, { id: input.succeededIn })
-    : ofLetterFilter(doors, input);
+    ? ofJob(db, { id: input.succeededIn })
+    : ofLetterFilter(db, input);
 
 const ofApproval: MachinesOf = async ({ pool }, { id }) =>
   machinesOfSelection(pool, "s.id = (SELECT target_id FROM sagascope.approval WHERE id = $1)", id);
 
-/** What a person who may only see some machines may do, and how to know whose machine it is done to. Every other change is refused. */
+/**
+ * The mutations that a machine-limited role may call, and how to find the machines that each one affects. All other
+ * mutations are refused.
+ */
 const MACHINES_OF: Readonly<Record<string, MachinesOf>> = {
   "machines.verify": ofInstance,
   "operations.start": ofInstance,
@@ -86,8 +93,8 @@ const MACHINES_OF: Readonly<Record<string, MachinesOf>> = {
   "deadLetters.resolve": ofLetter,
   "deadLetters.unseal": ofLetter,
   "deadLetters.editAndReplay": ofLetter,
-  "deadLetters.archive": ofMeant,
-  "deadLetters.restore": ofMeant,
+  "deadLetters.archive": ofIdsOrSelection,
+  "deadLetters.restore": ofIdsOrSelection,
   "deadLetters.assign": ofCause,
   "deadLetters.note": ofCause,
   "replayJobs.preview": ofPreview,
@@ -106,7 +113,7 @@ const MACHINES_OF: Readonly<Record<string, MachinesOf>> = {
   "approvals.decideOperate": ofApproval,
 };
 
-/** What a person keeps for themselves, or tries out on what they typed, which is no machine's. */
+/** Actions that belong to no machine: they save personal preferences or preview the user's own input. */
 export const OWN_ACTIONS: ReadonlySet<string> = new Set([
   "places.pin",
   "places.visit",
@@ -115,12 +122,15 @@ export const OWN_ACTIONS: ReadonlySet<string> = new Set([
   "views.save",
 ]);
 
-/** Changes that are told apart by machine. */
+/** Mutations that can be authorized per machine. */
 export const ACTIONS_BY_MACHINE: ReadonlySet<string> = new Set(Object.keys(MACHINES_OF));
 
-/** Whether all that an action touches belongs to these machines. What touches nothing that is known, is refused like the rest. */
+/**
+ * Whether everything that an action affects belongs to `machines`. An action whose targets are all unknown is refused
+ * too.
+ */
 export async function isWithinMachines(
-  doors: Doors,
+  db: Doors,
   path: string,
   input: unknown,
   machines: readonly string[],
@@ -128,16 +138,16 @@ export async function isWithinMachines(
   if (OWN_ACTIONS.has(path)) return true;
   const machinesOf = Object.hasOwn(MACHINES_OF, path) ? MACHINES_OF[path] : undefined;
   if (machinesOf === undefined || typeof input !== "object" || input === null) return false;
-  const touched = await machinesOf(doors, input as Record<string, unknown>);
+  const touched = await machinesOf(db, input as Record<string, unknown>);
   return touched.length > 0 && touched.every((each) => each !== null && machines.includes(each));
 }
 
-/** What is no list of texts stands for nobody's letter. */
+/** Returns `[null]`, which is always refused, if `ids` is not an array of strings. */
 async function machinesOfLetters(
   { prisma }: Doors,
   ids: unknown,
 ): Promise<readonly (string | null)[]> {
-  const wanted = Array.isArray(ids) ? ids.map(textOf) : [null];
+  const wanted = Array.isArray(ids) ? ids.map(stringOrNull) : [null];
   if (wanted.includes(null)) return [null];
   const letters = await prisma.deadLetter.findMany({
     where: { id: { in: wanted.filter((each) => each !== null) } },
@@ -158,7 +168,7 @@ async function machinesOfSelection(
      JOIN sagascope.dead_letter d ON d.id = i.letter_id
      WHERE ${condition}
      UNION SELECT s.machine_id, NULL, NULL FROM sagascope.letter_selection s WHERE s.machine_id IS NOT NULL AND ${condition}`,
-    [textOf(id)],
+    [stringOrNull(id)],
   );
   return rows.map(ownerOf);
 }
@@ -167,6 +177,6 @@ function ownerOf({ machineId, source, consumer }: LetterOwner): string | null {
   return source === "external" && consumer !== null ? sourceEntry(consumer) : machineId;
 }
 
-function textOf(value: unknown): string | null {
+function stringOrNull(value: unknown): string | null {
   return typeof value === "string" ? value : null;
 }

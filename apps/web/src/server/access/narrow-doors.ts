@@ -2,28 +2,28 @@ import { makePrisma, type PrismaClient } from "@sagascope/database";
 import type pg from "pg";
 import { narrowSql } from "./narrow-sql.ts";
 
-/** The two doors to the database. */
+/** The two database clients, which share one connection pool. */
 export interface Doors {
   readonly pool: pg.Pool;
   readonly prisma: PrismaClient;
 }
 
-const KEPT_MAX = 100; // sets of machines in use at once; a client of Prisma is small, but not free
+const CACHE_SIZE_MAX = 100; // cached sets of machines; each holds a Prisma client, which uses some memory
 
-const kept = new WeakMap<pg.Pool, Map<string, Doors>>();
+const handlesByPool = new WeakMap<pg.Pool, Map<string, Doors>>();
 
-/** Doors through which only the rows of these machines can be read, and nothing can be changed; over the same connections. */
+/** Read-only database handles that see only the rows of `machines`. They share the connections of `pool`. */
 export function narrowDoors(pool: pg.Pool, machines: readonly string[]): Doors {
-  const doors = kept.get(pool) ?? new Map<string, Doors>();
-  kept.set(pool, doors);
+  const cache = handlesByPool.get(pool) ?? new Map<string, Doors>();
+  handlesByPool.set(pool, cache);
   const key = JSON.stringify([...machines].sort());
-  const known = doors.get(key);
-  if (known) return known;
-  if (doors.size >= KEPT_MAX) doors.clear();
+  const cached = cache.get(key);
+  if (cached) return cached;
+  if (cache.size >= CACHE_SIZE_MAX) cache.clear();
   const narrow = narrowPool(pool, machines);
-  const made = { pool: narrow, prisma: makePrisma(narrow) };
-  doors.set(key, made);
-  return made;
+  const handles = { pool: narrow, prisma: makePrisma(narrow) };
+  cache.set(key, handles);
+  return handles;
 }
 
 function narrowPool(pool: pg.Pool, machines: readonly string[]): pg.Pool {
@@ -44,7 +44,7 @@ function narrowClient(client: pg.PoolClient, machines: readonly string[]): pg.Po
 
 type Query = (query: string | pg.QueryConfig, values?: unknown[]) => Promise<unknown>;
 
-/** Only the promise's form: a callback's would have to be watched as well. */
+/** Supports only the promise form of `query`. The callback form would need wrapping too. */
 function narrowQuery(target: pg.Pool | pg.PoolClient, machines: readonly string[]): Query {
   return async (query, values) => {
     const { name: _otherText, ...config } =

@@ -1,7 +1,7 @@
 import type { Change } from "../live/change.ts";
 import type { LiveHub } from "../live/live-hub.ts";
 
-/** A hub that names no instance of other machines. */
+/** Wrap a hub so that it reveals no instances of other machines. */
 export function narrowHub(hub: LiveHub, machines: readonly string[]): LiveHub {
   return {
     get epoch() {
@@ -24,8 +24,9 @@ export function narrowHub(hub: LiveHub, machines: readonly string[]): LiveHub {
 }
 
 /**
- * The part of a change that people who may only see `machines` may hear of: their instances, and conversations that moved
- * together with one of them. That letters, commands or workers changed is no secret: the reading that follows is narrowed itself.
+ * Filter a change for a role that is limited to `machines`. It keeps their instances, and conversations that changed
+ * together with one of them. The flags for dead letters, commands and workers are kept, because the refetch that they
+ * trigger is itself filtered.
  */
 export function narrowToMachines(change: Change, machines: readonly string[]): Change {
   const isVisible = (name: string) => machines.some((machine) => name.startsWith(`${machine}/`));

@@ -7,7 +7,7 @@ import { NotByMachineError } from "./errors.ts";
 const OWN_CAUSES = `fingerprint IN (
   SELECT unnest(ARRAY[fingerprint, split_part(fingerprint, '.', 1)]) FROM sagascope.dead_letter WHERE $OWN)`;
 
-/** A selection that retention is deleting has lost its hash, and the dead letters that would say whose it is. */
+/** A selection that retention is deleting has lost its hash and the dead letters that identify its owner. */
 const OWN_SELECTION =
   "hash <> '' AND (machine_id = ANY($M) OR (machine_id IS NULL AND NOT EXISTS ($OTHERS WHERE i.selection_no = letter_selection.no AND $OTHER)))";
 
@@ -29,13 +29,14 @@ const ROWS_BY_TABLE: Readonly<Record<string, string>> = {
   dead_letter_occurrence: "letter_id IN ($LETTERS)",
   letter_group: OWN_CAUSES,
   letter_note: OWN_CAUSES,
-  // Counted by who took it: a machine shares its name with no relay or feed.
+  // Tallied by consumer. A machine never shares its name with a relay or feed.
   letter_tally: "consumer = ANY($M || $S)",
   letter_tally_change: "consumer = ANY($M || $S)",
   letter_source: "name = ANY($S)",
   work_count: "machine_id = ANY($M)",
   work_entry: "machine_id = ANY($M)",
-  // Sent by one of the machines, or taken by one, whether it worked or not. Senders choose ids: one alone proves nothing.
+  // Events published or consumed by one of the machines, successfully or not. Senders choose event ids, so a matching
+  // id alone proves nothing.
   event: `machine_id = ANY($M)
     OR EXISTS (SELECT 1 FROM sagascope.history h
                WHERE h.machine_id = ANY($M) AND h.subject = event.subject AND ${isCauseOfStep("event", "h")})
@@ -47,14 +48,14 @@ const ROWS_BY_TABLE: Readonly<Record<string, string>> = {
     "chain_target IN (SELECT 'dead letter ' || id FROM sagascope.dead_letter WHERE $OWN)",
   delivery: "sink = ANY($M)",
   subscription: "sink = ANY($M)",
-  // Who outside sends what on a topic that one of the machines reads: names senders, and no machine.
+  // External producers on topics that the machines consume. These rows name no machine.
   observer: "topic IN (SELECT topic FROM sagascope.subscription WHERE sink = ANY($M))",
   topic: "name IN (SELECT topic FROM sagascope.subscription WHERE sink = ANY($M))",
   pipe_sample: "kind = 'queue' AND name = ANY($M)",
-  redaction_rule: "true", // says what is masked; that of others masks what is shared
-  remembered_place: "true", // each person's own, which is what its reads ask for
-  saved_view: "NOT shared", // what others shared may name other machines
-  worker: "true", // whether somebody works, for the banner; its page is refused
+  redaction_rule: "true", // other machines' rules also mask shared data
+  remembered_place: "true", // per user; the queries already filter by user
+  saved_view: "NOT shared", // shared views may name other machines
+  worker: "true", // needed for the no-worker banner; the workers page is refused
   call_permit: "machine_id = ANY($M)",
   service_limit: "machine_id = ANY($M)",
   lane_shard: "true", // names no machine; for the report of stalled work
@@ -68,7 +69,7 @@ const ROWS_BY_TABLE: Readonly<Record<string, string>> = {
     "letter_id IN ($LETTERS) OR job_no IN (SELECT no FROM sagascope.replay_job WHERE selection_no IN ($SELECTIONS))",
 };
 
-/** Functions of ours that read no table. */
+/** Sagascope's SQL functions that read no table. */
 const PURE_FUNCTIONS: ReadonlySet<string> = new Set([
   "shard_of",
   "letter_state",
@@ -78,7 +79,7 @@ const PURE_FUNCTIONS: ReadonlySet<string> = new Set([
 ]);
 
 const LETTERS = "SELECT id FROM sagascope.dead_letter WHERE $OWN";
-/** Selections of instances, each of one machine. */
+/** Selections of instances. Each belongs to one machine. */
 const SELECTIONS = "SELECT no FROM sagascope.letter_selection WHERE machine_id = ANY($M)";
 const OTHERS = `SELECT 1 FROM sagascope.letter_selection_item i
   LEFT JOIN sagascope.dead_letter d ON d.id = i.letter_id`;
@@ -89,11 +90,12 @@ const QUALIFIED = /"sagascope"\."(\w+)"|\bsagascope\.(\w+)/g;
 const TRANSACTION = /^\s*(BEGIN|COMMIT|ROLLBACK|SET TRANSACTION)\b/i;
 
 /**
- * The statement as it may be run for somebody who may only see `machines`: each table of ours stands for its rows of those
- * machines, by a common table expression of its name, which the server folds into the query. No setting of the session
- * and no right of a database role is needed, so it holds behind a pooler and for a superuser too.
+ * Rewrite a statement so that it sees only the rows of `machines`. Each Sagascope table is shadowed by a filtered
+ * common table expression of the same name, which PostgreSQL inlines. This needs no session setting or database role,
+ * so it also works behind a pooler and for a superuser.
  *
- * @throws {NotByMachineError} if it reads another table, calls a function of ours or is no SELECT
+ * @throws {NotByMachineError} if the statement reads an unlisted table, calls an unlisted Sagascope function or is not
+ *   a SELECT
  */
 export function narrowSql(text: string, machines: readonly string[]): string {
   if (TRANSACTION.test(text)) return text;

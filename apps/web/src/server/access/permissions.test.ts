@@ -2,11 +2,11 @@ import { describe, expect, it } from "vitest";
 import { isAllowed, PERMISSIONS } from "./permissions.ts";
 
 describe("isAllowed", () => {
-  it("lets a viewer look and nothing else", () => {
+  it("allows a viewer only to read", () => {
     expect(PERMISSIONS.filter((each) => isAllowed("viewer", each))).toEqual(["view", "readAudit"]);
   });
 
-  it("keeps administration from a responder", () => {
+  it("denies administration to a responder", () => {
     expect(isAllowed("responder", "replay")).toBe(true);
     expect(isAllowed("responder", "operate")).toBe(true);
     expect(isAllowed("responder", "administer")).toBe(false);

@@ -6,8 +6,8 @@ import { database } from "../database/database.ts";
 import { env } from "../env.ts";
 
 /**
- * Watch alerts in this process, too: that no worker is alive can only be told by somebody else. Of all processes that watch, one
- * leads at a time.
+ * Also watch alerts in the console, because only a non-worker process can report that no worker is alive. One watching
+ * process leads at a time.
  */
 export function watchAlerts(): void {
   const { SAGASCOPE_SEAL_KEYS, SAGASCOPE_ALERT_HOSTS } = env();

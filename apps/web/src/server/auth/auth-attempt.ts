@@ -12,5 +12,4 @@ export interface AuthAttempt {
   opened?: { readonly id: string; readonly userId: string };
 }
 
-/** The attempt of the current request. */
 export const authAttempt: AsyncLocalStorage<AuthAttempt> = new AsyncLocalStorage();

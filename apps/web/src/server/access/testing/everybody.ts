@@ -4,24 +4,21 @@ import { fromPg } from "@sagascope/core/postgres";
 import { openTestDatabase, type WebTestDatabase } from "../../testing/open-test-database.ts";
 import { ROLES } from "../permissions.ts";
 
-/** Where the console of these tests is. */
 export const HOST = "localhost:3998";
-/** The folder of its routes and pages. */
 export const APP = path.join(import.meta.dirname, "../../../app");
-/** A role of an admin's own that may nothing but read the audit. */
+/** A custom role that may only read the audit log. */
 export const OWN = "owl";
 const PASSWORD = "a long enough password";
 
-/** A handler that a route exports. */
 export type Handler = (request: Request, context: { params: Promise<object> }) => Promise<Response>;
-/** Headers that somebody comes with. */
+/** The headers that authenticate a caller. */
 export type Who = Readonly<Record<string, string>>;
 
 let database: WebTestDatabase;
-/** Headers by which each comes: nobody, people of every role, tokens of every scope, and a token that is none. */
+/** The headers of each kind of caller: anonymous, a user per role, a token per scope, and an invalid token. */
 export const everybody = new Map<string, Who>();
 
-/** A console of one test file's own, with somebody of each kind. */
+/** Set up a console and database for one test file, with one caller of each kind. */
 export async function openEverybody(): Promise<WebTestDatabase> {
   database = await openTestDatabase();
   process.env.DATABASE_URL = database.url;
@@ -34,7 +31,7 @@ export async function openEverybody(): Promise<WebTestDatabase> {
   everybody.set("nobody", {});
   everybody.set("a made-up token", { authorization: "Bearer sgs_made-up" });
   for (const role of [...ROLES, OWN]) everybody.set(role, { cookie: await sessionOf(role) });
-  // `unmasked` cannot stand alone, and opens no route.
+  // `unmasked` cannot be a token's only scope, and grants access to no route.
   for (const scope of TOKEN_SCOPES.filter((each) => each !== "unmasked")) {
     const request = { name: scope, scopes: [scope], createdBy: "test" };
     const { token } = await createApiToken(fromPg(database.pool), request);
@@ -43,7 +40,6 @@ export async function openEverybody(): Promise<WebTestDatabase> {
   return database;
 }
 
-/** Let go of it. */
 export async function closeEverybody(): Promise<void> {
   const { database: own } = await import("../../database/database.ts");
   const { liveHub } = await import("../../live/process-hub.ts");
@@ -63,7 +59,7 @@ async function sessionOf(role: string): Promise<string> {
   return sessionFor(role);
 }
 
-/** Sign in as the person of a role. @returns their cookies, none if they could not */
+/** Sign in as the user with this role. @returns the cookies, or an empty string if sign-in failed */
 export async function sessionFor(role: string): Promise<string> {
   const { serveAuth } = await import("../../auth/serve-auth.ts");
   const answer = await serveAuth(
@@ -79,12 +75,11 @@ export async function sessionFor(role: string): Promise<string> {
     .join("; ");
 }
 
-/** What a route of `app/` exports. */
 export async function handlersOf(route: string): Promise<Record<string, Handler>> {
   return import(/* @vite-ignore */ path.join(APP, route, "route.ts"));
 }
 
-/** Ask a handler as somebody. */
+/** Call a route handler as the caller `who`. */
 export function ask(
   handler: Handler,
   url: string,
@@ -103,7 +98,7 @@ export function ask(
   return handler(request, { params: Promise.resolve(params) });
 }
 
-/** The status that each of everybody gets. */
+/** The response status for each caller in `everybody`. */
 export async function statuses(
   of: (who: Who) => Promise<Response>,
 ): Promise<Record<string, number>> {
@@ -112,7 +107,7 @@ export async function statuses(
   return found;
 }
 
-/** What is asked of everybody: those named get `yes`, all others what they would get as strangers or as who may not. */
+/** The expected status per caller: `yes` for those in `may`, and `refusals(name)` for the rest. */
 export function only(may: readonly string[], yes: number, refusals: (name: string) => number) {
   return Object.fromEntries(
     [...everybody.keys()].map((name) => [name, may.includes(name) ? yes : refusals(name)]),
