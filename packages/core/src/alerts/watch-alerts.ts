@@ -1,4 +1,5 @@
 import type { Logger } from "../kernel/logger.ts";
+import { errorMessage } from "../kernel/thrown.ts";
 import type { AlertChannel, AlertMessage } from "./alert-channel.ts";
 import type { AlertStore, ClaimedNotice, NoticeOutcome } from "./alert-store.ts";
 import { planAlerts } from "./plan-alerts.ts";
@@ -119,7 +120,7 @@ async function attemptSend(
     await send(channel, message, id);
     return { kind: "sent" };
   } catch (error) {
-    return outcomeOfFailure(attempts, error instanceof Error ? error.message : String(error));
+    return outcomeOfFailure(attempts, errorMessage(error));
   }
 }
 

@@ -1,5 +1,5 @@
 import type { Chart } from "../charts/chart.ts";
-import type { JsonObject, JsonValue } from "../kernel/json.ts";
+import { isJsonObject, type JsonObject, type JsonValue } from "../kernel/json.ts";
 import { sanitiseKey } from "./message-keys.ts";
 
 /** Explicitly declared data schemas, keyed by envelope type or by chart event. */
@@ -11,7 +11,7 @@ const DATA_KEYS = new Set(["const", "enum", "default", "example", "examples"]);
 /** Merge a chart's `meta.schemas` with schemas declared outside the chart, which take precedence. */
 export function declaredSchemas(chart: Chart, outside: DeclaredSchemas = {}): DeclaredSchemas {
   const own = chart.meta?.schemas;
-  return { ...(isObject(own) ? (own as DeclaredSchemas) : {}), ...outside };
+  return { ...(isJsonObject(own) ? (own as DeclaredSchemas) : {}), ...outside };
 }
 
 /**
@@ -44,7 +44,7 @@ export function embeddedSchema(schema: JsonObject, key: string): JsonObject {
 
 function rebaseRefs(value: JsonValue, root: string): JsonValue {
   if (Array.isArray(value)) return value.map((item) => rebaseRefs(item, root));
-  if (!isObject(value)) return value;
+  if (!isJsonObject(value)) return value;
   return Object.fromEntries(
     Object.entries(value).map(([key, inner]) => {
       if (DATA_KEYS.has(key)) return [key, inner];
@@ -54,8 +54,4 @@ function rebaseRefs(value: JsonValue, root: string): JsonValue {
       return [key, rebaseRefs(inner, root)];
     }),
   );
-}
-
-function isObject(value: JsonValue | undefined): value is JsonObject {
-  return typeof value === "object" && value !== null && !Array.isArray(value);
 }

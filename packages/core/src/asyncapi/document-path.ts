@@ -1,3 +1,4 @@
+import { escapePointerName, unescapePointerName } from "../kernel/json-pointer.ts";
 import { decoded } from "../schemas/resolve-schema.ts";
 
 /** The keys that lead to a part of a document. */
@@ -5,7 +6,7 @@ export type Path = readonly string[];
 
 /** A path as a `$ref` within the document. */
 export function pointerOf(path: Path): string {
-  return ["#", ...path.map((key) => key.replaceAll("~", "~0").replaceAll("/", "~1"))].join("/");
+  return ["#", ...path.map(escapePointerName)].join("/");
 }
 
 /** The path in the fragment of a `$ref`. */
@@ -14,7 +15,7 @@ export function pathOf(ref: string): Path {
   return fragment
     .split("/")
     .slice(1)
-    .map((key) => decoded(key).replaceAll("~1", "/").replaceAll("~0", "~"));
+    .map((key) => unescapePointerName(decoded(key)));
 }
 
 /** Whether `path` equals `prefix` or begins with it. */

@@ -1,5 +1,6 @@
 import { parse, stringify } from "yaml";
 import type { JsonObject, JsonValue } from "../kernel/json.ts";
+import { errorMessage } from "../kernel/thrown.ts";
 import { toJsonValue } from "../kernel/to-json-value.ts";
 import { inThread } from "./document-thread.ts";
 import { InvalidDocumentError } from "./errors.ts";
@@ -132,7 +133,6 @@ function toJson(value: object): JsonObject {
   try {
     return structuredClone(toJsonValue(value, DEPTH_MAX)) as Readonly<Record<string, JsonValue>>;
   } catch (cause) {
-    const problem = cause instanceof Error ? cause.message : String(cause);
-    throw new InvalidDocumentError("", `is not JSON: ${problem}`, { cause });
+    throw new InvalidDocumentError("", `is not JSON: ${errorMessage(cause)}`, { cause });
   }
 }

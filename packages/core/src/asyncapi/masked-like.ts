@@ -1,4 +1,4 @@
-import type { JsonObject, JsonValue } from "../kernel/json.ts";
+import { isJsonObject, type JsonValue } from "../kernel/json.ts";
 
 const MASK = "***";
 
@@ -12,8 +12,8 @@ export function maskedLike(original: JsonValue, redacted: JsonValue): JsonValue 
       ? original.map((item, at) => maskedLike(item, redacted[at] as JsonValue))
       : [];
   }
-  if (isObject(original)) {
-    if (!isObject(redacted)) return {};
+  if (isJsonObject(original)) {
+    if (!isJsonObject(redacted)) return {};
     return Object.fromEntries(
       Object.entries(redacted).map(([key, value]) => [
         key,
@@ -25,8 +25,4 @@ export function maskedLike(original: JsonValue, redacted: JsonValue): JsonValue 
   if (typeof original === "number") return 0;
   if (typeof original === "boolean") return false;
   return typeof redacted === "string" ? redacted : MASK;
-}
-
-function isObject(value: JsonValue): value is JsonObject {
-  return typeof value === "object" && value !== null && !Array.isArray(value);
 }

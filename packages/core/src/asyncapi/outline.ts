@@ -1,4 +1,6 @@
+import { groupBy } from "../kernel/group-by.ts";
 import type { JsonObject, JsonValue } from "../kernel/json.ts";
+import { escapePointerName, unescapePointerName } from "../kernel/json-pointer.ts";
 import { flattened, listOf, partOf, resolved } from "../schemas/resolve-schema.ts";
 import { GENERATED } from "./generated-servers.ts";
 
@@ -129,7 +131,9 @@ function operationMessages(document: JsonObject): OperationMessage[] {
     const all = partOf(partOf(resolved(document, partOf(document.channels)[channel])).messages);
     const listed = operation.messages;
     const messages = Array.isArray(listed)
-      ? listed.flatMap((each) => keyOf(each, `#/channels/${pointerPart(channel)}/messages/`) ?? [])
+      ? listed.flatMap(
+          (each) => keyOf(each, `#/channels/${escapePointerName(channel)}/messages/`) ?? [],
+        )
       : Object.keys(all);
     const parties = listOf(operation.tags).flatMap(
       (tag) => text(partOf(resolved(document, tag)).name) ?? [],
@@ -142,11 +146,9 @@ function operationMessages(document: JsonObject): OperationMessage[] {
 }
 
 function messagesOf(document: JsonObject, passages: readonly OperationMessage[]): OutlineMessage[] {
-  const groups = new Map<string, OperationMessage[]>();
-  for (const passage of passages) {
-    const id = JSON.stringify([passage.direction, passage.channel, passage.message]);
-    groups.set(id, [...(groups.get(id) ?? []), passage]);
-  }
+  const groups = groupBy(passages, ({ direction, channel, message }) =>
+    JSON.stringify([direction, channel, message]),
+  );
   const found = [...groups.values()].flatMap((group) => {
     const message = messageOf(document, group);
     return message === undefined ? [] : [message];
@@ -212,11 +214,7 @@ function keyOf(source: JsonValue | undefined, prefix: string): string | undefine
   const reference = text(partOf(source).$ref);
   if (reference?.startsWith(prefix) !== true) return undefined;
   const rest = reference.slice(prefix.length);
-  return rest.includes("/") ? undefined : rest.replaceAll("~1", "/").replaceAll("~0", "~");
-}
-
-function pointerPart(key: string): string {
-  return key.replaceAll("~", "~0").replaceAll("/", "~1");
+  return rest.includes("/") ? undefined : unescapePointerName(rest);
 }
 
 function text(value: JsonValue | undefined): string | undefined {

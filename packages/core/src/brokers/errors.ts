@@ -1,5 +1,6 @@
-import { SagascopeError } from "../kernel/errors.ts";
+import { isInfrastructureError, SagascopeError } from "../kernel/errors.ts";
 import { isError } from "../kernel/realm.ts";
+import { errorMessage } from "../kernel/thrown.ts";
 
 /** A broker cannot be reached, or did not answer in time. Never counted against an envelope. */
 export class BrokerUnavailableError extends SagascopeError {
@@ -64,7 +65,7 @@ export class BrokerRefusedError extends SagascopeError {
 export function isOutage(error: unknown): boolean {
   if (error instanceof BrokerDeniedError || error instanceof BrokerNotReadyError) return false;
   if (error instanceof BrokerAddressMissingError) return false;
-  return error instanceof SagascopeError && error.fault === "infrastructure";
+  return isInfrastructureError(error);
 }
 
 /** An undecodable message could not be stored, so it was not acknowledged. */
@@ -73,9 +74,6 @@ export class MessageNotStoredError extends SagascopeError {
   readonly fault = "caller";
 
   constructor(cause: unknown) {
-    super(
-      `an undecodable message stays with the broker: ${isError(cause) ? cause.message : String(cause)}`,
-      { cause },
-    );
+    super(`an undecodable message stays with the broker: ${errorMessage(cause)}`, { cause });
   }
 }

@@ -1,4 +1,5 @@
 import { isError } from "../kernel/realm.ts";
+import { errorMessage } from "../kernel/thrown.ts";
 import { BrokerDeniedError, BrokerUnavailableError } from "./errors.ts";
 
 /** A connection that opens on first use and reopens after it is lost. */
@@ -81,8 +82,4 @@ export function createReconnecting<Connection>(
       if (connection !== undefined) await options.close(connection).catch(() => undefined);
     },
   };
-}
-
-function errorMessage(error: unknown): string {
-  return isError(error) ? error.message : String(error);
 }

@@ -2,6 +2,7 @@ import { bodyText } from "../brokers/message-field.ts";
 import { plainValue } from "../brokers/raw-headers.ts";
 import type { HeaderValue, RawHeaders, RawMessage } from "../envelope/messages/raw-message.ts";
 import { isJsonObject, type JsonObject, type JsonValue } from "../kernel/json.ts";
+import { escapePointerName } from "../kernel/json-pointer.ts";
 import { parseTagged, textDepth } from "../kernel/json-text.ts";
 import { isBytes } from "../kernel/realm.ts";
 import type { LetterCapture, Redacted } from "./capture.ts";
@@ -63,7 +64,7 @@ function maskedHeaders(headers: JsonObject, body: unknown, capture: LetterCaptur
   const entries = Object.entries(masked.value).map(([name, value]) => {
     const scrubbed =
       typeof value === "string" ? capture.scrub(value, undefined, [body, headers]) : value;
-    if (scrubbed !== value) paths.add(`/${name.replaceAll("~", "~0").replaceAll("/", "~1")}`);
+    if (scrubbed !== value) paths.add(`/${escapePointerName(name)}`);
     return [name, scrubbed];
   });
   return { value: Object.fromEntries(entries), paths: [...paths] };

@@ -2,6 +2,7 @@ import { addedFieldsOf } from "../charts/added-fields.ts";
 import { InvalidChartError, problemsText } from "../charts/errors.ts";
 import { parseChart } from "../charts/parse-chart.ts";
 import type { JsonValue } from "../kernel/json.ts";
+import { errorMessage } from "../kernel/thrown.ts";
 import type { ChartStore } from "../ports/engine-store.ts";
 import type { ChartRecord } from "../ports/records.ts";
 import { machineIdOf } from "../projects/define-project.ts";
@@ -115,7 +116,7 @@ export function compileVersion(
 /** Leaves out "chart is invalid": the chart was valid when it was registered. */
 function problemOf(error: unknown): string {
   if (error instanceof InvalidChartError) return problemsText(error.problems);
-  return error instanceof Error ? error.message : String(error);
+  return errorMessage(error);
 }
 
 function absent(name: string): string {

@@ -4,7 +4,7 @@ import type { MachineRuntime } from "../dispatcher/machine-runtime.ts";
 import { itemGroupOf } from "../dispatcher/planning/item-groups.ts";
 import type { PlanEnvironment } from "../dispatcher/planning/plan-environment.ts";
 import { ItemStoppedError } from "../dispatcher/planning/plan-item-result.ts";
-import { SagascopeError } from "../kernel/errors.ts";
+import { isInfrastructureError } from "../kernel/errors.ts";
 import type { JsonValue } from "../kernel/json.ts";
 import { toJsonValue } from "../kernel/to-json-value.ts";
 import type { LaneStore } from "../ports/engine-store.ts";
@@ -140,6 +140,6 @@ async function selectItems(
 /** A conflict means that this worker no longer holds the group. */
 function failureOfGroup(error: unknown): EffectOutcome | undefined {
   if (error instanceof CommitConflictError) return undefined;
-  if (error instanceof SagascopeError && error.fault === "infrastructure") throw error;
+  if (isInfrastructureError(error)) throw error;
   return { kind: "failed", error };
 }

@@ -28,15 +28,3 @@ export class StepFailedError extends SagascopeError {
     this.reason = reason;
   }
 }
-
-/** An external event used a name that is reserved for the engine. */
-export class ReservedEventError extends SagascopeError {
-  readonly code = "RESERVED_EVENT";
-  readonly fault = "message";
-  readonly event: string;
-
-  constructor(event: string) {
-    super(`event '${event}' is reserved for the engine and cannot be sent`);
-    this.event = event;
-  }
-}

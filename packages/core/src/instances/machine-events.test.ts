@@ -1,6 +1,5 @@
 import { describe, expect, it } from "vitest";
-import { ReservedEventError } from "./errors.ts";
-import { assertOutsideEvent, serviceDone, serviceFailed, timerFired } from "./machine-events.ts";
+import { serviceDone, serviceFailed, timerFired } from "./machine-events.ts";
 
 describe("engine events", () => {
   it("have the exact shape that XState matches transitions on", () => {
@@ -19,18 +18,5 @@ describe("engine events", () => {
 
   it("use null as the output of a service that returned nothing", () => {
     expect(serviceDone("pay", undefined).output).toBeNull();
-  });
-});
-
-describe("assertOutsideEvent", () => {
-  it.each(["done.invoke.pay", "error.platform.pay", "xstate.done.actor.pay", "after.5", "*", ""])(
-    "rejects the external event '%s', which could forge a service result or a timer",
-    (name) => {
-      expect(() => assertOutsideEvent(name)).toThrow(ReservedEventError);
-    },
-  );
-
-  it("accepts an ordinary chart event", () => {
-    expect(() => assertOutsideEvent("PAID")).not.toThrow();
   });
 });

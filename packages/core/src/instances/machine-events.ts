@@ -1,7 +1,5 @@
-import { isReservedEventName } from "../envelope/event-names.ts";
 import type { JsonValue } from "../kernel/json.ts";
 import type { Revival } from "../kernel/stored-value.ts";
-import { ReservedEventError } from "./errors.ts";
 
 /** An event as a chart receives it. */
 export interface MachineEvent {
@@ -72,16 +70,6 @@ export function serviceFailed(ref: string, error: ErrorFacts): EngineEvent {
 /** The event for a timer that is due. */
 export function timerFired(timer: { readonly event: string }): EngineEvent {
   return { type: timer.event };
-}
-
-/**
- * Reject an external event with a reserved name, which could forge a service's result or fire a timer. Call this after
- * any mapping from envelope type to event name.
- *
- * @throws {ReservedEventError} if the name is reserved
- */
-export function assertOutsideEvent(name: string): void {
-  if (isReservedEventName(name)) throw new ReservedEventError(name);
 }
 
 const CHART_NAMES: readonly (readonly [prefix: string, name: string])[] = [

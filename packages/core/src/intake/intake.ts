@@ -11,7 +11,7 @@ import { unreadableLetter, withSealedMessage } from "../dead-letters/unreadable-
 import type { RawMessage } from "../envelope/messages/raw-message.ts";
 import type { Clock } from "../kernel/clock.ts";
 import { watchDestination } from "../kernel/destination-outage.ts";
-import { InvalidConfigError, SagascopeError } from "../kernel/errors.ts";
+import { InvalidConfigError, isInfrastructureError } from "../kernel/errors.ts";
 import { exponentialDelayMs } from "../kernel/exponential-delay.ts";
 import type { Logger } from "../kernel/logger.ts";
 import type { LaneStore } from "../ports/engine-store.ts";
@@ -128,7 +128,7 @@ export function createIntake(options: IntakeOptions): Intake {
       received += batch.length;
     } catch (error) {
       const [only] = batch;
-      if (isOutage(error) || only === undefined) throw error;
+      if (isInfrastructureError(error) || only === undefined) throw error;
       if (batch.length > 1) return false;
       await deadLetter(error, only.raw?.() ?? rawMessageOf({ body: only.body, headers: {} }));
     }
@@ -148,10 +148,10 @@ export function createIntake(options: IntakeOptions): Intake {
     } catch (error) {
       failures += 1;
       storeFailure = { error, atMs: performance.now() };
-      if (isOutage(error)) database.failed(error);
+      if (isInfrastructureError(error)) database.failed(error);
       else
         logger.error("a message cannot be stored and stays with the broker", { ...about, error });
-      const delayMs = isOutage(error)
+      const delayMs = isInfrastructureError(error)
         ? exponentialDelayMs(OUTAGE_DELAY, failures)
         : OUTAGE_DELAY.maxMs;
       await settleAll(batch, (delivery) => delivery.nack({ delayMs }));
@@ -201,8 +201,4 @@ async function settleAll(
   settle: (delivery: BrokerDelivery) => Promise<void>,
 ): Promise<void> {
   await Promise.allSettled(batch.map(settle));
-}
-
-function isOutage(error: unknown): boolean {
-  return error instanceof SagascopeError && error.fault === "infrastructure";
 }

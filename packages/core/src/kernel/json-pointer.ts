@@ -4,10 +4,7 @@
  */
 export function pointerNames(pointer: string): readonly string[] {
   if (pointer === "") return [];
-  return pointer
-    .slice(1)
-    .split("/")
-    .map((name) => name.replaceAll("~1", "/").replaceAll("~0", "~"));
+  return pointer.slice(1).split("/").map(unescapePointerName);
 }
 
 export function isPointer(text: string): boolean {
@@ -22,4 +19,14 @@ export function valueAt(value: unknown, pointer: string): unknown {
     part = (part as Readonly<Record<string, unknown>>)[name];
   }
   return part;
+}
+
+/** Escape a property name for use as one segment of a JSON Pointer. */
+export function escapePointerName(name: string): string {
+  return name.replaceAll("~", "~0").replaceAll("/", "~1");
+}
+
+/** The property name that one segment of a JSON Pointer stands for. */
+export function unescapePointerName(segment: string): string {
+  return segment.replaceAll("~1", "/").replaceAll("~0", "~");
 }

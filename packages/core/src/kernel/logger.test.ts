@@ -1,6 +1,6 @@
 import { describe, expect, it } from "vitest";
 import { manualClock } from "../testing/kit/manual-clock.ts";
-import { jsonLogger, silentLogger, withFields } from "./logger.ts";
+import { jsonLogger, silentLogger } from "./logger.ts";
 
 function recorded(level?: "debug" | "info" | "warn" | "error") {
   const lines: string[] = [];
@@ -65,15 +65,6 @@ describe("jsonLogger", () => {
     logger.info("real", { message: "forged", level: "error" });
 
     expect(read()).toMatchObject([{ message: "real", level: "info" }]);
-  });
-});
-
-describe("withFields", () => {
-  it("adds its fields to every line, with the line's own fields taking precedence", () => {
-    const { logger, read } = recorded();
-    withFields(logger, { shard: 3, lane: "a" }).info("claimed", { lane: "b" });
-
-    expect(read()).toMatchObject([{ shard: 3, lane: "b" }]);
   });
 });
 

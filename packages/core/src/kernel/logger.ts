@@ -67,20 +67,6 @@ export function jsonLogger(write: (line: string) => void, options: JsonLoggerOpt
   };
 }
 
-/** A logger that adds `fields` to every line; a line's own fields take precedence. */
-export function withFields(logger: Logger, fields: LogFields): Logger {
-  const writerFor =
-    (write: LogLine): LogLine =>
-    (message, more) =>
-      write(message, { ...fields, ...more });
-  return {
-    debug: writerFor(logger.debug),
-    info: writerFor(logger.info),
-    warn: writerFor(logger.warn),
-    error: writerFor(logger.error),
-  };
-}
-
 function safeFields(redactor: Redactor, fields: LogFields | undefined): object {
   if (fields === undefined) return {};
   try {

@@ -1,3 +1,5 @@
+import { isError } from "./realm.ts";
+
 /** The readable fields of a thrown value. */
 export interface Thrown {
   readonly name: string;
@@ -27,4 +29,9 @@ function objectText(value: object): string {
   if (value instanceof Response) return `HTTP ${value.status} ${value.statusText}`.trim();
   const text = typeof value.toString === "function" ? String(value) : "";
   return text === "" || text.includes("[object ") ? JSON.stringify(value) : text;
+}
+
+/** The message of an `Error` from any realm, or any other thrown value as a string. */
+export function errorMessage(error: unknown): string {
+  return isError(error) ? error.message : String(error);
 }

@@ -3,7 +3,8 @@ import type { PlanEnvironment } from "../dispatcher/planning/plan-environment.ts
 import { maskKeptErrors } from "../instances/actors/error-masks.ts";
 import { endsCancelled } from "../instances/cancel-saga.ts";
 import { type ContextChange, diffContext } from "../instances/context-diff.ts";
-import type { JsonObject, JsonValue } from "../kernel/json.ts";
+import { snapshotContext } from "../instances/snapshot-context.ts";
+import type { JsonValue } from "../kernel/json.ts";
 import type { InstanceRecord } from "../ports/records.ts";
 import type { ReplayReport } from "./replay-report.ts";
 
@@ -46,7 +47,7 @@ export function describeStep(
       step === undefined
         ? []
         : changesOf(
-            show(contextOf(maskKeptErrors(instance?.snapshot))),
+            show(snapshotContext(maskKeptErrors(instance?.snapshot))),
             show(maskKeptErrors(step.context, step.snapshot)),
           ),
     ...(lookup.kind === "found" ? { machineVersion: lookup.runtime.version } : {}),
@@ -64,8 +65,4 @@ export function describeStep(
 
 function changesOf(before: JsonValue, after: JsonValue): readonly ContextChange[] {
   return diffContext(before, after);
-}
-
-function contextOf(snapshot: JsonValue | undefined): JsonValue {
-  return ((snapshot as JsonObject | undefined)?.context ?? {}) as JsonValue;
 }

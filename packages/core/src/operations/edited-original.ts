@@ -5,6 +5,7 @@ import type { Envelope } from "../envelope/envelope.ts";
 import { readEnvelope } from "../envelope/read-envelope.ts";
 import type { JsonObject } from "../kernel/json.ts";
 import { parseTagged, parseVerbatim, stringifyTagged } from "../kernel/json-text.ts";
+import { errorMessage } from "../kernel/thrown.ts";
 import type { CommandRecord, LetterRecord } from "../ports/records.ts";
 import type { ReplayOriginal } from "./check-replay.ts";
 import { applyEdit, changesOf, type EditChange, parseLetterEdit } from "./letter-edit.ts";
@@ -53,7 +54,7 @@ export function editedOriginal(
     const changes = changesOf(steps, show(before), show(after));
     return { kind: "edited", text: encodeEnvelope(envelope), edit: { envelope, changes } };
   } catch (error) {
-    return { kind: "refused", why: error instanceof Error ? error.message : String(error) };
+    return { kind: "refused", why: errorMessage(error) };
   }
 }
 

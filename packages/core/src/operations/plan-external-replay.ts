@@ -2,7 +2,7 @@ import { createHash } from "node:crypto";
 import { maskedMessageView, messageView, storable } from "../dead-letters/message-view.ts";
 import type { RawMessage } from "../envelope/messages/raw-message.ts";
 import { findStoredMessage } from "../intake/message-keys.ts";
-import { isError } from "../kernel/realm.ts";
+import { errorMessage } from "../kernel/thrown.ts";
 import type { CommandRecord, LetterRecord } from "../ports/records.ts";
 import { type Settlement, settleOnly } from "../ports/step-commit.ts";
 import { type Finding, finding, sumUp } from "./findings.ts";
@@ -33,7 +33,7 @@ export async function planExternalReplay(
   const describe = (error: unknown, sent?: RawMessage): string => {
     const messages = [findStoredMessage(deps.keys, letter)?.message, sent];
     const known = messages.map((message) => message && messageView(message));
-    const text = isError(error) ? error.message : String(error);
+    const text = errorMessage(error);
     return storable(deps.env.capture.scrub(text, undefined, known));
   };
   const prepared = await prepareRedelivery(deps, command, letter).then(

@@ -1,7 +1,7 @@
 import { buildLetter, wireOf } from "../dead-letters/build-letter.ts";
 import { toErrorRecord } from "../dead-letters/capture.ts";
 import { decodeForPlan } from "../dispatcher/batches/delivery-work.ts";
-import { SagascopeError } from "../kernel/errors.ts";
+import { isInfrastructureError } from "../kernel/errors.ts";
 import { parseTagged } from "../kernel/json-text.ts";
 import type { CommandRecord, LetterRecord } from "../ports/records.ts";
 import { type Settlement, type StepCommit, settleOnly } from "../ports/step-commit.ts";
@@ -119,7 +119,7 @@ function planFailedRedelivery(
     scrub: (text) => env.capture.scrub(text, undefined, wireOf(far.text)),
   });
   const error = { name: record.name, message: record.message };
-  const isOutage = thrown instanceof SagascopeError && thrown.fault === "infrastructure";
+  const isOutage = isInfrastructureError(thrown);
   if (isOutage) {
     const report = {
       ...base,

@@ -8,6 +8,7 @@ import { readEnvelope } from "../envelope/read-envelope.ts";
 import { stringifyTagged } from "../kernel/json-text.ts";
 import { unseal } from "../kernel/seal/seal.ts";
 import type { SealKeyRing } from "../kernel/seal/seal-key-ring.ts";
+import { errorMessage } from "../kernel/thrown.ts";
 import type { CommandRecord, LetterRecord } from "../ports/records.ts";
 import { settleOnly } from "../ports/step-commit.ts";
 import { instanceKeyOf } from "../projects/instance-key.ts";
@@ -187,7 +188,7 @@ export function openOriginal(letter: LetterRecord, keys: SealKeyRing | undefined
     try {
       return { kind: "original", text: unseal(keys, letter.sealed, letter.id).toString("utf8") };
     } catch (error) {
-      return redactedForm(letter, error instanceof Error ? error.message : String(error));
+      return redactedForm(letter, errorMessage(error));
     }
   }
   return redactedForm(letter, "the original was not kept, since no seal key was set");

@@ -4,7 +4,7 @@ import { unreadableLetter, withSealedMessage } from "../dead-letters/unreadable-
 import { decodeForPlan } from "../dispatcher/batches/delivery-work.ts";
 import type { Envelope } from "../envelope/envelope.ts";
 import type { Clock } from "../kernel/clock.ts";
-import { SagascopeError, StoreUnavailableError } from "../kernel/errors.ts";
+import { isInfrastructureError, StoreUnavailableError } from "../kernel/errors.ts";
 import type { EngineStores } from "../ports/engine-stores.ts";
 import type { ReceivedCounts } from "../ports/intake-store.ts";
 import { settleOnly } from "../ports/step-commit.ts";
@@ -92,8 +92,4 @@ async function deadLetterUnreadable(
   const lane = { machineId: letter.consumer, subject: letter.subject };
   await stores.lanes.commit([settleOnly(lane, [], { deadLetters: [letter] })]);
   return "dead_lettered:corrupt";
-}
-
-function isInfrastructureError(error: unknown): boolean {
-  return error instanceof SagascopeError && error.fault === "infrastructure";
 }

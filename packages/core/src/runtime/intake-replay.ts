@@ -7,6 +7,7 @@ import { receivedEventOf } from "../intake/received-event.ts";
 import { redactorOf } from "../kernel/redaction/redaction-settings.ts";
 import { unseal } from "../kernel/seal/seal.ts";
 import type { SealKeyRing } from "../kernel/seal/seal-key-ring.ts";
+import { errorMessage } from "../kernel/thrown.ts";
 import type { FarSide } from "../operations/far-side.ts";
 import type { IntakeStore, ReceivedEvent } from "../ports/intake-store.ts";
 import type { LetterRecord } from "../ports/records.ts";
@@ -43,7 +44,7 @@ export function findIntakeReplay(
     };
   } catch (error) {
     const stored = findStoredMessage(keys, letter);
-    const text = error instanceof Error ? error.message : String(error);
+    const text = errorMessage(error);
     const known = stored && messageView(stored.message);
     const problem = redactorOf(project.redaction).redactErrorText(text, known);
     return { kind: "none", why: `the message still cannot be read: ${problem}` };

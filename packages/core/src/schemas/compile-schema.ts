@@ -1,6 +1,8 @@
 import { Ajv, type ErrorObject } from "ajv";
 import addFormats from "ajv-formats";
 import type { JsonObject, JsonValue } from "../kernel/json.ts";
+import { unescapePointerName } from "../kernel/json-pointer.ts";
+import { errorMessage } from "../kernel/thrown.ts";
 import { InvalidSchemaError } from "./errors.ts";
 
 /** The first validation error in some data. Never includes a value from the data, which may be secret. */
@@ -35,8 +37,7 @@ function compile(ajv: Ajv, schema: JsonObject) {
   try {
     return ajv.compile<JsonValue>(schema);
   } catch (cause) {
-    const problem = cause instanceof Error ? cause.message : String(cause);
-    throw new InvalidSchemaError("", `cannot be used: ${problem}`, { cause });
+    throw new InvalidSchemaError("", `cannot be used: ${errorMessage(cause)}`, { cause });
   }
 }
 
@@ -68,7 +69,7 @@ function pathOf(pointer: string): string {
   return pointer
     .split("/")
     .slice(1)
-    .map((part) => part.replaceAll("~1", "/").replaceAll("~0", "~").slice(0, NAME_CHARS_MAX))
+    .map((part) => unescapePointerName(part).slice(0, NAME_CHARS_MAX))
     .map((part) => (/^\d+$/.test(part) ? `[${part}]` : `.${part}`))
     .join("");
 }

@@ -1,5 +1,5 @@
 import type { JsonObject, JsonValue } from "../kernel/json.ts";
-import { isError } from "../kernel/realm.ts";
+import { errorMessage } from "../kernel/thrown.ts";
 import { toJsonValue } from "../kernel/to-json-value.ts";
 import { InvalidSchemaError } from "./errors.ts";
 
@@ -65,8 +65,9 @@ function convert(source: ConvertibleSchema): unknown {
   try {
     return source["~standard"].jsonSchema.input({ target: DIALECT });
   } catch (cause) {
-    const problem = isError(cause) ? cause.message : String(cause);
-    throw new InvalidSchemaError("", `cannot be expressed as JSON Schema: ${problem}`, { cause });
+    throw new InvalidSchemaError("", `cannot be expressed as JSON Schema: ${errorMessage(cause)}`, {
+      cause,
+    });
   }
 }
 
@@ -75,8 +76,7 @@ function toJson(schema: object): JsonObject {
   try {
     return toJsonValue(schema, SCHEMA_DEPTH_MAX) as JsonObject;
   } catch (cause) {
-    const problem = isError(cause) ? cause.message : String(cause);
-    throw new InvalidSchemaError("", `is not JSON: ${problem}`, { cause });
+    throw new InvalidSchemaError("", `is not JSON: ${errorMessage(cause)}`, { cause });
   }
 }
 

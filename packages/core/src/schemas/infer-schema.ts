@@ -1,4 +1,4 @@
-import type { JsonObject, JsonValue } from "../kernel/json.ts";
+import { isJsonObject, type JsonObject, type JsonValue } from "../kernel/json.ts";
 
 /** Maximum depth to infer; below it any value is allowed. */
 const DEPTH_MAX = 6;
@@ -43,7 +43,7 @@ function arrayFacts(samples: readonly JsonValue[], depth: number): JsonObject {
 }
 
 function objectFacts(samples: readonly JsonValue[], depth: number): JsonObject {
-  const objects = samples.filter(isObject);
+  const objects = samples.filter(isJsonObject);
   const names = [...new Set(objects.flatMap((object) => Object.keys(object)))].sort();
   if (names.length === 0) return {};
   if (names.length > NAMES_MAX) {
@@ -57,10 +57,6 @@ function objectFacts(samples: readonly JsonValue[], depth: number): JsonObject {
     ...(required.length === 0 ? {} : { required }),
     properties: Object.fromEntries(names.map((name) => [name, infer(valuesOf(name), depth - 1)])),
   };
-}
-
-function isObject(value: JsonValue): value is JsonObject {
-  return typeof value === "object" && value !== null && !Array.isArray(value);
 }
 
 function typeOf(value: JsonValue): string {

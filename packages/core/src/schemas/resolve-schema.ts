@@ -1,4 +1,5 @@
-import type { JsonObject, JsonValue } from "../kernel/json.ts";
+import { isJsonObject, type JsonObject, type JsonValue } from "../kernel/json.ts";
+import { unescapePointerName } from "../kernel/json-pointer.ts";
 
 /** Maximum levels of `allOf` and `$ref` to follow, since an external document may be cyclic. */
 const HOPS_MAX = 32;
@@ -8,7 +9,7 @@ export function followPointer(root: JsonValue, pointer: string): JsonValue | und
   if (!pointer.startsWith("#")) return undefined;
   let value: JsonValue | undefined = root;
   for (const part of pointer.slice(1).split("/").slice(1)) {
-    const key = decoded(part).replaceAll("~1", "/").replaceAll("~0", "~");
+    const key = unescapePointerName(decoded(part));
     if (typeof value !== "object" || value === null || !Object.hasOwn(value, key)) return undefined;
     value = (value as Readonly<Record<string, JsonValue>>)[key];
   }
@@ -19,7 +20,7 @@ export function followPointer(root: JsonValue, pointer: string): JsonValue | und
 export function resolved(root: JsonValue, value: JsonValue | undefined): JsonValue | undefined {
   let found = value;
   for (let hop = 0; hop < HOPS_MAX; hop += 1) {
-    if (!isObject(found) || typeof found.$ref !== "string") return found;
+    if (!isJsonObject(found) || typeof found.$ref !== "string") return found;
     found = followPointer(root, found.$ref);
   }
   return undefined;
@@ -32,7 +33,7 @@ export function flattened(
   hops = HOPS_MAX,
 ): JsonObject {
   const own = resolved(root, schema);
-  if (!isObject(own) || hops === 0) return {};
+  if (!isJsonObject(own) || hops === 0) return {};
   const { allOf, ...rest } = own;
   if (!Array.isArray(allOf)) return own;
   return [rest, ...allOf.map((part) => flattened(root, part, hops - 1))].reduce(mergeSchemas, {});
@@ -56,16 +57,12 @@ function mergeSchemas(one: JsonObject, other: JsonObject): JsonObject {
 
 /** The value if it is an object, otherwise `{}`. */
 export function partOf(value: JsonValue | undefined): JsonObject {
-  return isObject(value) ? value : {};
+  return isJsonObject(value) ? value : {};
 }
 
 /** The value if it is an array, otherwise `[]`. */
 export function listOf(value: JsonValue | undefined): readonly JsonValue[] {
   return Array.isArray(value) ? value : [];
-}
-
-function isObject(value: JsonValue | undefined): value is JsonObject {
-  return typeof value === "object" && value !== null && !Array.isArray(value);
 }
 
 /** Percent-decode part of a reference. Malformed input is returned unchanged. */

@@ -1,4 +1,5 @@
 import type { DeadLetterReason } from "../dead-letters/letter.ts";
+import { plural } from "../kernel/plural.ts";
 
 /** What can go wrong. */
 export type FindingKind =
@@ -89,7 +90,7 @@ export function verificationLines(
   hasDetails: (finding: Finding) => boolean,
 ): readonly string[] {
   const search = bounds.length === 0 ? "complete" : "BOUNDED";
-  const count = `${findings.length} ${findings.length === 1 ? "finding" : "findings"}`;
+  const count = plural(findings.length, "finding");
   return [
     `${machine}: ${search} search of ${states.toLocaleString("en-US")} states, ${count}`,
     ...bounds.map((bound) => `  bounded: ${bound}`),

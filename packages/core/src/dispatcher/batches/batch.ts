@@ -1,4 +1,4 @@
-import { SagascopeError } from "../../kernel/errors.ts";
+import { isInfrastructureError } from "../../kernel/errors.ts";
 import type { CommittedSteps, LaneStore, LoadedWork } from "../../ports/engine-store.ts";
 import { CommitConflictError } from "../../ports/errors.ts";
 import type { EffectRecord } from "../../ports/records.ts";
@@ -202,11 +202,7 @@ function planSafely(deps: BatchDependencies, item: PreparedWork, loaded: LoadedW
 }
 
 function isOutage(error: unknown): boolean {
-  return (
-    error instanceof SagascopeError &&
-    error.fault === "infrastructure" &&
-    !(error instanceof CommitConflictError)
-  );
+  return isInfrastructureError(error) && !(error instanceof CommitConflictError);
 }
 
 function resultOf({ work, span }: PreparedWork, plan: Plan): BatchResult {

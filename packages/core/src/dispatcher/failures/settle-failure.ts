@@ -1,5 +1,5 @@
 import type { DeadLetterReason } from "../../dead-letters/letter.ts";
-import { SagascopeError } from "../../kernel/errors.ts";
+import { isInfrastructureError } from "../../kernel/errors.ts";
 
 /** Attempts before an envelope is dead-lettered, unless its machine sets `attemptsMax`. */
 export const DEFAULT_ATTEMPTS_MAX = 5;
@@ -22,7 +22,7 @@ export function settleFailure(
   attempts: number,
   attemptsMax: number,
 ): FailureSettlement {
-  if (error instanceof SagascopeError && error.fault === "infrastructure") {
+  if (isInfrastructureError(error)) {
     return { action: "hold" };
   }
   const tried = attempts + 1;

@@ -1,3 +1,4 @@
+import { groupBy } from "../../kernel/group-by.ts";
 import type { ChartStore } from "../../ports/engine-store.ts";
 import type { Project } from "../../projects/define-project.ts";
 import { machineOfTopic } from "../../projects/direct-topic.ts";
@@ -34,8 +35,7 @@ export function createNewerRoutes(project: Project, store: ChartStore): MarkNewe
 }
 
 function routedBy(subscriptions: readonly Subscription[]): (item: PreparedWork) => boolean {
-  const byType = new Map<string, readonly Subscription[]>();
-  for (const one of subscriptions) byType.set(one.type, [...(byType.get(one.type) ?? []), one]);
+  const byType = groupBy(subscriptions, ({ type }) => type);
   return ({ work, decoded }) => {
     if (work.kind !== "delivery" || decoded?.kind !== "decoded") return false;
     const { topic, sink, event = null } = work.delivery;

@@ -1,4 +1,5 @@
 import { atEngineTime } from "../../kernel/engine-time.ts";
+import { errorMessage } from "../../kernel/thrown.ts";
 import type { LoadedWork } from "../../ports/engine-store.ts";
 import type { DeliveryRecord, TimerRecord } from "../../ports/records.ts";
 import type { DeliverySettlements, DeliveryWork } from "../batches/delivery-work.ts";
@@ -78,7 +79,7 @@ export function planWriteFailure(
   if (work.kind === "timer") {
     return planTimerFailure(env, work.timer, loaded.instance(work.timer), error);
   }
-  return { outcome: "held", why: error instanceof Error ? error.message : String(error) };
+  return { outcome: "held", why: errorMessage(error) };
 }
 
 function deliveryWork(

@@ -1,8 +1,8 @@
 import type { ServiceCall } from "../../charts/logic.ts";
-import { isError } from "../../kernel/realm.ts";
 import { type ProgressSaver, SAVE_PROGRESS } from "../../kernel/save-progress.ts";
 import type { KnownClasses } from "../../kernel/stored-class.ts";
 import { NotDurableError, storeValue } from "../../kernel/stored-value.ts";
+import { errorMessage } from "../../kernel/thrown.ts";
 import type { ActorAddress } from "../machine-events.ts";
 import type { ActorService, CallHost, FlatEvent } from "./call-host.ts";
 import { instanceIdOf, sessionIdOf } from "./instance-id.ts";
@@ -113,7 +113,7 @@ export function sendEvent(
       type,
       payload: {},
       address,
-      problem: isError(error) ? error.message : String(error),
+      problem: errorMessage(error),
     });
   }
 }

@@ -2,7 +2,7 @@ import { describe, expect, it } from "vitest";
 import { readGolden } from "../../testing/fixtures/golden.ts";
 import type { JsonValue } from "../json.ts";
 import { MASK } from "./mask.ts";
-import { COMPAT_SECRET_KEYS, redactCompat, scrubErrorTextCompat } from "./redact-compat.ts";
+import { COMPAT_SECRET_KEYS, substringRedactor } from "./redact-compat.ts";
 
 interface RedactionGolden {
   readonly marker: string;
@@ -21,7 +21,7 @@ interface ScrubCase {
   readonly out: string;
 }
 
-describe("redactCompat", () => {
+describe("substringRedactor", () => {
   const golden = readGolden<RedactionGolden>("redaction");
 
   it("uses the same keys and mask as xstate-statemachine [RED-02]", () => {
@@ -34,17 +34,20 @@ describe("redactCompat", () => {
     (row) => {
       const before = structuredClone(row.in);
 
-      expect(redactCompat(row.in, row.keys ?? undefined)).toEqual(row.out);
+      expect(substringRedactor(row.keys ?? undefined).redact(row.in).value).toEqual(row.out);
       expect(row.in).toEqual(before);
     },
   );
 });
 
-describe("scrubErrorTextCompat", () => {
+describe("substringRedactor on error messages", () => {
+  /** xstate-statemachine looks only at the top level of the context, and leaves this secret in the message. */
+  const STRICTER: Readonly<Record<string, string>> = { "nested s3cr3t": `nested ${MASK}` };
+
   it.each(readGolden<ScrubCase[]>("error_message_scrub"))(
-    "scrubs as xstate-statemachine does: $message [RED-03]",
+    "masks what xstate-statemachine does, and nested secrets: $message [RED-03]",
     ({ message, context, out }) => {
-      expect(scrubErrorTextCompat(message, context)).toBe(out);
+      expect(substringRedactor().redactErrorText(message, context)).toBe(STRICTER[message] ?? out);
     },
   );
 });

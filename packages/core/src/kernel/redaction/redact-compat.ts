@@ -1,4 +1,3 @@
-import type { JsonValue } from "../json.ts";
 import { collectSecrets, maskKnownSecrets } from "./known-secrets.ts";
 import { type PartRules, redactParts } from "./redact-parts.ts";
 import type { Redactor } from "./redactor.ts";
@@ -9,20 +8,6 @@ export const COMPAT_SECRET_KEYS: readonly string[] = (
   "signature otp pin card cvv cvc pan iban account_number account_no routing swift mnemonic seed_phrase seed ssn dob " +
   "date_of_birth email phone passport"
 ).split(" ");
-
-/**
- * Redact as xstate-statemachine does: by key substring only, so `shipping` is masked (it contains `pin`) and `api-key`
- * is not. Use it only where records must match that library's; everything else uses `createRedactor`.
- *
- * @param keys replaces the default list; an empty list masks nothing
- * @throws {UnredactableError} if the value is too deep or too large
- */
-export function redactCompat(
-  value: unknown,
-  keys: readonly string[] = COMPAT_SECRET_KEYS,
-): JsonValue {
-  return redactParts(value, rulesOf(keys)).value;
-}
 
 /** The xstate-statemachine rules as a `Redactor`, for projects and machines that set `mode: "substrings"`. */
 export function substringRedactor(
@@ -45,21 +30,6 @@ function rulesOf(keys: readonly string[]): PartRules {
     maskMessage: (text) => text,
     isSecretNumber: () => false,
   };
-}
-
-/**
- * Scrub an error message as xstate-statemachine does: mask only strings of at least four characters under a top-level
- * secret key of `context`.
- */
-export function scrubErrorTextCompat(
-  message: string,
-  context: unknown,
-  keys: readonly string[] = COMPAT_SECRET_KEYS,
-): string {
-  if (typeof context !== "object" || context === null) return message;
-  const texts = Object.entries(context).filter(([, part]) => typeof part === "string");
-  const secrets = collectSecrets(Object.fromEntries(texts), containsOneOf(keys));
-  return maskKnownSecrets(message, secrets);
 }
 
 function containsOneOf(keys: readonly string[]): (key: string) => boolean {

@@ -1,4 +1,5 @@
 import type { JsonObject, JsonValue } from "../json.ts";
+import { escapePointerName } from "../json-pointer.ts";
 import { taggedDigits } from "../json-text.ts";
 import { isBytes, isDate, isError, isMap, isSet } from "../realm.ts";
 import { UnredactableError } from "./errors.ts";
@@ -232,7 +233,7 @@ function at<T>(walk: Walk, key: string, step: () => T): T {
 }
 
 function recordMaskedPath(walk: Walk): void {
-  const pointer = walk.keys.map((key) => `/${key.replaceAll("~", "~0").replaceAll("/", "~1")}`);
+  const pointer = walk.keys.map((key) => `/${escapePointerName(key)}`);
   walk.paths.push(pointer.join(""));
 }
 

@@ -1,3 +1,4 @@
+import { plural } from "../../kernel/plural.ts";
 import {
   ERASED_KINDS,
   type ErasedKind,
@@ -29,13 +30,13 @@ function warningsOf({ unfinished, target, instances }: ErasurePlan): string[] {
   return [
     runningInstances > 0 &&
       (target.endRunning
-        ? `${some(runningInstances, "running instance")} will be ended without compensation: nothing is refunded or undone.`
-        : `The erasure will be refused because of ${some(runningInstances, "running instance")}. Wait, compensate, or choose to end running instances, which does not compensate them.`),
+        ? `${plural(runningInstances, "running instance")} will be ended without compensation: nothing is refunded or undone.`
+        : `The erasure will be refused because of ${plural(runningInstances, "running instance")}. Wait, compensate, or choose to end running instances, which does not compensate them.`),
     openDeadLetters > 0 &&
-      `${some(openDeadLetters, "open dead letter")} can never be replayed afterwards. This may be money that is still owed.`,
+      `${plural(openDeadLetters, "open dead letter")} can never be replayed afterwards. This may be money that is still owed.`,
     pendingCalls > 0 &&
-      `${some(pendingCalls, "service call")} in flight or awaiting a retry may still take effect, and the result will not be recorded. This may be money that is still owed.`,
-    pendingMessages > 0 && `${some(pendingMessages, "pending message")} will never be delivered.`,
+      `${plural(pendingCalls, "service call")} in flight or awaiting a retry may still take effect, and the result will not be recorded. This may be money that is still owed.`,
+    pendingMessages > 0 && `${plural(pendingMessages, "pending message")} will never be delivered.`,
     machines.length > 0 &&
       `Instances of ${named(machines)} are included because they share a subject with a match. Check that they belong to this customer.`,
   ].filter((line) => line !== false);
@@ -51,10 +52,6 @@ function remainsOf({ remaining }: ErasurePlan): string[] {
     auditEntries > 0 &&
       `Audit entries that mention the customer and were not written in erasable form: ${auditEntries}.`,
   ].filter((line) => line !== false);
-}
-
-function some(count: number, noun: string): string {
-  return `${count} ${noun}${count === 1 ? "" : "s"}`;
 }
 
 function named(names: readonly string[]): string {

@@ -1,4 +1,4 @@
-import { InvalidConfigError, SagascopeError } from "../../kernel/errors.ts";
+import { InvalidConfigError, isInfrastructureError } from "../../kernel/errors.ts";
 import type { ClaimedRow, OutboxLetterReason } from "../outbox-storage.ts";
 import type { RetryStrategy } from "../retry/retry-strategy.ts";
 import type { Outcome } from "./outcome.ts";
@@ -58,10 +58,7 @@ export function decideFailure(row: ClaimedRow, failure: Failure, policy: Failure
   } catch (strategyError) {
     return { kind: "retry", row, delayMs: longestWaitMs, error: strategyError, counts: true };
   }
-  if (
-    (error instanceof SagascopeError && error.fault === "infrastructure") ||
-    policy.isOutage?.(error)
-  ) {
+  if (isInfrastructureError(error) || policy.isOutage?.(error)) {
     return { kind: "retry", row, delayMs: delayMs ?? longestWaitMs, error, counts: false };
   }
   if (delayMs !== undefined && attempts < policy.attemptsMax) {

@@ -1,3 +1,4 @@
+import { groupBy } from "../../kernel/group-by.ts";
 import type { Logger } from "../../kernel/logger.ts";
 import type { OutboxStorage } from "../outbox-storage.ts";
 import { errorText } from "./error-text.ts";
@@ -51,7 +52,9 @@ export function createSettler(
         })),
       ),
     );
-    for (const [delayMs, rows] of byDelay(of(outcomes, "blocked", "untried"))) {
+    const byDelay = groupBy(of(outcomes, "blocked", "untried"), ({ delayMs = 0 }) => delayMs);
+    for (const [delayMs, group] of byDelay) {
+      const rows = group.map(({ row }) => row);
       await attempt("hand back", rows.length, () => storage.handBack(rows, delayMs));
     }
     const dead = of(outcomes, "dead");
@@ -67,14 +70,4 @@ export function createSettler(
       ),
     );
   };
-}
-
-function byDelay(
-  outcomes: readonly Extract<Outcome, { kind: "blocked" | "untried" }>[],
-): ReadonlyMap<number, Extract<Outcome, { kind: "blocked" }>["row"][]> {
-  const groups = new Map<number, Extract<Outcome, { kind: "blocked" }>["row"][]>();
-  for (const { row, delayMs = 0 } of outcomes) {
-    groups.set(delayMs, [...(groups.get(delayMs) ?? []), row]);
-  }
-  return groups;
 }

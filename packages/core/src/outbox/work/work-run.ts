@@ -1,4 +1,5 @@
 import type { Message } from "../../envelope/messages/message.ts";
+import { groupBy } from "../../kernel/group-by.ts";
 import { DeliveriesSpentError } from "../errors.ts";
 import type { DecodeBody } from "../message-body.ts";
 import type { ClaimedRow } from "../outbox-storage.ts";
@@ -42,13 +43,7 @@ export async function workRun<Body>(rows: readonly ClaimedRow[], crew: Crew<Body
 
 /** Group messages by key, keeping the claim order. A message without a key is its own run. */
 export function toRuns(rows: readonly ClaimedRow[]): readonly (readonly ClaimedRow[])[] {
-  const runs = new Map<string | ClaimedRow, ClaimedRow[]>();
-  for (const row of rows) {
-    const run = runs.get(row.key ?? row);
-    if (run === undefined) runs.set(row.key ?? row, [row]);
-    else run.push(row);
-  }
-  return [...runs.values()];
+  return [...groupBy(rows, (row) => row.key ?? row).values()];
 }
 
 /** The outcome for a message's successors; undefined if they may proceed. */

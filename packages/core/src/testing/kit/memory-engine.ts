@@ -3,8 +3,9 @@ import type { BatchResult } from "../../dispatcher/batches/batch-result.ts";
 import { decodeForPlan } from "../../dispatcher/batches/delivery-work.ts";
 import type { Envelope } from "../../envelope/envelope.ts";
 import { createFeedRunner, type FeedRun } from "../../feeds/feed-runner.ts";
+import { snapshotContext } from "../../instances/snapshot-context.ts";
 import { createIdMinter } from "../../kernel/ids.ts";
-import type { JsonObject, JsonValue } from "../../kernel/json.ts";
+import type { JsonObject } from "../../kernel/json.ts";
 import { type Logger, silentLogger } from "../../kernel/logger.ts";
 import {
   generateSealKey,
@@ -230,7 +231,9 @@ export function createMemoryEngine(
     async findInstance(machineId, subject) {
       const key = { machineId, subject };
       const found = (await own.lanes.load([key], [])).instance(key);
-      return found === undefined ? undefined : { ...found, context: contextOf(found.snapshot) };
+      return found === undefined
+        ? undefined
+        : { ...found, context: snapshotContext(found.snapshot) };
     },
     openLetters: async () =>
       (await inspect.letters()).filter(({ resolution }) => resolution === undefined),
@@ -254,8 +257,4 @@ function takeIgnored(database: MemoryDatabase): readonly string[] {
     for (const { seq } of rows) database.untaken.remove(String(seq));
     return rows.map(({ id }) => id);
   });
-}
-
-function contextOf(snapshot: JsonValue): JsonObject {
-  return ((snapshot as JsonObject | null)?.context ?? {}) as JsonObject;
 }

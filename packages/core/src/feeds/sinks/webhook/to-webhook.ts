@@ -1,6 +1,7 @@
 import { type Clock, systemClock } from "../../../kernel/clock.ts";
 import { InvalidConfigError } from "../../../kernel/errors.ts";
 import { isError } from "../../../kernel/realm.ts";
+import { errorMessage } from "../../../kernel/thrown.ts";
 import type { FeedReceipt, FeedRecord, FeedSink } from "../../../projects/feed.ts";
 import { cloudEventEncoding } from "../../encoding/cloud-event-encoding.ts";
 import {
@@ -142,7 +143,7 @@ function parseRetryAfter(value: string, now: Date): number | undefined {
 /** `fetch` reports only "fetch failed"; the reason is in its cause. */
 function reasonOf(error: unknown): string {
   const cause = isError(error) && isError(error.cause) ? error.cause : error;
-  return cause instanceof Error ? cause.message : String(cause);
+  return errorMessage(cause);
 }
 
 function parseUrl(text: string): URL {

@@ -1,3 +1,4 @@
+import { groupBy } from "../../../kernel/group-by.ts";
 import type { MemoryDatabase } from "../memory-database.ts";
 import { lanesOfScheduled } from "../outbox/schedule-events.ts";
 import type { DeliveryRow, TimerRow } from "../rows.ts";
@@ -49,12 +50,6 @@ function precedes({ id, storedAtMs }: DeliveryRow, timer: TimerRow): boolean {
 function byLane<Row extends { readonly sink: string; readonly subject: string }>(
   rows: readonly Row[],
 ): (sink: string, subject: string) => readonly Row[] {
-  const lanes = new Map<string, Row[]>();
-  for (const row of rows) {
-    const key = keyOf(row.sink, row.subject);
-    const lane = lanes.get(key) ?? [];
-    lane.push(row);
-    lanes.set(key, lane);
-  }
+  const lanes = groupBy(rows, (row) => keyOf(row.sink, row.subject));
   return (sink, subject) => lanes.get(keyOf(sink, subject)) ?? [];
 }

@@ -1,4 +1,5 @@
 import { gather } from "../../../kernel/gather.ts";
+import { groupBy } from "../../../kernel/group-by.ts";
 import type { Settlement, StepCommit } from "../../../ports/step-commit.ts";
 import { writeStepEvents } from "../outbox/write-step-events.ts";
 import type { Statement } from "../statement.ts";
@@ -93,12 +94,7 @@ function writeEffectsAndTimers(
 
 /** Groups the settlements once and returns a lookup by kind. */
 function byKind(settlements: readonly Settlement[]) {
-  const kinds = new Map<Settlement["kind"], Settlement[]>();
-  for (const settlement of settlements) {
-    const sameKind = kinds.get(settlement.kind);
-    if (sameKind === undefined) kinds.set(settlement.kind, [settlement]);
-    else sameKind.push(settlement);
-  }
+  const kinds = groupBy(settlements, ({ kind }) => kind);
   return <Kind extends Settlement["kind"]>(kind: Kind) =>
     (kinds.get(kind) ?? []) as Extract<Settlement, { readonly kind: Kind }>[];
 }

@@ -5,6 +5,7 @@ import { isPointer, valueAt } from "../../../kernel/json-pointer.ts";
 import { parseTagged } from "../../../kernel/json-text.ts";
 import { unseal } from "../../../kernel/seal/seal.ts";
 import type { SealKeyRing } from "../../../kernel/seal/seal-key-ring.ts";
+import { errorMessage } from "../../../kernel/thrown.ts";
 import { OperationRefusedError } from "../../../operations/errors.ts";
 import { checkedReason } from "../../../operations/jobs/job-request.ts";
 import { appendAudit } from "../audit/append-audit.ts";
@@ -94,7 +95,7 @@ async function open(sql: Sql, keys: SealKeyRing | undefined, id: string): Promis
     const { keyId, redactedPaths } = row;
     return { kind: "opened", envelope, keyId: keyId ?? "", redactedPaths };
   } catch (error) {
-    return { kind: "closed", why: error instanceof Error ? error.message : String(error) };
+    return { kind: "closed", why: errorMessage(error) };
   }
 }
 

@@ -1,4 +1,5 @@
-import type { JsonObject, JsonValue } from "../../../kernel/json.ts";
+import { snapshotContext } from "../../../instances/snapshot-context.ts";
+import type { JsonObject } from "../../../kernel/json.ts";
 import type { InstanceRecord } from "../../../ports/records.ts";
 import type { Sql } from "../sql.ts";
 
@@ -29,9 +30,5 @@ export async function findInstance(
     machineId,
     subject,
   ]);
-  return row === undefined ? undefined : { ...row, context: contextOf(row.snapshot) };
-}
-
-function contextOf(snapshot: JsonValue): JsonObject {
-  return ((snapshot as JsonObject | null)?.context ?? {}) as JsonObject;
+  return row === undefined ? undefined : { ...row, context: snapshotContext(row.snapshot) };
 }

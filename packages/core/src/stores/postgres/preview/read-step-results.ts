@@ -1,3 +1,4 @@
+import { groupBy } from "../../../kernel/group-by.ts";
 import type { JsonValue } from "../../../kernel/json.ts";
 import type { RecordedStep } from "../../../operations/preview/preview-source.ts";
 import { EFFECT_COLUMNS, type EffectRow, toEffect } from "../effects/effect-row.ts";
@@ -114,9 +115,15 @@ export async function readStepResults(
   const causes = new Map(effects.map((effect) => [effect.id, effect]));
   // The replay of a dead letter adds its compensation to the instance's latest step.
   const own = effects.filter(({ call }) => call.replays === undefined);
-  const calls = byStep(own.filter(({ call }) => call.forEach === undefined));
-  const items = byStep(own.filter(({ call }) => call.forEach !== undefined));
-  const [events, timers] = [byStep(eventRows), byStep(timerRows)];
+  const calls = groupBy(
+    own.filter(({ call }) => call.forEach === undefined),
+    keyOf,
+  );
+  const items = groupBy(
+    own.filter(({ call }) => call.forEach !== undefined),
+    keyOf,
+  );
+  const [events, timers] = [groupBy(eventRows, keyOf), groupBy(timerRows, keyOf)];
   return (step) => {
     const key = keyOf(step);
     const published = events.get(key)?.map(({ text }) => JSON.parse(text));
@@ -153,15 +160,4 @@ async function readKeptSince(
 /** Identifies a step among those of one machine. */
 export function keyOf({ subject, revision }: Position): string {
   return `${revision} ${subject}`;
-}
-
-function byStep<Row extends Position>(rows: readonly Row[]): ReadonlyMap<string, readonly Row[]> {
-  const groups = new Map<string, Row[]>();
-  for (const row of rows) {
-    const key = keyOf(row);
-    const group = groups.get(key);
-    if (group === undefined) groups.set(key, [row]);
-    else group.push(row);
-  }
-  return groups;
 }
