@@ -12,9 +12,9 @@ import { type VerifyOptions, verifyProject } from "../../verify/verify-project.t
 
 /** What {@link assertVerified} checks. */
 export interface AssertVerifiedOptions extends VerifyOptions {
-  /** The least severe finding that fails: `silent` (the default), `warning` or `dead_letter`. */
+  /** The lowest severity that fails the assertion: `silent` (the default), `warning` or `dead_letter`. */
   readonly failOn?: Severity;
-  /** Pass although a search was bounded. */
+  /** Pass even if a search stopped at a bound. */
   readonly allowBounded?: boolean;
 }
 

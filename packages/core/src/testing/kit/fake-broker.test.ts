@@ -3,13 +3,13 @@ import type { BrokerDelivery } from "../../brokers/broker.ts";
 import { createEnvelope } from "../../envelope/create-envelope.ts";
 import { createFakeBroker, DrainLimitError } from "./fake-broker.ts";
 
-const of = (subject: string, n = 0, filler = "") =>
+const envelopeFor = (subject: string, n = 0, filler = "") =>
   createEnvelope({ type: "t", source: "/s", subject, data: { n, filler } });
 
 describe("a fake broker", () => {
-  it("records what was published, settled and waits [BRK-16]", async () => {
+  it("records published, settled and pending envelopes [BRK-16]", async () => {
     const broker = createFakeBroker();
-    const [first, second] = [of("a", 1), of("b", 2)];
+    const [first, second] = [envelopeFor("a", 1), envelopeFor("b", 2)];
     await broker.publish("orders", first);
     await broker.publish("events", second);
     expect(broker.topics()).toEqual(["orders", "events"]);
@@ -29,7 +29,7 @@ describe("a fake broker", () => {
 
   it("injects traffic without recording it as published [BRK-17]", async () => {
     const broker = createFakeBroker();
-    broker.deliver("orders", of("a"));
+    broker.deliver("orders", envelopeFor("a"));
     expect(broker.published).toEqual([]);
     expect(broker.pending("orders")).toHaveLength(1);
   });
@@ -39,7 +39,7 @@ describe("a fake broker", () => {
     broker.failNextPublish(undefined, 2);
     broker.failNextPublish(new RangeError("full"));
     const outcomes = await Promise.allSettled(
-      ["x", "y", "x", "y"].map((topic) => broker.publish(topic, of("a"))),
+      ["x", "y", "x", "y"].map((topic) => broker.publish(topic, envelopeFor("a"))),
     );
     expect(outcomes.map((one) => (one.status === "rejected" ? one.reason.name : "ok"))).toEqual([
       ...["BrokerUnavailableError", "BrokerUnavailableError", "RangeError", "ok"],
@@ -47,7 +47,7 @@ describe("a fake broker", () => {
     expect(broker.published).toHaveLength(1);
   });
 
-  it("refuses failures that are none [BRK-19]", () => {
+  it("validates the arguments of failNextPublish [BRK-19]", () => {
     const broker = createFakeBroker();
     expect(() => broker.failNextPublish("no error" as never)).toThrow(/error must be an Error/);
     for (const times of [0, -1, 1.5, true, Number.NaN]) {
@@ -55,26 +55,26 @@ describe("a fake broker", () => {
     }
   });
 
-  it("hands out what handlers publish in the same call, and drops and throws on what one throws [BRK-20]", async () => {
+  it("drains envelopes that handlers publish, and drops the envelope and rethrows when a handler throws [BRK-20]", async () => {
     const broker = createFakeBroker();
     const seen: string[] = [];
     broker.on("in", async ({ envelope }) => {
       seen.push(`in ${envelope.subject}`);
       if (envelope.subject === "bad") throw new Error("cannot");
-      await broker.publish("out", of(String(envelope.subject)));
+      await broker.publish("out", envelopeFor(String(envelope.subject)));
     });
     broker.on("out", ({ envelope }) => void seen.push(`out ${envelope.subject}`));
-    await broker.publish("in", of("a"));
+    await broker.publish("in", envelopeFor("a"));
     expect(await broker.drain()).toBe(2);
     expect(seen).toEqual(["in a", "out a"]);
 
-    await broker.publish("in", of("bad"));
+    await broker.publish("in", envelopeFor("bad"));
     await expect(broker.drain()).rejects.toThrow("cannot");
     expect(broker.nacked.map(({ requeue }) => requeue)).toEqual([false]);
     expect(await broker.drain()).toBe(0);
   });
 
-  it("hands out exactly as many as it may, and throws only if one more waits [BRK-21]", async () => {
+  it("drains up to the limit, and throws only if more envelopes are pending [BRK-21]", async () => {
     const broker = createFakeBroker();
     let handled = 0;
     const count = () => {
@@ -82,9 +82,9 @@ describe("a fake broker", () => {
     };
     broker.on("x", count);
     broker.on("y", count);
-    for (const topic of ["x", "y", "x", "y"]) await broker.publish(topic, of("a"));
+    for (const topic of ["x", "y", "x", "y"]) await broker.publish(topic, envelopeFor("a"));
     expect(await broker.drain({ limit: 4 })).toBe(4);
-    for (const topic of ["x", "y", "x"]) await broker.publish(topic, of("a"));
+    for (const topic of ["x", "y", "x"]) await broker.publish(topic, envelopeFor("a"));
     await expect(broker.drain({ limit: 2 })).rejects.toThrow("more than 2 envelopes");
     expect(handled).toBe(6);
     expect(broker.inFlight()).toBe(0);
@@ -94,14 +94,14 @@ describe("a fake broker", () => {
     }
   });
 
-  it("puts the envelope back untouched if it is interrupted [BRK-22]", async () => {
+  it("requeues the envelope unchanged when the drain is aborted [BRK-22]", async () => {
     const broker = createFakeBroker();
     const stop = new AbortController();
     broker.on("x", () => {
       stop.abort(new Error("interrupted"));
       throw stop.signal.reason;
     });
-    const sent = of("a");
+    const sent = envelopeFor("a");
     await broker.publish("x", sent);
     await expect(broker.drain({ signal: stop.signal })).rejects.toThrow("interrupted");
     expect(broker.pending("x")).toEqual([sent]);
@@ -112,33 +112,33 @@ describe("a fake broker", () => {
     expect(attempts).toEqual([0]);
   });
 
-  it("crosses the wire format: no envelope and too large a one are refused, a failure comes between [BRK-23]", async () => {
+  it("rejects corrupt envelopes before an injected failure, and oversized ones after it [BRK-23]", async () => {
     const broker = createFakeBroker({ maxBytes: 500 });
     broker.failNextPublish(new RangeError("full"));
     await expect(broker.publish("x", { id: "1" } as never)).rejects.toMatchObject({
       code: "ENVELOPE_CORRUPT",
     });
-    const large = of("a", 0, "x".repeat(600));
+    const large = envelopeFor("a", 0, "x".repeat(600));
     await expect(broker.publish("x", large)).rejects.toThrow("full");
     await expect(broker.publish("x", large)).rejects.toMatchObject({ code: "ENVELOPE_TOO_LARGE" });
     expect(() => broker.deliver("x", large)).toThrow(/larger|bytes/);
     expect(broker.published).toEqual([]);
   });
 
-  it("forgets everything, and knows nothing of what was in flight [BRK-24]", async () => {
+  it("clear() resets all state, and settling an earlier in-flight delivery has no effect [BRK-24]", async () => {
     const broker = createFakeBroker();
     const seen: BrokerDelivery[] = [];
     broker.on("x", (delivery) => {
       seen.push(delivery);
       broker.clear();
     });
-    await broker.publish("x", of("a"));
-    await broker.publish("x", of("b"));
+    await broker.publish("x", envelopeFor("a"));
+    await broker.publish("x", envelopeFor("b"));
     broker.failNextPublish();
     await broker.drain();
     await seen[0]?.nack();
     expect([broker.inFlight(), broker.topics(), broker.nacked]).toEqual([0, [], []]);
-    await broker.publish("x", of("a"));
+    await broker.publish("x", envelopeFor("a"));
     expect(await broker.drain()).toBe(0);
   });
 
@@ -150,7 +150,7 @@ describe("a fake broker", () => {
       handled += 1;
     });
     const publishers = Array.from({ length: 32 }, async (_, p) => {
-      for (let n = 0; n < each; n += 1) await broker.publish("x", of(`s-${p}`, n));
+      for (let n = 0; n < each; n += 1) await broker.publish("x", envelopeFor(`s-${p}`, n));
     });
     const draining = (async () => {
       while (handled < 32 * each) {

@@ -15,46 +15,49 @@ import { isError } from "../../kernel/realm.ts";
 
 const DRAIN_LIMIT = 100_000;
 
-/** Works on what a test's broker brings. */
+/** Handles a delivery from a fake broker. */
 export type FakeHandler = (delivery: BrokerDelivery) => Promise<unknown> | unknown;
 
-/** An envelope and where it went. */
+/** An envelope and its topic. */
 export interface OnTopic {
   readonly topic: string;
   readonly envelope: Envelope;
 }
 
-/** A broker in memory that remembers everything, fails when told to, and hands out by hand. Every envelope crosses the wire format. */
+/**
+ * An in-memory broker for tests. It records all traffic, can be made to fail, and calls handlers only during `drain`.
+ * Every envelope is encoded and decoded, as with a real broker.
+ */
 export interface FakeBroker extends Broker {
-  /** What was published, oldest first; not what was injected. */
+  /** Published envelopes, oldest first. Excludes those injected with `deliver`. */
   readonly published: readonly OnTopic[];
   readonly acked: readonly OnTopic[];
   readonly nacked: readonly (OnTopic & { readonly requeue: boolean })[];
   publishedOn(topic: string): readonly Envelope[];
-  /** What waits on a topic, lane by lane. */
+  /** The envelopes pending on a topic, grouped by lane. */
   pending(topic: string): readonly Envelope[];
   topics(): readonly string[];
   inFlight(): number;
-  /** Inbound traffic: as `publish`, but it is nobody's doing here. */
+  /** Inject an inbound envelope. Like `publish`, but not recorded in `published`. */
   deliver(topic: string, envelope: Envelope | string): void;
   /**
-   * The next publishes fail, on whatever topic.
+   * Make the next `times` publishes fail, on any topic.
    *
-   * @throws {InvalidConfigError} if `error` is none, or `times` is not an integer of at least 1
+   * @throws {InvalidConfigError} if `error` is not an Error, or `times` is not an integer of at least 1
    */
   failNextPublish(error?: Error, times?: number): void;
-  /** Have `drain` call a handler for what a topic brings. */
+  /** Register the handler that `drain` calls for a topic's envelopes. */
   on(topic: string, handler: FakeHandler): void;
   /**
-   * Hand out until nothing waits on topics with a handler, also what handlers publish meanwhile. Acknowledges what a handler
-   * returns from; what one throws is dropped and thrown on. Once `signal` aborts, what a handler throws puts its envelope back
-   * untouched.
+   * Call the handlers until their topics are empty, including envelopes published during the drain. An envelope is
+   * acknowledged when its handler returns. If the handler throws, the envelope is dropped and the error is rethrown; if
+   * `signal` has aborted by then, the envelope is requeued unchanged instead.
    *
-   * @returns how many were handed out
-   * @throws {DrainLimitError} if more than `limit` would be; default 100,000
+   * @returns the number of envelopes handled
+   * @throws {DrainLimitError} if there are more than `limit` envelopes; default 100,000
    */
   drain(options?: DrainOptions): Promise<number>;
-  /** Forget everything: envelopes, records, failures and handlers. What is in flight is nobody's any more. */
+  /** Remove all envelopes, records, injected failures and handlers. In-flight deliveries are no longer tracked. */
   clear(): void;
 }
 
@@ -64,7 +67,7 @@ export interface DrainOptions {
   readonly signal?: AbortSignal;
 }
 
-/** More waits than `drain` was to hand out: handlers may be feeding each other. */
+/** `drain` reached its limit with envelopes still pending. Handlers may be publishing to each other in a loop. */
 export class DrainLimitError extends SagascopeError {
   readonly code = "DRAIN_LIMIT";
   readonly fault = "caller";
@@ -83,7 +86,7 @@ export function createFakeBroker(options: { readonly maxBytes?: number } = {}): 
   const nacked: (OnTopic & { readonly requeue: boolean })[] = [];
   const failures: Error[] = [];
   const handlers = new Map<string, FakeHandler>();
-  const ours = new Map<BrokerDelivery, MemoryMessage>();
+  const inFlightMessages = new Map<BrokerDelivery, MemoryMessage>();
 
   const put = (topic: string, text: string): Envelope => {
     const envelope = readEnvelope(text, { maxBytes });
@@ -101,12 +104,12 @@ export function createFakeBroker(options: { readonly maxBytes?: number } = {}): 
       ack: () => settle(delivery, undefined),
       nack: (how = {}) => settle(delivery, how),
     };
-    ours.set(delivery, message);
+    inFlightMessages.set(delivery, message);
     return delivery;
   };
   const settle = async (delivery: BrokerDelivery, nack: NackOptions | undefined): Promise<void> => {
-    const message = ours.get(delivery);
-    if (message === undefined || !ours.delete(delivery)) return;
+    const message = inFlightMessages.get(delivery);
+    if (message === undefined || !inFlightMessages.delete(delivery)) return;
     const lanes = server.topic(delivery.topic);
     const record = { topic: delivery.topic, envelope: delivery.envelope };
     if (nack === undefined) acked.push(record);
@@ -122,7 +125,7 @@ export function createFakeBroker(options: { readonly maxBytes?: number } = {}): 
       await handlers.get(topic)?.(delivery);
       await delivery.ack();
     } catch (error) {
-      if (signal?.aborted && ours.delete(delivery)) {
+      if (signal?.aborted && inFlightMessages.delete(delivery)) {
         server.topic(topic).putBack(message.subject, message, 0);
       } else await delivery.nack({ requeue: false });
       throw error;
@@ -135,12 +138,12 @@ export function createFakeBroker(options: { readonly maxBytes?: number } = {}): 
     acked,
     nacked,
     async publish(topic, envelope) {
-      const text = textOf(envelope);
+      const text = toEnvelopeText(envelope);
       const failure = failures.shift();
       if (failure !== undefined) throw failure;
       published.push({ topic, envelope: put(topic, text) });
     },
-    deliver: (topic, envelope) => void put(topic, textOf(envelope)),
+    deliver: (topic, envelope) => void put(topic, toEnvelopeText(envelope)),
     publishedOn: (topic) =>
       published.filter((one) => one.topic === topic).map(({ envelope }) => envelope),
     pending: (topic) =>
@@ -149,14 +152,15 @@ export function createFakeBroker(options: { readonly maxBytes?: number } = {}): 
         .waiting()
         .map(({ body }) => readEnvelope(body)),
     topics: server.topics,
-    inFlight: () => ours.size + broker.health().inFlight,
+    inFlight: () => inFlightMessages.size + broker.health().inFlight,
     health: () => {
       const health = broker.health();
-      return { ...health, inFlight: health.inFlight + ours.size };
+      return { ...health, inFlight: health.inFlight + inFlightMessages.size };
     },
-    ack: (delivery) => (ours.has(delivery) ? settle(delivery, undefined) : broker.ack(delivery)),
+    ack: (delivery) =>
+      inFlightMessages.has(delivery) ? settle(delivery, undefined) : broker.ack(delivery),
     nack: (delivery, how = {}) =>
-      ours.has(delivery) ? settle(delivery, how) : broker.nack(delivery, how),
+      inFlightMessages.has(delivery) ? settle(delivery, how) : broker.nack(delivery, how),
     failNextPublish(error = new BrokerUnavailableError("fake", "simulated failure"), times = 1) {
       if (!isError(error)) throw new InvalidConfigError("error", "must be an Error");
       requireCount("times", times);
@@ -179,7 +183,7 @@ export function createFakeBroker(options: { readonly maxBytes?: number } = {}): 
     },
     clear() {
       server.clear();
-      ours.clear();
+      inFlightMessages.clear();
       handlers.clear();
       for (const list of [published, acked, nacked, failures]) list.length = 0;
     },
@@ -194,8 +198,8 @@ export function createFakeBroker(options: { readonly maxBytes?: number } = {}): 
   }
 }
 
-/** @throws {EnvelopeCorruptError} if it is no envelope; its size is looked at later */
-function textOf(envelope: Envelope | string): string {
+/** @throws {EnvelopeCorruptError} if it is not a valid envelope. The size is checked later. */
+function toEnvelopeText(envelope: Envelope | string): string {
   const maxBytes = Number.MAX_SAFE_INTEGER;
   if (typeof envelope !== "string") return encodeEnvelope(envelope, { maxBytes });
   readEnvelope(envelope, { maxBytes });

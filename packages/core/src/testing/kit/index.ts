@@ -1,4 +1,4 @@
-/** A whole engine in memory, for unit tests under any test runner: nothing in here needs vitest. */
+/** A complete in-memory engine for unit tests. Works with any test runner; nothing here depends on Vitest. */
 export type {
   AuditState,
   CommandState,

@@ -36,7 +36,7 @@ describe("manualClock", () => {
     expect(runs).toBe(0);
   });
 
-  it("jumps without running timers, which keep the delay they had left", () => {
+  it("set() does not run timers, and preserves their remaining delay", () => {
     const clock = manualClock(new Date(1_000));
     const ranAt: number[] = [];
     clock.after(10, () => ranAt.push(clock.now().getTime()));

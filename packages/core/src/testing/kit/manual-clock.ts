@@ -2,13 +2,13 @@ import type { CancelTimer, Clock, Timers } from "../../kernel/clock.ts";
 
 /** A clock that moves only when the test advances it. */
 export interface ManualClock extends Clock, Timers {
-  /** Move forward, running the timers that fall due, each at its own time, in order. */
+  /** Move forward, running each timer that becomes due, in order and at its due time. */
   advance(ms: number): void;
-  /** Jump to a time, also backwards, without running timers; those keep the delay they have left. */
+  /** Jump forwards or backwards to a time without running timers. They keep their remaining delay. */
   set(at: Date): void;
-  /** How many timers are waiting. */
+  /** The number of pending timers. */
   waitingTimers(): number;
-  /** When the next timer falls due; undefined if none waits. */
+  /** When the next timer is due; undefined if there is none. */
   nextDueAt(): Date | undefined;
 }
 
