@@ -8,14 +8,14 @@ const NEEDED = {
 };
 
 describe("parseEnv", () => {
-  it("takes a setting that is empty for one that is not set", () => {
+  it("treats an empty setting as unset", () => {
     const empty = { SAGASCOPE_PUBLIC_URL: "", PORT: "", SAGASCOPE_OIDC_ISSUER: "" };
     expect(parseEnv({ ...NEEDED, ...empty })).toMatchObject({ PORT: 3000 });
     expect(parseEnv({ ...NEEDED, ...empty }).SAGASCOPE_PUBLIC_URL).toBeUndefined();
   });
 
   it.each(["saga.example.com:443", "saga.example.com", "javascript:alert(1)", "file:///etc"])(
-    "takes no address for the console's that browsers would not reach it by: %s",
+    "rejects a public URL that is not http or https: %s",
     (url) => {
       expect(() => parseEnv({ ...NEEDED, SAGASCOPE_PUBLIC_URL: url })).toThrow(
         "SAGASCOPE_PUBLIC_URL must begin with http:// or https://",

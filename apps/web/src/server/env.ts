@@ -7,12 +7,15 @@ import { siblingsOf, siblingTokens, siblingUrls } from "./siblings/sibling-setti
 const optionalText = z
   .string()
   .optional()
-  .transform((text) => text || undefined); // `VAR=` means that it is not set
+  .transform((text) => text || undefined); // `VAR=` counts as unset
 
-/** `console.example.com:443` is an address too, of a scheme that is called like the host: its origin is that of every sandbox. */
+/**
+ * Without the protocol check, `console.example.com:443` would parse as a URL whose scheme is the host name. Its origin
+ * is `null`, like that of every sandboxed frame.
+ */
 const webAddress = z.url({ protocol: /^https?$/, error: "must begin with http:// or https://" });
 
-/** `pg` also takes `socket:` URLs and the path of a socket's folder. */
+/** `pg` also accepts `socket:` URLs and the path of a socket's folder. */
 const postgresUrl = z
   .string()
   .regex(/^((postgres(ql)?|pg|socket):|\/)/i, "must be a postgresql:// URL");
@@ -35,20 +38,20 @@ const schema = z
     /** The same database without a pooler, for LISTEN. */
     SAGASCOPE_DIRECT_DATABASE_URL: z.preprocess(emptyIsUnset, postgresUrl.optional()),
     BETTER_AUTH_SECRET: z.string().min(32, "must have at least 32 characters"),
-    /** Opens sealed originals for those who may see them; without it nobody can here. */
+    /** Keys for unsealing originals. Without them this console cannot unseal. */
     SAGASCOPE_SEAL_KEYS: optionalText,
-    /** Hosts that alerts may be sent to although they are in a private network, separated by commas. */
+    /** Comma-separated private-network hosts that alerts may be sent to. */
     SAGASCOPE_ALERT_HOSTS: z.string().default(""),
     PORT: z.preprocess(emptyIsUnset, z.coerce.number().int().min(1).max(65_535).default(3000)),
     /** Where browsers reach the console, if that is not `http://localhost:PORT`; https makes cookies secure. */
     SAGASCOPE_PUBLIC_URL: z.preprocess(emptyIsUnset, rootAddress.optional()),
-    /** The company's own sign-in: an OpenID Connect issuer, and what it knows the console by. */
+    /** Single sign-on: the OpenID Connect issuer and the console's client credentials. */
     SAGASCOPE_OIDC_ISSUER: z.preprocess(emptyIsUnset, webAddress.optional()),
     SAGASCOPE_OIDC_CLIENT_ID: optionalText,
     SAGASCOPE_OIDC_CLIENT_SECRET: optionalText,
-    /** What the button says: "Sign in with NAME". */
+    /** Shown on the button as "Sign in with NAME". */
     SAGASCOPE_OIDC_NAME: z.preprocess(emptyIsUnset, z.string().max(60).default("single sign-on")),
-    /** The role of people who come by OIDC and were not invited; nobody gets in that way unless it is set. */
+    /** The role for uninvited users who sign in with OIDC. If unset, there is no default role for them. */
     SAGASCOPE_OIDC_SIGN_UP_ROLE: optionalText,
     SAGASCOPE_OIDC_GROUP_ROLES: z.preprocess(emptyIsUnset, groupRoles.optional()),
     SAGASCOPE_OIDC_GROUPS_CLAIM: z.preprocess(emptyIsUnset, z.string().default("groups")),
@@ -60,13 +63,13 @@ const schema = z
     SAGASCOPE_OIDC_ONLY: z.preprocess(emptyIsUnset, flag),
     /** Time from sign-in to the end of a session, in ms. */
     SAGASCOPE_SESSION_LENGTH: z.preprocess(emptyIsUnset, sessionLength.optional()),
-    /** The role of people who register themselves; nobody can unless it is set. */
+    /** The role for users who register themselves. If unset, registration is off. */
     SAGASCOPE_SIGN_UP_ROLE: optionalText,
     SAGASCOPE_REQUIRE_TOTP: z.preprocess(
       emptyIsUnset,
       z.enum(SECOND_FACTOR_RULES).default("nobody"),
     ),
-    /** Requests with events that one token may send in a minute, to all consoles together. */
+    /** Event requests allowed per token per minute, across all consoles. */
     SAGASCOPE_INGEST_PER_MINUTE: z.preprocess(
       emptyIsUnset,
       z.coerce.number().int().min(1).max(100_000_000).default(60_000),
@@ -101,10 +104,9 @@ const schema = z
     when: ({ issues }) => issues.length === 0,
   });
 
-/** What the console is told by its environment. */
 export type Env = z.infer<typeof schema>;
 
-/** Settings that may stand in a file instead, whose name is told by `<NAME>_FILE`. */
+/** Settings that can instead be read from the file named by `<NAME>_FILE`. */
 const SECRETS = [
   "DATABASE_URL",
   "SAGASCOPE_DIRECT_DATABASE_URL",
@@ -119,9 +121,9 @@ type Variables = Readonly<Record<string, string | undefined>>;
 let parsed: Env | undefined;
 
 /**
- * The environment, parsed at the first call, so that a build needs none of it.
+ * The environment, parsed on first use so that a build does not need it.
  *
- * @throws {Error} naming each variable that is missing or unusable; never its value
+ * @throws {Error} naming each missing or invalid variable, but never its value
  */
 export function env(): Env {
   parsed ??= parseEnv(process.env);
@@ -142,7 +144,7 @@ export function parseEnv(source: Variables): Env {
   throw new Error(`the console's environment is unusable: ${problems.join("; ")}`);
 }
 
-/** Secrets out of the files that are named for them; a secret that is given twice is a mistake. */
+/** Read secrets from their `_FILE` variables. Setting both forms is an error. */
 function withFiles(source: Variables): Variables {
   const read = SECRETS.flatMap((name) => {
     const file = source[`${name}_FILE`];

@@ -1,28 +1,39 @@
 import type { Tries } from "../limits/limits.ts";
 import type { SignInMethod } from "./audit-sign-in.ts";
 
-/** What the console serves of better-auth's many endpoints; every other one answers 404. */
+/** A better-auth endpoint that the console serves. All other endpoints return 404. */
 export interface AuthRoute {
   readonly method: "GET" | "POST";
-  /** Who comes further than a refusal; a token is nobody here. The library asks, and a test asks it as everybody. */
+  /**
+   * Who may call the route; an API token counts as anonymous. better-auth enforces this, and a test checks it for every
+   * kind of caller.
+   */
   readonly who: "anybody" | "signed in" | "half signed in";
-  /** What tries are counted as, and how many of one address a minute; a guesser needs far more, a person far fewer. */
+  /**
+   * The rate limit's bucket name and attempts per minute per IP address. Guessing needs far more attempts, and normal
+   * use far fewer.
+   */
   readonly tries?: Omit<Tries, "who">;
-  /** It is also counted by the e-mail address that is tried, whatever address it comes from. */
+  /** Also rate-limit by the submitted email address, across all IP addresses. */
   readonly perEmail?: true;
-  /** What stands in the audit if it worked for somebody who is signed in. */
+  /** The audit action to record when the request succeeds for a signed-in user. */
   readonly audit?: string;
-  /** Only if the person has no second factor yet: a first code completes the set-up, a later one is nothing to note. */
+  /**
+   * Audit only if the user has no second factor yet. The first code completes enrolment; later codes change nothing.
+   */
   readonly isFirst?: true;
-  /** It signs a user in by this method, which is audited. */
+  /** The sign-in method to audit, if the route signs a user in. */
   readonly signsIn?: SignInMethod;
-  /** It is also served when passwords are turned off. */
+  /** Also served when passwords are turned off. */
   readonly isPasswordless?: true;
-  /** Fields of the body that are passed on. All else that better-auth would heed is not: it knows ways past what is promised here. */
+  /**
+   * The body fields to forward. All others are dropped, because some better-auth options would bypass the console's
+   * guarantees.
+   */
   readonly takes?: readonly string[];
-  /** Fields that are set whatever was sent. */
+  /** Body fields that override the request's values. */
   readonly sets?: Readonly<Record<string, boolean>>;
-  /** Parts of the answer that a page needs; all else, such as a session's token, stays on the server. */
+  /** The response fields to return to the page. All others, such as the session token, stay on the server. */
   readonly answers?: readonly string[];
 }
 
@@ -30,7 +41,7 @@ const SIGN_INS = { what: "sign-in", perMinute: 20 } as const;
 const CODES = { what: "second-factor", perMinute: 10 } as const;
 const CHANGES = { what: "account", perMinute: 20 } as const;
 
-/** By path below `/api/auth`. */
+/** Keyed by path under `/api/auth`. */
 export const AUTH_ROUTES: Readonly<Record<string, AuthRoute>> = {
   "/sign-in/email": {
     method: "POST",
@@ -46,7 +57,7 @@ export const AUTH_ROUTES: Readonly<Record<string, AuthRoute>> = {
     who: "anybody",
     tries: SIGN_INS,
     isPasswordless: true,
-    takes: ["provider", "callbackURL", "errorCallbackURL"], // an id token would pass by state, nonce and PKCE
+    takes: ["provider", "callbackURL", "errorCallbackURL"], // no `idToken`: it would bypass state, nonce and PKCE
     answers: ["url"],
   },
   "/sign-up/email": {
@@ -98,7 +109,7 @@ export const AUTH_ROUTES: Readonly<Record<string, AuthRoute>> = {
     method: "POST",
     who: "half signed in",
     tries: CODES,
-    takes: ["code"], // a device that is trusted would pass by a factor that is replaced later
+    takes: ["code"], // no `trustDevice`: a trusted device would bypass a factor that is replaced later
     audit: "user.add_second_factor",
     isFirst: true,
     signsIn: "authenticator code",

@@ -15,15 +15,14 @@ const SESSION_SECONDS = 7 * 86_400;
 /** How often the use of a session is recorded. */
 export const SESSION_REFRESH_SECONDS = 86_400;
 
-/** See `auth`. */
 export type Auth = ReturnType<typeof makeAuth>;
 
-let made: Auth | undefined;
+let instance: Auth | undefined;
 
-/** Accounts and sessions; made at the first call, so that a build needs neither secret nor database. */
+/** The better-auth instance. Created on first use, so that a build needs no secret or database. */
 export function auth(): Auth {
-  made ??= makeAuth(env());
-  return made;
+  instance ??= makeAuth(env());
+  return instance;
 }
 
 function makeAuth(settings: Env) {
@@ -98,7 +97,7 @@ function makeAuth(settings: Env) {
         },
       },
     },
-    rateLimit: { enabled: false }, // counted in the database by `serveAuth`, for every process together
+    rateLimit: { enabled: false }, // `serveAuth` rate-limits in the database, across all processes
     advanced: { defaultCookieAttributes: { sameSite: "lax", httpOnly: true } },
     plugins: [
       admin({

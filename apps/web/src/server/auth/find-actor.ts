@@ -6,7 +6,7 @@ import { env } from "../env.ts";
 import { findSession } from "./find-session.ts";
 import { mustEnrol } from "./second-factor-rule.ts";
 
-/** Who sent these headers: the person of a valid session whose role exists, or nobody. */
+/** The user of the request's session; undefined if the session is invalid or the role does not exist. */
 export async function findActor(headers: Headers): Promise<Actor | undefined> {
   const session = await findSession(headers);
   if (!session) return undefined;
@@ -20,7 +20,7 @@ interface StoredUser extends Pick<Actor, "id" | "name" | "email"> {
   readonly twoFactorEnabled?: boolean | null;
 }
 
-/** What a user may do now; undefined if they are disabled or their role does not exist. */
+/** A user's current permissions; undefined if the user is disabled or their role does not exist. */
 export async function findUserActor(
   prisma: PrismaClient,
   { id, name, email, role, banned, twoFactorEnabled }: StoredUser,
@@ -29,9 +29,9 @@ export async function findUserActor(
   if (grant === undefined) return undefined;
   const actor: Actor = { id, name, email, ...grant };
   if (env().SAGASCOPE_OIDC_ONLY) return actor; // the issuer checks second factors
-  const isOwed = await mustEnrol(prisma, env().SAGASCOPE_REQUIRE_TOTP, {
+  const needsEnrolment = await mustEnrol(prisma, env().SAGASCOPE_REQUIRE_TOTP, {
     ...actor,
     hasSecondFactor: twoFactorEnabled === true,
   });
-  return isOwed ? { ...actor, mustEnrol: true } : actor;
+  return needsEnrolment ? { ...actor, mustEnrol: true } : actor;
 }

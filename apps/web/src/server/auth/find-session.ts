@@ -3,10 +3,12 @@ import { env } from "../env.ts";
 import { type Auth, auth, SESSION_REFRESH_SECONDS } from "./auth.ts";
 import { secureStoredAccess } from "./secure-stored-access.ts";
 
-/** A session and its user. */
 export type FoundSession = NonNullable<Awaited<ReturnType<Auth["api"]["getSession"]>>>;
 
-/** The session of a request, under this console's settings: a console with other settings may have opened or extended it. */
+/**
+ * Find the request's session and apply this console's settings to it, since a console with other settings may have
+ * created or extended it.
+ */
 export async function findSession(headers: Headers): Promise<FoundSession | undefined> {
   if (!headers.has("cookie")) return undefined; // anonymous requests do not reach the database
   await secureStoredAccess();
@@ -21,7 +23,7 @@ export async function findSession(headers: Headers): Promise<FoundSession | unde
     await session.deleteMany({ where: { id } });
     return undefined;
   }
-  // Live streams go by the stored expiry, and "last seen" by `updatedAt`.
+  // Live streams rely on the stored expiry, and "last seen" on `updatedAt`.
   if (endsAt < expiresAt.getTime() || now - updatedAt.getTime() > SESSION_REFRESH_SECONDS * 1_000) {
     const data = { expiresAt: new Date(endsAt), updatedAt: new Date(now) };
     await session.updateMany({ where: { id }, data });

@@ -3,14 +3,17 @@ import type { Sql } from "@sagascope/core/postgres";
 import { type Actor, actorInRole } from "../access/actor.ts";
 import type { Role } from "../access/permissions.ts";
 
-/** What a token's scope lets it do here, the strongest first. Scopes for other doors give no role. */
+/** The console role that each token scope grants, most privileged first. Other scopes grant no role. */
 export const ROLE_BY_SCOPE: readonly (readonly [scope: string, role: Role])[] = [
   ["administer", "admin"],
   ["operate", "responder"],
   ["read", "viewer"],
 ];
 
-/** A live API token as an actor, named in the audit by the token's name; nobody if it may do nothing here. */
+/**
+ * The actor for a valid API token, which the audit log identifies by the token's name. Undefined if its scopes grant no
+ * console role.
+ */
 export async function findTokenActor(sql: Sql, token: string): Promise<Actor | undefined> {
   const found = await findTokenGrant(sql, token);
   const [, role] = ROLE_BY_SCOPE.find(([scope]) => found?.scopes.includes(scope)) ?? [];

@@ -33,7 +33,7 @@ beforeEach(async () => {
   }
 });
 
-/** What a page of this person asks again and again, by a clock that the test moves. */
+/** Simulates the repeated requests of open pages, on a manual clock. */
 function openPages() {
   let now = 0;
   const $queryRaw = vi.fn(database.prisma.$queryRaw.bind(database.prisma));
@@ -48,14 +48,14 @@ describe("createKnownActors", () => {
   it.each([
     "better-auth.session_token=person-2.signature; better-auth.session_token=person-3.signature",
     "better-auth.session_token=person-2.signature; __Secure-better-auth.session_token=person-3.signature",
-  ])("remembers nobody by a cookie that was put beside theirs: %s", async (cookie) => {
+  ])("does not cache a user when the request has several session cookies: %s", async (cookie) => {
     const { ask, show } = openPages();
-    expect((await show(cookie, "person-2"))?.id).toBe("person-2"); // as the sign-in reads it
+    expect((await show(cookie, "person-2"))?.id).toBe("person-2"); // the cookie that better-auth picks
     expect((await ask("person-3"))?.id).toBe("person-3");
     expect((await show(cookie, "person-2"))?.id).toBe("person-2");
   });
 
-  it("remembers nobody by a cookie of another session than the person was found by", async () => {
+  it("does not cache a user under another session's cookie", async () => {
     const { find, show } = openPages();
     const cookie = "better-auth.session_token=person-4.signature";
     await show(cookie, "person-5");
@@ -63,7 +63,7 @@ describe("createKnownActors", () => {
     expect(find).toHaveBeenCalledTimes(2);
   });
 
-  it("asks one statement about everyone, however many pages ask how often", async () => {
+  it("revalidates all users in one query, regardless of the number of requests", async () => {
     const { $queryRaw, find, ask, pass } = openPages();
     await Promise.all(PEOPLE.map(ask));
     expect(find).toHaveBeenCalledTimes(PEOPLE.length);
@@ -116,7 +116,7 @@ describe("createKnownActors", () => {
           data: { machines: ["order"] },
         }),
     ],
-  ])("asks anew after a second about %s, and about nobody else", async (_what, change) => {
+  ])("reloads only the affected user within a second of %s", async (_what, change) => {
     const { find, ask, pass } = openPages();
     await Promise.all(PEOPLE.map(ask));
     find.mockClear();
@@ -126,7 +126,7 @@ describe("createKnownActors", () => {
     expect(find.mock.calls).toEqual([["person-1"]]);
   });
 
-  it("remembers nobody who was not let in, and nobody without a cookie", async () => {
+  it("caches neither refused users nor requests without a cookie", async () => {
     const { find, ask } = openPages();
     find.mockResolvedValue(undefined as never);
     expect(await ask("person-1")).toBeUndefined();
@@ -135,14 +135,14 @@ describe("createKnownActors", () => {
     expect(find).toHaveBeenCalledTimes(3);
   });
 
-  it("does not take a cookie for another with the same token", async () => {
+  it("distinguishes cookies with the same token and different signatures", async () => {
     const { find, ask } = openPages();
     await ask("person-1");
     await ask("person-1.forged");
     expect(find.mock.calls).toEqual([["person-1"], ["person-1.forged"]]);
   });
 
-  it("passes on that the database is away, and lets nobody in meanwhile", async () => {
+  it("propagates a database outage instead of using the cache", async () => {
     const { $queryRaw, ask, pass } = openPages();
     await ask("person-1");
     $queryRaw.mockRejectedValueOnce(new Error("away"));

@@ -3,7 +3,6 @@ import { z } from "zod";
 const REQUEST_MS = 10_000;
 const claimsSchema = z.record(z.string(), z.unknown());
 
-/** What an issuer says about a user. */
 export type Claims = Readonly<Record<string, unknown>>;
 
 /** The payload of an ID token, without checking its signature; empty if it has none. */

@@ -9,7 +9,7 @@ import {
   startCompanyIssuer,
 } from "./testing/company-issuer.ts";
 
-vi.setConfig({ testTimeout: 600_000 }); // hashing passwords is slow on purpose
+vi.setConfig({ testTimeout: 600_000 }); // password hashing is deliberately slow
 
 const PASSWORD = "a long enough password";
 
@@ -60,8 +60,8 @@ async function register(email: string, more: Readonly<Record<string, unknown>> =
   return { tab, answer };
 }
 
-/** Come by the company's own sign-in, as the issuer says who one is. */
-async function comeByCompany(email: string, verified = true) {
+/** Sign in with single sign-on as the given address. */
+async function signInWithSso(email: string, verified = true) {
   person = { sub: `sub-${email}`, email, email_verified: verified };
   const tab = browser();
   await throughIssuer(tab);
@@ -79,8 +79,8 @@ const auditOf = async (id: string | undefined) =>
     })
   ).map(({ action }) => action);
 
-describe("registration that is switched on", () => {
-  it("makes an account in the role that the console says, whatever role is asked for", async () => {
+describe("open registration", () => {
+  it("creates an account with the configured role, ignoring a requested role", async () => {
     const email = newAddress();
     const asked = { role: "admin", emailVerified: true, banned: false, id: "chosen" };
     const { tab, answer } = await register(email, asked);
@@ -91,14 +91,14 @@ describe("registration that is switched on", () => {
     expect(row.id).not.toBe("chosen");
   });
 
-  it("holds passwords to the rule", async () => {
+  it("enforces the password rules", async () => {
     const email = newAddress();
     const { answer } = await register(email, { password: "short" });
     expect(answer.status).toBe(400);
     expect(await database.prisma.user.count({ where: { email } })).toBe(0);
   });
 
-  it("takes no account from who has the address, and opens none of theirs", async () => {
+  it("neither takes over nor signs in to an existing account with the same address", async () => {
     const email = newAddress();
     await register(email);
     const { tab, answer } = await register(email.toUpperCase(), {
@@ -109,7 +109,7 @@ describe("registration that is switched on", () => {
     expect(await signIn(email)).toBe(200);
   });
 
-  it("does not give a password to who was invited and has none yet", async () => {
+  it("does not set a password on an invited account that has none", async () => {
     const email = newAddress();
     const guest = { name: "Guest", email, role: "admin" };
     await inviteUser(database.prisma, actorAs("admin"), guest);
@@ -120,36 +120,36 @@ describe("registration that is switched on", () => {
   });
 });
 
-describe("the company's own sign-in for who was not invited", () => {
-  it("makes an account in its own role", async () => {
+describe("single sign-on without an invitation", () => {
+  it("creates an account with the single sign-on sign-up role", async () => {
     const email = newAddress();
-    const tab = await comeByCompany(email);
+    const tab = await signInWithSso(email);
     expect(await tab.actor()).toMatchObject({ email, role: "responder" });
   });
 
   it("creates no account for an unverified address", async () => {
     const email = newAddress();
-    expect(await (await comeByCompany(email, false)).actor()).toBeUndefined();
+    expect(await (await signInWithSso(email, false)).actor()).toBeUndefined();
     expect(await database.prisma.user.count({ where: { email } })).toBe(0);
   });
 
-  it("leaves the address to its owner: nobody can register it afterwards", async () => {
+  it("prevents later registration of the same address", async () => {
     const email = newAddress();
-    const owner = await comeByCompany(email);
+    const owner = await signInWithSso(email);
     expect((await register(email)).answer.status).toBe(422);
     expect(await signIn(email)).toBe(401);
     expect(await owner.actor()).toMatchObject({ email });
   });
 });
 
-describe("an address that a stranger registered before its owner came", () => {
-  it("is its owner's from then on: the stranger's password, sessions and second factor are gone", async () => {
+describe("an address that a stranger registered before its owner signed in", () => {
+  it("passes to the owner, removing the stranger's password, sessions and second factor", async () => {
     const email = newAddress();
     const { tab: stranger } = await register(email);
     expect((await stranger.post("/two-factor/enable", { password: PASSWORD })).status).toBe(200);
     const squatted = await stranger.actor();
     expect(squatted).toMatchObject({ email });
-    const owner = await comeByCompany(email);
+    const owner = await signInWithSso(email);
     expect(await owner.actor()).toMatchObject({ id: squatted?.id, email });
     expect(await stranger.actor()).toBeUndefined();
     expect(await signIn(email)).toBe(401);
@@ -158,10 +158,10 @@ describe("an address that a stranger registered before its owner came", () => {
     expect(await auditOf(squatted?.id)).toEqual(["user.remove_unproven_password"]);
   });
 
-  it("stays as it is when the issuer does not vouch for who comes", async () => {
+  it("is unchanged when the issuer has not verified the address", async () => {
     const email = newAddress();
     const { tab: stranger } = await register(email);
-    const other = await comeByCompany(email, false);
+    const other = await signInWithSso(email, false);
     expect(await other.actor()).toBeUndefined();
     expect(await stranger.actor()).toMatchObject({ email });
     expect(await signIn(email)).toBe(200);
@@ -172,21 +172,21 @@ describe("an unused invitation", () => {
   it("adds no password after single sign-on", async () => {
     const guest = { name: "Guest", email: newAddress(), role: "admin" };
     const { token } = await inviteUser(database.prisma, actorAs("admin"), guest);
-    expect(await (await comeByCompany(guest.email)).actor()).toMatchObject({ role: "admin" });
+    expect(await (await signInWithSso(guest.email)).actor()).toMatchObject({ role: "admin" });
     const accepted = acceptLink(database.prisma, { token, passwordHash: "a hash" });
     await expect(accepted).rejects.toThrow("the password cannot be set: the link is not valid");
   });
 });
 
-describe("who set a password by an invitation", () => {
-  it("keeps it, and every session, when they also come by the company's own sign-in", async () => {
+describe("a user who set a password through an invitation", () => {
+  it("keeps the password and all sessions after a single sign-on", async () => {
     const email = newAddress();
     const guest = { name: "Guest", email, role: "admin" };
     const { token, userId } = await inviteUser(database.prisma, actorAs("admin"), guest);
     await acceptLink(database.prisma, { token, passwordHash: await hashOf(PASSWORD) });
     const first = browser();
     await first.post("/sign-in/email", { email, password: PASSWORD });
-    const second = await comeByCompany(email);
+    const second = await signInWithSso(email);
     expect(await second.actor()).toMatchObject({ id: userId, role: "admin" });
     expect(await first.actor()).toMatchObject({ id: userId });
     expect(await signIn(email)).toBe(200);

@@ -37,7 +37,7 @@ export async function runSignIn(
   passed: Passed,
   address: string | undefined,
 ): Promise<Response> {
-  const claimed = await findClaimedUser(method, passed); // first: better-auth deletes the challenge
+  const claimed = await findClaimedUser(method, passed); // read first, because better-auth deletes the challenge
   const attempt: AuthAttempt = {};
   const given = await authAttempt.run(attempt, () => auth().handler(passed.forwarded));
   const { opened, admission } = attempt;

@@ -6,8 +6,8 @@ export const SECOND_FACTOR_RULES = ["nobody", "admins", "everyone"] as const;
 export type SecondFactorRule = (typeof SECOND_FACTOR_RULES)[number];
 
 /**
- * Whether a person still owes a second factor. Only who has a password here can owe one: people of a company's own sign-in
- * prove themselves there.
+ * Whether a user must still set up a second factor. This applies only to users with a password; the issuer
+ * authenticates single sign-on users.
  */
 export async function mustEnrol(
   prisma: Pick<PrismaClient, "account">,

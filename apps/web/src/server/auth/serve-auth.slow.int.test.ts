@@ -12,13 +12,13 @@ import {
   startCompanyIssuer,
 } from "./testing/company-issuer.ts";
 
-vi.setConfig({ testTimeout: 600_000 }); // hashing passwords is slow on purpose
+vi.setConfig({ testTimeout: 600_000 }); // password hashing is deliberately slow
 
 const PASSWORD = "a long enough password";
 
 let database: WebTestDatabase;
 let issuer: CompanyIssuer;
-/** Who the company's sign-in says that somebody is. */
+/** The identity that the test issuer signs in. */
 let person = { sub: "p-1", email: "nobody@example.com", email_verified: true };
 let served: ServedConsole;
 let authOf: typeof import("./auth.ts").auth;
@@ -45,7 +45,6 @@ afterAll(async () => {
   await database.drop();
 });
 
-/** Somebody's browser, at the console of this test. */
 const browser = (address?: string) => openBrowser(served, address);
 
 let people = 0;
@@ -77,7 +76,7 @@ async function auditOf(id: string): Promise<readonly string[]> {
 }
 
 describe("signing in with a password", () => {
-  it("opens a session by a cookie that scripts cannot read, and tells no token", async () => {
+  it("sets an HttpOnly session cookie and returns no token", async () => {
     const { email, id } = await addPerson("responder");
     const tab = browser();
     const answer = await tab.post("/sign-in/email", { email, password: PASSWORD });
@@ -91,7 +90,7 @@ describe("signing in with a password", () => {
     expect(await tab.actor()).toBeUndefined();
   });
 
-  it("is refused the same way for a wrong password and for nobody's address", async () => {
+  it("gives the same response for a wrong password and an unknown address", async () => {
     const { email } = await addPerson("viewer");
     const wrong = await browser().post("/sign-in/email", { email, password: "not this one" });
     const nobody = await browser().post("/sign-in/email", {
@@ -102,7 +101,7 @@ describe("signing in with a password", () => {
     expect(await wrong.text()).toBe(await nobody.text());
   });
 
-  it("is refused to who is disabled, and gives nobody a role that does not exist", async () => {
+  it("refuses a disabled user and a user whose role does not exist", async () => {
     const { id, email } = await addPerson("viewer");
     const tab = browser();
     await tab.post("/sign-in/email", { email, password: PASSWORD });
@@ -116,7 +115,7 @@ describe("signing in with a password", () => {
     expect(await other.actor()).toBeUndefined();
   });
 
-  it("is counted by the address tried, wherever the tries come from", async () => {
+  it("is rate-limited by email address across IP addresses", async () => {
     const { email } = await addPerson("viewer");
     await useUp(keyOf(email), 10);
     const right = await browser().post("/sign-in/email", { email, password: PASSWORD });
@@ -126,7 +125,7 @@ describe("signing in with a password", () => {
     expect((await browser().post("/sign-in/email", shouted)).status).toBe(429);
   });
 
-  it("is counted by the address tried when a form is sent instead of JSON", async () => {
+  it("is rate-limited by email address when the content type is a form", async () => {
     const { email } = await addPerson("viewer");
     await useUp(keyOf(email), 10);
     const headers = {
@@ -138,11 +137,11 @@ describe("signing in with a password", () => {
         new Request(`http://${HOST}/api/auth/sign-in/email`, { method: "POST", headers, body }),
       );
     const form = new URLSearchParams({ email, password: PASSWORD });
-    expect((await send(form.toString())).status).toBe(400); // it is taken for JSON, which it is not
+    expect((await send(form.toString())).status).toBe(400); // parsed as JSON, so the form body is invalid
     expect((await send(JSON.stringify({ email, password: PASSWORD }))).status).toBe(429);
   });
 
-  it("keeps the address that was counted with the session, whatever a client wrote before it", async () => {
+  it("stores the trusted IP address in the session, ignoring a forged one", async () => {
     const { email, id } = await addPerson("viewer");
     const forged = { "x-forwarded-for": "198.51.100.1, 203.0.113.77:4711" };
     await browser().post("/sign-in/email", { email, password: PASSWORD }, forged);
@@ -151,7 +150,7 @@ describe("signing in with a password", () => {
   });
 
   it.each(["/sign-in/email", "/sign-in/social"])(
-    "is counted by where the tries come from, whatever is tried: %s",
+    "is rate-limited by IP address for any credentials: %s",
     async (path) => {
       const { email } = await addPerson("viewer");
       await useUp("sign-in:192.0.2.7", 20);
@@ -161,7 +160,7 @@ describe("signing in with a password", () => {
     },
   );
 
-  it("is counted before the password is looked at", async () => {
+  it("counts the attempt before checking the password", async () => {
     const { email } = await addPerson("viewer");
     const used = () => database.prisma.rateLimit.findUnique({ where: { key: keyOf(email) } });
     await useUp(keyOf(email), 0);
@@ -174,14 +173,14 @@ describe("signing in with a password", () => {
 const keyOf = (email: string): string =>
   `sign-in:${countedEmail(email, process.env.BETTER_AUTH_SECRET ?? "")}`;
 
-/** As if it had been tried so often in a window that lasts longer than the test. */
+/** Record `used` attempts in a rate-limit window that outlasts the test. */
 async function useUp(key: string, used: number): Promise<void> {
   const resetsAt = new Date(Date.now() + 3_600_000);
   const row = { key, used, resetsAt };
   await database.prisma.rateLimit.upsert({ where: { key }, create: row, update: row });
 }
 
-describe("the door of better-auth", () => {
+describe("the better-auth endpoint", () => {
   it.each([
     "/sign-up/email",
     "/admin/list-users",
@@ -204,7 +203,7 @@ describe("the door of better-auth", () => {
     expect(await database.prisma.user.count({ where: { email: "new@example.com" } })).toBe(0);
   });
 
-  it("refuses another site's page, and more than a form needs", async () => {
+  it("refuses cross-site requests and oversized bodies", async () => {
     const { email } = await addPerson("viewer");
     const body = { email, password: PASSWORD };
     const foreign = await browser().post("/sign-in/email", body, {
@@ -216,8 +215,8 @@ describe("the door of better-auth", () => {
   });
 });
 
-describe("one's own account", () => {
-  it("changes its password by the old one, under the same rules, and ends the other sessions", async () => {
+describe("a user's own account", () => {
+  it("changes the password given the old one, enforces the password rules, and ends other sessions", async () => {
     const { email, id } = await addPerson("viewer");
     const [here, there] = [browser(), browser()];
     await here.post("/sign-in/email", { email, password: PASSWORD });
@@ -239,17 +238,17 @@ describe("one's own account", () => {
     ]);
   });
 
-  it("has a second factor: set up with a first code, asked for at sign-in, replaced by a recovery code once", async () => {
+  it("enrols a second factor, requires it at sign-in, and accepts each recovery code once", async () => {
     const { email, id } = await addPerson("admin");
     const tab = browser();
     await tab.post("/sign-in/email", { email, password: PASSWORD });
-    expect(await tab.actor()).toMatchObject({ mustEnrol: true }); // the rule of this console
+    expect(await tab.actor()).toMatchObject({ mustEnrol: true }); // this console requires a second factor
     const enabled = await tab.post("/two-factor/enable", { password: PASSWORD });
     const { totpURI, backupCodes } = (await enabled.json()) as {
       totpURI: string;
       backupCodes: string[];
     };
-    expect((await tab.actor())?.mustEnrol).toBe(true); // not before a code fitted
+    expect((await tab.actor())?.mustEnrol).toBe(true); // enrolment completes only with a valid code
     const secret = secretIn(totpURI);
     const code = () => totp(secret);
     expect((await tab.post("/two-factor/verify-totp", { code: code() })).status).toBe(200);
@@ -258,11 +257,11 @@ describe("one's own account", () => {
     const next = browser();
     const first = await next.post("/sign-in/email", { email, password: PASSWORD });
     expect(await first.json()).toEqual({ twoFactorRedirect: true });
-    expect(await next.actor()).toBeUndefined(); // the password alone opens nothing
+    expect(await next.actor()).toBeUndefined(); // the password alone creates no session
     const shown = { code: code(), trustDevice: true };
     expect((await next.post("/two-factor/verify-totp", shown)).status).toBe(200);
     expect(await next.actor()).toMatchObject({ id });
-    expect(next.jar.header).not.toContain("trust"); // the next sign-in asks again
+    expect(next.jar.header).not.toContain("trust"); // the next sign-in needs a code again
 
     const overTheShoulder = browser();
     await overTheShoulder.post("/sign-in/email", { email, password: PASSWORD });
@@ -307,8 +306,8 @@ describe("one's own account", () => {
   });
 });
 
-describe("the company's own sign-in", () => {
-  it("lets in who was invited, by the address that the issuer vouches for, in the role they were given", async () => {
+describe("single sign-on", () => {
+  it("admits an invited user by verified address, in the invited role", async () => {
     const { email, id } = await addPerson("responder", "");
     person = { sub: `sub-${id}`, email, email_verified: true };
     const tab = browser();
@@ -317,17 +316,17 @@ describe("the company's own sign-in", () => {
     expect(await tab.actor()).toMatchObject({ id, role: "responder", email });
   });
 
-  it("leads through the issuer, whatever token somebody brings", async () => {
+  it("redirects to the issuer even if the request includes an ID token", async () => {
     const idToken = { token: "a.b.c", nonce: "n" };
     const answer = await browser().post("/sign-in/social", { provider: "oidc", idToken });
-    expect(answer.status).toBe(200); // with the token it would be judged, and refused or let in
+    expect(answer.status).toBe(200); // a forwarded ID token would be checked directly, with no redirect
     const { url } = (await answer.json()) as { url: string };
     const asked = new URL(url).searchParams;
     expect(url).toMatch(new RegExp(`^${issuer.address}`));
     expect(["state", "nonce", "code_challenge"].filter((name) => !asked.get(name))).toEqual([]);
   });
 
-  it("lets in nobody else", async () => {
+  it("refuses an uninvited user", async () => {
     person = { sub: "sub-stranger", email: "stranger@example.com", email_verified: true };
     const tab = browser();
     const end = await throughIssuer(tab);
@@ -336,7 +335,7 @@ describe("the company's own sign-in", () => {
     expect(await database.prisma.user.count({ where: { email: person.email } })).toBe(0);
   });
 
-  it("does not hand an account to an address that the issuer does not vouch for", async () => {
+  it("does not link an account to an unverified address", async () => {
     const { email } = await addPerson("admin");
     person = { sub: "sub-thief", email, email_verified: false };
     const tab = browser();
@@ -344,7 +343,7 @@ describe("the company's own sign-in", () => {
     expect(await tab.actor()).toBeUndefined();
   });
 
-  it("refuses an answer that it did not ask for", async () => {
+  it("refuses an unsolicited callback", async () => {
     const tab = browser();
     const forged = await tab.get("/api/auth/callback/oidc?code=x&state=y");
     expect(forged.status).toBeGreaterThanOrEqual(300);
@@ -397,7 +396,7 @@ describe("the audit of failed sign-ins", () => {
     },
   );
 
-  it("is limited for unknown addresses, for each account and in total, and says so", async () => {
+  it("is limited for unknown addresses, per account and in total, and records reaching the limit", async () => {
     await database.prisma.rateLimit.deleteMany();
     const before = await database.prisma.audit.count();
     const log = vi.spyOn(process.stdout, "write").mockReturnValue(true);
@@ -423,7 +422,7 @@ describe("the audit of failed sign-ins", () => {
 
 const BASE32 = "ABCDEFGHIJKLMNOPQRSTUVWXYZ234567";
 
-/** The secret as an authenticator reads it from the address (RFC 4648, base32). */
+/** Decode the secret from an otpauth URI, as an authenticator does (RFC 4648, base32). */
 function secretIn(uri: string): string {
   const text = new URL(uri).searchParams.get("secret") ?? "";
   const bits = [...text.replaceAll("=", "")]
@@ -433,7 +432,7 @@ function secretIn(uri: string): string {
   return bytes.map((byte) => String.fromCharCode(Number.parseInt(byte, 2))).join("");
 }
 
-/** The code of this moment (RFC 6238: SHA-1, 30 s, 6 digits). */
+/** The current code (RFC 6238: SHA-1, 30 s, 6 digits). */
 function totp(secret: string): string {
   const counter = Buffer.alloc(8);
   counter.writeBigUInt64BE(BigInt(Math.floor(Date.now() / 30_000)));

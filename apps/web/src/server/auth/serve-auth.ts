@@ -17,10 +17,10 @@ import { type Passed, runSignIn } from "./run-sign-in.ts";
 import { secureStoredAccess } from "./secure-stored-access.ts";
 
 const PREFIX = "/api/auth";
-const BODY_BYTES_MAX = 16_384; // a password, a code, an address
-const TRIES_OF_EMAIL = 10; // a minute, from anywhere
+const BODY_BYTES_MAX = 16_384; // ample for a password, a code and an email address
+const EMAIL_ATTEMPTS_PER_MINUTE = 10; // across all IP addresses
 
-/** Sign-in, sign-out and what a person does to their own account, and nothing else of what better-auth could do. */
+/** Serve sign-in, sign-out and changes to a user's own account. All other better-auth endpoints are closed. */
 export async function serveAuth(request: Request): Promise<Response> {
   const path = new URL(request.url).pathname.slice(PREFIX.length);
   const route = Object.hasOwn(AUTH_ROUTES, path) ? AUTH_ROUTES[path] : undefined;
@@ -40,7 +40,7 @@ export async function serveAuth(request: Request): Promise<Response> {
     const passed = await withBody(request, address, route);
     if (route.perEmail && passed.email !== undefined) {
       const who = countedEmail(passed.email, env().BETTER_AUTH_SECRET);
-      await takeTry(pool, { what: "sign-in", who, perMinute: TRIES_OF_EMAIL });
+      await takeTry(pool, { what: "sign-in", who, perMinute: EMAIL_ATTEMPTS_PER_MINUTE });
     }
     await secureStoredAccess();
     const before = route.who === "anybody" ? undefined : await findSession(request.headers);
@@ -51,7 +51,7 @@ export async function serveAuth(request: Request): Promise<Response> {
             auth().handler(passed.forwarded),
           );
     if (route.audit && answer.ok && before && !(route.isFirst && before.user.twoFactorEnabled)) {
-      await noteInAudit(before.user, route.audit);
+      await auditAccountChange(before.user, route.audit);
     }
     return route.method === "GET" ? answer : trimmed(answer, route.answers ?? []);
   } catch (error) {
@@ -60,8 +60,8 @@ export async function serveAuth(request: Request): Promise<Response> {
 }
 
 /**
- * The same request with its body read, so that its size is known before anything parses it. It is passed on as JSON, whatever it
- * was said to be: better-auth takes forms too, whose e-mail address would not be counted.
+ * Copy the request with its body buffered, so that the size is checked before parsing. The body is always forwarded as
+ * JSON: better-auth also accepts forms, whose email address would escape the rate limit.
  */
 async function withBody(
   request: Request,
@@ -70,7 +70,7 @@ async function withBody(
 ): Promise<Passed> {
   const { method, url } = request;
   const headers = new Headers(request.headers);
-  // A session keeps where it was opened; of several addresses better-auth would believe none.
+  // A session records its IP address, and better-auth ignores the header if it lists several.
   if (address === undefined) headers.delete("x-forwarded-for");
   else headers.set("x-forwarded-for", address);
   if (method === "GET") return { forwarded: new Request(url, { headers }) };
@@ -85,12 +85,12 @@ async function withBody(
   const body = fields === undefined ? text : JSON.stringify(fields);
   return {
     forwarded: new Request(url, { method, headers, body: body || null }),
-    email: textOf(sent?.email)?.toLowerCase().slice(0, 320),
-    code: textOf(sent?.code),
+    email: stringOrUndefined(sent?.email)?.toLowerCase().slice(0, 320),
+    code: stringOrUndefined(sent?.code),
   };
 }
 
-/** The fields of a body; undefined if it has none: better-auth says what is wrong with it. */
+/** Parse a JSON object body. Returns undefined for anything else, which better-auth then rejects. */
 function fieldsOf(text: string): Readonly<Record<string, unknown>> | undefined {
   try {
     const parsed: unknown = JSON.parse(text);
@@ -101,11 +101,14 @@ function fieldsOf(text: string): Readonly<Record<string, unknown>> | undefined {
   }
 }
 
-function textOf(value: unknown): string | undefined {
+function stringOrUndefined(value: unknown): string | undefined {
   return typeof value === "string" ? value : undefined;
 }
 
-async function noteInAudit(user: { id: string; email: string }, action: string): Promise<void> {
+async function auditAccountChange(
+  user: { id: string; email: string },
+  action: string,
+): Promise<void> {
   const entry = {
     actor: user.email,
     action,
@@ -116,7 +119,7 @@ async function noteInAudit(user: { id: string; email: string }, action: string):
   await fromPgPool(database().pool).transaction(action, (sql) => appendAudit(sql, [entry]));
 }
 
-/** The answer with the parts that a page needs, and its cookies. */
+/** Reduce a response to the listed fields and its cookies. */
 async function trimmed(answer: Response, parts: readonly string[]): Promise<Response> {
   const body: unknown = await answer.json().catch(() => undefined);
   const given = typeof body === "object" && body !== null ? (body as Record<string, unknown>) : {};

@@ -4,7 +4,6 @@ const UNIT_MS: Readonly<Record<string, number>> = { s: 1e3, m: 60e3, h: 3_600e3,
 const SESSION_MS_MAX = 365 * 86_400e3; // browsers keep a cookie for at most 400 days
 const GROUP_ROLE = /^\s*([^=\s][^=]*?)\s*=\s*([a-z][a-z0-9-]{0,39})\s*$/;
 
-/** A setting that is on or off. */
 export const flag = z
   .enum(["true", "false", "1", "0"], "must be true or false")
   .default("false")

@@ -19,7 +19,7 @@ import {
   startCompanyIssuer,
 } from "./testing/company-issuer.ts";
 
-vi.setConfig({ testTimeout: 600_000 }); // hashing passwords is slow on purpose
+vi.setConfig({ testTimeout: 600_000 }); // password hashing is deliberately slow
 
 const PASSWORD = "a long enough password";
 const HOUR_MS = 3_600_000;

@@ -9,7 +9,6 @@ import { BodyTooLargeError, BodyTooSlowError } from "../http/read-body.ts";
 
 const RETRY_AFTER_SECONDS = "2";
 
-/** A refusal of the client API. */
 export function refuse(
   status: number,
   code: string,
@@ -19,7 +18,7 @@ export function refuse(
   return { status, body: { code, message }, headers };
 }
 
-/** The answer to a request of the client API that threw. */
+/** Convert an error thrown by a client API handler to a response. */
 export function refusalOf(error: unknown): JsonAnswer {
   if (error instanceof z.ZodError) {
     const problems = error.issues.map(({ path, message }) =>

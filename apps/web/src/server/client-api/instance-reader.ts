@@ -10,15 +10,16 @@ import { processClients } from "./process-client.ts";
 /** How a token reads the instances of a machine. */
 export interface InstanceReader {
   readonly client: Client;
-  /** The fields of an answer that hold an instance's data. */
+  /** Prepare the response fields that hold an instance's data. */
   data(fields: Readonly<Record<string, unknown>>): Promise<object>;
   errorText(message: string): Promise<string>;
 }
 
 /**
- * Masked as in the console, unless the token has the scope `unmasked`.
+ * Data is masked as in the console, unless the token has the scope `unmasked`.
  *
- * @throws {AccessRefusedError} if that token's creator may no longer unseal; its caller would take masked values for real ones
+ * @throws {AccessRefusedError} if an `unmasked` token's creator may no longer unseal, since the caller would mistake
+ *   masked values for real ones
  */
 export async function readerFor(token: TokenGrant, machine: string): Promise<InstanceReader> {
   const { pool, prisma } = database();

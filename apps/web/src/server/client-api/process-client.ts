@@ -12,7 +12,7 @@ interface Clients {
 
 const clientsByPool = new WeakMap<pg.Pool, Clients>();
 
-/** The clients of a pool. Their waits are woken by the changes that the console listens for anyway. */
+/** The clients for a pool. The console's existing change listener wakes their waits for results. */
 export function processClients(pool: pg.Pool): Clients {
   const clients = clientsByPool.get(pool) ?? {
     display: displayClientOn(fromPgPrepared(pool), subscribe),

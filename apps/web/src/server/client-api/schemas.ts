@@ -1,7 +1,7 @@
 import { HTTP_WAIT_MAX_MS } from "@sagascope/core/internal";
 import { z } from "zod";
 
-/** The path that all operations start with, as the folders of `app/` spell it. */
+/** The path prefix of all operations, as spelled by the folders of `app/`. */
 export const INSTANCE_PATH = "/api/v1/machines/[machine]/instances/[subject]";
 
 const correlationId = z
@@ -15,7 +15,6 @@ const reason = z
   .optional()
   .describe("For the audit log, which records the requests of operate tokens.");
 
-/** The body of a start. */
 export const startBody = z.strictObject({
   input: z.unknown().optional().describe("The machine's input: any JSON."),
   reason,
@@ -28,7 +27,6 @@ const id = z
   .optional()
   .describe("Another event with this id for this instance is a duplicate.");
 
-/** The body of a send. */
 export const sendBody = z.strictObject({
   event: z
     .looseObject({ type: z.string().min(1) })
@@ -38,7 +36,6 @@ export const sendBody = z.strictObject({
   correlationId,
 });
 
-/** The body of a cancel. */
 export const cancelBody = z.strictObject({
   reason: z
     .string()
@@ -50,15 +47,14 @@ export const cancelBody = z.strictObject({
   correlationId,
 });
 
-/** The query of a wait for a result. */
 export const resultQuery = z.strictObject({
   timeoutMs: z.coerce.number().int().min(0).max(HTTP_WAIT_MAX_MS).default(HTTP_WAIT_MAX_MS),
 });
 
-/** The answer to a send or cancel. */
+/** The response to a send or cancel. */
 export const accepted = z.object({ accepted: z.literal(true) });
 
-/** The answer to a start. */
+/** The response to a start. */
 export const started = accepted.extend({
   alreadyKnown: z
     .boolean()
@@ -76,7 +72,6 @@ const revive = z
     "In unmasked answers: [path, kind] of each part that was not JSON, such as a date or a bigint.",
   );
 
-/** The answer to a read. */
 export const instanceState = z.object({
   status: z.enum(["active", "done", "cancelled"]),
   value: z.unknown().describe("XState's state value."),
@@ -85,7 +80,6 @@ export const instanceState = z.object({
   revive,
 });
 
-/** The answer to a wait for a result. */
 export const instanceResult = z.union([
   z.object({ outcome: z.literal("done"), output: z.unknown().optional(), revive }),
   z.object({
@@ -98,7 +92,7 @@ export const instanceResult = z.union([
   }),
 ]);
 
-/** The body of every refusal. */
+/** The body of every error response. */
 export const refusal = z.object({
   code: z.string(),
   message: z.string(),

@@ -178,7 +178,7 @@ it("keeps the digits of a 64-bit number", async () => {
   expect(context).toEqual({ input: { id: "1234567890123456789" } });
 });
 
-it("names what is wrong with a request", async () => {
+it("explains why a request is invalid", async () => {
   await expect(client.start("bokking", "b")).rejects.toMatchObject({ code: "UNKNOWN_MACHINE" });
   await expect(
     createClient({ url: "http://console.test", token: "sgs_no" }).get(booking, "b"),

@@ -84,7 +84,7 @@ export const answerGet: Answer = operation("", async ({ token, machine, subject 
   return ok({ status, value, ...(await data({ context, output })) });
 });
 
-/** `GET …/result`. An instance without a result is an answer like any other, not an HTTP error. */
+/** `GET …/result`. An instance without a result gets a normal response, not an HTTP error. */
 export const answerResult: Answer = operation(
   "/result",
   async ({ request, token, machine, subject }) => {
@@ -110,7 +110,7 @@ export const serveCancel: Serve = forNext(answerCancel);
 export const serveGet: Serve = forNext(answerGet);
 export const serveResult: Serve = forNext(answerResult);
 
-/** Next has decoded the parameters of a route already; doing it again would change a subject with a percent sign. */
+/** Next has already decoded the route parameters. Decoding them again would corrupt a subject with a percent sign. */
 function forNext(answer: Answer): Serve {
   return async (request, params) => responseOf(await answer(request, await params));
 }

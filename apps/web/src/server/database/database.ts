@@ -4,13 +4,13 @@ import { makePrisma, type PrismaClient } from "@sagascope/database";
 import type pg from "pg";
 import { env } from "../env.ts";
 
-/** The console's two doors to one pool of connections. */
+/** The console's two database clients, which share one connection pool. */
 export interface Database {
   readonly pool: pg.Pool;
   readonly prisma: PrismaClient;
 }
 
-/** Kept on the global object: a hot reload evaluates this module again, and must not open a second pool. */
+/** Stored on the global object so that a hot reload, which re-evaluates this module, does not open a second pool. */
 const holder = globalThis as typeof globalThis & { sagascopeDatabase?: Database };
 
 /** This process's database; connects at the first query, never at import. */
@@ -19,7 +19,7 @@ export function database(): Database {
   return holder.sagascopeDatabase;
 }
 
-/** Exported for its test. */
+/** Exported for tests. */
 export function openDatabase(connectionString: string, patience?: AnswerPatience): Database {
   const pool = openPool(connectionString, { ...CONSOLE_POOL, ...patience });
   return { pool, prisma: makePrisma(pool) };

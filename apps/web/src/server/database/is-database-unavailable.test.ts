@@ -24,11 +24,11 @@ describe("isDatabaseUnavailable", () => {
     ["a wrong query", Object.assign(new Error("syntax"), { code: "42601" })],
     ["a doubled key", Object.assign(new Error("unique"), { code: "P2002" })],
     ["no error", undefined],
-  ])("leaves %s alone", (_name, error) => {
+  ])("returns false for %s", (_name, error) => {
     expect(isDatabaseUnavailable(error)).toBe(false);
   });
 
-  it("gives up on a chain of causes that never ends", () => {
+  it("terminates on a cyclic cause chain", () => {
     const error: { cause?: unknown } = {};
     error.cause = error;
     expect(isDatabaseUnavailable(error)).toBe(false);

@@ -13,13 +13,13 @@ const UNREACHABLE_CODES = new Set([
   "P1002",
   "P1008",
   "P1017",
-  "P2024", // Prisma: no connection in time
+  "P2024", // Prisma: timed out waiting for a connection
 ]);
 const UNREACHABLE_MESSAGE =
   /connection terminated|timeout exceeded when trying to connect|can't reach database/i;
 const DEPTH_MAX = 6; // Prisma wraps the driver's error a few levels deep
 
-/** Whether an error says that the database could not be reached, rather than that a query was wrong. */
+/** Whether an error means that the database is unreachable, as opposed to a failed query. */
 export function isDatabaseUnavailable(error: unknown, depth = 0): boolean {
   if (typeof error !== "object" || error === null || depth > DEPTH_MAX) return false;
   const { code, originalCode, message, cause, meta, driverAdapterError, kind, errors } =

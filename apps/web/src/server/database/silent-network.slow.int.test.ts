@@ -10,7 +10,7 @@ beforeAll(async () => {
 });
 afterAll(() => database.drop());
 
-it("a network that swallows what the console sends is told as an outage, and forgotten when it is back", async () => {
+it("the console reports an outage when the network drops its traffic silently, and recovers afterwards", async () => {
   const url = new URL(database.url);
   const proxy = await startFaultProxy({ host: url.hostname, port: Number(url.port || 5432) });
   url.host = `127.0.0.1:${proxy.port}`;

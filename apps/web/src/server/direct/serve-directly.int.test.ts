@@ -99,7 +99,7 @@ it("answers 202 once the event is stored, with the console's security headers", 
   expect(Object.fromEntries(response.headers)).toMatchObject({ ...SECURITY_HEADERS });
 });
 
-it("takes binary mode, and reads the query", async () => {
+it("accepts binary mode, and reads the query", async () => {
   const attributes = {
     "ce-specversion": "1.0",
     "ce-type": "seen",

@@ -55,7 +55,7 @@ function disconnectSignal(response: ServerResponse): AbortSignal {
 
 function write(response: ServerResponse, { status, body, headers }: JsonAnswer): void {
   const text = JSON.stringify(body);
-  // Node discards the rest of an unread body, which a sender that is too slow would drag out.
+  // Otherwise Node drains the unread body, which a slow sender could prolong.
   if (status === 408) response.setHeader("connection", "close");
   response.writeHead(status, { ...HEADERS, ...headers, "content-length": Buffer.byteLength(text) });
   response.end(text);

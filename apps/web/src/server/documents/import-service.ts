@@ -3,17 +3,16 @@ import { fromPgPool } from "@sagascope/core/postgres";
 import type pg from "pg";
 import type { Actor } from "../access/actor.ts";
 
-/** What came of an import. */
 export interface ImportAnswer {
   readonly name: string;
-  /** What the document points at elsewhere, which nobody fetched. */
+  /** External references in the document, which were not fetched. */
   readonly notFetched: readonly string[];
 }
 
 /**
- * Keep the document of somebody else's service.
+ * Import an external service's AsyncAPI document.
  *
- * @throws {InvalidDocumentError} naming the field
+ * @throws {InvalidDocumentError} naming the invalid field
  */
 export async function importService(
   pool: pg.Pool,

@@ -10,10 +10,10 @@ import { fromPg } from "@sagascope/core/postgres";
 import type pg from "pg";
 
 const DOCUMENTS_MAX = 500;
-/** Anybody may ask as often as they like, so the pages are not made anew for each of them. */
-const KEPT_MS = 10_000;
+/** The pages are public and not rate-limited, so they are cached. */
+const CACHE_TTL_MS = 10_000;
 
-const kept = new WeakMap<
+const siteCache = new WeakMap<
   pg.Pool,
   { readonly madeAtMs: number; readonly site: Promise<DocsSite> }
 >();
@@ -26,9 +26,9 @@ const TYPES: Readonly<Record<string, string>> = {
 };
 
 /**
- * A file of the public pages: what is declared, and nothing of what was seen. Machines that are hidden are left out, and so
- * are other people's documents, which are theirs to publish. 404 for everything while an admin has not opened them, so that
- * nobody learns whether there is something.
+ * Serve a file of the public pages, which show declarations only and no observed data. Hidden machines are omitted, as
+ * are imported documents, which are for their owners to publish. Until an admin opens the pages every path returns 404,
+ * so that nothing reveals what exists.
  */
 export async function servePublicSite(
   pool: pg.Pool,
@@ -44,17 +44,17 @@ export async function servePublicSite(
     headers: {
       "content-type": TYPES[file.slice(file.lastIndexOf(".") + 1)] ?? "text/plain; charset=utf-8",
       "content-security-policy": POLICY,
-      "cache-control": "no-cache", // closing them must hold at once
+      "cache-control": "no-cache", // closing the pages must take effect immediately
     },
   });
 }
 
 function publicSite(pool: pg.Pool, consoleUrl: string | undefined): Promise<DocsSite> {
-  const known = kept.get(pool);
-  if (known && performance.now() - known.madeAtMs < KEPT_MS) return known.site;
+  const cached = siteCache.get(pool);
+  if (cached && performance.now() - cached.madeAtMs < CACHE_TTL_MS) return cached.site;
   const site = makeSite(pool, consoleUrl);
-  kept.set(pool, { madeAtMs: performance.now(), site });
-  site.catch(() => kept.delete(pool));
+  siteCache.set(pool, { madeAtMs: performance.now(), site });
+  site.catch(() => siteCache.delete(pool));
   return site;
 }
 
@@ -71,7 +71,7 @@ async function makeSite(pool: pg.Pool, consoleUrl: string | undefined): Promise<
   );
 }
 
-/** These pages bring a style sheet and nothing else. */
+/** These pages load only a style sheet. */
 const POLICY =
   "default-src 'none'; style-src 'self'; base-uri 'none'; form-action 'none'; frame-ancestors 'none'";
 

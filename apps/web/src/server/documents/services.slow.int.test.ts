@@ -40,7 +40,7 @@ afterAll(() => database.drop());
 
 const admin = () => callerAs("admin", database);
 
-describe("documents of other people's services", () => {
+describe("documents of external services", () => {
   it("are imported by an admin, shown, and name the service in conversations", async () => {
     expect(await admin().asyncapi.import({ text: MAIL })).toEqual({ name: "Mail", notFetched: [] });
     const { title, messages } = await admin().asyncapi.get({ kind: "import", name: "Mail" });
@@ -54,7 +54,7 @@ describe("documents of other people's services", () => {
     expect(await named("m-2")).toBeNull();
   });
 
-  it("are refused with the field that is wrong", async () => {
+  it("are refused with the name of the invalid field", async () => {
     const importing = admin().asyncapi.import({ text: MAIL.replace('version: "7"', "x-no: 1") });
     await expect(importing).rejects.toMatchObject({
       code: "BAD_REQUEST",
@@ -62,7 +62,7 @@ describe("documents of other people's services", () => {
     });
   });
 
-  it("are forgotten, and both is audited", async () => {
+  it("can be deleted, and both import and deletion are audited", async () => {
     expect(await admin().asyncapi.forget({ name: "Mail" })).toEqual({ versions: 1 });
     const audit = await listAudit(fromPgPool(database.pool), { afterSeq: "0", limit: 10 });
     expect(audit.map(({ action }) => action)).toEqual(["asyncapi.import", "asyncapi.forget"]);
@@ -75,7 +75,7 @@ describe("public pages", () => {
     return { status: response.status, text: await response.text(), headers: response.headers };
   };
 
-  it("are closed until an admin opens them, and again when one closes them", async () => {
+  it("are served only while an admin has opened them", async () => {
     expect((await fetchPage("index.html")).status).toBe(404);
     await admin().asyncapi.setPublic({ isPublic: true });
     expect((await fetchPage("index.html")).status).toBe(200);
@@ -83,7 +83,7 @@ describe("public pages", () => {
     expect((await fetchPage("index.html")).status).toBe(404);
   });
 
-  it("show machines that are not hidden, run no script, and leave other people's documents out", async () => {
+  it("omit hidden machines and imported documents, and run no script", async () => {
     await admin().asyncapi.setPublic({ isPublic: true });
     await admin().asyncapi.import({ text: MAIL });
     const { text, headers } = await fetchPage("index.html");
@@ -100,7 +100,7 @@ describe("the official viewer", () => {
   const VIEWER = actorInRole({ id: "u-1", name: "Vi", email: "vi@example.com" }, "viewer");
   const open = { kind: "machine", name: "open" } as const;
 
-  it("gets the parsed document in a sandbox without an origin, and only for people who may look", async () => {
+  it("gets the parsed document in an opaque-origin sandbox, for authorized users only", async () => {
     const response = await serveViewer(database, VIEWER, open);
     expect(response.status).toBe(200);
     expect(response.headers.get("content-security-policy")).toMatch(
@@ -111,7 +111,7 @@ describe("the official viewer", () => {
     expect((await serveViewer(database, VIEWER, { ...open, name: "nobody" })).status).toBe(404);
   });
 
-  it("cannot be left by what stands in a document", async () => {
+  it("escapes script tags in a document", async () => {
     const evil = "</script><script>alert(1)</script>";
     await admin().asyncapi.import({
       text: MAIL.replace("title: Mail", `title: "${evil}"`),
@@ -124,7 +124,7 @@ describe("the official viewer", () => {
     expect(text.match(/<script/g)).toHaveLength(3);
   });
 
-  it("has its script and style, and no other file", async () => {
+  it("serves its script and style sheet, and no other file", async () => {
     expect((await serveViewerFile("without-parser.js")).headers.get("content-type")).toContain(
       "javascript",
     );

@@ -4,7 +4,7 @@ import path from "node:path";
 
 const PACKAGE = "node_modules/@asyncapi/react-component";
 
-/** What the viewer consists of: 2.5 MB of script, which no page of the console has in its own. */
+/** The viewer's assets. Its 2.5 MB script is kept out of the console's bundles. */
 const FILES: Readonly<Record<string, { readonly path: string; readonly type: string }>> = {
   "without-parser.js": {
     path: "browser/standalone/without-parser.js",
@@ -13,10 +13,10 @@ const FILES: Readonly<Record<string, { readonly path: string; readonly type: str
   "default.min.css": { path: "styles/default.min.css", type: "text/css; charset=utf-8" },
 };
 
-/** One of the viewer's files, as its package brings it. They hold nothing of ours, so that anybody may have them. */
+/** Serve a file from the viewer's package, unchanged. The files contain no Sagascope data, so they are public. */
 export async function serveViewerFile(
   name: string,
-  from: string = path.dirname(process.argv[1] ?? "."), // the working directory is the user's
+  from: string = path.dirname(process.argv[1] ?? "."), // not the working directory, which is the user's project
 ): Promise<Response> {
   const file = Object.hasOwn(FILES, name) ? FILES[name] : undefined;
   const root = file && findPackage(from);
@@ -26,7 +26,7 @@ export async function serveViewerFile(
   });
 }
 
-/** The package's folder, next to this program or above it. */
+/** Find the package in `from` or one of its ancestors. */
 function findPackage(from: string): string | undefined {
   const folder = path.join(from, PACKAGE);
   if (existsSync(folder)) return folder;

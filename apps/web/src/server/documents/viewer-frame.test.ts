@@ -9,7 +9,7 @@ describe("versionIn", () => {
     ["?version=1e400", undefined],
     ["?version=99999999999", undefined],
     ["?version=-1", undefined],
-  ])("reads %j as a version that the database can have: %s", (search, version) => {
+  ])("parses %j as %s", (search, version) => {
     expect(versionIn(`http://x/asyncapi-viewer/machine/m${search}`)).toBe(version);
   });
 });

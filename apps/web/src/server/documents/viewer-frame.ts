@@ -10,22 +10,22 @@ import {
 import { parsedDocument } from "../reads/asyncapi/parsed-document.ts";
 
 /**
- * A document in the official viewer of AsyncAPI, as a page for a frame. The viewer compiles schemas to code when it is loaded,
- * which the console's own policy forbids, and shows what anybody may have written: so it runs in a sandbox without an origin,
- * where there is no cookie, no storage and no way to ask the console for anything. A per-route policy would not work,
+ * Render a document in the official AsyncAPI viewer, as a page for an iframe. The viewer compiles schemas to code on
+ * load, which the console's content security policy forbids, and it displays untrusted content. It therefore runs in an
+ * opaque-origin sandbox without cookies, storage or access to the console's API. A per-route policy would not work,
  * because client-side navigation keeps the previous page's policy.
  */
 export async function serveViewer(
-  doors: DocumentSource,
+  db: DocumentSource,
   actor: Actor | undefined,
   key: DocumentKey,
 ): Promise<Response> {
   const entry = admitActor("/asyncapi-viewer/[kind]/[name]", actor);
   if (entry.kind === "refused") return plain(entry.status, entry.message);
   const { machines } = entry.actor;
-  const own = machines === undefined ? doors : narrowDoors(doors.pool, machines);
+  const own = machines === undefined ? db : narrowDoors(db.pool, machines);
   try {
-    const { json, title } = await getDocument({ ...doors, ...own }, key);
+    const { json, title } = await getDocument({ ...db, ...own }, key);
     return page(title, await parsedDocument(json));
   } catch (error) {
     if (!(error instanceof SagascopeError) || error.fault !== "caller") throw error;
@@ -33,7 +33,7 @@ export async function serveViewer(
   }
 }
 
-/** The version that an address names; undefined for the present one, and for what can be none. */
+/** The URL's `version` parameter; undefined, meaning the current version, if it is absent or invalid. */
 export function versionIn(address: string): number | undefined {
   const version = new URL(address).searchParams.get("version") ?? "";
   return /^[1-9]\d{0,8}$/.test(version) ? Number(version) : undefined;
@@ -41,7 +41,7 @@ export function versionIn(address: string): number | undefined {
 
 const FILES = "/asyncapi-viewer/files";
 
-/** The viewer's colours on light ground, darkened until they can be read (a contrast of 4.5 or more, WCAG 1.4.3). */
+/** Darken the viewer's colours on light backgrounds to a contrast of at least 4.5 (WCAG 1.4.3). */
 const READABLE = `
 .panel-item--center .text-gray-500, .panel-item--center .text-gray-600 { color: #374151 !important; }
 .panel-item--center .text-gray-700 { color: #1f2937 !important; }

@@ -4,17 +4,17 @@ import { csvLine } from "./csv.ts";
 
 describe("csvLine", () => {
   it.each(["=1+1", "+1", "-1", "@SUM(A1)", "\t=1", "\r=1", "\n=1", "＝1+1", "＠SUM(A1)"])(
-    "lets no spreadsheet run %j",
+    "escapes the spreadsheet formula %j",
     (formula) => {
       expect(csvLine([formula])).toMatch(/^"?'/);
     },
   );
 
-  it("quotes what would break a line, and doubles quotes", () => {
+  it("quotes cells with quotes, commas or line breaks, and doubles quotes", () => {
     expect(csvLine(['a "b"', "c,d", "e\nf", "plain"])).toBe('"a ""b""","c,d","e\nf",plain\r\n');
   });
 
-  it("writes numbers as they are, instants in UTC, and nothing for nothing", () => {
+  it("writes numbers unchanged, dates in UTC, and undefined as an empty cell", () => {
     expect(csvLine([-1, new Date(0), undefined])).toBe("-1,1970-01-01T00:00:00.000Z,\r\n");
   });
 });

@@ -1,11 +1,11 @@
 import { csvText } from "@sagascope/core/internal";
 
-/** A value of a cell; nothing is an empty one. */
+/** `undefined` is written as an empty cell. */
 export type CsvValue = string | number | Date | undefined;
 
 /**
- * One line of a CSV file (RFC 4180). A text that a spreadsheet would run as a formula gets an apostrophe before it; a
- * number is left alone.
+ * One line of a CSV file (RFC 4180). Text that a spreadsheet would run as a formula is prefixed with an apostrophe;
+ * numbers are not.
  */
 export function csvLine(values: readonly CsvValue[]): string {
   return `${values.map(csvCell).join(",")}\r\n`;

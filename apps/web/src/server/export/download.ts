@@ -26,7 +26,7 @@ export function download(
   );
 }
 
-/** Pulled as fast as the browser takes it; one that leaves ends the reading. */
+/** A pull-based stream: the browser applies backpressure, and disconnecting stops the reads. */
 function streamOf(
   pieces: AsyncGenerator<string>,
   onError: (error: unknown) => void,
@@ -40,7 +40,7 @@ function streamOf(
         else controller.enqueue(encoder.encode(value));
       } catch (error) {
         onError(error);
-        controller.error(error); // breaks the download off: half a file must not look whole
+        controller.error(error); // abort the download, so that a partial file does not look complete
       }
     },
     async cancel() {

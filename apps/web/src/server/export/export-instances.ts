@@ -7,21 +7,19 @@ import { type InstanceCursor, listInstances } from "../reads/instances/list-inst
 import type { InstanceOrder } from "../reads/instances/matching-instances.ts";
 import { type CsvValue, csvLine } from "./csv.ts";
 
-/** In what form a list is handed out. */
 export type ExportFormat = "csv" | "json";
 
-/** What is handed out. */
 export interface InstanceExport {
   readonly filter: InstanceFilter;
   readonly order: InstanceOrder;
   readonly format: ExportFormat;
-  /** Rows that are read at once. */
+  /** Rows per query. */
   readonly pageRows?: number;
 }
 
-const PAGE_ROWS = 500; // what stands beside a row is read a page at a time too
+const PAGE_ROWS = 500; // also bounds the related data loaded for each page
 
-/** Whether more instances need attention than are looked at, so that an export of them cannot be whole. */
+/** Whether more instances need attention than the list scans, which makes the export incomplete. */
 export async function isPartOfAll(
   prisma: PrismaClient,
   { attention }: InstanceFilter,
@@ -49,8 +47,8 @@ const COLUMNS = {
 } as const satisfies Record<string, (row: InstanceRow) => CsvValue>;
 
 /**
- * Every instance of a filter, page by page, as pieces of a file: no more of it is in memory than a page. A read that
- * fails throws, so that a file that is not whole is not taken for a whole one.
+ * Stream all matching instances as file chunks, holding one page in memory at a time. A failed read throws, so that a
+ * partial file is not mistaken for a complete one.
  */
 export async function* exportInstances(
   prisma: PrismaClient,

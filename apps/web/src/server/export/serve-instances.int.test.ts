@@ -30,7 +30,7 @@ function download(query: string, prisma: PrismaClient = database.prisma) {
 }
 
 describe("the export of instances", () => {
-  it("hands out every row once as CSV, with formulas defused", async () => {
+  it("exports every row once as CSV, with formulas escaped", async () => {
     const response = await download("format=csv");
     expect(response.headers.get("content-disposition")).toMatch(/filename="instances-\d.*\.csv"/);
     const lines = (await response.text()).trimEnd().split("\r\n");
@@ -41,7 +41,7 @@ describe("the export of instances", () => {
     );
   });
 
-  it("hands out the same as JSON, in the order and with the filters of the list", async () => {
+  it("exports JSON with the list's order and filters", async () => {
     const rows: { subject: string }[] = await (
       await download("format=json&q=s-1&order=oldest")
     ).json();
@@ -50,7 +50,7 @@ describe("the export of instances", () => {
     expect(await (await download("format=json&machine=nobody")).json()).toEqual([]);
   });
 
-  it("breaks off rather than pass half a file for a whole one", async () => {
+  it("aborts the download when a read fails", async () => {
     let pages = 0;
     const prisma = new Proxy(database.prisma, {
       get(target, name) {
@@ -62,7 +62,7 @@ describe("the export of instances", () => {
     await expect(broken.text()).rejects.toThrow("went away");
   });
 
-  it("names a file a part if more need attention than are looked at", async () => {
+  it("marks the file name as partial if more instances need attention than are scanned", async () => {
     const { prisma } = database;
     const named = async () =>
       (await download("format=csv&attention=letters")).headers.get("content-disposition");
@@ -78,7 +78,7 @@ describe("the export of instances", () => {
     expect(await named()).toMatch(/filename="instances-part-\d/);
   });
 
-  it("refuses strangers, formats it does not know and filters that are none", async () => {
+  it("refuses anonymous callers, unknown formats and invalid filters", async () => {
     const { prisma, pool } = database;
     const request = new Request("http://console/api/export/instances?format=csv");
     const stranger = await serveInstances(request, {

@@ -14,8 +14,8 @@ const querySchema = instanceFilterSchema.extend({
 });
 
 /**
- * A download of the instances that the URL asks for, as the list shows them. There is no cap, but for those that need attention, of
- * which no more are known than the list looks at; a file that is not whole is named so.
+ * Download the instances that match the URL's filter, as the list shows them. Only the attention filter has a row cap,
+ * which is the list's scan limit. A truncated file has `part` in its name.
  */
 export async function serveInstances(
   request: Request,

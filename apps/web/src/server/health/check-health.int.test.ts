@@ -6,8 +6,8 @@ import { seedInputs } from "../testing/seed-inputs.ts";
 import { seedWorker } from "../testing/seed-rows.ts";
 import { checkHealth } from "./check-health.ts";
 
-/** The first answer over a new connection may take its time on a busy machine. */
-const PATIENCE_MS = 60_000;
+/** The first query on a new connection can be slow on a busy machine. */
+const TIMEOUT_MS = 60_000;
 
 let database: WebTestDatabase;
 beforeAll(async () => {
@@ -22,13 +22,13 @@ const sources = () => ({
 const noDifferences = async () => [];
 
 describe("checkHealth", () => {
-  it("names the worker while none is alive, and is well once one is", async () => {
-    expect(await checkHealth(sources(), PATIENCE_MS)).toMatchObject({
+  it("reports a missing worker until one is alive", async () => {
+    expect(await checkHealth(sources(), TIMEOUT_MS)).toMatchObject({
       status: "unavailable",
       missing: "worker",
     });
     await seedWorker(database.prisma);
-    expect(await checkHealth(sources(), PATIENCE_MS)).toEqual({
+    expect(await checkHealth(sources(), TIMEOUT_MS)).toEqual({
       status: "ok",
       database: "ok",
       worker: { alive: 1 },
@@ -36,9 +36,9 @@ describe("checkHealth", () => {
     });
   });
 
-  it("is degraded by a failing source, which it counts and does not name", async () => {
+  it("is degraded by a failing source, which it counts but does not name", async () => {
     await seedInputs(database.pool, [{ name: "billing", state: "failing" }]);
-    const health = await checkHealth(sources(), PATIENCE_MS);
+    const health = await checkHealth(sources(), TIMEOUT_MS);
     await database.pool.query(
       "DELETE FROM sagascope.letter_source; DELETE FROM sagascope.worker WHERE project = 'ops'",
     );
@@ -46,7 +46,7 @@ describe("checkHealth", () => {
     expect(JSON.stringify(health)).not.toContain("billing");
   });
 
-  it("names a database that cannot be reached", async () => {
+  it("reports an unreachable database", async () => {
     const nowhere = makePrisma("postgresql://nobody@127.0.0.1:1/none");
     expect(await checkHealth({ prisma: nowhere, findDifferences: noDifferences })).toMatchObject({
       missing: "database",
@@ -55,20 +55,20 @@ describe("checkHealth", () => {
     await nowhere.$disconnect();
   });
 
-  it("names a database that does not answer in time", async () => {
+  it("reports a database that times out", async () => {
     const silent = { $queryRaw: () => new Promise(() => {}) } as unknown as PrismaClient;
     const unanswered = { prisma: silent, findDifferences: noDifferences };
     expect(await checkHealth(unanswered, 1)).toMatchObject({ missing: "database" });
   });
 
-  it("names every difference from the schema of this version, and is ill only where something is missing [OBX-32]", async () => {
+  it("lists every schema difference, and is unavailable only if something is missing [OBX-32]", async () => {
     await database.pool.query("ALTER TABLE sagascope.topic ADD notes text");
-    expect(await checkHealth(sources(), PATIENCE_MS)).toMatchObject({
+    expect(await checkHealth(sources(), TIMEOUT_MS)).toMatchObject({
       status: "ok",
       schema: { differences: [{ kind: "extra", what: "column topic.notes" }] },
     });
     await database.pool.query("DROP INDEX sagascope.timer_due_idx; DROP TABLE sagascope.worker");
-    expect(await checkHealth(sources(), PATIENCE_MS)).toMatchObject({
+    expect(await checkHealth(sources(), TIMEOUT_MS)).toMatchObject({
       status: "unavailable",
       missing: "schema",
       database: "ok",

@@ -9,7 +9,7 @@ import type { PrismaClient } from "@sagascope/database";
 import type { SchemaDifference } from "@sagascope/database/schema-check";
 import { countWorkersAlive } from "../reads/workers/count-workers-alive.ts";
 
-/** Whether the house stands: console, database with the schema of this version, and a worker. */
+/** The health of the deployment: the console, a database with this version's schema, and a worker. */
 export type Health =
   | {
       /** `degraded`: everything runs, but due work is not moving, or a source or an intake cannot be read. */
@@ -29,34 +29,33 @@ export type Health =
       readonly schema?: SchemaHealth;
     };
 
-/** How the database differs from what this version's migrations make. */
+/** How the database differs from the schema that this version's migrations create. */
 export interface SchemaHealth {
   readonly differences: readonly SchemaDifference[];
 }
 
-/** What health is read from. */
 export interface HealthSources {
   readonly prisma: PrismaClient;
   readonly findDifferences: () => Promise<readonly SchemaDifference[]>;
 }
 
-const ANSWER_MS = 2_000; // whoever asks gives up soon after
+const TIMEOUT_MS = 2_000; // health probes time out soon after this
 
 /**
- * Ask the database who works and what it is made of; one that does not answer in 2 s counts as unreachable. Something that is
- * missing from the schema is an outage; something different is only named, since a newer version's worker may have migrated already.
+ * Check the schema and the live workers. A database that does not respond within 2 s counts as unreachable. A missing
+ * schema object is an outage. Other differences are only listed, since a newer worker may already have migrated.
  */
 export async function checkHealth(
   { prisma, findDifferences }: HealthSources,
-  answerMs: number = ANSWER_MS,
+  timeoutMs: number = TIMEOUT_MS,
 ): Promise<Health> {
   const read = async () => {
     const differences = await findDifferences();
-    // Without its table, workers cannot be counted: the schema is what is wrong then.
+    // The worker table itself may be missing, so report the schema without counting workers.
     const alive = differences.some(isMissing) ? 0 : await countWorkersAlive(prisma);
     return { differences, alive };
   };
-  const answer = await waitAtMost(answerMs, read()).catch(() => undefined);
+  const answer = await waitAtMost(timeoutMs, read()).catch(() => undefined);
   if (answer === undefined) {
     return {
       status: "unavailable",
@@ -72,8 +71,8 @@ export async function checkHealth(
   // A lock that stalls the workers can block this query too; that does not make the console unavailable.
   const sql = fromPrisma(prisma);
   const [stalled, inputs = []] = await Promise.all([
-    waitAtMost(answerMs, listStalledWork(sql)).catch(() => undefined),
-    waitAtMost(answerMs, listInputs(sql)).catch(() => undefined),
+    waitAtMost(timeoutMs, listStalledWork(sql)).catch(() => undefined),
+    waitAtMost(timeoutMs, listInputs(sql)).catch(() => undefined),
   ]);
   const failingInputs = inputs.filter(
     ({ failingMs, state }) => failingMs !== null || state === "no-worker",

@@ -14,19 +14,16 @@ export interface ApiRequest {
   readonly signal: AbortSignal;
 }
 
-/** A response with a JSON body. */
 export interface JsonAnswer {
   readonly status: number;
   readonly body: object;
   readonly headers?: Readonly<Record<string, string>>;
 }
 
-/** The query parameters of a request. */
 export function queryOf({ url }: ApiRequest): URLSearchParams {
   return url.includes("?") ? new URL(url, "http://localhost").searchParams : new URLSearchParams();
 }
 
-/** An answer as a Next.js route returns it. */
 export function responseOf({ status, body, headers }: JsonAnswer): Response {
   return Response.json(body, { status, headers });
 }

@@ -1,17 +1,17 @@
 import { isIP } from "node:net";
 
 const UNKNOWN = "unknown";
-/** Some proxies note the port as well, which is another one for each connection: `203.0.113.9:4711`, `[2001:db8::1]:4711`. */
+/** Some proxies include the port, which differs per connection: `203.0.113.9:4711`, `[2001:db8::1]:4711`. */
 const WITH_PORT = /^(?:\[([0-9a-f:.]+)\](?::\d{1,5})?|(\d+\.\d+\.\d+\.\d+):\d{1,5})$/i;
 const IPV4_IN_IPV6 = /^::ffff:(\d+\.\d+\.\d+\.\d+)$/i;
-/** Who has one address of IPv6 has this many bits' worth of others (RFC 6177). */
+/** An IPv6 client controls at least a /64 network (RFC 6177), which is four 16-bit groups. */
 const NETWORK_GROUPS = 4;
 const GROUPS = 8;
 
 /**
- * Where a request came from; undefined if nothing says so. Each of our proxies appends an address to `X-Forwarded-For`; what
- * stands before theirs anybody may have written. Without a proxy it is the server's own entry, which is put there for every
- * request (`guarded-server.mjs` takes away what a client wrote).
+ * The client's IP address, or undefined if unknown. Each trusted proxy appends an address to `X-Forwarded-For`; earlier
+ * entries may be forged. Without a proxy, the server adds its own entry to every request, after `guarded-server.mjs`
+ * has removed the client's header.
  */
 export function clientAddress(headers: Headers, proxies: number): string | undefined {
   const entries = (headers.get("x-forwarded-for") ?? "").split(",").map((each) => each.trim());
@@ -22,13 +22,13 @@ export function clientAddress(headers: Headers, proxies: number): string | undef
   return isIP(plain) === 0 ? undefined : plain;
 }
 
-/** What tries of an address are counted as: itself, or its network where one client has a network of them. */
+/** The rate-limit key for an address: the address itself for IPv4, and its /64 network for IPv6. */
 export function countedAddress(address: string | undefined): string {
   if (address === undefined) return UNKNOWN;
   return isIP(address) === 6 ? networkOf(address) : address;
 }
 
-/** The /64 of an IPv6 address, spelled in one way. */
+/** The /64 network of an IPv6 address, in canonical form. */
 function networkOf(address: string): string {
   const [head = "", tail] = address.split("::");
   const groups = head === "" ? [] : head.split(":");

@@ -16,7 +16,7 @@ afterEach(() => {
   for (const server of servers.splice(0)) server.close().closeAllConnections();
 });
 
-/** Checks often, so that the test need not wait; how long a request may take is each test's to say. */
+/** Checks timeouts frequently to keep the tests fast. Each test sets its own limits. */
 async function serve(
   limits: { headersMs?: number; requestMs?: number; connectionsMax?: number },
   proxies = 0,
@@ -49,8 +49,8 @@ function client(port: number) {
   return { socket, seen };
 }
 
-describe("a server for clients that cannot be trusted", () => {
-  it("lets go of two hundred who drip their heads, and serves others meanwhile", async () => {
+describe("a server with untrusted clients", () => {
+  it("times out 200 clients that send headers slowly, while serving others", async () => {
     const port = await serve({ headersMs: 200, requestMs: 3_600_000 });
     const slow = Array.from({ length: 200 }, () => client(port));
     for (const { socket } of slow) socket.write("GET / HTTP/1.1\r\nhost: x\r\n");
@@ -58,7 +58,7 @@ describe("a server for clients that cannot be trusted", () => {
       for (const { socket } of slow) if (socket.writable) socket.write("x-slow: yes\r\n");
     }, 50);
     try {
-      // On a busy machine a good client may be late as well; it asks again.
+      // On a busy machine a normal client may time out too, so retry.
       await eventually("somebody else to be served", async () => {
         const answer = await fetch(`http://127.0.0.1:${port}/`).catch(() => undefined);
         return answer?.status === 200;
@@ -72,7 +72,7 @@ describe("a server for clients that cannot be trusted", () => {
     );
   });
 
-  it("lets go of who drips a body", async () => {
+  it("times out a client that sends its body slowly", async () => {
     const port = await serve({ headersMs: 100, requestMs: 200 });
     const { socket, seen } = client(port);
     socket.write("POST / HTTP/1.1\r\nhost: x\r\ncontent-length: 1000000\r\n\r\n");
@@ -84,14 +84,14 @@ describe("a server for clients that cannot be trusted", () => {
     }
   });
 
-  it("refuses a head that is too large", async () => {
+  it("refuses oversized headers", async () => {
     const port = await serve({});
     const { socket, seen } = client(port);
     socket.write(`GET / HTTP/1.1\r\nhost: x\r\nx-large: ${"x".repeat(40_000)}\r\n\r\n`);
     await eventually("an answer", async () => /^HTTP\/1.1 431/.test(seen.text));
   });
 
-  it("believes nobody about where they come from, unless proxies vouch for it", async () => {
+  it("ignores X-Forwarded-For unless proxies are configured", async () => {
     const headers = { "x-forwarded-for": "10.9.8.7" };
     const from = async (proxies: number) => {
       const port = await serve({}, proxies);
@@ -102,7 +102,7 @@ describe("a server for clients that cannot be trusted", () => {
     expect(await from(1)).toBe("10.9.8.7");
   });
 
-  it("ends although a browser keeps a stream open", async () => {
+  it("shuts down while a browser keeps a stream open", async () => {
     const server = createGuardedServer((_request, response) => {
       response.writeHead(200, { "content-type": "text/event-stream" }).write("data: 1\n\n");
     });
@@ -165,7 +165,7 @@ describe("every route", () => {
     ["/api/%00", "", "no-store"],
     ["/api/trpc/live", "no-transform", "no-store, no-transform"],
     ["/_next/static/x.js", "immutable", "immutable"],
-  ])("at %s that sets the caching '%s' is sent with '%s'", async (path, own, sent) => {
+  ])("at %s that sets cache-control '%s' is sent with '%s'", async (path, own, sent) => {
     const port = await listen((_request, response) => {
       if (own !== "") response.setHeader("cache-control", own);
       response.end();

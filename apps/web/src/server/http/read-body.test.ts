@@ -30,13 +30,13 @@ describe("readBody", () => {
     expect(await readBody(streamed([6, 4]).request, 10)).toHaveLength(10);
   });
 
-  it("stops at the first byte too many, whatever the length is said to be [SEC-01]", async () => {
+  it("stops at the first byte over the cap, regardless of Content-Length [SEC-01]", async () => {
     const { request, pull } = streamed([6, 5, 100, 100], { "content-length": "3" });
     await expect(readBody(request, 10)).rejects.toThrow(BodyTooLargeError);
     expect(pull.mock.calls.length).toBeLessThanOrEqual(2);
   });
 
-  it("takes a request without a body for an empty one", async () => {
+  it("treats a missing body as empty", async () => {
     expect(await readBody(new Request("http://x", { method: "POST" }), 10)).toHaveLength(0);
   });
 });

@@ -1,16 +1,15 @@
 import type { findActor } from "../find-actor.ts";
 import type { serveAuth } from "../serve-auth.ts";
 
-/** Where the console of these tests is. */
 export const HOST = "localhost:3999";
 
-/** What a browser talks to: loaded by the test, after it has set the environment. */
+/** The console's handlers. The test imports them after setting the environment. */
 export interface ServedConsole {
   readonly serveAuth: typeof serveAuth;
   readonly findActor: typeof findActor;
 }
 
-/** A browser as far as cookies and redirects go. */
+/** A minimal cookie jar. */
 class Jar {
   readonly #cookies = new Map<string, string>();
   get header(): string {
@@ -28,13 +27,12 @@ class Jar {
 }
 
 let addresses = 0;
-/** Another address for each browser, since tries are counted by address. */
+/** Each browser gets its own IP address, since attempts are rate-limited by address. */
 const newAddress = () => `10.0.${Math.floor(++addresses / 250)}.${(addresses % 250) + 1}`;
 
-/** See `openBrowser`. */
 export type AuthBrowser = ReturnType<typeof openBrowser>;
 
-/** Somebody's browser, with cookies of its own. */
+/** A simulated browser with its own cookies. */
 export function openBrowser({ serveAuth, findActor }: ServedConsole, address = newAddress()) {
   const jar = new Jar();
   const headers = (): Record<string, string> => ({
@@ -66,7 +64,7 @@ export function openBrowser({ serveAuth, findActor }: ServedConsole, address = n
   };
 }
 
-/** Follow the company's sign-in through the issuer and back, as a browser would. @returns the last answer of ours */
+/** Follow the single sign-on redirects to the issuer and back. @returns the console's final response */
 export async function throughIssuer(tab: AuthBrowser): Promise<Response> {
   const begun = await tab.post("/sign-in/social", { provider: "oidc", callbackURL: "/instances" });
   const { url } = (await begun.json()) as { url: string };

@@ -2,7 +2,7 @@ import { createServer, type Server } from "node:http";
 import type { AddressInfo } from "node:net";
 import Provider from "oidc-provider";
 
-/** Whom the issuer signs in, and what it says of their address. */
+/** The user that the test issuer signs in, with their claims. */
 export interface CompanyPerson {
   readonly sub: string;
   readonly email: string;
@@ -12,19 +12,18 @@ export interface CompanyPerson {
   readonly userInfo?: Readonly<Record<string, unknown>>;
 }
 
-/** What the console is to the issuer. */
+/** The console's OIDC client credentials. */
 export const COMPANY_CLIENT = {
   id: "console",
   secret: "a client secret of a test, long enough",
 } as const;
 
-/** A company's sign-in that runs. */
 export interface CompanyIssuer {
   readonly address: string;
   stop(): void;
 }
 
-/** A real OpenID Connect provider that signs in whoever `person` says at that moment, without asking. */
+/** Start a real OpenID Connect provider that signs in the current `person()` without prompting. */
 export async function startCompanyIssuer(
   consoleAddress: string,
   person: () => CompanyPerson,
