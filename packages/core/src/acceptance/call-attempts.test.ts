@@ -65,7 +65,7 @@ const asking =
 const inAMinute = (now: Date) => new Date(now.getTime() + 60_000);
 
 describe.each(Object.keys(PLACES) as (keyof typeof PLACES)[])("%s", (place) => {
-  it("waits as long as a failed attempt asks, and by its policy after another failure", async () => {
+  it("waits as long as a failed attempt requests, and uses its retry policy after other failures", async () => {
     const { bench, times } = await run(
       place,
       asking(() => ({ retryAfter: "120" })),
@@ -75,7 +75,7 @@ describe.each(Object.keys(PLACES) as (keyof typeof PLACES)[])("%s", (place) => {
     await assertReplayConsistent(bench, "order", "o-1");
   });
 
-  it("receives the progress saved last, through attempts that saved none", async () => {
+  it("receives the last saved progress, even after attempts that saved none", async () => {
     const save: Attempt = async (call) => {
       void saveProgress(call, { page: 1 });
       void saveProgress({ ...call }, { page: 2 });
@@ -88,7 +88,7 @@ describe.each(Object.keys(PLACES) as (keyof typeof PLACES)[])("%s", (place) => {
     ]);
   });
 
-  it("keeps its progress after a timeout, and refuses the attempt that timed out", async () => {
+  it("keeps its progress after a timeout, and rejects saves from the attempt that timed out", async () => {
     let refusal: unknown;
     const slow: Attempt = async (call, clock) => {
       await saveProgress(call, "first");
@@ -132,7 +132,7 @@ describe("Retry-After", () => {
 });
 
 describe("progress", () => {
-  it("that cannot be stored is refused with the reason", async () => {
+  it("is rejected with the reason if it cannot be stored", async () => {
     const refusals: string[] = [];
     const cycle: Record<string, unknown> = {};
     cycle.next = cycle;
@@ -146,7 +146,7 @@ describe("progress", () => {
     ]);
   });
 
-  it("has its secrets masked where an error quotes them", async () => {
+  it("has its secrets masked when an error quotes them", async () => {
     const { bench } = await run("a call that the engine retries", async (call) => {
       await saveProgress(call, { password: "opensesame" });
       throw new Error("opensesame was rejected");
@@ -155,7 +155,7 @@ describe("progress", () => {
     expect(error?.message).toMatch(/^(?!.*opensesame).* was rejected$/);
   });
 
-  it("of a promise actor goes through durableCall, and is ignored under plain XState", async () => {
+  it("of a promise actor is saved through durableCall, and is ignored under plain XState", async () => {
     const seen: unknown[] = [];
     const copy = fromPromise(async ({ self }) => {
       const call = durableCall(self);

@@ -89,7 +89,7 @@ describe("a step's timeout", () => {
     expect(await outcomes(engine)).toEqual(["completed"]);
   });
 
-  it("starts with the call, which keeps its place for as long as it runs", async () => {
+  it("starts with the call, which holds its slot until it returns", async () => {
     const { deploy, requests, seen } = billing(() => 5_000, { timeoutMs: 1_000 });
     const engine = deploy({ concurrency: 1 });
     await start(engine, "a1", "a2");
@@ -102,7 +102,7 @@ describe("a step's timeout", () => {
     expect([requests, seen.most]).toEqual([["a1 at 0", "a2 at 5000"], 1]);
   });
 
-  it("frees the place of a service that never returns", async () => {
+  it("frees the slot of a service that never returns", async () => {
     const { deploy, requests } = billing((subject) => (subject === "a1" ? 1e9 : 0));
     const engine = deploy({ concurrency: 1, timeoutMs: 2_000 });
     await start(engine, "a1", "a2");
@@ -111,7 +111,7 @@ describe("a step's timeout", () => {
   });
 });
 
-it("does not make a waiting call of a saga that was cancelled", async () => {
+it("does not start a queued call after its saga is cancelled", async () => {
   const { deploy, requests } = billing();
   const engine = deploy({ rate: { limit: 1, perMs: 1_000 } });
   await start(engine, "a1", "a2");
@@ -121,7 +121,7 @@ it("does not make a waiting call of a saga that was cancelled", async () => {
 });
 
 describe("limits per key", () => {
-  it("let a tenant pass another's backlog", async () => {
+  it("let one tenant overtake another's backlog", async () => {
     const { deploy, requests } = billing(() => 1_000);
     const engine = deploy({ perKey: { key, concurrency: 1 } });
     await start(engine, "a1", "a2", "a3");
@@ -198,6 +198,6 @@ it.each([
   [{ rate: { limit: 5 } }, "rate.perMs must be an integer of at least 1"],
   [{ perKey: { key: "tenant" } }, "perKey.key must be a function"],
   [{ perKey: { key, limit: 2 } }, "not 'limit'"],
-])("refuses the policy %j", (policy, message) => {
+])("rejects the policy %j", (policy, message) => {
   expect(() => billing().deploy(policy as never)).toThrow(message);
 });

@@ -8,7 +8,7 @@ import { silentLogger } from "../kernel/logger.ts";
 import { defineProject } from "../projects/define-project.ts";
 import { createMemoryEngine } from "../testing/kit/memory-engine.ts";
 
-/** The documentation's conversation: order.placed → payment.captured → order.completed. */
+/** The event flow from the documentation: order.placed → payment.captured → order.completed. */
 const shop = defineProject({
   name: "shop",
   topics: ["commands", { name: "events", onUnknown: "ignore" }],
@@ -68,7 +68,7 @@ const place = (subject = "o-42") =>
   createEnvelope({ type: "xsm.order.PLACE", source: "/shop", subject, data: { total: 99 } });
 
 describe("machines that react to each other", () => {
-  it("take what routes bring them, by the route's event or the type's own name [CHO-01][CHO-02]", async () => {
+  it("receive routed events under the route's event name or the name in the type [CHO-01] [CHO-02]", async () => {
     const engine = createMemoryEngine(shop);
     const unrouted = createEnvelope({ type: "parcel.lost", source: "/x", subject: "o-42" });
     await engine.publish("commands", place());
@@ -82,7 +82,7 @@ describe("machines that react to each other", () => {
     expect(await engine.findInstance("payment", "o-42")).toMatchObject({ states: ["captured"] });
   });
 
-  it("have one instance a machine for one subject [CHO-03]", async () => {
+  it("have one instance per machine and subject [CHO-03]", async () => {
     const engine = createMemoryEngine(shop);
     await engine.publish("commands", place("a"), place("b"));
     await engine.runUntilQuiet();
@@ -92,7 +92,7 @@ describe("machines that react to each other", () => {
     expect(keys.sort()).toEqual(["order:a", "order:b", "payment:a", "payment:b"]);
   });
 
-  it("are pumped until a round finds nothing, one hop a round, over every topic [CHO-04]", async () => {
+  it("advance one hop per round across all topics, until a round finds no work [CHO-04]", async () => {
     const engine = createMemoryEngine(shop);
     await engine.publish("commands", place());
     expect(await engine.runOnce()).toMatchObject({ processed: 1, steps: 0 });
@@ -102,7 +102,7 @@ describe("machines that react to each other", () => {
     expect(await engine.runUntilQuiet({ maxRounds: 1 })).toMatchObject({ processed: 0 });
   });
 
-  it("chain by causation under one correlation, with the business subject [CHO-06][EXA-05][DSP-22][OBX-11]", async () => {
+  it("link their events by causation id, with one correlation id and the same subject [CHO-06] [EXA-05] [DSP-22] [OBX-11]", async () => {
     const engine = createMemoryEngine(shop);
     const command = place();
     await engine.publish("commands", command);
@@ -131,19 +131,19 @@ describe("machines that react to each other", () => {
   });
 });
 
-describe("machines that feed each other in a circle", () => {
-  const echo = (id: string, says: string, target = "on") => ({
+describe("machines that trigger each other in a cycle", () => {
+  const echo = (id: string, publishes: string, target = "on") => ({
     chart: {
       id,
       initial: "on",
       states: {
-        on: { on: { HEARD: { target, reenter: true, meta: { publish: says } } } },
+        on: { on: { HEARD: { target, reenter: true, meta: { publish: publishes } } } },
         off: { type: "final" },
       },
     },
     logic: {},
   });
-  const circle = (pongTarget: string) =>
+  const cyclicProject = (pongTarget: string) =>
     defineProject({
       name: "circle",
       topics: [{ name: "events", onUnknown: "ignore" }],
@@ -155,8 +155,8 @@ describe("machines that feed each other in a circle", () => {
     });
   const first = () => createEnvelope({ type: "ping.said", source: "/x", subject: "c-1" });
 
-  it("are not quiet within any number of rounds, and the error says how many [CHO-05][TRB-29]", async () => {
-    const engine = createMemoryEngine(circle("on"));
+  it("never become idle, and the error reports the number of rounds [CHO-05] [TRB-29]", async () => {
+    const engine = createMemoryEngine(cyclicProject("on"));
     await engine.publish("events", first());
     await expect(engine.runUntilQuiet({ maxRounds: 20 })).rejects.toMatchObject({
       code: "NOT_QUIET",
@@ -164,13 +164,13 @@ describe("machines that feed each other in a circle", () => {
     });
   });
 
-  it("end in a letter once the chain is too long, and are told of when the engine is made [CHO-07][LIM-09]", async () => {
+  it("cause a warning at engine creation, and a dead letter once the chain is too long [CHO-07] [LIM-09]", async () => {
     const warnings: LogFields[] = [];
     const logger = {
       ...silentLogger,
       warn: (_m: string, fields: LogFields = {}) => warnings.push(fields),
     };
-    const engine = createMemoryEngine(circle("on"), { logger });
+    const engine = createMemoryEngine(cyclicProject("on"), { logger });
     expect(warnings).toEqual([
       { circle: ["ping publishes ping.said", "pong publishes pong.said"] },
     ]);
@@ -179,15 +179,15 @@ describe("machines that feed each other in a circle", () => {
     expect(await engine.openLetters()).toMatchObject([{ reason: "causation_depth" }]);
   });
 
-  it("become quiet when one of them finishes [TRB-29]", async () => {
-    const engine = createMemoryEngine(circle("off"));
+  it("become idle when one of them finishes [TRB-29]", async () => {
+    const engine = createMemoryEngine(cyclicProject("off"));
     await engine.publish("events", first());
     await engine.runUntilQuiet({ maxRounds: 20 });
     expect(await engine.openLetters()).toMatchObject([{ reason: "instance_done" }]);
   });
 
   it.each([0, -1, 1.5, Number.NaN, true, "5"])(
-    "refuse %s as the number of rounds [CHO-05][TRB-30]",
+    "reject %s as maxRounds [CHO-05] [TRB-30]",
     async (maxRounds) => {
       const engine = createMemoryEngine(shop);
       await expect(engine.runUntilQuiet({ maxRounds: maxRounds as number })).rejects.toMatchObject({

@@ -8,7 +8,7 @@ import { type FakeService, failing, sagaBench, startOf } from "./saga-project.ts
 const HOUR_MS = 3_600_000;
 const MAX = 4;
 
-/** A saga that has to undo a reservation, which is tried by the policy. */
+/** A saga that must compensate a reservation, with the given retry policy. */
 function undoing(retry: RetryPolicy, release: FakeService) {
   const saga = sagaBuilder("fulfil", { startEvent: "START" })
     .step("reserve", {
@@ -30,15 +30,15 @@ function undoing(retry: RetryPolicy, release: FakeService) {
   return { engine: createMemoryEngine(bench.project, { clock }), triedAtMs };
 }
 
-describe("a compensation with a retry policy of its own", () => {
-  // The engine in memory always draws the longest wait.
+describe("a compensation with its own retry policy", () => {
+  // The in-memory engine always uses the maximum jittered delay.
   it.each<[Jitter, readonly number[]]>([
     ["none", [0, 1_000, 3_000, 7_000]],
     ["full", [0, 1_000, 3_000, 7_000]],
     ["equal", [0, 1_000, 3_000, 7_000]],
     ["decorrelated", [0, 3_000, 12_000, 21_000]],
   ])(
-    "is tried as often, and after the waits, that its policy says, before the saga gives up: jitter %s",
+    "is retried with its policy's attempts and delays before the saga stops retrying: jitter %s",
     async (jitter, tries) => {
       const policy = new RetryPolicy({ maxAttempts: MAX, baseMs: 1_000, maxMs: 9_000, jitter });
       const { engine, triedAtMs } = undoing(policy, failing("warehouse down"));
@@ -59,7 +59,7 @@ describe("a compensation with a retry policy of its own", () => {
     },
   );
 
-  it("undoes its step when a later try succeeds, and the saga never hears of the others [LIM-08]", async () => {
+  it("compensates its step when a later attempt succeeds, without exposing the earlier failures to the saga [LIM-08]", async () => {
     const policy = new RetryPolicy({ maxAttempts: MAX, baseMs: 1_000 });
     const { engine } = undoing(policy, (call, n) =>
       n < 2 ? failing("warehouse down")(call, n) : "released",
@@ -74,7 +74,7 @@ describe("a compensation with a retry policy of its own", () => {
     expect(await engine.openLetters()).toEqual([]);
   });
 
-  it("has all its tries again when an operator resumes it", async () => {
+  it("gets all its attempts again when an operator resumes it", async () => {
     const policy = new RetryPolicy({ maxAttempts: MAX, baseMs: 1_000 });
     const { engine, triedAtMs } = undoing(policy, failing("warehouse down"));
     await engine.handle(startOf("fulfil"));

@@ -3,23 +3,22 @@ import type { LogicArgs } from "../charts/logic.ts";
 import type { Project } from "../projects/define-project.ts";
 import { counter, counterProject } from "./counter.ts";
 
-/** What a counter is told. */
 export type CounterEvent = "ADD" | "POISON" | "CLOSE";
 
-/** One envelope that was published, by its number. */
+/** A published envelope, identified by `n`. */
 export interface PublishedEvent {
   readonly event: CounterEvent;
   readonly subject: string;
   readonly n: number;
 }
 
-/** What an instance has to look like, and how its envelopes end, told without any of the engine's code. */
+/** An instance's expected context and number of dead letters, computed without any engine code. */
 export interface ExpectedCounter {
   readonly seen: readonly number[];
   readonly letters: number;
 }
 
-/** Work out by hand what becomes of what was published, each envelope once and in order. */
+/** The reference model: the expected result of handling each published envelope once, in order. */
 export function expectedCounters(
   published: readonly PublishedEvent[],
 ): ReadonlyMap<string, ExpectedCounter> {
@@ -34,7 +33,7 @@ export function expectedCounters(
   return bySubject;
 }
 
-/** A counter whose ADD fails as often as it is told for its number, on the first tries. */
+/** A counter whose ADD for the number `n` fails on its first `failuresLeft.get(n)` attempts. */
 export function flakyCounterProject(
   attemptsMax: number,
   failuresLeft: Map<number, number>,

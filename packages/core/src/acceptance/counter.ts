@@ -42,7 +42,7 @@ export const counter: MachineDefinition = {
   },
 };
 
-/** A project of one counter that hears its three commands on `in`. */
+/** A project with one counter, whose three commands are routed from the topic `in`. */
 export function counterProject(
   overrides: Partial<MachineDefinition> = {},
   onUnknown: TopicDefinition["onUnknown"] = "dead_letter",
@@ -62,7 +62,7 @@ export function counterProject(
   });
 }
 
-/** An engine of that project. */
+/** An in-memory engine for {@link counterProject}. */
 export function counterEngine(
   overrides: Partial<MachineDefinition> = {},
   options: MemoryEngineOptions = {},
@@ -70,7 +70,6 @@ export function counterEngine(
   return createMemoryEngine(counterProject(overrides), options);
 }
 
-/** A command for the counter. */
 export function command(
   event: string,
   n: JsonValue = 1,
@@ -86,10 +85,10 @@ export function command(
   });
 }
 
-/** What a counter has seen. */
+/** A counter's `context.seen`. */
 export async function seenBy(engine: MemoryEngine, subject = "k"): Promise<JsonValue | undefined> {
   return (await engine.findInstance("counter", subject))?.context.seen;
 }
 
-/** Longer than any wait between tries. */
+/** Longer than any retry delay. */
 export const ANY_WAIT_MS = 60_000;

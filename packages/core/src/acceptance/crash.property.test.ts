@@ -15,14 +15,14 @@ import {
 import { createMortalEngine, type Death, type MortalEngine } from "./mortal-engine.ts";
 
 const SUBJECTS = ["a", "b", "c"] as const;
-/** More than fail and die together: only POISON is given up. */
+/** More than the failures and crashes combined, so that only POISON is dead-lettered. */
 const ATTEMPTS_MAX = 12;
 const FAILURES_MAX = 3;
 const DEATHS_MAX = 5;
-/** More than all tries of all that is published. */
+/** More than the total attempts of all published envelopes. */
 const TURNS_MAX = 600;
 
-/** What happens, in order: something is published, comes again, time passes with a worker at work, or a worker dies in it. */
+/** One step of a scenario: publish, redeliver, or let a worker run for some time and possibly crash. */
 type Action =
   | {
       readonly kind: "publish";
@@ -60,7 +60,7 @@ const deadly: fc.Arbitrary<Action> = fc.record({
   ms: fc.integer({ min: 0, max: 20_000 }),
   death,
 });
-/** Some deaths at any places among the rest. */
+/** Crashes inserted at random positions among the other actions. */
 const actions = fc
   .tuple(
     fc.array(quiet, { minLength: 1, maxLength: 40 }),
@@ -72,42 +72,42 @@ const actions = fc
     return all;
   });
 
-/** Two workers over one database; each that dies has an heir. */
-function openHouse(failuresLeft: Map<number, number>, options: MemoryEngineOptions) {
+/** Two workers on one database. A worker that crashes is replaced. */
+function createCluster(failuresLeft: Map<number, number>, options: MemoryEngineOptions) {
   const clock = simulatedClock();
   const database = createMemoryDatabase({ clock });
   const project = flakyCounterProject(ATTEMPTS_MAX, failuresLeft);
-  let born = 0;
-  const bear = () => {
-    born += 1;
-    return createMortalEngine(project, { ...options, clock, database, workerId: `w-${born}` });
+  let spawned = 0;
+  const spawnWorker = () => {
+    spawned += 1;
+    return createMortalEngine(project, { ...options, clock, database, workerId: `w-${spawned}` });
   };
-  const workers: MortalEngine[] = [bear(), bear()];
+  const workers: MortalEngine[] = [spawnWorker(), spawnWorker()];
   return {
     async work(at: number, ms: number, dying?: Death): Promise<void> {
-      const worker = workers[at] ?? bear();
+      const worker = workers[at] ?? spawnWorker();
       if (dying !== undefined) worker.dieAt(dying);
-      if (!(await worker.live((engine) => engine.advance(ms)))) workers[at] = bear();
+      if (!(await worker.live((engine) => engine.advance(ms)))) workers[at] = spawnWorker();
     },
-    /** For looking around and publishing; it never works. */
+    /** Used only to inspect and publish; it never runs work. */
     bystander: createMortalEngine(project, { clock, database, workerId: "bystander" }).engine,
   };
 }
 
-describe("any interleaving of envelopes, redeliveries, failures and workers that die anywhere", () => {
-  it("handles each envelope once, in order per subject, and ends as a model says", async () => {
+describe("any interleaving of envelopes, redeliveries, failures and worker crashes", () => {
+  it("handles each envelope once, in order per subject, and matches the model", async () => {
     await fc.assert(
       fc.asyncProperty(actions, async (played) => {
         const failuresLeft = new Map<number, number>();
         const processed: string[] = [];
-        const house = openHouse(failuresLeft, {
+        const cluster = createCluster(failuresLeft, {
           onResult: (result) => {
             if (result.kind !== "committed" || result.work.kind !== "delivery") return;
             if (result.plan.outcome !== "processed") return;
             processed.push(JSON.parse(result.work.delivery.envelope).id);
           },
         });
-        const { bystander } = house;
+        const { bystander } = cluster;
         const sent: Envelope[] = [];
         const published: PublishedEvent[] = [];
         for (const [n, action] of played.entries()) {
@@ -121,10 +121,10 @@ describe("any interleaving of envelopes, redeliveries, failures and workers that
           } else if (action.kind === "redeliver") {
             const envelope = sent[action.at];
             if (envelope !== undefined) await bystander.publish("in", envelope);
-          } else await house.work(action.worker, action.ms, action.death);
+          } else await cluster.work(action.worker, action.ms, action.death);
         }
         for (let turn = 0; turn < TURNS_MAX; turn += 1) {
-          await house.work(turn % 2, ANY_WAIT_MS);
+          await cluster.work(turn % 2, ANY_WAIT_MS);
           if ((await bystander.inspect.deliveries()).length === 0) break;
         }
 

@@ -36,7 +36,7 @@ const pay = (id: string, amount: unknown) =>
   });
 
 describe("a route that validates", () => {
-  it("hands on what fits, in order, and keeps what does not as a dead letter that names the field", async () => {
+  it("delivers valid events in order, and dead-letters invalid ones with the field name", async () => {
     const engine = createMemoryEngine(project(true));
     await engine.publish("commands", pay("e1", 5), pay("e2", "4111 1111 1111 1111"), pay("e3", 7));
 
@@ -49,7 +49,7 @@ describe("a route that validates", () => {
     expect(JSON.stringify(letter)).not.toContain("4111");
   });
 
-  it("takes anything where it is not asked to", async () => {
+  it("accepts any data when validation is off", async () => {
     const engine = createMemoryEngine(project(false));
     await engine.publish("commands", pay("e1", -5));
     expect(await engine.runOnce()).toMatchObject({ processed: 1, deadLettered: 0 });

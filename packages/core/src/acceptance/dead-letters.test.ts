@@ -11,7 +11,10 @@ import {
   type MemoryEngineOptions,
 } from "../testing/kit/memory-engine.ts";
 
-/** A desk that stamps papers, unless its stamp is lost; a clerk's call for a signature fails for good. */
+/**
+ * Failure switches: stamping throws while the stamp is lost, and the relay fails while the courier is away. The signing
+ * service always fails.
+ */
 const desk = { stampIsLost: false, courierIsAway: true };
 
 const PROJECT = defineProject({
@@ -92,7 +95,7 @@ function office(options: MemoryEngineOptions = {}): MemoryEngine {
   return createMemoryEngine(PROJECT, options);
 }
 
-async function giveUp(engine: MemoryEngine, id = "e-1"): Promise<string> {
+async function createDeadLetter(engine: MemoryEngine, id = "e-1"): Promise<string> {
   desk.stampIsLost = true;
   await engine.publish("in", paper("stamp", { n: 1 }, { id }));
   await engine.advance(HOUR_MS);
@@ -101,7 +104,7 @@ async function giveUp(engine: MemoryEngine, id = "e-1"): Promise<string> {
   return letter?.id ?? "";
 }
 
-async function ask(
+async function requestReplay(
   engine: MemoryEngine,
   letterId: string,
   dryRun: boolean,
@@ -113,9 +116,9 @@ async function ask(
 }
 
 describe("a dead letter", () => {
-  it("has one shape, of an envelope and of a chart state alike [DLQ-01][DLQ-04]", async () => {
+  it("has the same shape for an envelope and for a chart state [DLQ-01] [DLQ-04]", async () => {
     const engine = office();
-    await giveUp(engine);
+    await createDeadLetter(engine);
     await engine.publish("in", paper("sign", { pin: "7788" }, { subject: "p-2" }));
     await engine.advance(HOUR_MS);
     const [ofEnvelope, ofState] = (await engine.openLetters()).filter(
@@ -138,7 +141,8 @@ describe("a dead letter", () => {
       "the stamp is lost",
       "the stamp is lost",
     ]);
-    // The step into the state settled first: the letter shows where it stood then, redacted, and what led there.
+    // The step into the state commits first. The dead letter shows the redacted snapshot at that point, and the errors
+    // that led there.
     expect(ofState).toMatchObject({
       source: "state",
       reason: "dead_letter_state",
@@ -175,10 +179,10 @@ describe("a dead letter", () => {
     expect(letter?.errors.map(({ message }) => message.length)).toEqual(Array(20).fill(1_000));
   });
 
-  it("says why: one of a closed set of reasons [DLQ-02][DLQ-17][SEC-02]", async () => {
+  it("has one of a fixed set of reasons [DLQ-02] [DLQ-17] [SEC-02]", async () => {
     const engine = office();
-    const mended = { n: 1 };
-    await engine.handle(paper("stamp", mended, { id: "twice", subject: "p-3" }));
+    const validData = { n: 1 };
+    await engine.handle(paper("stamp", validData, { id: "twice", subject: "p-3" }));
     await engine.handle(paper("close", {}, { subject: "p-4" }));
     const outcomes = [
       await engine.handle(paper("stamp", { n: 2 }, { id: "twice", subject: "p-3" })),
@@ -186,7 +190,7 @@ describe("a dead letter", () => {
       await engine.handle('{"specversion":"1.0","id":""}', "in"),
       await engine.handle(paper("stamp", {}, { subject: "p-4" })),
     ];
-    await giveUp(engine);
+    await createDeadLetter(engine);
     expect(outcomes).toEqual([
       "dead_lettered:idempotency_mismatch",
       "dead_lettered:unknown_event",
@@ -205,16 +209,18 @@ describe("a dead letter", () => {
     ]);
   });
 
-  it("is known by consumer and envelope: given up again it is one more occurrence [DLQ-03]", async () => {
+  it("is identified by consumer and envelope, so failing again adds an occurrence [DLQ-03]", async () => {
     const engine = office();
-    const id = await giveUp(engine);
+    const id = await createDeadLetter(engine);
     desk.stampIsLost = true;
-    expect(await ask(engine, id, false, "try")).toMatchObject({ outcome: "dead_lettered" });
+    expect(await requestReplay(engine, id, false, "try")).toMatchObject({
+      outcome: "dead_lettered",
+    });
     const letters = (await engine.openLetters()).filter(({ consumer }) => consumer === "desk");
     expect(letters).toMatchObject([{ id, envelopeId: "e-1", occurrences: 2 }]);
   });
 
-  it("is written with the end of its delivery or not at all, whichever write fails [DLQ-16]", async () => {
+  it("is written atomically with the removal of its delivery, whichever write fails [DLQ-16]", async () => {
     // Fail each write of the run in turn, until a run has fewer writes and succeeds.
     for (let failing = 1, hasFailed = true; hasFailed; failing += 1) {
       let writes = Number.NEGATIVE_INFINITY;
@@ -237,18 +243,18 @@ describe("a dead letter", () => {
     }
   });
 
-  it("is told to a hook when it is written: what a terminal failure is to an application [DLQ-15]", async () => {
-    const told: string[] = [];
+  it("is reported to the onResult hook when it is written [DLQ-15]", async () => {
+    const reported: string[] = [];
     const onResult = (result: BatchResult) => {
       const letters = result.kind === "committed" ? (result.plan.commit?.deadLetters ?? []) : [];
-      told.push(...letters.map(({ reason, envelopeId }) => `${reason} ${envelopeId}`));
+      reported.push(...letters.map(({ reason, envelopeId }) => `${reason} ${envelopeId}`));
     };
     const engine = office({ onResult });
-    await giveUp(engine);
-    expect(told).toEqual(["max_attempts e-1"]);
+    await createDeadLetter(engine);
+    expect(reported).toEqual(["max_attempts e-1"]);
   });
 
-  it("of a relay parks what was given up: it is never offered again by itself [DLQ-18]", async () => {
+  it("of a relay is never retried automatically [DLQ-18]", async () => {
     const engine = office();
     await engine.handle(paper("stamp"));
     await engine.advance(HOUR_MS);
@@ -264,10 +270,10 @@ describe("a dead letter", () => {
 });
 
 describe("a replay", () => {
-  it("is dry by default in effect: it says what would come, and neither letter nor audit changes [RPL-01][RPL-02][AUD-04]", async () => {
+  it("as a dry run reports the outcome, and changes neither the dead letter nor the audit log [RPL-01] [RPL-02] [AUD-04]", async () => {
     const engine = office();
-    const id = await giveUp(engine);
-    const report = await ask(engine, id, true);
+    const id = await createDeadLetter(engine);
+    const report = await requestReplay(engine, id, true);
     expect(report).toMatchObject({
       letterId: id,
       dryRun: true,
@@ -279,11 +285,11 @@ describe("a replay", () => {
     expect((await engine.openLetters()).map((letter) => letter.id)).toContain(id);
   });
 
-  it("runs the pipeline of production: what the step publishes is published and relayed [RPL-09]", async () => {
+  it("uses the production pipeline, so the step's events are published and relayed [RPL-09]", async () => {
     const engine = office();
-    const id = await giveUp(engine);
+    const id = await createDeadLetter(engine);
     desk.courierIsAway = false;
-    const report = await ask(engine, id, false, "the stamp was found");
+    const report = await requestReplay(engine, id, false, "the stamp was found");
     expect(report).toMatchObject({
       outcome: "processed",
       publications: [{ type: "paper.stamped" }],
@@ -295,21 +301,21 @@ describe("a replay", () => {
     expect(await engine.inspect.deliveries()).toEqual([]);
   });
 
-  it("keeps the envelope's id, so that a second one is a duplicate [RPL-03]", async () => {
+  it("keeps the envelope's id, so a second replay is a duplicate [RPL-03]", async () => {
     const engine = office();
-    const id = await giveUp(engine);
-    await ask(engine, id, false, "once");
-    expect(await ask(engine, id, false, "twice")).toMatchObject({ outcome: "duplicate" });
+    const id = await createDeadLetter(engine);
+    await requestReplay(engine, id, false, "once");
+    expect(await requestReplay(engine, id, false, "twice")).toMatchObject({ outcome: "duplicate" });
     expect((await engine.findInstance("desk", "p-1"))?.context.stamps).toBe(1);
   });
 
-  it("is refused without a reason, or for an unknown letter, and a refusal is in the audit [RPL-04][AUD-04]", async () => {
+  it("is refused without a reason or for an unknown dead letter, and the latter is audited [RPL-04] [AUD-04]", async () => {
     const engine = office();
-    const id = await giveUp(engine);
+    const id = await createDeadLetter(engine);
     expect(() =>
       engine.request({ kind: "replay", letterId: id, dryRun: false, reason: " " }),
     ).toThrow("a reason is required");
-    expect(await ask(engine, "nothing", false, "r")).toMatchObject({
+    expect(await requestReplay(engine, "nothing", false, "r")).toMatchObject({
       outcome: "refused",
       refusals: ["no dead letter with id 'nothing'"],
     });

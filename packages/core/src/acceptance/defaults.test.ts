@@ -57,7 +57,7 @@ const [machine] = project.machines;
 const retry = new RetryPolicy();
 const patient = sagaBuilder("s").step("a", { invoke: "A", timeoutMs: 1 }).logic();
 
-/** The longest key that the inbox takes. */
+/** The maximum length of a deduplication key that the inbox accepts. */
 function longestKey(): number {
   const envelope = createEnvelope({ type: "t", source: "/x", subject: "s" });
   let length = 1;
@@ -75,7 +75,7 @@ const ofError = toErrorRecord(new Error("x".repeat(5_000)), {
 });
 const servers = Object.values(systemDocumentOf(project).servers as Record<string, object>);
 
-/** What the code does, under the words of the page. */
+/** The code's actual defaults, keyed by the page's wording. */
 const CODE: Readonly<Record<string, readonly [string, Readonly<Record<string, number | string>>]>> =
   {
     "CFG-01": [
@@ -115,7 +115,7 @@ const CODE: Readonly<Record<string, readonly [string, Readonly<Record<string, nu
       {
         "recent errors kept per dead letter": LETTER_ERRORS_MAX,
         "characters of an error's message": ofError.message.length,
-        "rows that `dlq list` shows": 1_000, // the command's own test holds this
+        "rows that `dlq list` shows": 1_000, // checked by the command's own test
         "`letterRetention` of a project": project.letterRetention === undefined ? "forever" : "",
       },
     ],
@@ -136,28 +136,28 @@ const CODE: Readonly<Record<string, readonly [string, Readonly<Record<string, nu
     ],
   };
 
-describe("the page of defaults", () => {
+describe("the defaults page", () => {
   it.each(Object.entries(CODE))("says what the code does [%s]", (_id, [section, values]) => {
     const code = Object.entries(values).map(([setting, value]) => [setting, written(value)]);
     expect(Object.fromEntries(sections.get(section) ?? [])).toEqual(Object.fromEntries(code));
   });
 
-  it("has no section that is not compared", () => {
+  it("has no section that is left unchecked", () => {
     expect([...sections.keys()]).toEqual(Object.values(CODE).map(([section]) => section));
   });
 });
 
-it("the page of settings has the same defaults for what a worker does at once [CFG-01]", () => {
+it("the settings page matches the code's worker limits [CFG-01]", () => {
   const page = readFileSync(new URL("settings.md", PAGE), "utf8");
-  const said = (name: string) =>
+  const documented = (name: string) =>
     page.match(new RegExp(`^\\| \`${name}\` \\| \`(\\d+)\` `, "m"))?.[1];
   expect({
-    callsMax: said("SAGASCOPE_CALLS_MAX"),
-    heldMax: said("SAGASCOPE_HELD_MAX"),
-    batchMax: said("SAGASCOPE_BATCH_MAX"),
-    batchesMax: said("SAGASCOPE_BATCHES_MAX"),
-    sweepMs: said("SAGASCOPE_SWEEP_MS"),
-    stopMs: said("SAGASCOPE_STOP_MS"),
+    callsMax: documented("SAGASCOPE_CALLS_MAX"),
+    heldMax: documented("SAGASCOPE_HELD_MAX"),
+    batchMax: documented("SAGASCOPE_BATCH_MAX"),
+    batchesMax: documented("SAGASCOPE_BATCHES_MAX"),
+    sweepMs: documented("SAGASCOPE_SWEEP_MS"),
+    stopMs: documented("SAGASCOPE_STOP_MS"),
   }).toEqual({
     callsMax: String(DEFAULT_EFFECT_CONCURRENCY),
     heldMax: String(DEFAULT_LIMITS.heldMax),

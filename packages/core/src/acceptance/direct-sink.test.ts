@@ -9,7 +9,10 @@ import { ANY_WAIT_MS, command, counter, counterProject } from "./counter.ts";
 
 type LaneCommit = Parameters<NonNullable<MemoryEngineOptions["wrapStores"]>>[0]["lanes"]["commit"];
 
-/** A counter that announces each ADD; `relayed` is what a relay, which has an outbox, hands on beside. */
+/**
+ * A counter that publishes an event for each ADD. For comparison, `relayed` collects what a relay, which has an outbox,
+ * delivers.
+ */
 function announcing(): { readonly project: Project; readonly relayed: unknown[] } {
   const relayed: unknown[] = [];
   const { name, topics, routes } = counterProject();
@@ -61,13 +64,13 @@ function bench(
 }
 
 describe("a sink without an outbox", () => {
-  it("is told once the commit stands, in order per subject, and of the topics it asked for [OBX-15]", async () => {
+  it("is called after the commit, in order per subject, and only for its topics [OBX-15]", async () => {
     let stored = 0;
-    const storedWhenTold: number[] = [];
-    const told: unknown[] = [];
+    const storedWhenReceived: number[] = [];
+    const received: unknown[] = [];
     const publish: DirectSinkOptions["publish"] = ({ envelope }) => {
-      told.push(envelope.data);
-      storedWhenTold.push(stored);
+      received.push(envelope.data);
+      storedWhenReceived.push(stored);
     };
     const { add } = bench({ publish }, (commit) => async (steps) => {
       const effects = await commit(steps);
@@ -79,12 +82,12 @@ describe("a sink without an outbox", () => {
       await add(n);
       await other.add(n);
     }
-    expect(told).toEqual([{ seen: [1] }, { seen: [1, 2] }, { seen: [1, 2, 3] }]);
-    expect(storedWhenTold).toEqual([1, 2, 3]);
+    expect(received).toEqual([{ seen: [1] }, { seen: [1, 2] }, { seen: [1, 2, 3] }]);
+    expect(storedWhenReceived).toEqual([1, 2, 3]);
     expect(other.told).toEqual([]);
   });
 
-  it("never announces a state that was rolled back: neither a step that throws, nor a commit that fails [OBX-15]", async () => {
+  it("never receives events of a step that throws or a commit that fails [OBX-15]", async () => {
     let failures = 3;
     const { engine, add, told } = bench({}, (commit) => async (steps) => {
       if (failures > 0) {
@@ -105,13 +108,13 @@ describe("a sink without an outbox", () => {
     expect(told).toEqual([{ seen: [1] }, { seen: [1, 3] }]);
   });
 
-  it("loses what was committed just before its worker died, which a relay does not [OBX-15][LIM-04]", async () => {
+  it("loses events committed just before a worker crash, unlike a relay [OBX-15] [LIM-04]", async () => {
     let isDying = true;
     const { add, told, relayed } = bench({}, (commit) => async (steps) => {
       const effects = await commit(steps);
       if (isDying && steps.some(({ events }) => events.length > 0)) {
         isDying = false;
-        throw new StoreUnavailableError("commit steps"); // it stands, and nobody heard
+        throw new StoreUnavailableError("commit steps"); // committed, but the worker never learns that
       }
       return effects;
     });
@@ -121,30 +124,30 @@ describe("a sink without an outbox", () => {
     expect(relayed).toEqual([{ seen: [1] }, { seen: [1, 2] }]);
   });
 
-  it("loses what its function throws at, and goes on; the log says which [LIM-04]", async () => {
-    const told: unknown[] = [];
+  it("drops and logs an event when its function throws, then continues [LIM-04]", async () => {
+    const received: unknown[] = [];
     const { add, lines, relayed } = bench({
       publish: ({ envelope }) => {
-        told.push(envelope.data);
-        if (told.length === 1) throw new Error("broker down");
+        received.push(envelope.data);
+        if (received.length === 1) throw new Error("broker down");
       },
     });
     await add(1);
     await add(2);
-    expect(told).toEqual([{ seen: [1] }, { seen: [1, 2] }]);
+    expect(received).toEqual([{ seen: [1] }, { seen: [1, 2] }]);
     expect(
       lines.filter(({ message }) => message === "an event was not delivered to a direct sink"),
     ).toMatchObject([{ level: "warn", fields: { topic: "events", why: "the function threw" } }]);
     expect(relayed).toHaveLength(2);
   });
 
-  it("holds a slow far side's events up to a bound, and no other subject's behind them [LIM-04]", async () => {
+  it("buffers a slow destination's events up to a limit, without delaying other subjects [LIM-04]", async () => {
     const ends: (() => void)[] = [];
-    const told: string[] = [];
+    const received: string[] = [];
     const { engine, sink, lines } = bench({
       waitingMax: 3,
       publish: ({ envelope }) => {
-        told.push(envelope.subject ?? "");
+        received.push(envelope.subject ?? "");
         return new Promise<void>((resolve) => ends.push(resolve));
       },
     });
@@ -152,7 +155,7 @@ describe("a sink without an outbox", () => {
       await engine.handle(command("ADD", n, subject));
     }
     await engine.advance(ANY_WAIT_MS);
-    expect(told).toEqual(["slow", "quick"]);
+    expect(received).toEqual(["slow", "quick"]);
     expect(lines).toMatchObject([{ fields: { why: "3 events are already pending" } }]);
 
     let isSettled = false;
@@ -164,7 +167,7 @@ describe("a sink without an outbox", () => {
     await engine.advance(0);
     for (const end of ends.splice(0)) end();
     await settled;
-    expect(told).toEqual(["slow", "quick", "slow"]);
+    expect(received).toEqual(["slow", "quick", "slow"]);
   });
 });
 
@@ -177,11 +180,11 @@ describe("a sink that a project declares", () => {
     return createMemoryEngine(defineProject({ ...project, directSinks: sinks }), options);
   };
 
-  it("hears what its machines publish, whoever runs the project, and beside a hook [OBX-15]", async () => {
-    const told: unknown[] = [];
+  it("receives its machines' events on any engine, alongside an onResult hook [OBX-15]", async () => {
+    const received: unknown[] = [];
     let hooked = 0;
     const publish = ({ envelope }: { readonly envelope: { readonly data?: unknown } }) =>
-      void told.push(envelope.data);
+      void received.push(envelope.data);
     const engine = declared(
       [
         { name: "chat", publish, topics: ["events"] },
@@ -194,13 +197,13 @@ describe("a sink that a project declares", () => {
       },
     );
     await engine.handle(command("ADD", 1));
-    expect(told).toEqual([{ seen: [1] }]);
+    expect(received).toEqual([{ seen: [1] }]);
     expect(hooked).toBeGreaterThan(0);
   });
 
-  it("is named in the log when it loses an event, and keeps no other from being told [LIM-04]", async () => {
+  it("is named in the log when it drops an event, and does not affect other sinks [LIM-04]", async () => {
     const { logger, lines } = recordingLogger();
-    const told: unknown[] = [];
+    const received: unknown[] = [];
     const engine = declared(
       [
         {
@@ -209,13 +212,13 @@ describe("a sink that a project declares", () => {
             throw new Error("chat down");
           },
         },
-        { name: "chat", publish: ({ envelope }) => void told.push(envelope.data) },
+        { name: "chat", publish: ({ envelope }) => void received.push(envelope.data) },
       ],
       { logger },
     );
     await engine.handle(command("ADD", 1));
     await engine.advance(ANY_WAIT_MS);
-    expect(told).toEqual([{ seen: [1] }]);
+    expect(received).toEqual([{ seen: [1] }]);
     expect(
       lines.filter(({ message }) => message === "an event was not delivered to a direct sink"),
     ).toMatchObject([{ fields: { sink: "broken", topic: "events", why: "the function threw" } }]);
@@ -234,7 +237,7 @@ describe("a sink that a project declares", () => {
       "directSinks[0].waitingMax must be an integer of at least 1, got 0",
       [{ name: "a", publish, waitingMax: 0 }],
     ],
-  ])("is refused where it cannot be: %s", (message, sinks) => {
+  ])("is rejected if invalid: %s", (message, sinks) => {
     expect(() => declared(sinks)).toThrow(`project: ${message}`);
   });
 });

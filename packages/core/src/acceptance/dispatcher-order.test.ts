@@ -11,7 +11,7 @@ import { go, jobProject } from "./jobs.ts";
 const upTo = (count: number) => Array.from({ length: count }, (_n, index) => index);
 
 describe("order and load", () => {
-  it("blocks a subject behind what is tried again, and nobody else, and keeps its order [DSP-08]", async () => {
+  it("blocks only the subject that is being retried, and keeps its order [DSP-08]", async () => {
     let broken = true;
     const engine = counterEngine({
       logic: {
@@ -51,7 +51,7 @@ describe("order and load", () => {
     expect(await seenBy(engine)).toEqual([1, 3]);
   });
 
-  it("handles at most 1,000 envelopes in a run, or as many as allowed [DSP-06]", async () => {
+  it("handles at most 1,000 envelopes per run, or deliveriesMax [DSP-06]", async () => {
     const envelopes = upTo(1_003).map((n) => command("ADD", n, `k-${n % 40}`));
     const engine = counterEngine();
     await engine.publish("in", ...envelopes);
@@ -64,7 +64,7 @@ describe("order and load", () => {
     expect(await few.runUntilQuiet()).toMatchObject({ processed: 3 });
   });
 
-  it("takes 900 envelopes over 10 subjects and 100 redeliveries: each once, in order, none lost [DSP-26]", async () => {
+  it("handles 900 envelopes on 10 subjects exactly once and in order, despite 100 redeliveries [DSP-26]", async () => {
     const envelopes = upTo(900).map((n) => command("ADD", Math.floor(n / 10), `k-${n % 10}`));
     const engine = counterEngine({}, { concurrency: 4 });
     await engine.publish("in", ...envelopes, ...envelopes.filter((_envelope, n) => n % 9 === 0));
@@ -77,7 +77,7 @@ describe("order and load", () => {
     }
   });
 
-  it("keeps order and once-only beside poison and interleaved duplicates [DSP-27]", async () => {
+  it("keeps order and exactly-once handling amid poison messages and interleaved duplicates [DSP-27]", async () => {
     const engine = counterEngine({ attemptsMax: 2 });
     for (const n of upTo(15)) {
       for (const subject of upTo(12)) {
@@ -101,18 +101,18 @@ describe("order and load", () => {
     expect(await engine.inspect.deliveries()).toEqual([]);
   });
 
-  it("does one thing at a time for a subject, and no more calls at once than allowed [DSP-07][DSP-28][SEC-07]", async () => {
+  it("runs one call at a time per subject, within the concurrency limit [DSP-07] [DSP-28] [SEC-07]", async () => {
     const clock = simulatedClock();
-    const underWay = new Set<string>();
+    const inFlight = new Set<string>();
     let most = 0;
     const subjects = new Set<string>();
     const service = async ({ subject, signal }: ServiceCall) => {
-      expect(underWay.has(subject)).toBe(false);
-      underWay.add(subject);
-      most = Math.max(most, underWay.size);
+      expect(inFlight.has(subject)).toBe(false);
+      inFlight.add(subject);
+      most = Math.max(most, inFlight.size);
       subjects.add(subject);
       await clock.sleep(10, signal);
-      underWay.delete(subject);
+      inFlight.delete(subject);
     };
     const engine = createMemoryEngine(jobProject(service), { clock, concurrency: 3 });
     await engine.publish("in", ...upTo(40).map((n) => go(`s-${n % 8}`)));
@@ -125,7 +125,7 @@ describe("order and load", () => {
     expect(done).toHaveLength(40);
   });
 
-  it("does by default what it says: five tries, sixteen calls at once, the id as key, letters for the unknown [DSP-23][CFG-01][SEC-07]", async () => {
+  it("defaults to five attempts, sixteen concurrent calls, deduplication by id, and dead-lettering unknown types [DSP-23] [CFG-01] [SEC-07]", async () => {
     const { attemptsMax: _three, ...byDefault } = counter;
     const engine = createMemoryEngine(
       defineProject({
@@ -161,7 +161,7 @@ describe("order and load", () => {
     expect(most).toBe(16);
   });
 
-  it("ends a run only when the calls and side effects it began have ended [DSP-29]", async () => {
+  it("finishes a run only after its calls and side effects have finished [DSP-29]", async () => {
     const ended: string[] = [];
     const slowly = (name: string) => async () => {
       await new Promise((resolve) => setImmediate(resolve));
@@ -198,11 +198,11 @@ describe("order and load", () => {
   });
 });
 
-describe("the count of tries", () => {
+describe("the attempt count", () => {
   const attempt = (envelope: ReturnType<typeof command>, xsmattempt: number) =>
     ({ ...envelope, extensions: { xsmattempt } }) as typeof envelope;
 
-  it("is the store's own, whatever the sender says, and goes with the delivery [DSP-10]", async () => {
+  it("is kept by the store for each delivery, ignoring the sender's value [DSP-10]", async () => {
     let isBroken = true;
     const engine = counterEngine({
       logic: {
@@ -252,7 +252,7 @@ describe("the count of tries", () => {
     const { clock, database } = first;
     await first.publish("in", command("POISON"));
     for (let round = 0; round < 6; round += 1) {
-      // Each round is another life of three workers.
+      // Each round restarts three workers.
       const workers = [0, 1, 2].map((n) =>
         createMemoryEngine(project, { clock, database, workerId: `w-${n}` }),
       );
@@ -264,8 +264,8 @@ describe("the count of tries", () => {
   });
 });
 
-describe("settings out of bounds", () => {
-  it("are refused when an engine is made [DSP-24]", () => {
+describe("out-of-range settings", () => {
+  it("are rejected when an engine is created [DSP-24]", () => {
     expect(() => counterEngine({}, { concurrency: 0 })).toThrow("concurrency must be an integer");
     expect(() => counterEngine({}, { deliveriesMax: 1.5 })).toThrow("deliveriesMax must be an");
     expect(() => counterProject({ attemptsMax: 0 })).toThrow(
@@ -275,10 +275,10 @@ describe("settings out of bounds", () => {
   });
 });
 
-describe("an outage of the stores", () => {
+describe("a store outage", () => {
   const outage = () => new StoreUnavailableError("commit steps");
 
-  it("is nobody's fault: tried again without being counted, processed once they are back [DSP-19][TRB-07][INB-08]", async () => {
+  it("uses no attempts, and the envelope is processed after recovery [DSP-19] [TRB-07] [INB-08]", async () => {
     let isDown = true;
     const engine = counterEngine(
       {},
@@ -304,7 +304,7 @@ describe("an outage of the stores", () => {
     expect(await engine.advance(ANY_WAIT_MS)).toMatchObject({ processed: 1 });
   });
 
-  it("never loses a letter: what cannot be recorded stays, even at the last try [DSP-20]", async () => {
+  it("keeps the delivery when its dead letter cannot be written, even on the last attempt [DSP-20]", async () => {
     let isDown = true;
     const engine = counterEngine(
       {},
@@ -331,7 +331,7 @@ describe("an outage of the stores", () => {
     expect(await engine.inspect.deliveries()).toEqual([]);
   });
 
-  it("of a single write undoes the whole commit, and the work is done once all the same [INB-11][OBX-13][LIM-06]", async () => {
+  it("on a single write rolls back the whole commit, and the work is still done exactly once [INB-11] [OBX-13] [LIM-06]", async () => {
     for (let failing = 1; failing < 200; failing += 1) {
       let writes = 0;
       let isArmed = false;

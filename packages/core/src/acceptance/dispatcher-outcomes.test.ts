@@ -9,7 +9,7 @@ import { createMemoryEngine } from "../testing/kit/memory-engine.ts";
 import { ANY_WAIT_MS, command, counter, counterEngine, counterProject, seenBy } from "./counter.ts";
 
 describe("an envelope", () => {
-  it("is known by its id, belongs to the instance of its subject, and waits in that subject's lane [ENV-41]", async () => {
+  it("is identified by its id, and is queued in its subject's lane for that subject's instance [ENV-41]", async () => {
     const engine = counterEngine();
     const envelope = command("ADD", 1, "order-42", { id: "e-1" });
     const other = command("ADD", 2, "order-42", { id: "e-2" });
@@ -25,7 +25,7 @@ describe("an envelope", () => {
     expect(engine.database.receipts.rows().map(({ key }) => key)).toEqual(["e-3", "e-1", "e-2"]);
   });
 
-  it("is out of reach of those who made it and of those who get it [ENV-27]", async () => {
+  it("cannot be mutated by its producer or its consumers [ENV-27]", async () => {
     const data = { n: 1, list: [1] };
     const spoiling = {
       ...counter.logic.actions,
@@ -50,13 +50,13 @@ describe("an envelope", () => {
 });
 
 describe("the outcome of an envelope", () => {
-  it("is processed for a known event, and the instance moves [DSP-01]", async () => {
+  it("is processed for a known event, and the instance advances [DSP-01]", async () => {
     const engine = counterEngine();
     expect(await engine.handle(command("ADD", 7))).toBe("processed");
     expect(await seenBy(engine)).toEqual([7]);
   });
 
-  it("is duplicate for the same id again, whatever its attempt says [INB-01]", async () => {
+  it("is duplicate for a repeated id, regardless of its attempt attribute [INB-01]", async () => {
     const engine = counterEngine();
     const first = command("ADD", 1);
     await engine.handle(first);
@@ -66,7 +66,7 @@ describe("the outcome of an envelope", () => {
     expect(await seenBy(engine)).toEqual([1]);
   });
 
-  it("is duplicate for the event that finished the instance, and a letter for a new one [DSP-15][TRB-09]", async () => {
+  it("is duplicate for the event that finished the instance, and a dead letter for a new event [DSP-15] [TRB-09]", async () => {
     const engine = counterEngine();
     const close = command("CLOSE");
     await engine.handle(close);
@@ -75,7 +75,7 @@ describe("the outcome of an envelope", () => {
     expect(await engine.openLetters()).toMatchObject([{ reason: "instance_done", attempts: 1 }]);
   });
 
-  it("is a letter at once without a subject, and for data that is no object [DSP-14]", async () => {
+  it("is an immediate dead letter without a subject, or if its data is not an object [DSP-14]", async () => {
     const engine = counterEngine();
     const listData = createEnvelope({
       type: "xsm.counter.ADD",
@@ -88,7 +88,7 @@ describe("the outcome of an envelope", () => {
     expect((await engine.openLetters()).map(({ attempts }) => attempts)).toEqual([1, 1]);
   });
 
-  it("tells two senders' ids apart: neither has the other's outcome [SEC-03]", async () => {
+  it("is independent for two sources that use the same id [SEC-03]", async () => {
     const engine = counterEngine();
     const from = (source: string) => command("ADD", 1, "k", { id: "same-id", source });
     expect(await engine.handle(from("/tenant-a"))).toBe("processed");
@@ -97,7 +97,7 @@ describe("the outcome of an envelope", () => {
     expect(await engine.handle(from("/tenant-b"))).toBe("duplicate");
   });
 
-  it("is a letter for another service's type, which only a shared topic lets pass [SEC-08]", async () => {
+  it("is a dead letter for another service's type, unless the topic is shared [SEC-08]", async () => {
     const type = "xsm.somebody-else.ADD";
     const theirs = createEnvelope({ type, source: "/a", subject: "k", data: { n: 1 } });
     const strict = counterEngine();
@@ -108,7 +108,7 @@ describe("the outcome of an envelope", () => {
     expect(await shared.handle(command("ADD"))).toBe("processed"); // the same event, prefixed with our service's name
   });
 
-  it("is a letter at once for a type without a route, or nothing where the topic is shared [DSP-13][TRB-02]", async () => {
+  it("is an immediate dead letter for a type without a route, or ignored on a shared topic [DSP-13] [TRB-02]", async () => {
     const unknown = createEnvelope({ type: "never.heard.of", source: "/a", subject: "k" });
     const strict = counterEngine();
     expect(await strict.handle(unknown)).toBe("dead_lettered:unknown_event");
@@ -120,7 +120,7 @@ describe("the outcome of an envelope", () => {
     expect(await shared.inspect.deliveries()).toEqual([]);
   });
 
-  it("is retry twice and then a letter for a step that throws, with the whole story [DSP-11][TRB-06]", async () => {
+  it("is two retries and then a dead letter with every error, for a step that throws [DSP-11] [TRB-06]", async () => {
     const engine = counterEngine();
     const poison = command("POISON");
     const outcomes = [await engine.handle(poison, "in")];
@@ -141,7 +141,7 @@ describe("the outcome of an envelope", () => {
     expect(letter?.structureHash).not.toBe("");
   });
 
-  it("is a letter for an id that was handled with other content [DSP-16][TRB-10][INB-08]", async () => {
+  it("is a dead letter for an id that was already handled with different content [DSP-16] [TRB-10] [INB-08]", async () => {
     const engine = counterEngine();
     await engine.handle(command("ADD", 1, "k", { id: "e-1" }));
     const other = command("ADD", 2, "k", { id: "e-1" });
@@ -149,7 +149,7 @@ describe("the outcome of an envelope", () => {
     expect(await seenBy(engine)).toEqual([1]);
   });
 
-  it("adds up: five counts and one line an envelope, in order [DSP-03]", async () => {
+  it("is summarised in five counts and one ordered entry per envelope [DSP-03]", async () => {
     const engine = createMemoryEngine(counterProject({}, "ignore"));
     const first = command("ADD", 1);
     const unknown = createEnvelope({ type: "never.heard.of", source: "/a", subject: "k" });
@@ -186,7 +186,7 @@ describe("the outcome of an envelope", () => {
     ({ op, text, max_bytes }) => op === "from_json" && text !== null && max_bytes === null,
   );
 
-  /** What is JSON at all, though no envelope. */
+  /** The parsed text if it is a JSON object or array, even if not a valid envelope. */
   const objectIn = (text: string): object | undefined => {
     try {
       const value: unknown = JSON.parse(text);
@@ -197,7 +197,7 @@ describe("the outcome of an envelope", () => {
   };
 
   it.each(malformed)(
-    "never throws: $name is a corrupt letter that shows what came, redacted [DSP-04][TRB-03]",
+    "never throws: $name becomes a corrupt dead letter that shows the redacted input [DSP-04] [TRB-03]",
     async ({ text }) => {
       const engine = counterEngine();
       expect(await engine.handle(text ?? "", "in")).toBe("dead_lettered:corrupt");
@@ -217,18 +217,21 @@ describe("the outcome of an envelope", () => {
       "its data",
       (deep: string) => `${encodeEnvelope(command("ADD")).split('"data"')[0]}"data":${deep}}`,
     ],
-  ])("is a corrupt letter when %s is nested 200,000 deep [ENV-19][TRB-08]", async (_what, wrap) => {
-    const engine = counterEngine();
-    const deep = `${"[".repeat(200_000)}${"]".repeat(200_000)}`;
-    expect(await engine.handle(wrap(deep), "in")).toBe("dead_lettered:corrupt");
-    const [letter] = await engine.openLetters();
-    expect(letter?.errors).toMatchObject([
-      { message: expect.stringContaining("nested too deeply") },
-    ]);
-    expect(JSON.stringify(letter?.envelope).length).toBeLessThan(1_000);
-  });
+  ])(
+    "is a corrupt dead letter when %s is nested 200,000 deep [ENV-19] [TRB-08]",
+    async (_what, wrap) => {
+      const engine = counterEngine();
+      const deep = `${"[".repeat(200_000)}${"]".repeat(200_000)}`;
+      expect(await engine.handle(wrap(deep), "in")).toBe("dead_lettered:corrupt");
+      const [letter] = await engine.openLetters();
+      expect(letter?.errors).toMatchObject([
+        { message: expect.stringContaining("nested too deeply") },
+      ]);
+      expect(JSON.stringify(letter?.envelope).length).toBeLessThan(1_000);
+    },
+  );
 
-  it("is processed for a payload with a key named __proto__, which is a key like any other", async () => {
+  it("is processed for a payload with a __proto__ key, which is treated as an ordinary key", async () => {
     const engine = counterEngine();
     const text = encodeEnvelope(command("ADD", 7)).replace('"n":7', '"n":7,"__proto__":{"n":8}');
     expect(await engine.handle(text, "in")).toBe("processed");
@@ -236,7 +239,7 @@ describe("the outcome of an envelope", () => {
     expect(({} as { n?: unknown }).n).toBeUndefined();
   });
 
-  it("shows no credential of a corrupt envelope in its letter [TRB-03][TRB-04]", async () => {
+  it("shows no credential of a corrupt envelope in its dead letter [TRB-03] [TRB-04]", async () => {
     const engine = counterEngine();
     const text = JSON.stringify({
       ...JSON.parse(encodeEnvelope(command("ADD"))),
@@ -249,7 +252,7 @@ describe("the outcome of an envelope", () => {
     expect(JSON.stringify(letter)).not.toContain("hunter2");
   });
 
-  it("is a corrupt letter for text beyond the size cap, which is looked at first [TRB-05]", async () => {
+  it("is a corrupt dead letter for text over the size limit, which is checked first [TRB-05]", async () => {
     const engine = counterEngine();
     const big = encodeEnvelope(command("ADD", "x".repeat(1_000)));
     const padded = `${big.slice(0, -1)}${" ".repeat(1_048_576)}`;
@@ -259,7 +262,7 @@ describe("the outcome of an envelope", () => {
     ]);
   });
 
-  it("is a corrupt letter for data too deep to be walked, and the letter says so [DSP-21][TRB-08]", async () => {
+  it("is a corrupt dead letter, with its data marked as unrecorded, for data too deep to traverse [DSP-21] [TRB-08]", async () => {
     const engine = counterEngine();
     const deep = `${"[".repeat(5_000)}${"]".repeat(5_000)}`;
     const text = `{"specversion":"1.0","id":"e-1","type":"xsm.counter.ADD","source":"/a","subject":"k","data":${deep}}`;

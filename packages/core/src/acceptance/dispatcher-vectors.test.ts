@@ -19,7 +19,7 @@ interface DispatcherCase {
 const { cases } = readGolden<{ cases: readonly DispatcherCase[] }>("dispatcher_vectors");
 const upTo = (count: number) => Array.from({ length: count }, (_n, index) => index);
 
-/** What became of an envelope, try by try, until nothing is left to do or three tries are over. */
+/** An envelope's outcome on each attempt, for up to three attempts. */
 async function sequenceOf(engine: MemoryEngine, envelope = command("POISON")): Promise<string[]> {
   const outcomes: string[] = [await engine.handle(envelope, "in")];
   for (const _try of [2, 3]) {
@@ -29,7 +29,7 @@ async function sequenceOf(engine: MemoryEngine, envelope = command("POISON")): P
   return outcomes;
 }
 
-/** An engine whose stores refuse what a test says. */
+/** An engine whose commits fail when `refuses` returns true for their number of dead letters. */
 function refusing(refuses: (letters: number) => boolean): MemoryEngine {
   return counterEngine(
     {},
@@ -55,12 +55,12 @@ const throwing = {
   },
 };
 
-/** Data too deep to be walked is found when the envelope is decoded, before a route is looked for. */
-const OURS: Readonly<Record<string, string>> = {
+/** Outcomes that differ from the table. We detect over-deep data while decoding the envelope, before routing. */
+const OUTCOME_OVERRIDES: Readonly<Record<string, string>> = {
   "redactor cannot walk payload": "dead_lettered:corrupt",
 };
 
-/** What each row of the table says of this engine; what it expects is the table's own. */
+/** How to run each row of the table on this engine. The expected results come from the table. */
 const RUNS: Readonly<Record<string, (row: DispatcherCase) => Promise<unknown>>> = {
   processed: async () => {
     const engine = counterEngine();
@@ -135,7 +135,7 @@ const RUNS: Readonly<Record<string, (row: DispatcherCase) => Promise<unknown>>> 
     const outcomes = await sequenceOf(engine);
     expect(await engine.inspect.deliveries()).toHaveLength(pending_after ?? Number.NaN);
     expect(await engine.inspect.letters()).toEqual([]);
-    // Past the last try it is offered to the store again and again.
+    // After the last attempt, writing the dead letter is retried indefinitely.
     expect(new Set(outcomes)).toEqual(new Set(["retry"]));
     return outcomes.slice(0, 3);
   },
@@ -243,14 +243,14 @@ const RUNS: Readonly<Record<string, (row: DispatcherCase) => Promise<unknown>>> 
   },
 };
 
-describe("the dispatcher's table of outcomes", () => {
-  it("is run as a whole, and nothing else", () => {
+describe("the dispatcher's outcome table", () => {
+  it("has exactly one runner per row", () => {
     expect(Object.keys(RUNS).sort()).toEqual(cases.map(({ name }) => name).sort());
   });
 
   it.each(cases)("$name", async (row) => {
     const found = await RUNS[row.name]?.(row);
 
-    expect(found).toEqual(OURS[row.name] ?? row.outcome ?? row.sequence);
+    expect(found).toEqual(OUTCOME_OVERRIDES[row.name] ?? row.outcome ?? row.sequence);
   });
 });

@@ -12,10 +12,10 @@ import {
 
 const SUBJECTS = ["a", "b", "c"] as const;
 const ATTEMPTS_MAX = 4;
-/** More than all tries of all that is published. */
+/** More than the total attempts of all published envelopes. */
 const TURNS_MAX = 250;
 
-/** What happens, in order: something is published, comes again, or somebody works. */
+/** One step of a scenario: publish, redeliver, run a worker or advance time. */
 type Action =
   | {
       readonly kind: "publish";
@@ -53,7 +53,7 @@ const action: fc.Arbitrary<Action> = fc.oneof(
 );
 
 describe("any interleaving of envelopes, redeliveries, failures, workers and time", () => {
-  it("handles each envelope once, in order per subject, and ends as a model says", async () => {
+  it("handles each envelope once, in order per subject, and matches the model", async () => {
     await fc.assert(
       fc.asyncProperty(fc.array(action, { minLength: 1, maxLength: 60 }), async (actions) => {
         const failuresLeft = new Map<number, number>();
@@ -103,7 +103,7 @@ function note(
   }
 }
 
-/** @returns what was published, each envelope once */
+/** @returns the published envelopes, without redeliveries */
 async function play(
   actions: readonly Action[],
   engines: readonly MemoryEngine[],

@@ -14,7 +14,7 @@ interface ValidCase {
 const valid = readGolden<readonly ValidCase[]>("envelopes_valid");
 const types = [...new Set(valid.map(({ input }) => String(input.type)))];
 
-/** Hears every type of the golden envelopes, so that nothing is turned away for want of a route. */
+/** Routes every type in the golden envelopes, so that none is rejected for lack of a route. */
 const project = defineProject({
   name: "acceptance",
   topics: [
@@ -35,9 +35,9 @@ const project = defineProject({
   routes: types.map((type) => ({ topic: "in", type, machine: "order", event: "PAY" })),
 });
 
-describe("an envelope that has the right shape", () => {
+describe("a well-formed envelope", () => {
   it.each(valid)(
-    "is worked on if a dispatcher can: $name, $dispatcher_accepts [DSP-03]",
+    "is processed if the dispatcher accepts it: $name, $dispatcher_accepts [DSP-03]",
     async ({ input, dispatcher_accepts }) => {
       const engine = createMemoryEngine(project);
       const outcome = await engine.handle(parseEnvelope(input), "in");

@@ -45,7 +45,7 @@ describe("the documentation's examples", () => {
     routes: [{ topic: "commands", type: "xsm.order.PAY", machine: "order" }],
   });
 
-  it("quick start: one command twice is processed once and announced once [EXA-01]", async () => {
+  it("quick start: a command sent twice is processed once and publishes once [EXA-01]", async () => {
     const engine = createMemoryEngine(quickStart);
     const pay = createEnvelope({
       type: "xsm.order.PAY",
@@ -65,7 +65,7 @@ describe("the documentation's examples", () => {
     ]);
   });
 
-  it("saga: a failed shipment is undone in reverse [EXA-03]", async () => {
+  it("saga: a failed shipment is compensated in reverse order [EXA-03]", async () => {
     const bench = sagaBench(fulfil(), { ship: failing("no courier") });
     const engine = createMemoryEngine(bench.project);
     await engine.handle(startOf("fulfil", "o-1"));
@@ -82,7 +82,7 @@ describe("the documentation's examples", () => {
     });
   });
 
-  it("bus-driven saga: identity from the subject, one letter for a stuck undo [EXA-04]", async () => {
+  it("bus-driven saga: the subject identifies the instance, and a failed compensation creates one dead letter [EXA-04]", async () => {
     const bench = sagaBench(fulfil(), {
       charge: failing("card declined"),
       release: failing("warehouse API down"),
@@ -100,7 +100,7 @@ describe("the documentation's examples", () => {
     ]);
   });
 
-  it("observers: what other people's services say is recorded and handled by nobody [EXA-16]", async () => {
+  it("observers: external services' events are recorded but not handled [EXA-16]", async () => {
     const { routes } = quickStart;
     const engine = createMemoryEngine(
       defineProject({
@@ -120,8 +120,8 @@ describe("the documentation's examples", () => {
     expect(await engine.inspect.letters()).toEqual([]);
   });
 
-  it("sample app: two charts, duplicates, poison listed, replayed once it is mended [EXA-07]", async () => {
-    let isMended = false;
+  it("sample app: two charts, duplicates, and a poison message that is listed and replayed after a fix [EXA-07]", async () => {
+    let isFixed = false;
     const orders = [...quickStart.machines];
     const ledger = {
       chart: {
@@ -135,7 +135,7 @@ describe("the documentation's examples", () => {
         actions: {
           book: assign({
             sum: ({ context, event }: LogicArgs) => {
-              if (event.payload.total < 0 && !isMended) throw new Error("negative total");
+              if (event.payload.total < 0 && !isFixed) throw new Error("negative total");
               return context.sum + event.payload.total;
             },
           }),
@@ -159,7 +159,7 @@ describe("the documentation's examples", () => {
     expect(result).toMatchObject({ processed: 3, duplicates: 1, deadLettered: 1 });
     const [letter] = await engine.openLetters();
     expect(letter).toMatchObject({ consumer: "ledger", subject: "o-2", eventType: "order.paid" });
-    isMended = true;
+    isFixed = true;
     const letterId = letter?.id ?? "";
     const dry = engine.request({ kind: "replay", letterId, dryRun: true });
     await engine.runUntilQuiet();
@@ -183,7 +183,7 @@ describe("a command without a route", () => {
     expect(await engine.runOnce()).toMatchObject({ processed: 0, ignored: 2 });
   });
 
-  it("on a topic of our own is a letter, until a route takes it [TRB-02][TRB-31]", async () => {
+  it("on a topic that is not shared is dead-lettered, unless a route matches it [TRB-02] [TRB-31]", async () => {
     const unrouted = createMemoryEngine({ ...saga.project, routes: [] });
     expect(await unrouted.handle(startOf("fulfil"), "commands")).toBe(
       "dead_lettered:unknown_event",

@@ -140,7 +140,7 @@ describe("forEach", () => {
     expect(bank.inFlightMax).toBe(2);
   });
 
-  it("names a failed compensation, continues with the others, and repeats only that one when resumed", async () => {
+  it("names a failed compensation, continues with the others, and repeats only the failed one when resumed", async () => {
     const { bank, engine } = await startPayroll("abcd", { concurrency: 1 });
     bank.beforeReport = () => Promise.reject(new Error("no printer"));
     bank.beforeReverse = failFor(["c"], new Error("account closed"));
@@ -296,7 +296,7 @@ describe("forEach", () => {
   });
 
   it.each([true, false])(
-    "leaves no transfer behind, wherever its worker dies (write carried out: %s)",
+    "reverses every transfer, wherever its worker crashes (write applied: %s)",
     async (isCarriedOut) => {
       let isAlive = false;
       for (let atCall = 1; !isAlive; atCall += 1) {
@@ -316,7 +316,7 @@ describe("forEach", () => {
     },
   );
 
-  it("is explored by verify, which asks for a retry of its compensation", () => {
+  it("is explored by verify, which reports that its compensation needs a retry policy", () => {
     const findingsOf = (options: PayrollOptions) => {
       const [report] = verifyProject(payroll(createBank(), options).project);
       return report?.findings
@@ -331,7 +331,7 @@ describe("forEach", () => {
     expect(findingsOf({ services })).toEqual([["effect_left:pay", "dead_letter"]]);
   });
 
-  it("types the item, its result and the results of the step, and refuses invalid options", () => {
+  it("types the item, its result and the step's results, and rejects invalid options", () => {
     const options = { items: () => [new Date(0)], invoke: async () => ({ id: 1 }) };
     sagaBuilder("typed")
       .forEach("each", {

@@ -5,18 +5,18 @@ import type { ReplayReport } from "../operations/replay-report.ts";
 import { defineProject, type Project } from "../projects/define-project.ts";
 import { createMemoryEngine, type MemoryEngine } from "../testing/kit/memory-engine.ts";
 
-/** A far side that does as it is told, and notes what it was handed. */
-interface Far {
+/** A fake destination that throws `problem` if it is set, and otherwise records what it receives. */
+interface FakeDestination {
   problem: Error | undefined;
   readonly taken: string[];
 }
 
-const take = (far: Far, ids: readonly string[]) => {
-  if (far.problem !== undefined) throw far.problem;
-  far.taken.push(...ids);
+const take = (destination: FakeDestination, ids: readonly string[]) => {
+  if (destination.problem !== undefined) throw destination.problem;
+  destination.taken.push(...ids);
 };
 
-function relayProject(far: Far): Project {
+function relayProject(destination: FakeDestination): Project {
   return defineProject({
     name: "app",
     topics: [{ name: "events", onUnknown: "ignore" }],
@@ -27,13 +27,13 @@ function relayProject(far: Far): Project {
         name: "to-broker",
         topic: "events",
         attemptsMax: 1,
-        publish: async ({ envelope }) => take(far, [JSON.parse(envelope).id]),
+        publish: async ({ envelope }) => take(destination, [JSON.parse(envelope).id]),
       },
     ],
   });
 }
 
-function feedProject(far: Far): Project {
+function feedProject(destination: FakeDestination): Project {
   return defineProject({
     name: "app",
     topics: [{ name: "events", onUnknown: "ignore" }],
@@ -46,7 +46,7 @@ function feedProject(far: Far): Project {
         onPoison: { kind: "dead_letter", afterFailures: 1 },
         sink: async (batch) =>
           take(
-            far,
+            destination,
             batch.map(({ id, position }) => `${id}@${position}`),
           ),
       },
@@ -56,14 +56,14 @@ function feedProject(far: Far): Project {
 
 interface Case {
   readonly engine: MemoryEngine;
-  readonly far: Far;
+  readonly far: FakeDestination;
   readonly letterId: string;
   ask(request: { dryRun: boolean; reason?: string; force?: boolean }): Promise<ReplayReport>;
 }
 
-/** One event, refused once and given up; since then the far side would take it. */
-async function givenUp(makeProject: (far: Far) => Project): Promise<Case> {
-  const far: Far = { problem: new Error("schema 17 is not known here"), taken: [] };
+/** Set up one dead-lettered event whose destination has since recovered. */
+async function deadLettered(makeProject: (destination: FakeDestination) => Project): Promise<Case> {
+  const far: FakeDestination = { problem: new Error("schema 17 is not known here"), taken: [] };
   const engine = createMemoryEngine(makeProject(far));
   const envelope = createEnvelope({ type: "t", source: "/app", id: "e-1", subject: "s" });
   await engine.publish("events", envelope);
@@ -89,9 +89,9 @@ const REAL = { dryRun: false, reason: "the schema is there now" };
 describe.each([
   ["a relay", relayProject, "e-1", "relay 'to-broker'"],
   ["a feed", feedProject, "e-1@1", "feed 'far'"],
-])("the letter of %s", (_name, makeProject, handed, name) => {
-  it("is looked at first, and the far side hears nothing of it [RPL-01]", async () => {
-    const { ask, far, engine } = await givenUp(makeProject);
+])("the dead letter of %s", (_name, makeProject, sentId, name) => {
+  it("is not sent to the destination in a dry run [RPL-01]", async () => {
+    const { ask, far, engine } = await deadLettered(makeProject);
     const report = await ask({ dryRun: true });
 
     expect(report).toMatchObject({ dryRun: true, outcome: "processed", refusals: [] });
@@ -102,12 +102,12 @@ describe.each([
     expect(await engine.inspect.audit()).toEqual([]);
   });
 
-  it("is handed on again by itself, once, and audited", async () => {
-    const { ask, far, engine, letterId } = await givenUp(makeProject);
+  it("is resent on its own, once, and audited", async () => {
+    const { ask, far, engine, letterId } = await deadLettered(makeProject);
 
     expect(await ask(REAL)).toMatchObject({ dryRun: false, outcome: "processed" });
 
-    expect(far.taken).toEqual([handed]);
+    expect(far.taken).toEqual([sentId]);
     expect(await engine.openLetters()).toEqual([]);
     expect((await engine.inspect.audit()).at(-1)).toMatchObject({
       action: "replay",
@@ -119,13 +119,13 @@ describe.each([
     const again = await ask(REAL);
     expect(again).toMatchObject({ outcome: "refused" });
     expect(again.refusals[0]).toContain("the dead letter is resolved");
-    expect(far.taken).toEqual([handed]);
+    expect(far.taken).toEqual([sentId]);
     expect(await ask({ ...REAL, force: true })).toMatchObject({ outcome: "processed" });
-    expect(far.taken).toEqual([handed, handed]);
+    expect(far.taken).toEqual([sentId, sentId]);
   });
 
-  it("has one more occurrence when the far side refuses it again, and stays open", async () => {
-    const { ask, far, engine, letterId } = await givenUp(makeProject);
+  it("gains an occurrence and stays open when the destination rejects it again", async () => {
+    const { ask, far, engine, letterId } = await deadLettered(makeProject);
     far.problem = new Error("schema 18 is not known here");
 
     expect(await ask(REAL)).toMatchObject({
@@ -139,8 +139,8 @@ describe.each([
     expect(await ask(REAL)).toMatchObject({ outcome: "processed" });
   });
 
-  it("blames no envelope for an outage of the far side", async () => {
-    const { ask, far, engine } = await givenUp(makeProject);
+  it("gains no occurrence from an outage of the destination", async () => {
+    const { ask, far, engine } = await deadLettered(makeProject);
     far.problem = new StoreUnavailableError("publish");
 
     const report = await ask(REAL);
@@ -150,8 +150,8 @@ describe.each([
     expect((await engine.inspect.audit()).at(-1)).toMatchObject({ outcome: "refused" });
   });
 
-  it("is refused once its project declares the far side no more", async () => {
-    const { engine, letterId } = await givenUp(makeProject);
+  it("cannot be replayed once the project no longer declares the destination", async () => {
+    const { engine, letterId } = await deadLettered(makeProject);
     const bare = defineProject({
       name: "app",
       topics: [{ name: "events", onUnknown: "ignore" }],
@@ -160,7 +160,7 @@ describe.each([
     });
     const { database, clock } = engine;
     const next = createMemoryEngine(bare, { database, clock, workerId: "next" });
-    clock.advance(60_000); // until the first worker's share is free
+    clock.advance(60_000); // so that the first worker's leases expire
     const id = next.request({ kind: "replay", letterId, dryRun: true });
     await next.runUntilQuiet();
     const report = (await next.inspect.findCommand(id))?.result;

@@ -9,7 +9,7 @@ import { ANY_WAIT_MS, command, counterEngine, counterProject, seenBy } from "./c
 const DAY_MS = 24 * 60 * 60 * 1_000;
 
 describe("the inbox", () => {
-  it("knows an envelope by its id and its source [INB-04][SEC-03]", async () => {
+  it("identifies an envelope by its id and source [INB-04] [SEC-03]", async () => {
     const engine = counterEngine();
     await engine.handle(command("ADD", 1, "k", { id: "e-1", source: "/one" }));
     const other = command("ADD", 1, "k", { id: "e-1", source: "/another" });
@@ -18,14 +18,14 @@ describe("the inbox", () => {
     expect(await seenBy(engine)).toEqual([1, 1]);
   });
 
-  it("asks and writes under one key, whatever the source is called [INB-05]", async () => {
+  it("reads and writes the same key when the source contains special characters [INB-05]", async () => {
     const engine = counterEngine();
     const close = command("CLOSE", 1, "a/b", { source: "https://shop.example/orders/100%" });
     await engine.handle(close);
     expect(await engine.handle(close)).toBe("duplicate");
   });
 
-  it("answers a redelivery with the receipt it wrote first, and leaves that as it is [INB-01]", async () => {
+  it("keeps the original receipt unchanged on a redelivery [INB-01]", async () => {
     const engine = counterEngine();
     const first = command("ADD", 1);
     await engine.handle(first);
@@ -37,7 +37,7 @@ describe("the inbox", () => {
     expect(written).toMatchObject([{ key: first.id, result: '{"revision":1,"states":["open"]}' }]);
   });
 
-  it("knows an old message by its id, not only the newest of its stream [INB-22]", async () => {
+  it("recognises any earlier message by its id, not only the latest [INB-22]", async () => {
     const engine = counterEngine();
     const old = command("ADD", 0);
     await engine.publish("in", old, ...[1, 2, 3].map((n) => command("ADD", n)));
@@ -46,7 +46,7 @@ describe("the inbox", () => {
     expect(await seenBy(engine)).toEqual([0, 1, 2, 3]);
   });
 
-  it("remembers for as long as a machine says, or for ever [INB-10]", async () => {
+  it("keeps receipts for the machine's receiptTtlMs, or forever [INB-10]", async () => {
     const hour = counterEngine({ receiptTtlMs: DAY_MS / 24 });
     const forEver = counterEngine({ receiptTtlMs: null });
     const envelope = command("ADD", 1);
@@ -62,7 +62,7 @@ describe("the inbox", () => {
   });
 
   it.each([0, -1, 1.5, Number.NaN, Number.POSITIVE_INFINITY, true, "7d"])(
-    "refuses %s as the time it remembers [INB-10]",
+    "rejects %s as receiptTtlMs [INB-10]",
     (receiptTtlMs) => {
       expect(() => counterProject({ receiptTtlMs: receiptTtlMs as number })).toThrow(
         "machines[0].receiptTtlMs must be an integer of at least 1",
@@ -70,7 +70,7 @@ describe("the inbox", () => {
     },
   );
 
-  it("remembers for seven days unless told otherwise [INB-10]", async () => {
+  it("keeps receipts for seven days by default [INB-10]", async () => {
     const engine = counterEngine();
     const envelope = command("ADD", 1);
     await engine.handle(envelope);
@@ -81,7 +81,7 @@ describe("the inbox", () => {
     expect(await seenBy(engine)).toEqual([1, 1]);
   });
 
-  it("takes a receipt for proof, however little is left of it [INB-13]", async () => {
+  it("detects a duplicate even if its receipt's result is corrupt [INB-13]", async () => {
     const engine = counterEngine();
     const envelope = command("ADD", 1);
     await engine.handle(envelope);
@@ -91,7 +91,7 @@ describe("the inbox", () => {
     expect(await engine.handle(envelope)).toBe("duplicate");
   });
 
-  it("keeps the receipts of those whose batch had a bad one in it [INB-16][OBX-16]", async () => {
+  it("keeps the receipts of good envelopes in a batch that contains a bad one [INB-16] [OBX-16]", async () => {
     const engine = counterEngine();
     const good = ["a", "b", "c"].map((subject) => command("ADD", 1, subject));
     await engine.publish("in", ...good, command("POISON", 1, "bad"));
@@ -100,7 +100,7 @@ describe("the inbox", () => {
     expect(await engine.runOnce()).toMatchObject({ processed: 0, duplicates: 3 });
   });
 
-  it("answers twice racing workers once [DSP-17][INB-08]", async () => {
+  it("processes an envelope once when two workers race for it [DSP-17] [INB-08]", async () => {
     const project = counterProject();
     const first = createMemoryEngine(project, { workerId: "first" });
     const second = createMemoryEngine(project, {
@@ -118,15 +118,15 @@ describe("the inbox", () => {
     expect(await seenBy(first)).toEqual([1]);
   });
 
-  it("knows an event published anew by what led to it, where a machine asks for that [INB-17]", async () => {
+  it("deduplicates a republished event by its causation id, if the machine opts in [INB-17]", async () => {
     const engine = counterEngine({ dedupKey: "causationid" });
     await engine.handle(command("ADD", 1, "k", { causationid: "payment-9" }));
-    const anew = command("ADD", 1, "k", { causationid: "payment-9" });
-    expect(await engine.handle(anew)).toBe("duplicate");
+    const republished = command("ADD", 1, "k", { causationid: "payment-9" });
+    expect(await engine.handle(republished)).toBe("duplicate");
     expect(await engine.handle(command("ADD", 1, "k"))).toBe("processed");
   });
 
-  it("takes an empty causation id for none [INB-17]", async () => {
+  it("treats an empty causation id as absent [INB-17]", async () => {
     const engine = counterEngine({ dedupKey: "causationid" });
     await engine.handle(command("ADD", 1, "k", { causationid: "" }));
     expect(await engine.handle(command("ADD", 2, "k", { causationid: "" }))).toBe("processed");
@@ -138,7 +138,7 @@ describe("the inbox", () => {
     ["not printable", "a\u0000b"],
     ["half a character", "\ud83d"],
     ["no text", 17],
-  ])("refuses a key that is %s, and lets other subjects flow [INB-06]", async (_what, key) => {
+  ])("rejects a key that is %s, without blocking other subjects [INB-06]", async (_what, key) => {
     const engine = counterEngine({
       dedupKey: ({ id, subject }) => (subject === "bad" ? (key as string) : id),
     });
@@ -155,14 +155,14 @@ describe("the inbox", () => {
     ]);
   });
 
-  it("takes any key that an id may be [INB-06]", async () => {
+  it("accepts any key that would be a valid id [INB-06]", async () => {
     const longest = "é".repeat(1_024);
     const engine = counterEngine({ dedupKey: () => longest });
     expect(await engine.handle(command("ADD", 1))).toBe("processed");
     expect(await engine.handle(command("ADD", 1))).toBe("duplicate");
   });
 
-  it("handles what has no key as often as it comes [DSP-25][INB-02][TRB-11]", async () => {
+  it("does not deduplicate an envelope without a key [DSP-25] [INB-02] [TRB-11]", async () => {
     const engine = counterEngine({ dedupKey: () => undefined });
     const envelope = command("ADD", 1);
     await engine.handle(envelope);
@@ -170,7 +170,7 @@ describe("the inbox", () => {
     expect(await seenBy(engine)).toEqual([1, 1]);
   });
 
-  it("fails an envelope whose key function throws, and lets other subjects flow [DSP-18][TRB-06]", async () => {
+  it("fails an envelope whose key function throws, without blocking other subjects [DSP-18] [TRB-06]", async () => {
     const engine = counterEngine({
       attemptsMax: 2,
       dedupKey: ({ id, subject }) => {
@@ -192,7 +192,7 @@ describe("the inbox", () => {
     expect(await engine.inspect.deliveries()).toEqual([]);
   });
 
-  it("is never apart from the snapshot, whichever write is the last before a crash [INB-12][INB-18]", async () => {
+  it("stays consistent with the snapshot, whichever write a crash interrupts [INB-12] [INB-18]", async () => {
     for (let crashesAt = 1; crashesAt < 100; crashesAt += 1) {
       let writes = 0;
       let isArmed = false;
@@ -218,12 +218,12 @@ describe("the inbox", () => {
       await engine.advance(ANY_WAIT_MS);
       expect(await engine.handle(close)).toBe("duplicate");
       expect(await engine.findInstance("counter", "k")).toMatchObject({ revision: 1 });
-      if (writes < crashesAt) return; // no write was left to crash at
+      if (writes < crashesAt) return; // every write has had its crash
     }
     throw new Error("more writes than looked at");
   });
 
-  it("has the receipt again if it was purged while the event ran [INB-14]", async () => {
+  it("writes the receipt even if receipts were purged while the event was being handled [INB-14]", async () => {
     const engine = counterEngine(
       {},
       {
@@ -251,7 +251,7 @@ describe("the inbox", () => {
     expect(await engine.handle(again)).toBe("duplicate");
   });
 
-  it("counts tries in the store: a fresh engine goes on where the last one stopped", async () => {
+  it("stores the attempt count, so that a new engine continues from it", async () => {
     const project = counterProject();
     const first = createMemoryEngine(project);
     await first.handle(command("POISON"));
@@ -265,7 +265,7 @@ describe("the inbox", () => {
 });
 
 describe("a timer", () => {
-  it("is one for its state: asking again changes nothing, and after it has fired it may be set anew [INB-21]", async () => {
+  it("is set once per state: a repeated event changes nothing, and it can be set again after firing [INB-21]", async () => {
     const engine = createMemoryEngine(
       defineProject({
         name: "reminders",

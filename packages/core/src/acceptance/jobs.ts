@@ -4,7 +4,7 @@ import { createEnvelope } from "../envelope/create-envelope.ts";
 import type { Envelope } from "../envelope/envelope.ts";
 import { defineProject, type Project } from "../projects/define-project.ts";
 
-/** A project whose one machine calls the service once for each GO it is told, one call after the other. */
+/** A project whose only machine calls the service once for each GO event, sequentially. */
 export function jobProject(work: Service): Project {
   const chart = {
     id: "job",
@@ -41,7 +41,7 @@ export function jobProject(work: Service): Project {
   });
 }
 
-/** Tell the job of a subject to go. */
+/** A GO envelope for a subject. */
 export function go(subject: string): Envelope {
   return createEnvelope({ type: "go", source: "/acceptance", subject });
 }

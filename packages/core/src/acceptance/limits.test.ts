@@ -15,14 +15,14 @@ import { failing, sagaBench, startOf } from "./saga-project.ts";
 
 const HOUR_MS = 3_600_000;
 
-/** A saga whose second step fails, so that the first one has to be undone. */
+/** A saga whose second step fails, so that the first must be compensated. */
 const undoing = () =>
   sagaBuilder("fulfil", { startEvent: "START" })
     .step("reserve", { invoke: "reserveStock", compensate: "releaseStock" })
     .step("charge", { invoke: "chargeCard" });
 
-describe("a saga that stands in its dead-letter state", () => {
-  it("is resumed there, compensates to its end, and its letter is closed [LIM-12][LIM-08]", async () => {
+describe("a saga in its dead-letter state", () => {
+  it("finishes compensating when resumed, and its dead letter is resolved [LIM-12] [LIM-08]", async () => {
     let isDown = true;
     const bench = sagaBench(undoing(), {
       chargeCard: failing("card declined"),
@@ -55,7 +55,7 @@ describe("a saga that stands in its dead-letter state", () => {
 });
 
 describe("a call that takes too long", () => {
-  it("is told to stop; what it does all the same is its own business, and moves nothing [LIM-07]", async () => {
+  it("is aborted, and does not change the instance if it completes anyway [LIM-07]", async () => {
     const clock = simulatedClock();
     const heard: string[] = [];
     const done: string[] = [];
@@ -82,7 +82,7 @@ describe("a call that takes too long", () => {
     expect(await engine.findInstance("fulfil", "o-1")).toEqual(failed);
   });
 
-  it("has a limit of half a minute where nobody set one [OPS-03]", async () => {
+  it("times out after 30 seconds by default [OPS-03]", async () => {
     const clock = simulatedClock();
     const startedAtMs = clock.now().getTime();
     const limitsMs: number[] = [];
@@ -121,14 +121,14 @@ describe("services that share a topic", () => {
   const startOfService = (service: string) =>
     createEnvelope({ type: `xsm.${service}.START`, source: "/x", subject: "o-1", data: {} });
 
-  it("hear commands of one name by their own prefix, each only its own [SEC-08]", async () => {
+  it("each receive only the commands with their own prefix [SEC-08]", async () => {
     const engine = createMemoryEngine(project);
     expect(await engine.handle(startOfService("billing"), "events")).toBe("processed");
     expect((await engine.findInstance("billing", "o-1"))?.states).toEqual(["started"]);
     expect(await engine.findInstance("shipping", "o-1")).toBeUndefined();
   });
 
-  it("pass over what is for others only where the topic says so; elsewhere it is a letter [SEC-08]", async () => {
+  it("ignore other services' events only if the topic allows it, and dead-letter them otherwise [SEC-08]", async () => {
     const engine = createMemoryEngine(project);
     await engine.publish("events", startOfService("warehouse"));
     expect(await engine.runOnce()).toMatchObject({ ignored: 1, deadLettered: 0 });
@@ -138,7 +138,7 @@ describe("services that share a topic", () => {
   });
 });
 
-describe("a table of messages", () => {
+describe("an outbox table", () => {
   const row = (text: string, key?: string): NewRow => ({
     topic: "mail",
     payload: new TextEncoder().encode(text),
@@ -146,7 +146,7 @@ describe("a table of messages", () => {
     ...(key === undefined ? {} : { key }),
   });
 
-  it("keeps what it gave up, keeps order, and feeds any broker, where faststream-outbox 0.1 does none of it [LIM-14]", async () => {
+  it("keeps dead letters, preserves order and relays to any broker, unlike faststream-outbox 0.1 [LIM-14]", async () => {
     const clock = manualClock();
     const outbox = createMemoryOutbox({ clock });
     outbox.add([row("bad", "k"), row("next", "k"), row("other", "l")]);
@@ -169,7 +169,7 @@ describe("a table of messages", () => {
     expect(outbox.rows().map(({ status }) => status)).toEqual(["delivered", "delivered"]);
   });
 
-  it("answers nobody, and hands on again what was handed on just before a crash [LIM-14][LIM-01]", async () => {
+  it("does not support request-reply, and redelivers a message that was sent just before a crash [LIM-14] [LIM-01]", async () => {
     const clock = manualClock();
     const outbox = createMemoryOutbox({ clock });
     const queue = createOutboxQueue({ storage: outbox.storage });
@@ -197,8 +197,8 @@ describe("a table of messages", () => {
   });
 });
 
-describe("an order of events", () => {
-  it("holds for each subject, and is none across subjects: one that waits keeps nobody else waiting [LIM-05]", async () => {
+describe("event order", () => {
+  it("holds per subject but not across subjects, so a blocked subject delays no other [LIM-05]", async () => {
     let isDown = true;
     const arrived: string[] = [];
     const project = defineProject({

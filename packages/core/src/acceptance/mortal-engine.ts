@@ -7,28 +7,36 @@ import {
   type MemoryEngineOptions,
 } from "../testing/kit/memory-engine.ts";
 
-/** Where an engine dies: at its n-th call of a store from now on, before it is carried out or after. */
+/** When an engine crashes: on its n-th store call from now, either before or after the call takes effect. */
 export interface Death {
   readonly atCall: number;
   readonly isCarriedOut: boolean;
 }
 
-/** An engine that can die as a process does: nothing is stopped, nothing is given back, no promise of it ever settles. */
+/** An engine that can simulate a process crash: it does no cleanup, releases nothing, and its promises never settle. */
 export interface MortalEngine {
   readonly engine: MemoryEngine;
-  /** Let it work; settles when the work is done or the engine is dead. @returns whether it is alive */
+  /**
+   * Run work until it finishes or the engine crashes.
+   *
+   * @returns whether the engine is still alive
+   */
   live(work: (engine: MemoryEngine) => Promise<unknown>): Promise<boolean>;
   dieAt(death: Death): void;
 }
 
-/** The stores of a worker that can die. */
+/** Wraps a worker's stores to simulate a crash. */
 export interface Mortality {
   wrapStores(stores: EngineStores): EngineStores;
-  /** Settles when the work is done or the worker is dead. @returns whether it is alive */
+  /**
+   * Wait until the work finishes or the worker crashes.
+   *
+   * @returns whether the worker is still alive
+   */
   live(work: Promise<unknown>): Promise<boolean>;
   dieAt(death: Death): void;
   die(): void;
-  /** Settles when no call of a store is in flight, including those that the worker does not await. */
+  /** Resolves when no store call is in flight, including calls that the worker does not await. */
   idle(): Promise<void>;
 }
 

@@ -8,8 +8,8 @@ import { letterTopic } from "../projects/letter-topic.ts";
 import { createMemoryEngine } from "../testing/kit/memory-engine.ts";
 import { ANY_WAIT_MS, command, counter, counterProject, seenBy } from "./counter.ts";
 
-describe("watching an engine", () => {
-  it("in its process is one thing, and what it misses or breaks is lost; a consumer of the outbox misses nothing [EXA-16]", async () => {
+describe("observing an engine", () => {
+  it("in process can lose events, whereas an outbox consumer misses none [EXA-16]", async () => {
     const taken: string[] = [];
     const { topics, machines, routes, name } = counterProject();
     const project = defineProject({
@@ -62,7 +62,7 @@ describe("watching an engine", () => {
 });
 
 describe("a dead letter", () => {
-  it("can be announced on a topic of its own once it is written, redacted [PUB-05][DLQ-10]", async () => {
+  it("can be published, redacted, to its own topic once it is written [PUB-05] [DLQ-10]", async () => {
     const announcements: Promise<unknown>[] = [];
     const { topics, machines, routes, name } = counterProject();
     const project = defineProject({

@@ -6,7 +6,7 @@ import { type FakeService, sagaBench, startOf } from "./saga-project.ts";
 
 const SECOND_MS = 1_000;
 
-/** A saga whose only step has a minute, and whose service takes as long as is said. */
+/** A saga whose only step has a 60 s timeout, and whose service takes the given time. */
 async function chargedIn(seconds: number) {
   const clock = simulatedClock();
   const charge: FakeService = ({ signal }) =>
@@ -20,14 +20,14 @@ async function chargedIn(seconds: number) {
   return { engine, find: () => engine.findInstance("fulfil", "o-1") };
 }
 
-describe("a step with more time than a call has by default", () => {
-  it("waits for its service until then", async () => {
+describe("a step with a timeout longer than the default call timeout", () => {
+  it("waits for its service until the step's timeout", async () => {
     const { engine, find } = await chargedIn(59);
     await engine.advance(59 * SECOND_MS);
     expect((await find())?.states).toEqual(["completed"]);
   });
 
-  it("fails when its time is over, and as a timeout [SAG-19]", async () => {
+  it("fails with the reason timeout when its timeout expires [SAG-19]", async () => {
     const { engine, find } = await chargedIn(3_600);
     await engine.advance(60 * SECOND_MS - 1);
     expect((await find())?.states).toEqual(["steps.charge"]);

@@ -27,7 +27,7 @@ export function createBank() {
     requests: [] as string[],
     inFlightMax: 0,
     beforePay: async (_name: string): Promise<unknown> => undefined,
-    /** What it returns is added to the result. */
+    /** Its return value is added to the result. */
     afterPay: async (_name: string): Promise<unknown> => undefined,
     beforeReverse: async (_name: string): Promise<unknown> => undefined,
     beforeReport: async (): Promise<unknown> => undefined,

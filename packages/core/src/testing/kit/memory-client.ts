@@ -20,15 +20,15 @@ import type { MemoryDatabase } from "../../stores/memory/memory-database.ts";
 import { insertEvents } from "../../stores/memory/outbox/publish-events.ts";
 import type { LetterRow } from "../../stores/memory/rows.ts";
 
-/** Between looks at an instance that a callback may move, in real time. */
+/** Real-time polling interval for an instance that a callback actor may advance. */
 const CALLBACK_POLL_MS = 5;
 
-/** What the client of an in-memory engine drives. */
+/** The parts of an in-memory engine that its client uses. */
 export interface DrivenEngine {
   readonly database: MemoryDatabase;
   readonly clock: Clock;
   readonly lanes: Pick<LaneStore, "load">;
-  /** Let simulated time pass, but not beyond the moment when `isOver` says so. */
+  /** Advance simulated time, stopping as soon as `isOver` returns true. */
   advance(ms: number, isOver: () => Promise<boolean>): Promise<unknown>;
   hasCallbacks(): boolean;
   heldBecause(chartId: number): string | undefined;

@@ -24,7 +24,7 @@ const command = (type: string, subject = "o-1") =>
   createEnvelope({ type, source: "/test", subject, data: {} });
 
 describe("createMemoryEngine", () => {
-  it("has a client whose start says whether the subject was already known", async () => {
+  it("client.start reports whether the subject already existed", async () => {
     const engine = createMemoryEngine(defineProject({ name: "known", machines: [ticker] }));
     const isKnown = async (subject: string) =>
       (await engine.client.start("ticker", subject)).alreadyKnown;
@@ -38,7 +38,7 @@ describe("createMemoryEngine", () => {
     expect(await isKnown("a")).toBe(true);
   });
 
-  it("publishes scheduled events at their own times, and what was cancelled never", async () => {
+  it("publishes scheduled events when due, and never publishes cancelled ones", async () => {
     const engine = createMemoryEngine(
       defineProject({
         name: "later",
@@ -62,7 +62,7 @@ describe("createMemoryEngine", () => {
     expect(await engine.findInstance("ticker", "cancelled")).toBeUndefined();
   });
 
-  it("lets two hours of timers pass at their own times", async () => {
+  it("fires each timer at its due time while advancing two hours", async () => {
     const engine = createMemoryEngine(
       defineProject({
         name: "clock",
@@ -118,7 +118,7 @@ describe("createMemoryEngine", () => {
     return { calls, engine: createMemoryEngine(project, { clock }) };
   };
 
-  it("does not wait for a service that sleeps on the simulated clock, and takes its answer when it wakes", async () => {
+  it("does not wait for a service that sleeps on the simulated clock, and handles its result when it wakes", async () => {
     const { engine, calls } = slow(20_000);
     await engine.publish("in", command("go"));
 
@@ -130,14 +130,14 @@ describe("createMemoryEngine", () => {
     expect(calls).toEqual(["o-1"]);
   });
 
-  it("limits a call in simulated time", async () => {
+  it("times out a call in simulated time", async () => {
     const { engine } = slow(HOUR_MS);
     await engine.publish("in", command("go"));
     await engine.advance(31_000);
     expect((await engine.findInstance("job", "o-1"))?.states).toEqual(["failed"]);
   });
 
-  it("runs until told to stop, woken by what is published [DSP-05]", async () => {
+  it("runForever wakes on a publish and runs until aborted [DSP-05]", async () => {
     let handled: () => void = () => undefined;
     const once = new Promise<void>((resolve) => {
       handled = resolve;
@@ -160,7 +160,7 @@ describe("createMemoryEngine", () => {
     expect(await engine.inspect.deliveries()).toEqual([]);
   });
 
-  it("fires a timer by itself that a worker before took up and never ended", async () => {
+  it("fires a timer in isolation if a previous worker started it and never finished", async () => {
     const project = defineProject({
       name: "clock",
       topics: ["in", "events"],
@@ -195,7 +195,7 @@ describe("createMemoryEngine", () => {
         },
       }),
     });
-    next.clock.advance(HOUR_MS); // until the shards of the dead worker are free
+    next.clock.advance(HOUR_MS); // so that the dead worker's shard leases expire
 
     await next.runOnce();
 
@@ -205,7 +205,7 @@ describe("createMemoryEngine", () => {
 });
 
 describe("a project's feeds in memory", () => {
-  it("hand on what machines published when they are told to, with dead letters for what is refused", async () => {
+  it("deliver published events on runFeeds, and dead-letter those that the sink rejects", async () => {
     const seen: string[] = [];
     const project = defineProject({
       name: "shop",

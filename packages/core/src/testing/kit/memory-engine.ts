@@ -60,10 +60,10 @@ export interface MemoryEngineOptions {
   readonly workerId?: string;
   /** Maximum concurrent service calls; default 16. */
   readonly concurrency?: number;
-  /** Envelopes handled in one run; default 1,000. */
+  /** Maximum envelopes handled in one run; default 1,000. */
   readonly deliveriesMax?: number;
   readonly logger?: Logger;
-  /** Called before each single write of the engine's own database; throwing rolls back that commit. */
+  /** Called before each write to the engine's own database. Throw to roll back that commit. */
   readonly onWrite?: () => void;
   /** Wraps the stores, for fault injection. */
   readonly wrapStores?: (stores: EngineStores) => EngineStores;
@@ -86,7 +86,7 @@ export interface MemoryEngine {
   readonly inspect: EngineInspection;
   /** `start` and `send` only store the event; `result` runs the engine, and its timeout is simulated time. */
   readonly client: Client;
-  /** Publish envelopes to a topic, as an application would; nothing is handled before a run. */
+  /** Publish envelopes to a topic, as an application would. They are not handled until the next run. */
   publish(topic: string, ...envelopes: readonly Envelope[]): Promise<PublishedCounts>;
   /** Schedule envelopes; `advance` publishes each when due. Scheduling with an existing key replaces that event. */
   schedule(...events: readonly ScheduledEvent[]): Promise<{ readonly keys: readonly string[] }>;
@@ -103,9 +103,9 @@ export interface MemoryEngine {
   runUntilQuiet(options?: { readonly maxRounds?: number }): Promise<RunResult>;
   /** Run one cycle of each feed, delivering all pending events. */
   runFeeds(): Promise<readonly FeedRun[]>;
-  /** Run whenever there is something to do, until the signal aborts. */
+  /** Run whenever there is work, until the signal aborts. */
   runForever(signal: AbortSignal): Promise<void>;
-  /** Advance simulated time, running work in order as it falls due. */
+  /** Advance simulated time, running work in order as it becomes due. */
   advance(ms: number): Promise<RunResult>;
   findInstance(machineId: string, subject: string): Promise<MemoryInstance | undefined>;
   openLetters(): Promise<readonly LetterState[]>;
@@ -207,12 +207,12 @@ export function createMemoryEngine(
       ),
     schedule: async (...events) => scheduleEvents(database, events, "received"),
     cancelScheduled: async (topic, ...keys) => cancelScheduled(database, topic, keys),
-    async handle(handed, topic) {
-      if (typeof handed !== "string" || decodeForPlan(handed).kind === "decoded") {
-        return runner.handle(handed, topic);
+    async handle(input, topic) {
+      if (typeof input !== "string" || decodeForPlan(input).kind === "decoded") {
+        return runner.handle(input, topic);
       }
-      // No door takes it: it is put into the tables, as a foreign writer may.
-      const id = insertText(database, project.name, topic ?? topicFor(project, ""), handed);
+      // The normal entry points reject this text, so insert it directly, as an external writer could.
+      const id = insertText(database, project.name, topic ?? topicFor(project, ""), input);
       return worstOutcome(await runner.runOnce(), `delivery:${id}`) ?? "waiting";
     },
     runOnce: runner.runOnce,
@@ -237,11 +237,11 @@ export function createMemoryEngine(
     },
     openLetters: async () =>
       (await inspect.letters()).filter(({ resolution }) => resolution === undefined),
-    request: (request) => requestCommand(database, addressed(request, project.name)),
+    request: (request) => requestCommand(database, toCommandRequest(request, project.name)),
   };
 }
 
-function addressed(request: MemoryRequest, project: string): CommandRequest {
+function toCommandRequest(request: MemoryRequest, project: string): CommandRequest {
   if ("letterId" in request) {
     const { letterId, ...rest } = request;
     return { ...rest, project, target: { letterId }, actor: "test" };
@@ -250,7 +250,7 @@ function addressed(request: MemoryRequest, project: string): CommandRequest {
   return { ...rest, kind: "instance", project, target: { machineId, subject }, actor: "test" };
 }
 
-/** What nobody took since this was asked last. */
+/** Return and clear the ids of the events that no consumer matched since the last call. */
 function takeIgnored(database: MemoryDatabase): readonly string[] {
   return database.transaction(() => {
     const rows = database.untaken.rows();

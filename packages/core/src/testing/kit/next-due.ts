@@ -4,8 +4,8 @@ import type { MemoryWorker } from "../../stores/memory/memory-worker.ts";
 import type { ManualClock } from "./manual-clock.ts";
 
 /**
- * The next time at which something falls due for a worker, whoever knows of it; undefined if nothing waits. What others
- * hold falls due when their leases end, and their share when they have not beaten for that long: they may have died.
+ * The next time at which any work becomes due for a worker; undefined if nothing is pending. Other workers may have
+ * died, so this includes the expiry of their leases and heartbeats.
  */
 export function nextDueMs(
   db: MemoryDatabase,

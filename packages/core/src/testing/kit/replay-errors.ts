@@ -1,6 +1,6 @@
 import { SagascopeError } from "../../kernel/errors.ts";
 
-/** Which step of which instance. */
+/** Identifies one step of one instance. */
 export interface StepPlace {
   readonly machineId: string;
   readonly subject: string;

@@ -28,7 +28,7 @@ const chart = {
   },
 };
 
-/** A card that is declined once. */
+/** Run an order to completion with a card that is declined once. */
 async function paidOrder(actions: MachineLogic["actions"] = {}): Promise<MemoryEngine> {
   let calls = 0;
   const engine = createMemoryEngine(
@@ -66,7 +66,7 @@ async function paidOrder(actions: MachineLogic["actions"] = {}): Promise<MemoryE
 }
 
 describe("replayInstance", () => {
-  it("takes every recorded step again: events, answers, errors and timers [PUB-09]", async () => {
+  it("replays every recorded step: events, results, errors and timers [PUB-09]", async () => {
     const engine = await paidOrder();
 
     const steps = await replayInstance(engine, "order", "o-1");
@@ -82,7 +82,7 @@ describe("replayInstance", () => {
     await expect(assertReplayConsistent(engine, "order", "o-1")).resolves.toBeUndefined();
   });
 
-  it("takes a delayed event again", async () => {
+  it("replays a delayed event", async () => {
     const engine = createMemoryEngine(
       defineProject({
         name: "shop",
@@ -118,7 +118,7 @@ describe("replayInstance", () => {
     expect(steps.at(-1)?.states).toEqual(["paid"]);
   });
 
-  it("finds logic that is not pure, and says where [PUB-09]", async () => {
+  it("detects impure logic and names the step and field [PUB-09]", async () => {
     let sold = 0;
     const engine = await paidOrder({
       count: assign({
@@ -137,7 +137,7 @@ describe("replayInstance", () => {
     );
   });
 
-  it("shows what a changed chart or logic would have made of it", async () => {
+  it("shows how a changed chart or logic would have changed the result", async () => {
     const engine = await paidOrder();
     const waiting = { after: { 60000: "paying" }, tags: ["slow"] };
     const other = { ...chart, context: { ...chart.context, total: 5 } };
@@ -154,7 +154,7 @@ describe("replayInstance", () => {
     ]);
   });
 
-  it("has nothing to take again of an instance that there is not", async () => {
+  it("returns no steps for an unknown instance", async () => {
     expect(await replayInstance(await paidOrder(), "order", "o-2")).toEqual([]);
   });
 });

@@ -28,12 +28,12 @@ import { ReplayDiffersError } from "./replay-errors.ts";
 /** One recorded step, replayed. */
 export interface ReplayedStep {
   readonly revision: number;
-  /** The chart's event that led to it. */
+  /** The chart event that triggered the step. */
   readonly event: string;
   /** States and context produced by the replay. */
   readonly states: readonly string[];
   readonly context: JsonObject;
-  /** What differs from the recorded snapshot, by path in the snapshot; empty when nothing does. */
+  /** Differences from the recorded snapshot, by path; empty if they match. */
   readonly changes: readonly ContextChange[];
 }
 
@@ -107,13 +107,13 @@ export async function assertReplayConsistent(
   throw new ReplayDiffersError(place, `'${different.event}' gives a different result: ${paths}`);
 }
 
-/** The planner adds a saga's calls, and the masks of errors, to the snapshot after the step. */
+/** Remove a saga's calls and the error masks, which the planner adds to the snapshot after the step. */
 function withoutStepCalls(snapshot: JsonValue): JsonValue {
   const { stepCalls: _calls, errorMasks: _masks, ...stepped } = snapshot as JsonObject;
   return stepped;
 }
 
-/** What led to a recorded step, as the engine gave it to the chart; undefined where it gave it nothing. */
+/** Reconstruct the event that the engine passed to the chart in a recorded step; undefined if there was none. */
 function eventOf(
   engine: MemoryEngine,
   machine: CompiledMachine,
@@ -128,7 +128,7 @@ function eventOf(
   return serviceFailed(effect.ref, effect.errors.at(-1) ?? { name: "Error", message: "" });
 }
 
-/** The events that a recorded step handled ahead of their envelopes, with a call's result. */
+/** The events that a recorded step handled together with a call's result, before their envelopes were delivered. */
 function sentWith(
   engine: MemoryEngine,
   machine: CompiledMachine,

@@ -5,7 +5,7 @@ import { type ManualClock, manualClock } from "./manual-clock.ts";
 /** A clock for testing slow services: they sleep on it, and it moves only when the test advances it. */
 export interface SimulatedClock extends ManualClock, Sleepers {
   /**
-   * Wait for simulated time to pass. A fake service that sleeps lets the engine's run end without it; it resumes when the
+   * Wait for simulated time to pass. The engine's run does not wait for a sleeping service, which resumes when the
    * clock advances.
    *
    * @param signal - the call's signal; aborting it ends the sleep
