@@ -136,7 +136,7 @@ const letterOf = (subject: string) =>
     async () => (await database.prisma.deadLetter.findFirst({ where: { subject } })) ?? undefined,
   );
 
-/** Give each input a secret of its own, and make the code quote it. Returns what operators were answered. */
+/** Give each input its own secret, and make the code quote it. Returns the responses that operators received. */
 async function plant(run: number, secretOf: (input: string) => string): Promise<unknown[]> {
   const data = (input: string) => ({ secrets: { passport: secretOf(input) } });
   const start = async (name: string, type: string, event: object = {}) => {
@@ -188,7 +188,7 @@ async function plant(run: number, secretOf: (input: string) => string): Promise<
   return [...answers, await admin().operations.rewind(rewind)];
 }
 
-/** Everything that is shown of the instances and dead letters of a run, or stored for showing, by its name. */
+/** Everything that is displayed, or stored for display, about a run's instances and dead letters, keyed by name. */
 async function outputs(run: number): Promise<Record<string, unknown>> {
   const api = admin();
   const where = { subject: { endsWith: `-${run}` } };

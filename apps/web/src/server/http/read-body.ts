@@ -1,28 +1,26 @@
 import type { IncomingMessage } from "node:http";
 import type { ApiRequest } from "./api-exchange.ts";
 
-/** A request's body went past its cap; nothing of it is kept. */
 export class BodyTooLargeError extends Error {
   constructor(bytesMax: number) {
     super(`the body is larger than ${bytesMax} bytes`);
   }
 }
 
-/** A request's body did not arrive in time; nothing of it is kept. */
 export class BodyTooSlowError extends Error {
   constructor(waitMs: number) {
     super(`the body did not arrive within ${waitMs / 1_000} s`);
   }
 }
 
-const WAIT_MS = 30_000; // for the whole: a slow line sends 8 MiB in that time
+const WAIT_MS = 30_000; // for the whole body; enough for 8 MiB on a slow connection
 
 /**
- * Read a body of at most `bytesMax` bytes. What the sender says about its length is not believed: reading stops at the
- * first byte too many. Nor may it take its time: a sender who drips bytes is let go after `waitMs`, however many came.
+ * Read a body of at most `bytesMax` bytes. `Content-Length` is not trusted: reading stops at the first byte over the
+ * limit. `waitMs` is a deadline for the whole body, so a sender cannot extend it by trickling bytes.
  *
- * @throws {BodyTooLargeError} if there is more
- * @throws {BodyTooSlowError} if it is not whole by then
+ * @throws {BodyTooLargeError} if the body is larger
+ * @throws {BodyTooSlowError} if the body is incomplete at the deadline
  */
 export async function readBody(
   { body }: Pick<ApiRequest, "body">,
@@ -45,7 +43,7 @@ function readNodeStream(
     let length = 0;
     const fail = (error: Error): void => {
       clearTimeout(timer);
-      body.off("data", onData); // the rest is discarded, so that the sender gets to read the response
+      body.off("data", onData); // discard the rest, so that the sender can read the response
       chunks.length = 0;
       reject(error);
     };
@@ -74,7 +72,7 @@ async function readWebStream(
   let isLate = false;
   const timer = setTimeout(() => {
     isLate = true;
-    reader.cancel().catch(() => {}); // ends the read that waits
+    reader.cancel().catch(() => {}); // resolves the pending read
   }, waitMs);
   try {
     const chunks: Uint8Array[] = [];

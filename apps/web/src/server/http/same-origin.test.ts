@@ -4,18 +4,18 @@ import { isSameOrigin } from "./same-origin.ts";
 const host = "localhost:3000";
 
 describe("isSameOrigin", () => {
-  it("takes a request from a page of the same host", () => {
+  it("accepts a request from the same host", () => {
     expect(isSameOrigin(new Headers({ host, origin: "http://localhost:3000" }), undefined)).toBe(
       true,
     );
   });
 
-  it("takes the configured address behind a proxy that renames the host", () => {
+  it("accepts the configured address behind a proxy that rewrites the host", () => {
     const headers = new Headers({ host: "web:3000", origin: "https://saga.example.com" });
     expect(isSameOrigin(headers, "https://saga.example.com/console")).toBe(true);
   });
 
-  it("takes a client that is no browser", () => {
+  it("accepts a non-browser client", () => {
     expect(isSameOrigin(new Headers({ host }), undefined)).toBe(true);
   });
 

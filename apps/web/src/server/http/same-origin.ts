@@ -1,7 +1,4 @@
-/**
- * The origins under which a request's own page may have been loaded: the configured address, or, without one, the
- * host that the request names, by http or https.
- */
+/** The console's own origins: the configured address, if any, and the request's host over http or https. */
 export function ownOrigins(headers: Headers, configured: string | undefined): string[] {
   const host = headers.get("host");
   const own = host === null ? [] : [`http://${host}`, `https://${host}`];
@@ -9,8 +6,8 @@ export function ownOrigins(headers: Headers, configured: string | undefined): st
 }
 
 /**
- * Whether a request that changes something comes from a page of ours. Browsers send `Origin` with every POST; a
- * request without one is no browser's cross-site form, and `Sec-Fetch-Site` is heeded where it is sent.
+ * CSRF check for mutating requests. Browsers send `Origin` with every POST, so a request without it is not a cross-site
+ * form. `Sec-Fetch-Site` is also checked when present.
  */
 export function isSameOrigin(headers: Headers, configured: string | undefined): boolean {
   const site = headers.get("sec-fetch-site");

@@ -8,14 +8,14 @@ import {
 import { checkPublishable, isReservedEventName, type TopicRouting } from "@sagascope/core/internal";
 import { IngestRefusedError } from "./errors.ts";
 
-/** The most bytes of one event, encoded: 1 MiB. */
+/** The maximum size of an encoded event: 1 MiB. */
 export const EVENT_BYTES_MAX = 1_048_576;
 
 /**
- * Check what every event from outside must have besides its shape.
+ * Validate external events beyond their CloudEvents shape.
  *
- * @throws {IngestRefusedError} naming the event's place in the batch, if it lacks a required key, is too large, or would reach
- *   a chart as one of the engine's own events
+ * @throws {IngestRefusedError} with the event's index in the batch, if it lacks a required key, is too large, or would
+ *   reach a chart as an internal engine event
  */
 export function checkEnvelopes(envelopes: readonly Envelope[], routing: TopicRouting): void {
   for (const [index, envelope] of envelopes.entries()) {

@@ -1,14 +1,13 @@
 import { SagascopeError } from "@sagascope/core/errors";
 
-/** A request to take events is refused, and nothing of it was stored. */
+/** An ingest request was refused, and none of its events were stored. */
 export class IngestRefusedError extends SagascopeError {
   readonly code = "INGEST_REFUSED";
   readonly fault = "caller";
-  /** The HTTP status to answer with. */
   readonly status: number;
-  /** The attribute, header or part of the request that is at fault. */
+  /** The invalid attribute, header or part of the request. */
   readonly field: string | undefined;
-  /** Place of the event in its batch, from 0. */
+  /** The event's zero-based index in its batch. */
   readonly index: number | undefined;
 
   constructor(

@@ -19,7 +19,7 @@ import { refusalOf } from "./serve-events.ts";
 
 const SEED = 7;
 const COUNT = sized(3_000, 40_000);
-const AT_ONCE = 20; // requests, as many senders would have under way
+const CONCURRENCY = 20; // simulates many senders
 const WAIT_MS = 1_800_000;
 
 let database: WebTestDatabase;
@@ -36,7 +36,7 @@ afterAll(async () => {
   await database.drop();
 });
 
-/** The status that a request is answered with. */
+/** Send a request and return the response status. */
 async function send(request: HostileRequest): Promise<number> {
   try {
     await ingestEvents(fromPg(database.pool), "commands", requestWith(request, token));
@@ -60,17 +60,17 @@ function good(subject: string, number: number): HostileRequest {
   return { index: number, kind: "structured", headers, body };
 }
 
-/** Run something of each, some at once, in order of their beginning. */
+/** Run `run` for every item, in ordered concurrent batches. */
 async function forEach<Item>(
   items: readonly Item[],
   run: (item: Item) => Promise<void>,
 ): Promise<void> {
-  for (let at = 0; at < items.length; at += AT_ONCE) {
-    await Promise.all(items.slice(at, at + AT_ONCE).map(run));
+  for (let at = 0; at < items.length; at += CONCURRENCY) {
+    await Promise.all(items.slice(at, at + CONCURRENCY).map(run));
   }
 }
 
-/** Steps of the project in the order in which their transactions began: one worker has one under way after the other. */
+/** The subjects of all steps, in transaction order. A single worker runs its transactions serially. */
 async function stepsInOrder(): Promise<readonly string[]> {
   const { rows } = await database.pool.query<{ subject: string }>(
     "SELECT subject FROM sagascope.history ORDER BY xmin::text::bigint, subject, revision",
@@ -78,9 +78,9 @@ async function stepsInOrder(): Promise<readonly string[]> {
   return rows.map(({ subject }) => subject);
 }
 
-describe("thousands of hostile requests through the database", () => {
-  it("are each refused, handled or a dead letter [SEC-01]", { timeout: 3_600_000 }, async () => {
-    // What is to be done waits before anybody does it: in the midst of it a good subject, behind all of it another.
+describe("thousands of hostile requests against PostgreSQL", () => {
+  it("are each refused, handled or dead-lettered [SEC-01]", { timeout: 3_600_000 }, async () => {
+    // Build the backlog before a worker starts, with one valid subject spread through it and another at its end.
     engine = await startTestEngine(database, hostileProject);
     await engine.stop();
     const statuses = new Map<number, number>();
@@ -107,7 +107,7 @@ describe("thousands of hostile requests through the database", () => {
       WAIT_MS,
     );
 
-    // Whatever was taken came to an end that can be told: a receipt, or a letter. Ids that were sent twice count once.
+    // Every accepted event must be handled or dead-lettered. Duplicate ids count once.
     const { rows } = await database.pool.query<{ lost: number; letters: number }>(`
       SELECT count(DISTINCT e.id) FILTER (WHERE d.id IS NULL AND h.cause_id IS NULL)::int AS lost,
              count(DISTINCT d.id)::int AS letters
@@ -120,14 +120,14 @@ describe("thousands of hostile requests through the database", () => {
   });
 
   it.each(["good", "late"])(
-    "hold up no other subject: %s is served whole, in order, and long before them",
+    "do not starve other subjects: %s is processed completely, in order and well before them",
     async (subject) => {
       const { snapshot } = await database.prisma.instance.findFirstOrThrow({ where: { subject } });
       const { context } = snapshot as unknown as { context: { numbers: readonly number[] } };
       expect(context.numbers).toEqual(Array.from({ length: NUMBERS_KEPT }, (_each, at) => at));
 
-      // By what was committed before and after, not by time: where it had to wait for them, they would all stand before its last step.
-      // Lanes take turns, so that it ends when each of theirs has come about as far as its own does.
+      // Compare commit order, not time. If the subject had waited for the hostile lanes, all their steps would precede
+      // its last one. Lanes take turns, so it should finish when each hostile lane has made about as many steps.
       const steps = await stepsInOrder();
       const last = steps.lastIndexOf(subject);
       for (const hostile of HOSTILE_NAMES.subjects) {
@@ -139,7 +139,7 @@ describe("thousands of hostile requests through the database", () => {
     },
   );
 
-  it("can be read whole in the console: every letter, event and instance", {
+  it("leave every dead letter, event and instance readable in the console", {
     timeout: 3_600_000,
   }, async () => {
     const caller = callerAs("admin", database);

@@ -57,7 +57,6 @@ interface Sent {
   readonly headers?: Record<string, string>;
 }
 
-/** Send a body and read the answer, as a client would see it. */
 async function send(
   body: unknown,
   { topic = "commands", type = STRUCTURED, query = "", headers = {} }: Sent = {},
@@ -79,7 +78,7 @@ async function send(
 const stored = () => database.prisma.event.count();
 
 describe("ingestEvents", () => {
-  it("stores an event and hands it to whoever takes its type, before it answers", async () => {
+  it("stores an event and its deliveries before responding", async () => {
     expect(await send(EVENT)).toEqual({ status: 202, ids: ["e1"] });
     expect(await database.prisma.event.findFirst()).toMatchObject({
       id: "e1",
@@ -93,7 +92,7 @@ describe("ingestEvents", () => {
     });
   });
 
-  it("records what comes on an observed topic, whatever its type, and refuses what is no event [DSP-13][DSP-14]", async () => {
+  it("records any event type on an observed topic, and refuses invalid events [DSP-13] [DSP-14]", async () => {
     await registerProject(
       fromPgPool(database.pool),
       defineProject({
@@ -115,7 +114,7 @@ describe("ingestEvents", () => {
     expect(await stored()).toBe(1);
   });
 
-  it("publishes later what is asked for later, and replaces what waits under its key [OBX-35]", async () => {
+  it("schedules a delayed event, replacing a pending one with the same key [OBX-35]", async () => {
     const query = "?delayMs=60000&key=remind";
     expect(await send(EVENT, { query })).toEqual({ status: 202, ids: ["e1"] });
     expect(await send({ ...EVENT, id: "e2" }, { query })).toEqual({ status: 202, ids: ["e2"] });
@@ -130,7 +129,7 @@ describe("ingestEvents", () => {
     expect(await send(EVENT, { query: "?delay=5" })).toMatchObject({ status: 400, field: "delay" });
   });
 
-  it("takes an event in binary mode", async () => {
+  it("accepts an event in binary mode", async () => {
     const headers = {
       "ce-specversion": "1.0",
       "ce-id": "e2",
@@ -142,7 +141,7 @@ describe("ingestEvents", () => {
     expect(answer).toEqual({ status: 202, ids: ["e2"] });
   });
 
-  it("takes a batch as a whole or not at all", async () => {
+  it("stores a batch atomically", async () => {
     const batch = [EVENT, { ...EVENT, id: "e2" }, { ...EVENT, id: "e3", subject: undefined }];
     expect(await send(batch, { type: BATCH })).toMatchObject({
       status: 400,
@@ -167,12 +166,12 @@ describe("ingestEvents", () => {
     expect(await stored()).toBe(0);
   });
 
-  it("refuses a token that may do other things only", async () => {
+  it("refuses a token without the ingest scope", async () => {
     const headers = { authorization: `Bearer ${await tokenWith("read")}` };
     expect(await send(EVENT, { headers })).toMatchObject({ status: 403 });
   });
 
-  it("says that a topic is not declared", async () => {
+  it("returns 404 for an undeclared topic", async () => {
     expect(await send(EVENT, { topic: "comands" })).toEqual({
       status: 404,
       error: "topic 'comands' is not declared",
@@ -200,7 +199,7 @@ describe("ingestEvents", () => {
     expect(await stored()).toBe(0);
   });
 
-  it("refuses what is no CloudEvent as a media type it does not take", async () => {
+  it("returns 415 for a content type that is not a CloudEvent", async () => {
     expect(await send(EVENT, { type: "text/plain" })).toMatchObject({
       status: 415,
       field: "content-type",
@@ -208,7 +207,7 @@ describe("ingestEvents", () => {
   });
 
   it.each(["gzip", "deflate", "br", "zstd", "GZIP", "identity, gzip"])(
-    "refuses a body in the encoding %s, whatever is in it",
+    "refuses a body with the content encoding %s",
     async (encoding) => {
       const headers = { "content-encoding": encoding };
       expect(await send(EVENT, { headers })).toMatchObject({
@@ -219,20 +218,20 @@ describe("ingestEvents", () => {
     },
   );
 
-  it("takes a body that says it is plain", async () => {
+  it("accepts the identity content encoding", async () => {
     const headers = { "content-encoding": "identity" };
     expect(await send(EVENT, { headers })).toMatchObject({ status: 202 });
   });
 
-  it("refuses what is no JSON", async () => {
+  it("refuses invalid JSON", async () => {
     expect(await send("{")).toMatchObject({ status: 400, field: "body" });
   });
 
-  it("refuses an event past 1 MiB before it is parsed [SEC-01]", async () => {
+  it("refuses an event over 1 MiB before parsing it [SEC-01]", async () => {
     expect(await send("x".repeat(MIB + 1))).toMatchObject({ status: 413, field: "body" });
   });
 
-  it("refuses a batch that holds an event past 1 MiB, naming its place", async () => {
+  it("refuses a batch with an event over 1 MiB, and reports its index", async () => {
     const large = { ...EVENT, id: "e2", data: "x".repeat(MIB) };
     expect(await send([EVENT, large], { type: BATCH })).toMatchObject({ status: 413, index: 1 });
     expect(await stored()).toBe(0);
@@ -267,7 +266,7 @@ describe("events of real producers", () => {
     expect(rows.map((row) => row.correlationId)).toEqual(["a", "b"]);
   });
 
-  it("accepts a subject up to the byte limit, and names what it refuses", async () => {
+  it("accepts a subject up to the byte limit, and names the invalid field in a refusal", async () => {
     const wide = (length: number) =>
       String.fromCodePoint(...Array.from({ length }, (_, at) => 0x4e00 + ((at * 7919) % 20_000)));
     expect(await send({ ...EVENT, subject: wide(682) })).toMatchObject({ status: 202 });

@@ -14,13 +14,13 @@ const BATCH_BYTES_MAX = 8 * 1_048_576;
 const BATCH_EVENTS_MAX = 1_000;
 
 /**
- * Take the CloudEvents of a request onto a topic: all of them or none. Who it is comes before what it sends, and the
- * size of that before its shape. With `?delayMs=` or `?deliverAt=` they are published later, under `?key=` if one is given.
+ * Publish a request's CloudEvents to a topic, atomically. The token is checked first, then the body's size, then its
+ * shape. With `?delayMs=` or `?deliverAt=` the events are scheduled for later, under `?key=` if given.
  *
- * @param takePermit - throws if the token sent too much lately
- * @returns the events that are stored; the transaction has committed
- * @throws {IngestRefusedError} or core's `HttpEventRefusedError`, with the status to answer
- * @throws {StoreUnavailableError} if the database cannot be reached; the events may be sent again under their ids
+ * @param takePermit - throws if the token has exceeded its rate limit
+ * @returns the stored events, after the transaction has committed
+ * @throws {IngestRefusedError} or core's `HttpEventRefusedError`, with the HTTP status
+ * @throws {StoreUnavailableError} if the database is unreachable; the events may be resent with the same ids
  */
 export async function ingestEvents(
   sql: Sql,
@@ -29,7 +29,7 @@ export async function ingestEvents(
   takePermit: (tokenId: string) => Promise<void> = async () => {},
 ): Promise<readonly Envelope[]> {
   await takePermit((await requireToken(sql, request.headers, topic)).id);
-  requirePlain(request.headers);
+  requireUncompressed(request.headers);
   const routing = await findTopicRouting(sql, topic);
   if (routing === undefined) {
     throw new IngestRefusedError(404, `topic '${topic}' is not declared`);
@@ -74,8 +74,8 @@ async function readCapped(request: ApiRequest, bytesMax: number): Promise<Uint8A
   }
 }
 
-/** Compressed bodies are refused: a few kilobytes of them may be gigabytes, and the cap would hold for the wrong size. */
-function requirePlain(headers: RequestHeaders): void {
+/** Compressed bodies are refused, because a few kilobytes can expand to gigabytes and bypass the size limit. */
+function requireUncompressed(headers: RequestHeaders): void {
   const encoding = headers.get("content-encoding")?.trim().toLowerCase();
   if (!encoding || encoding === "identity") return;
   throw new IngestRefusedError(

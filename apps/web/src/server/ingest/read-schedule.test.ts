@@ -4,11 +4,11 @@ import { readSchedule } from "./read-schedule.ts";
 const read = (query: string) => readSchedule(new URLSearchParams(query));
 
 describe("readSchedule", () => {
-  it("asks for nothing where nothing is said", () => {
+  it("returns undefined for an empty query", () => {
     expect(read("")).toBeUndefined();
   });
 
-  it("reads a delay, a time, and the name of the event [OBX-35]", () => {
+  it("reads a delay, a time and a key [OBX-35]", () => {
     expect(read("delayMs=1500")).toEqual({ delayMs: 1500 });
     expect(read("deliverAt=2026-03-01T10:00:00%2B01:00&key=remind")).toEqual({
       deliverAt: new Date("2026-03-01T09:00:00Z"),
@@ -29,7 +29,7 @@ describe("readSchedule", () => {
     ["a key alone", "key=a", "key"],
     ["an empty key", "delayMs=1&key=", "key"],
     ["a key with a control character", "delayMs=1&key=a%00b", "key"],
-  ])("refuses %s, naming it", (_case, query, field) => {
+  ])("refuses %s, naming the parameter", (_case, query, field) => {
     expect(() => read(query)).toThrow(expect.objectContaining({ status: 400, field }));
   });
 });

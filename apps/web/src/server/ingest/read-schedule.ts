@@ -2,7 +2,7 @@ import type { ScheduleTime } from "@sagascope/core";
 import { z } from "zod";
 import { IngestRefusedError } from "./errors.ts";
 
-/** When the events of a request are to be published, and the name that one of them can be replaced by. */
+/** When to publish a request's events, and an optional key by which a later request can replace the event. */
 export type RequestedSchedule = ScheduleTime & { readonly key?: string };
 
 const KNOWN: ReadonlySet<string> = new Set(["delayMs", "deliverAt", "key"]);
@@ -13,9 +13,9 @@ const KEY = /^[^\p{Cc}]{1,255}$/u;
 const DELAY_MAX_MS = 366 * 86_400_000;
 
 /**
- * Read when a request wants its events published; undefined for at once.
+ * Parse a request's scheduling parameters. Undefined means publish immediately.
  *
- * @throws {IngestRefusedError} naming the parameter that is unknown, given twice, or cannot be used
+ * @throws {IngestRefusedError} naming the unknown, repeated or invalid parameter
  */
 export function readSchedule(query: URLSearchParams): RequestedSchedule | undefined {
   for (const name of query.keys()) {

@@ -4,9 +4,9 @@ import type { RequestHeaders } from "../http/api-exchange.ts";
 import { IngestRefusedError } from "./errors.ts";
 
 /**
- * Let a request through whose bearer token may send events to this topic.
+ * Require a bearer token that may publish to this topic.
  *
- * @throws {IngestRefusedError} 401 without a token that is known and valid, 403 with one that may do other things only
+ * @throws {IngestRefusedError} 401 for a missing or invalid token, 403 for one that may not publish here
  */
 export async function requireToken(
   sql: Sql,

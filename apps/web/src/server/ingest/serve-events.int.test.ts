@@ -43,11 +43,11 @@ function send(token: string, headers: Readonly<Record<string, string>> = {}): Pr
 
 const stored = () => database.prisma.event.count();
 
-describe("the endpoint for events", () => {
-  it("answers 429, with how long to wait, to a token that sent too much, and stores nothing of it", async () => {
+describe("the event endpoint", () => {
+  it("returns 429 with Retry-After to a token over its rate limit, and stores nothing", async () => {
     const [eager, other] = [await newToken(), await newToken()];
     expect((await send(eager.token)).status).toBe(202);
-    // As if it had sent all it may in a window that lasts longer than the test.
+    // Exhaust the token's limit in a window that outlasts the test.
     await database.prisma.rateLimit.update({
       where: { key: `ingest:${eager.id}` },
       data: { used: PER_MINUTE, resetsAt: new Date(Date.now() + 3_600_000) },
@@ -61,7 +61,7 @@ describe("the endpoint for events", () => {
     expect((await send(other.token)).status).toBe(202);
   });
 
-  it("counts what it refuses for other reasons: who sends rubbish comes no further", async () => {
+  it("counts invalid requests against the rate limit", async () => {
     const { id, token } = await newToken();
     expect((await send(token, { "content-encoding": "gzip" })).status).toBe(415);
     const row = await database.prisma.rateLimit.findUnique({ where: { key: `ingest:${id}` } });

@@ -18,7 +18,7 @@ export async function serveEvents(request: Request, topic: string): Promise<Resp
   return responseOf(await answerEvents(request, topic));
 }
 
-/** `POST /api/events/{topic}`: 202 once the events are stored, or why none of them is. */
+/** `POST /api/events/{topic}`: 202 once all events are stored; otherwise an error, and none is stored. */
 export async function answerEvents(request: ApiRequest, topic: string): Promise<JsonAnswer> {
   try {
     const { pool } = database();
@@ -34,7 +34,7 @@ export async function answerEvents(request: ApiRequest, topic: string): Promise<
   }
 }
 
-/** The answer to a request that was refused. */
+/** Convert an ingest error to a response. */
 export function refusalOf(error: unknown): JsonAnswer {
   if (error instanceof IngestRefusedError || error instanceof HttpEventRefusedError) {
     const { status, message, field, index } = error;

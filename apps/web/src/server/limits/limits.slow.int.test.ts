@@ -15,14 +15,14 @@ beforeAll(async () => {
 afterAll(() => database.drop());
 
 describe("permits", () => {
-  it("are granted to no more of fifty at once than there are", async () => {
+  it("never exceed the limit under 50 concurrent requests", async () => {
     const sql = fromPg(database.pool);
     const limit = { key: "race", max: 20, windowMs: HOUR_MS };
     const taken = await Promise.all(Array.from({ length: 50 }, () => takePermits(sql, limit)));
     expect(taken.reduce((sum, { granted }) => sum + granted, 0)).toBe(20);
   });
 
-  it("are granted in handfuls, the last one as far as it goes", async () => {
+  it("are granted in batches, the last of which may be partial", async () => {
     const sql = fromPg(database.pool);
     const limit = { key: "handful", max: 25, windowMs: HOUR_MS };
     const granted = [];
@@ -31,7 +31,7 @@ describe("permits", () => {
     expect(granted).toEqual([10, 10, 5, 0]);
   });
 
-  it("are there again once the window is over", async () => {
+  it("are available again after the window ends", async () => {
     const sql = fromPg(database.pool);
     const limit = { key: "window", max: 1, windowMs: HOUR_MS };
     await takePermits(sql, limit);
@@ -42,17 +42,17 @@ describe("permits", () => {
     expect((await takePermits(sql, limit)).granted).toBe(1);
   });
 
-  it("hold for two processes together", { timeout: 600_000 }, async () => {
+  it("are shared between two processes", { timeout: 600_000 }, async () => {
     const outcomes = await Promise.all([takeInProcess(30), takeInProcess(30)]);
     expect(outcomes.reduce((sum, each) => sum + each, 0)).toBe(40);
   });
 
-  it("leave no row for long, although nobody was refused", async () => {
+  it("have their expired rows deleted even if no request was refused", async () => {
     const { pool } = database;
     await pool.query(
       "INSERT INTO sagascope.rate_limit VALUES ('sign-in:long-ago', 1, clock_timestamp() - interval '2 hours')",
     );
-    const other = new Proxy(pool, {}); // another console, which has not looked yet
+    const other = new Proxy(pool, {}); // acts as another console, which has not run its cleanup yet
     await takeTry(other, { what: "sign-in", who: "10.0.0.9", perMinute: 5 });
     const { rowCount } = await pool.query(
       "SELECT FROM sagascope.rate_limit WHERE key = 'sign-in:long-ago'",
@@ -60,7 +60,7 @@ describe("permits", () => {
     expect(rowCount).toBe(0);
   });
 
-  it("end in an error that says how long to wait", async () => {
+  it("throw an error with the retry delay once exhausted", async () => {
     const tries = { what: "link", who: "10.0.0.1", perMinute: 1 } as const;
     await database.pool.query(
       "INSERT INTO sagascope.rate_limit VALUES ('link:10.0.0.1', 1, clock_timestamp() + interval '1 hour')",
@@ -76,7 +76,7 @@ describe("permits", () => {
   });
 });
 
-/** How many of so many tries another process is granted, of 40 that two share. */
+/** Request `tries` permits from a child process, out of a shared limit of 40. Returns the number granted. */
 function takeInProcess(tries: number): Promise<number> {
   const script = path.join(import.meta.dirname, "testing/take-permits-process.ts");
   const child = spawn(process.execPath, ["--import", "tsx", script, database.url, String(tries)], {

@@ -1,7 +1,7 @@
 import { describe, expect, it } from "vitest";
 import { createPermitPurse } from "./permit-purse.ts";
 
-/** A shared count of one window, as the database keeps it. */
+/** A fake of the database's shared counter for one window. */
 function sharedCount(max: number) {
   let used = 0;
   let asked = 0;
@@ -16,54 +16,56 @@ function sharedCount(max: number) {
   };
 }
 
-describe("createPermitPurse", () => {
-  it("asks once a handful", async () => {
+describe("createIngestRateReservation", () => {
+  it("fetches once per batch of permits", async () => {
     const count = sharedCount(100);
-    const purse = createPermitPurse(count.fetch, 10, () => 0);
+    const reservation = createPermitPurse(count.fetch, 10, () => 0);
     for (let each = 0; each < 10; each += 1)
-      expect(await purse.take("k")).toEqual({ refusedMs: 0 });
+      expect(await reservation.take("k")).toEqual({ refusedMs: 0 });
     expect(count.asked()).toBe(1);
   });
 
-  it("never lets two processes have more than the limit together", async () => {
+  it("keeps two processes within their shared limit", async () => {
     const count = sharedCount(25);
-    const purses = [0, 1].map(() => createPermitPurse(count.fetch, 10, () => 0));
+    const reservations = [0, 1].map(() => createPermitPurse(count.fetch, 10, () => 0));
     const takes = await Promise.all(
-      Array.from({ length: 100 }, (_each, at) => (purses[at % 2] as (typeof purses)[0]).take("k")),
+      Array.from({ length: 100 }, (_each, at) =>
+        (reservations[at % 2] as (typeof reservations)[0]).take("k"),
+      ),
     );
     expect(takes.filter(({ refusedMs }) => refusedMs === 0)).toHaveLength(25);
   });
 
-  it("refuses until the window ends without asking again, then asks", async () => {
+  it("refuses without fetching until the window ends, then fetches again", async () => {
     let now = 0;
     const count = sharedCount(1);
-    const purse = createPermitPurse(count.fetch, 10, () => now);
-    await purse.take("k");
-    expect(await purse.take("k")).toEqual({ refusedMs: 60_000 });
+    const reservation = createPermitPurse(count.fetch, 10, () => now);
+    await reservation.take("k");
+    expect(await reservation.take("k")).toEqual({ refusedMs: 60_000 });
     now = 20_000;
-    expect(await purse.take("k")).toEqual({ refusedMs: 40_000 });
+    expect(await reservation.take("k")).toEqual({ refusedMs: 40_000 });
     expect(count.asked()).toBe(2);
     now = 60_001;
-    await purse.take("k");
+    await reservation.take("k");
     expect(count.asked()).toBe(3);
   });
 
-  it("does not give what was left of an old window in a new one", async () => {
+  it("does not carry unused permits into the next window", async () => {
     let now = 0;
     const count = sharedCount(5);
-    const purse = createPermitPurse(count.fetch, 5, () => now);
-    await purse.take("k");
+    const reservation = createPermitPurse(count.fetch, 5, () => now);
+    await reservation.take("k");
     now = 60_001;
-    expect((await purse.take("k")).refusedMs).toBeGreaterThan(0);
+    expect((await reservation.take("k")).refusedMs).toBeGreaterThan(0);
   });
 
-  it("counts each key by itself", async () => {
-    const purse = createPermitPurse(
+  it("counts each key separately", async () => {
+    const reservation = createPermitPurse(
       async () => ({ granted: 1, leftMs: 1_000 }),
       1,
       () => 0,
     );
-    expect(await purse.take("a")).toEqual({ refusedMs: 0 });
-    expect(await purse.take("b")).toEqual({ refusedMs: 0 });
+    expect(await reservation.take("a")).toEqual({ refusedMs: 0 });
+    expect(await reservation.take("b")).toEqual({ refusedMs: 0 });
   });
 });

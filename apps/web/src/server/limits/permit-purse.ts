@@ -1,16 +1,18 @@
-/** Permits of one process, taken from a shared count in handfuls, so that not every request asks the database. */
+/**
+ * A process's rate-limit permits, reserved from a shared counter in batches so that most requests skip the database.
+ */
 export interface PermitPurse {
-  /** Take one; `refusedMs` is how long there is none, 0 if there was one. */
+  /** Take one permit. `refusedMs` is 0 on success, or else the time until permits are available. */
   take(key: string): Promise<{ readonly refusedMs: number }>;
 }
 
-/** Gets permits from the shared count: how many, and for how long they are good. */
+/** Reserves permits from the shared counter. Returns the number granted and the time left in the window. */
 export type FetchPermits = (
   key: string,
   count: number,
 ) => Promise<{ readonly granted: number; readonly leftMs: number }>;
 
-interface Handful {
+interface PermitBatch {
   readonly granted: number;
   left: number;
   readonly endsAtMs: number;
@@ -19,21 +21,21 @@ interface Handful {
 const KEYS_MAX = 10_000;
 
 /**
- * A purse that takes `handful` permits at a time. What a process does not use before its window ends is lost, so the limit may be
- * reached a few handfuls early, but never passed, however many processes there are.
+ * Reserve `batchSize` permits at a time. Permits that a process has not used when the window ends are lost. The limit
+ * may therefore be hit a few batches early, but is never exceeded, for any number of processes.
  */
 export function createPermitPurse(
   fetch: FetchPermits,
-  handful: number,
+  batchSize: number,
   nowMs: () => number = () => performance.now(),
 ): PermitPurse {
-  const held = new Map<string, Handful>();
-  const fetching = new Map<string, Promise<Handful>>();
+  const held = new Map<string, PermitBatch>();
+  const fetching = new Map<string, Promise<PermitBatch>>();
 
-  async function fill(key: string): Promise<Handful> {
-    const askedAtMs = nowMs(); // the answer is older than its arrival
-    const { granted, leftMs } = await fetch(key, handful);
-    const filled = { granted, left: granted, endsAtMs: askedAtMs + leftMs };
+  async function fill(key: string): Promise<PermitBatch> {
+    const requestedAtMs = nowMs(); // measured before the query, so that latency cannot extend the window
+    const { granted, leftMs } = await fetch(key, batchSize);
+    const filled = { granted, left: granted, endsAtMs: requestedAtMs + leftMs };
     if (held.size >= KEYS_MAX) held.clear();
     held.set(key, filled);
     return filled;
@@ -46,7 +48,7 @@ export function createPermitPurse(
         if (have && have.endsAtMs > nowMs()) {
           if (have.left === 0) return { refusedMs: have.endsAtMs - nowMs() };
           have.left -= 1;
-          if (have.left === 0) held.delete(key); // the next one asks for more
+          if (have.left === 0) held.delete(key); // the next call fetches a new batch
           return { refusedMs: 0 };
         }
         const pending = fetching.get(key) ?? fill(key).finally(() => fetching.delete(key));

@@ -10,26 +10,25 @@ const payloadSchema = z.object({
   more: z.number().optional(),
 });
 
-/** What moved, as far as it is known: a hint that something should be read again, never the news itself. */
+/** A change notification. It names the data to refetch and never carries the data itself. */
 export interface Change {
-  /** `<machine>/<subject>` of instances that moved. */
+  /** `<machine>/<subject>` of the instances that changed. */
   readonly instances: readonly string[];
   /** `<machine>/<subject>` of watched instances whose pages are out of date; see `InstanceWatch`. */
   readonly instancePages: readonly string[];
-  /** Correlation ids that got an envelope. */
+  /** Correlation ids that have a new envelope. */
   readonly correlations: readonly string[];
-  /** Operator commands that moved. */
+  /** Operator commands that changed. */
   readonly commands: readonly string[];
   readonly deadLetters: boolean;
   readonly audit: boolean;
   readonly workers: boolean;
-  /** More moved than is named here: anything may have. */
+  /** The lists are incomplete: anything may have changed. */
   readonly everything: boolean;
-  /** Nothing is known to have moved: hints can be lost, so everyone reads again now and then. */
+  /** A periodic refetch with no known change, since notifications can be lost. */
   readonly again: boolean;
 }
 
-/** Nothing at all. */
 export const NO_CHANGE: Change = {
   instances: [],
   instancePages: [],
@@ -42,13 +41,13 @@ export const NO_CHANGE: Change = {
   again: false,
 };
 
-/** Time to read again, all browsers at once, so that they share what they read. */
+/** The periodic refetch. All browsers get it at once, so that they share cached reads. */
 export const AGAIN: Change = { ...NO_CHANGE, again: true };
 
-/** Anything may have moved: what is said after a gap. */
+/** Sent after a gap in notifications, when anything may have changed. */
 export const EVERYTHING: Change = { ...NO_CHANGE, everything: true };
 
-/** Read a notification's payload; one that cannot be read counts as everything. */
+/** Parse a notification's payload. An invalid payload counts as `EVERYTHING`. */
 export function parseChange(payload: string | undefined): Change {
   const parsed = payloadSchema.safeParse(parseJson(payload));
   if (!parsed.success) return EVERYTHING;
@@ -66,7 +65,6 @@ export function parseChange(payload: string | undefined): Change {
   };
 }
 
-/** Both changes as one, each name once. */
 export function mergeChanges(one: Change, other: Change): Change {
   return {
     instances: union(one.instances, other.instances),

@@ -6,7 +6,7 @@ import { actorAs, callerAs } from "../trpc/testing/caller-as.ts";
 
 const PEOPLE = Array.from({ length: 40 }, (_person, at) => `person-${at}`);
 const HOUR_MS = 3_600_000;
-/** One statement a second at most, whatever the number of streams. */
+/** At most one query per second, for any number of streams. */
 const SECOND_MS = 1_000;
 
 let database: WebTestDatabase;
@@ -22,7 +22,7 @@ beforeAll(async () => {
 });
 afterAll(() => database.drop());
 
-it("the live stream of a session that was ended ends, and no other; asking costs one statement for all", async () => {
+it("ending a session closes only its live stream, with one query checking all streams", async () => {
   const { prisma } = database;
   const $queryRaw = vi.fn(prisma.$queryRaw.bind(prisma));
   const actors = createKnownActors({ $queryRaw } as never);
@@ -54,7 +54,7 @@ it("the live stream of a session that was ended ends, and no other; asking costs
   await reading[7];
   expect(ended).toEqual(["person-7"]);
   expect(new Set(find.mock.calls.flat())).toEqual(new Set(["person-7"]));
-  // The first look of those who are not remembered is one more.
+  // A cache miss adds one more query.
   const seconds = (performance.now() - startedMs) / SECOND_MS;
   expect($queryRaw.mock.calls.length).toBeLessThanOrEqual(Math.ceil(seconds) + 2);
 

@@ -34,7 +34,7 @@ const CALLS = `
 
 const TIMERS = `SELECT ref, due_at, due_at < ${NOW}, due_at < ${LATE} FROM sagascope.timer WHERE ${OF_INSTANCE}`;
 
-/** Every machine's instance of the subject `s`, with each comparison against the clock that a page makes. */
+/** Every machine's instance of the subject `s`, with each time comparison that a page makes. */
 const INSTANCES = `
   SELECT i.xmin, i.machine_id, i.revision, ${heldBecause("i")}, ${digest(CALLS)}, ${digest(TIMERS)},
     (SELECT min(revision) FROM sagascope.history WHERE ${OF_INSTANCE}),
@@ -55,7 +55,7 @@ const OF_SUBJECT = [
   INSTANCES,
   ...eventsWhere("subject = s.subject"),
   lettersWhere("subject = s.subject"),
-  // In the terms of `delivery_subject_idx`.
+  // Written to match `delivery_subject_idx`.
   `SELECT id, attempts, due_at, due_at > ${NOW} FROM sagascope.delivery
    WHERE hashtext(subject) = hashtext(s.subject) AND subject = s.subject ORDER BY -id DESC LIMIT ${ROWS_MAX}`,
 ];

@@ -2,12 +2,14 @@ import { setTimeout as pause } from "node:timers/promises";
 
 /** One stream's interest in some instances. */
 export interface WatchedInstances {
-  /** Resolves once all of them have a digest: to false if one had none before, so that earlier changes are unknown. */
+  /**
+   * Resolves once every instance has a digest. False if any had none before, so that its earlier changes are unknown.
+   */
   readonly wereKnown: Promise<boolean>;
   end(): void;
 }
 
-/** Finds out which instance pages are out of date, for all browsers of a process at once. */
+/** Detects which instance pages are out of date, for all browsers of a process at once. */
 export interface InstanceWatch {
   /** @param names - `<machine>/<subject>` */
   watch(names: readonly string[]): WatchedInstances;
@@ -15,11 +17,10 @@ export interface InstanceWatch {
   check(): Promise<void>;
 }
 
-/** What an `InstanceWatch` reads and reports to. */
 export interface InstanceWatchOptions {
   /** See `readInstanceDigests`. */
   readonly readDigests: (names: readonly string[]) => Promise<readonly string[]>;
-  /** Called after a check that found changes or took a first digest; only changes are named. */
+  /** Called after a check that found changes or took a first digest. `changed` lists only the changes. */
   readonly onChecked: (changed: readonly string[]) => void;
   /** The shortest pause between two checks. */
   readonly pauseMs?: number;
@@ -40,7 +41,7 @@ interface Entry {
   digest?: string;
 }
 
-/** A watch that checks only when it is asked to, and when a stream opens. */
+/** The watch checks only on request and when a stream opens. */
 export function createInstanceWatch(options: InstanceWatchOptions): InstanceWatch {
   const { readDigests, onChecked, pauseMs = PAUSE_MS } = options;
   const entries = new Map<string, Entry>();

@@ -15,7 +15,7 @@ const notify = (payload: string) =>
   database.pool.query("SELECT pg_notify($1, $2)", [CHANGE_CHANNEL, payload]);
 
 describe("listenForChanges", () => {
-  it("passes on what workers say, and tells everyone to read again after each connection", async () => {
+  it("forwards workers' notifications, and reports everything as changed after each connect", async () => {
     const changes: Change[] = [];
     const listening = listenForChanges(database.url, (change) => changes.push(change));
     await vi.waitFor(() => expect(changes).toMatchObject([{ everything: true }]), WAIT);
@@ -48,7 +48,7 @@ describe("listenForChanges", () => {
     expect(rows[0].open).toBe(0);
   });
 
-  it("can be stopped while the server cannot be reached, and never said anything", async () => {
+  it("can be stopped while the server is unreachable, without reporting a change", async () => {
     const onChange = vi.fn();
     const listening = listenForChanges("postgresql://nobody@127.0.0.1:1/none", onChange);
     await listening.stop();

@@ -3,24 +3,23 @@ import { listenOn } from "@sagascope/core/internal";
 import type { Change } from "./change.ts";
 import { EVERYTHING, parseChange } from "./change.ts";
 
-/** The channel on which workers say what moved. */
+/** The channel on which workers publish change notifications. */
 export const CHANGE_CHANNEL = "sagascope_change";
 
 const RETRY_MS = 500;
 /** Refresh interval behind a pooler that cannot deliver notifications. */
 const POLL_MS = 2_000;
 
-/** How the listening goes. */
 export interface ChangeListening {
-  /** Whether hints arrive at this moment. */
+  /** Whether notifications are currently being received. */
   readonly isConnected: () => boolean;
-  /** Ends the connection and the attempts to have one. */
+  /** Close the connection and stop reconnecting. */
   readonly stop: () => Promise<void>;
 }
 
 /**
- * Hold one connection that listens for changes, and open another whenever it is lost. Since hints are not kept for
- * anybody, each new connection, the first too, reports everything as changed.
+ * Listen for changes on one connection, and reconnect whenever it is lost. Notifications are not stored, so every new
+ * connection, including the first, reports everything as changed.
  */
 export function listenForChanges(
   connectionString: string,
@@ -43,7 +42,7 @@ export function listenForChanges(
         onChange(EVERYTHING);
       },
       onLost() {
-        // Pages reload at once, and so find out whether the database is gone.
+        // Make pages refetch now, so that they detect a database outage.
         if (connected && !stopped) onChange(EVERYTHING);
         connected = false;
       },

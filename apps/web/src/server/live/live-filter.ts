@@ -1,10 +1,10 @@
 import { z } from "zod";
 import type { Change } from "./change.ts";
 
-const NAMES_MAX = 200; // a page watches what it shows; more than this is "any"
+const NAMES_MAX = 200; // a page that watches more should use the `any…` flags
 const names = z.array(z.string().max(2_100)).max(NAMES_MAX).optional();
 
-/** What a browser wants to hear about; nothing unless it says so. */
+/** The changes that a browser subscribes to; none by default. */
 export const liveFilterSchema = z.object({
   /** `<machine>/<subject>`: everything on the pages of these instances. A watcher that sets this needs no other field. */
   instances: names,
@@ -17,10 +17,9 @@ export const liveFilterSchema = z.object({
   workers: z.boolean().optional(),
 });
 
-/** See `liveFilterSchema`. */
 export type LiveFilter = z.infer<typeof liveFilterSchema>;
 
-/** The part of a change that a filter asks for. Names behind an "any" are not sent: they would only cost. */
+/** The part of a change that matches a filter. For the `any…` flags the names are omitted to save bandwidth. */
 export function narrowChange(change: Change, filter: LiveFilter): LiveHint {
   return {
     everything: change.everything,
@@ -37,7 +36,7 @@ export function narrowChange(change: Change, filter: LiveFilter): LiveHint {
   };
 }
 
-/** What a browser is told: read these again. */
+/** A notification to a browser of the data to refetch. */
 export interface LiveHint {
   readonly everything: boolean;
   readonly again: boolean;
@@ -53,7 +52,7 @@ export interface LiveHint {
   readonly workers: boolean;
 }
 
-/** Whether a hint asks for nothing to be read again. */
+/** Whether a notification requires no refetch. */
 export function isEmptyHint(hint: LiveHint): boolean {
   return Object.values(hint).every((each) =>
     Array.isArray(each) ? each.length === 0 : each === false,

@@ -1,35 +1,34 @@
 import { AGAIN, type Change, EVERYTHING, mergeChanges } from "./change.ts";
 
-/** A change and its place in this process's stream of changes. */
+/** A change with its sequence number in this process. */
 export interface NumberedChange {
   readonly number: number;
   readonly change: Change;
 }
 
-/** Called with each change as it arrives. */
 export type ChangeListener = (numbered: NumberedChange) => void;
 
-/** One process's stream of changes, handed to any number of listeners. */
+/** Broadcasts one process's changes to its listeners. */
 export interface LiveHub {
-  /** Distinguishes this process's numbers from those of one before it. */
+  /** Distinguishes this process's sequence numbers from an earlier process's. */
   readonly epoch: string;
-  /** The number of the newest change. */
+  /** The sequence number of the latest change. */
   readonly newest: number;
   publish(change: Change): void;
-  /** Ask every listener to read again. No change, so that nobody who was away need hear of it. */
+  /** Ask every listener to refetch. This is not a change, so it is not replayed to clients that reconnect. */
   askAgain(): void;
-  /** @returns the function that ends the subscription; it may be called again */
+  /** @returns an idempotent function that unsubscribes */
   subscribe(listener: ChangeListener): () => void;
-  /** What happened after a number, as one change; everything, if the hub no longer remembers it. */
+  /** All changes after a sequence number, merged; `EVERYTHING` if they are no longer buffered. */
   since(number: number): Change | undefined;
 }
 
-const REMEMBERED = 1_000; // a browser that reconnects within a few seconds misses nothing at 200 hints a second
+const BUFFER_SIZE = 1_000; // at 200 notifications per second, covers a browser that reconnects within a few seconds
 
-/** A hub that no process feeds yet; see `listenForChanges`. */
+/** Create an unconnected hub; see `listenForChanges`. */
 export function createLiveHub(epoch: string = crypto.randomUUID().slice(0, 8)): LiveHub {
   const listeners = new Set<ChangeListener>();
-  const remembered: NumberedChange[] = [];
+  const buffer: NumberedChange[] = [];
   let newest = 0;
 
   return {
@@ -40,8 +39,8 @@ export function createLiveHub(epoch: string = crypto.randomUUID().slice(0, 8)): 
     publish(change) {
       newest += 1;
       const numbered = { number: newest, change };
-      remembered.push(numbered);
-      if (remembered.length > REMEMBERED) remembered.shift();
+      buffer.push(numbered);
+      if (buffer.length > BUFFER_SIZE) buffer.shift();
       for (const listener of listeners) listener(numbered);
     },
     askAgain() {
@@ -53,9 +52,9 @@ export function createLiveHub(epoch: string = crypto.randomUUID().slice(0, 8)): 
     },
     since(number) {
       if (number === newest) return undefined;
-      const oldest = remembered[0]?.number ?? newest + 1;
+      const oldest = buffer[0]?.number ?? newest + 1;
       if (number > newest || number + 1 < oldest) return EVERYTHING;
-      const missed = remembered.filter((each) => each.number > number);
+      const missed = buffer.filter((each) => each.number > number);
       return missed.map((each) => each.change).reduce(mergeChanges);
     },
   };

@@ -7,7 +7,7 @@ import { type ChangeListening, listenForChanges } from "./listen-for-changes.ts"
 import { createLiveHub, type LiveHub } from "./live-hub.ts";
 import { createReadCache, type ReadCache } from "./read-cache.ts";
 
-/** This process's stream of changes and the reads that it makes stale. */
+/** This process's change stream and the read cache that it invalidates. */
 export interface ProcessHub {
   readonly hub: LiveHub;
   readonly instanceWatch: InstanceWatch;
@@ -18,14 +18,14 @@ export interface ProcessHub {
 /** Kept on the global object, so that a hot reload does not open a second listening connection. */
 const holder = globalThis as typeof globalThis & { sagascopeHub?: ProcessHub };
 
-/** The one hub of this process; the first call starts to listen. */
+/** This process's hub. The first call starts listening. */
 export function liveHub(): ProcessHub {
   holder.sagascopeHub ??= startHub();
   return holder.sagascopeHub;
 }
 
-/** Hints can be lost; all browsers of a process ask at the same moment, which costs what one costs. */
-const ASK_AGAIN_MS = 15_000;
+/** Notifications can be lost, so browsers also refetch periodically. They do so together and share one read. */
+const REFETCH_INTERVAL_MS = 15_000;
 
 function startHub(): ProcessHub {
   const hub = createLiveHub();
@@ -39,7 +39,7 @@ function startHub(): ProcessHub {
   });
   const url = env().SAGASCOPE_DIRECT_DATABASE_URL ?? env().DATABASE_URL;
   const listening = listenForChanges(url, (change) => {
-    reads.clear(); // before anyone is told to read again
+    reads.clear(); // invalidate before any browser refetches
     hub.publish(change);
     void instanceWatch.check();
   });
@@ -47,6 +47,6 @@ function startHub(): ProcessHub {
     reads.clear();
     hub.askAgain();
     void instanceWatch.check();
-  }, ASK_AGAIN_MS).unref();
+  }, REFETCH_INTERVAL_MS).unref();
   return { hub, instanceWatch, reads, listening };
 }

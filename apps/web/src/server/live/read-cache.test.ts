@@ -2,7 +2,7 @@ import { describe, expect, it, vi } from "vitest";
 import { createReadCache } from "./read-cache.ts";
 
 describe("createReadCache", () => {
-  it("makes one read of many askers", async () => {
+  it("coalesces concurrent requests into one read", async () => {
     const cache = createReadCache();
     const read = vi.fn(async () => 1);
     const answers = await Promise.all(Array.from({ length: 50 }, () => cache.share("a", read)));
@@ -10,13 +10,13 @@ describe("createReadCache", () => {
     expect(read).toHaveBeenCalledTimes(1);
   });
 
-  it("keeps different questions apart", async () => {
+  it("keeps different keys separate", async () => {
     const cache = createReadCache();
     expect(await cache.share("a", async () => 1)).toBe(1);
     expect(await cache.share("b", async () => 2)).toBe(2);
   });
 
-  it("reads anew after a change, even while an older read still runs", async () => {
+  it("reads again after a change, even while an older read is in flight", async () => {
     const cache = createReadCache();
     const old = cache.share(
       "a",
@@ -29,7 +29,7 @@ describe("createReadCache", () => {
     expect(await cache.share("a", async () => "newer")).toBe("new");
   });
 
-  it("lets no answer live longer than a second", async () => {
+  it("expires results after one second", async () => {
     let now = 0;
     const cache = createReadCache(() => now);
     await cache.share("a", async () => 1);
@@ -39,7 +39,7 @@ describe("createReadCache", () => {
     expect(await cache.share("a", async () => 2)).toBe(2);
   });
 
-  it("begins a read at most once in its interval, however often something changes and whoever asks", async () => {
+  it("starts at most one read per interval, despite frequent changes and requests", async () => {
     const cache = createReadCache();
     let begun = 0;
     const read = async () => ++begun;
@@ -50,12 +50,12 @@ describe("createReadCache", () => {
       cache.clear();
       answers.push(ask(), ask());
     }
-    expect(begun).toBe(1); // the next one waits for its turn
+    expect(begun).toBe(1); // the next read waits for the interval
     expect(await Promise.all(answers)).toEqual(Array(10).fill(2));
     expect(begun).toBe(2);
   });
 
-  it("never answers with what was read before the change that somebody asks about", async () => {
+  it("never returns a result that was read before the latest change", async () => {
     const cache = createReadCache();
     let stored = "old";
     const ask = () => cache.share("a", async () => stored, { everyMs: 20 });
@@ -67,14 +67,14 @@ describe("createReadCache", () => {
     }
   });
 
-  it("tries again at the next turn after a read that failed", async () => {
+  it("retries after the interval when a read fails", async () => {
     const cache = createReadCache();
     const down = () => Promise.reject(new Error("down"));
     await expect(cache.share("a", down, { everyMs: 20 })).rejects.toThrow("down");
     expect(await cache.share("a", async () => 3, { everyMs: 20 })).toBe(3);
   });
 
-  it("forgets failures and answers that are not worth keeping", async () => {
+  it("caches neither failures nor results that isKept rejects", async () => {
     const cache = createReadCache();
     await expect(cache.share("a", () => Promise.reject(new Error("down")))).rejects.toThrow("down");
     expect(await cache.share("a", async () => 2, { isKept: () => false })).toBe(2);

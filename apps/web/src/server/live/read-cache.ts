@@ -1,37 +1,36 @@
 import { setTimeout as pause } from "node:timers/promises";
 
-/** How an answer is shared. */
 export interface Sharing<T> {
-  /** One read begins at most so often; who asks in between waits for the next one. None unless told. */
+  /** The minimum interval between reads; callers in between wait for the next read. Defaults to 0. */
   readonly everyMs?: number;
-  /** Whether an answer is worth keeping; all are unless told. */
+  /** Whether to cache a result. By default all are cached. */
   readonly isKept?: (answer: T) => boolean;
 }
 
-/** Answers of this moment, shared by everyone who asks the same. */
+/** A short-lived cache that coalesces identical reads. */
 export interface ReadCache {
   /**
-   * The answer of a read that runs or ran under this key since the last change, or else of `read`, run now or when its
-   * turn comes. An answer that is not worth keeping, or a throw, is shared with those who were waiting and then forgotten.
+   * Return the result of a read that started under this key since the last change. Otherwise run `read`, once `everyMs`
+   * allows. An error, or a result that `isKept` rejects, goes to the callers already waiting but is not cached.
    */
   share<T>(key: string, read: () => Promise<T>, sharing?: Sharing<T>): Promise<T>;
-  /** Something changed: whoever asks from now on reads anew. */
+  /** Invalidate all entries, so that later callers read again. */
   clear(): void;
 }
 
-const AGE_MAX_MS = 1_000; // hints can be lost, so no answer outlives this
-const ENTRIES_MAX = 500; // pages times filters in use at once; beyond it, forgetting is cheaper than holding
+const AGE_MAX_MS = 1_000; // bounds staleness, since notifications can be lost
+const ENTRIES_MAX = 500; // pages × filters in use at once; when full, the cache is emptied
 
 interface Entry {
   readonly answer: Promise<unknown>;
   readonly begunAtMs: number;
-  /** Something changed since it began: it is kept only to know when the next may begin. */
+  /** Invalidated. The entry remains only to throttle the next read. */
   stale: boolean;
-  /** The read that begins when its turn comes, for all who asked meanwhile. */
+  /** The throttled next read, shared by all callers that are waiting for it. */
   next?: Promise<unknown>;
 }
 
-/** A cache of one process. @param nowMs - a steady clock in milliseconds */
+/** @param nowMs - a monotonic clock in milliseconds */
 export function createReadCache(nowMs: () => number = () => performance.now()): ReadCache {
   const entries = new Map<string, Entry>();
 
@@ -40,26 +39,26 @@ export function createReadCache(nowMs: () => number = () => performance.now()): 
     const answer = read();
     const entry: Entry = { answer, begunAtMs: nowMs(), stale: false };
     entries.set(key, entry);
-    const age = () => {
+    const markStale = () => {
       entry.stale = true;
     };
     answer.then((value) => {
-      if (!isKept(value)) age();
-    }, age);
+      if (!isKept(value)) markStale();
+    }, markStale);
     return answer;
   }
 
   return {
     share<T>(key: string, read: () => Promise<T>, sharing: Sharing<T> = {}) {
       const { everyMs = 0, isKept = () => true } = sharing;
-      const known = entries.get(key);
-      if (!known) return begin(key, read, isKept);
-      const ageMs = nowMs() - known.begunAtMs;
-      if (!known.stale && ageMs < AGE_MAX_MS) return known.answer as Promise<T>;
-      if (known.next) return known.next as Promise<T>;
+      const cached = entries.get(key);
+      if (!cached) return begin(key, read, isKept);
+      const ageMs = nowMs() - cached.begunAtMs;
+      if (!cached.stale && ageMs < AGE_MAX_MS) return cached.answer as Promise<T>;
+      if (cached.next) return cached.next as Promise<T>;
       if (ageMs >= everyMs) return begin(key, read, isKept);
       const next = pause(everyMs - ageMs).then(() => begin(key, read, isKept));
-      known.next = next;
+      cached.next = next;
       return next;
     },
     clear() {

@@ -31,7 +31,7 @@ async function nextOf<T>(hints: AsyncGenerator<T>): Promise<T> {
 }
 
 describe("watchChanges", () => {
-  it("asks a newcomer to read again, of which nothing is known to have changed, then only what it watches", async () => {
+  it("asks a new client to refetch without reporting a change, then sends only watched changes", async () => {
     const hub = createLiveHub();
     const { hints } = watch(hub, ["fulfil/order-42"]);
     expect((await nextOf(hints)).hint).toMatchObject({ again: true, everything: false });
@@ -62,12 +62,12 @@ describe("watchChanges", () => {
     expect((await nextOf(second.hints)).hint.instances).toEqual(["a/3"]);
   });
 
-  it("says that everything may have changed when it resumes from another process", async () => {
+  it("reports everything as changed when resuming from another process", async () => {
     const { hints } = watch(createLiveHub("new"), ["a/1"], "old.7");
     expect((await nextOf(hints)).hint.everything).toBe(true);
   });
 
-  it("says that everything may have changed when it no longer remembers what was missed", async () => {
+  it("reports everything as changed when the missed changes are no longer buffered", async () => {
     const hub = createLiveHub("e");
     for (let each = 0; each < 1_200; each += 1) hub.publish(moved(`a/${each}`));
     const { hints } = watch(hub, ["a/1"], "e.7");
@@ -84,7 +84,7 @@ describe("watchChanges", () => {
     expect(await resyncs("old.7")).toBe(true);
   });
 
-  it("gathers a burst into one hint", async () => {
+  it("merges a burst into one notification", async () => {
     const hub = createLiveHub("e");
     const { hints } = watch(hub, ["a/1", "a/2"], "e.0");
     await nextOf(hints);
@@ -94,7 +94,7 @@ describe("watchChanges", () => {
     expect((await nextOf(hints)).hint.instances).toEqual(["a/1", "a/2"]);
   });
 
-  it("passes on that it is time to read again, which nobody need hear of later", async () => {
+  it("forwards a periodic refetch, and does not replay it after a reconnect", async () => {
     const hub = createLiveHub("e");
     const { hints, stop } = watch(hub, ["a/1"], "e.0");
     await nextOf(hints);
@@ -106,7 +106,7 @@ describe("watchChanges", () => {
     expect((await nextOf(back.hints)).hint).toMatchObject({ again: false, everything: false });
   });
 
-  it("ends when the browser has gone", async () => {
+  it("ends when the browser disconnects", async () => {
     const { hints, stop } = watch(createLiveHub("e"), [], "e.0");
     await nextOf(hints);
     const end = hints.next();

@@ -4,15 +4,15 @@ import type { InstanceWatch } from "./instance-watch.ts";
 import { isEmptyHint, type LiveFilter, type LiveHint, narrowChange } from "./live-filter.ts";
 import type { LiveHub } from "./live-hub.ts";
 
-/** A hint and the id under which a browser may resume after it. */
+/** A notification and the id from which a browser can resume after it. */
 export interface IdentifiedHint {
   readonly id: string;
   readonly hint: LiveHint;
 }
 
-const GATHER_MS = 100; // a burst becomes one hint; still far below what a person notices
+const GATHER_MS = 100; // merges a burst into one notification, without a noticeable delay
 
-/** What a watcher says: its filter, and the last id it saw before it lost its stream. */
+/** A subscription: its filter and, after a reconnect, the last id that it received. */
 export interface Watch {
   readonly filter: LiveFilter;
   readonly instanceWatch: InstanceWatch;
@@ -22,8 +22,8 @@ export interface Watch {
 }
 
 /**
- * The hints of a filter, from now on or from `lastId` on, without a gap: what the hub no longer remembers is told as
- * "everything". The first hint comes at once and tells the id to resume from.
+ * Stream the notifications that match a filter, from now or from `lastId`, without gaps. Changes that the hub no longer
+ * buffers are reported as `everything`. The first notification is sent immediately and carries the id to resume from.
  */
 export async function* watchChanges(hub: LiveHub, watch: Watch): AsyncGenerator<IdentifiedHint> {
   const { filter, instanceWatch, lastId, signal, gatherMs = GATHER_MS } = watch;
@@ -31,7 +31,7 @@ export async function* watchChanges(hub: LiveHub, watch: Watch): AsyncGenerator<
   const watched = instanceWatch.watch(filter.instances ?? []);
   try {
     const wereKnown = await watched.wereKnown;
-    gathered.take(); // the first hint covers what was published meanwhile
+    gathered.take(); // the first notification covers changes published in the meantime
     const missed = changeSince(hub, lastId) ?? NO_CHANGE;
     const resync = !wereKnown || missed.everything || missed.again;
     yield { id: idOf(hub), hint: { ...narrowChange(missed, filter), resync } };
@@ -46,7 +46,7 @@ export async function* watchChanges(hub: LiveHub, watch: Watch): AsyncGenerator<
   }
 }
 
-/** Collects what a hub publishes until somebody takes it. */
+/** Accumulate a hub's changes until `take` is called. */
 function gatherChanges(hub: LiveHub, signal: AbortSignal) {
   let pending: Change | undefined;
   let wake = () => {};
@@ -57,7 +57,7 @@ function gatherChanges(hub: LiveHub, signal: AbortSignal) {
   const onAbort = () => wake();
   signal.addEventListener("abort", onAbort);
   return {
-    /** Wait until there is something to take; false once the watcher has gone. */
+    /** Wait for a pending change. Returns false once the subscriber has disconnected. */
     async arrival(): Promise<boolean> {
       if (!pending && !signal.aborted) {
         await new Promise<void>((resolve) => {
@@ -83,8 +83,8 @@ function idOf(hub: LiveHub): string {
 }
 
 /**
- * What a browser missed; everything, if its id is none of this process's. Of what a newcomer read before it came nothing is
- * known to have moved, so it is only asked to read again: while it is paused, it says of nothing that it changed.
+ * The changes that a browser missed; `EVERYTHING` if its id is from another process. A new client gets `AGAIN`, since
+ * its data is not known to have changed. A paused page then does not claim that something changed.
  */
 function changeSince(hub: LiveHub, lastId: string | undefined): Change | undefined {
   if (lastId === undefined) return AGAIN;

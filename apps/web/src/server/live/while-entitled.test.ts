@@ -9,7 +9,7 @@ const ADA: Actor = { ...actorAs("viewer"), sessionId: "s-1" };
 beforeEach(() => void vi.useFakeTimers());
 afterEach(() => void vi.useRealTimers());
 
-/** A stream of Ada's, and what is known of her later. */
+/** Open a stream for Ada. `later` supplies the actor for each recheck. */
 function stream(later: () => Promise<Actor | undefined>, request = new AbortController()) {
   const findActor = vi.fn(later);
   const { signal, end } = whileEntitled({ actor: ADA, findActor }, request.signal, EVERY_MS);
@@ -33,13 +33,13 @@ describe("whileEntitled", () => {
     expect(signal.aborted).toBe(true);
   });
 
-  it("goes on for whoever is as before, also under a new name", async () => {
+  it("continues while the user's rights are unchanged, even after a rename", async () => {
     const { signal } = stream(async () => ({ ...ADA, name: "Ada Lovelace" }));
     await vi.advanceTimersByTimeAsync(EVERY_MS * 10);
     expect(signal.aborted).toBe(false);
   });
 
-  it("goes on while nobody can say, and asks again", async () => {
+  it("continues while the lookup fails, and retries", async () => {
     let isAway = true;
     const { signal } = stream(async () => {
       if (isAway) throw new Error("away");
@@ -52,7 +52,7 @@ describe("whileEntitled", () => {
     expect(signal.aborted).toBe(true);
   });
 
-  it("asks at the same moments, whenever the stream was opened", async () => {
+  it("checks all streams at the same instants, whenever they were opened", async () => {
     const askedAt: number[] = [];
     const ask = async () => {
       askedAt.push(performance.now());
@@ -67,7 +67,7 @@ describe("whileEntitled", () => {
     expect(new Set(askedAt).size).toBe(2);
   });
 
-  it("asks one thing at a time, and nothing more once it is let go of", async () => {
+  it("runs one check at a time, and none after end()", async () => {
     const { end, findActor } = stream(() => new Promise(() => undefined));
     await vi.advanceTimersByTimeAsync(EVERY_MS * 5);
     expect(findActor).toHaveBeenCalledTimes(1);

@@ -1,64 +1,64 @@
 import type { Actor } from "../access/actor.ts";
 
-/** That somebody signed out counts for no longer than this and the second for which people are remembered. */
-const ASK_EVERY_MS = 2_000;
+/** A stream outlives a sign-out by at most this, plus the actor cache's one second. */
+const RECHECK_INTERVAL_MS = 2_000;
 
-/** Who sent a request, and who it is when asked anew. */
-interface Asker {
+/** A request's actor, and a function that looks the actor up again. */
+interface ActorSource {
   readonly actor: Actor | undefined;
   readonly findActor: () => Promise<Actor | undefined>;
 }
 
 /**
- * For what outlives its request: a signal that aborts with the request, and as soon as whoever sent it is signed out, locked, or may
- * do something else than before. All streams of a process are asked about together, see `createKnownActors`. While the database is away
- * nobody can say, and the stream goes on.
+ * An abort signal for long-lived streams. It aborts with the request, or when the user is signed out or disabled or
+ * their rights change. One query checks all streams of a process; see `createKnownActors`. The stream continues while
+ * the database is unreachable.
  *
- * @returns `end` lets go of it
+ * @returns the signal, and `end` to stop checking
  */
 export function whileEntitled(
-  { actor, findActor }: Asker,
+  { actor, findActor }: ActorSource,
   request: AbortSignal | undefined,
-  everyMs: number = ASK_EVERY_MS,
+  everyMs: number = RECHECK_INTERVAL_MS,
 ): { readonly signal: AbortSignal; readonly end: () => void } {
-  const over = new AbortController();
-  let isAsking = false;
+  const revoked = new AbortController();
+  let isChecking = false;
 
-  const ask = async (): Promise<void> => {
-    if (isAsking) return;
-    isAsking = true;
+  const recheck = async (): Promise<void> => {
+    if (isChecking) return;
+    isChecking = true;
     try {
-      if (rightsOf(await findActor()) !== rightsOf(actor)) over.abort();
+      if (rightsOf(await findActor()) !== rightsOf(actor)) revoked.abort();
     } catch {
-      // asked again
+      // retried at the next interval
     } finally {
-      isAsking = false;
+      isChecking = false;
     }
   };
   let timer: NodeJS.Timeout | undefined;
-  const plan = () => {
+  const scheduleNext = () => {
     timer = setTimeout(
       () => {
-        plan();
-        void ask();
+        scheduleNext();
+        void recheck();
       },
       untilNext(everyMs, performance.now()),
     );
     timer.unref?.();
   };
-  plan();
+  scheduleNext();
   return {
-    signal: request === undefined ? over.signal : AbortSignal.any([request, over.signal]),
+    signal: request === undefined ? revoked.signal : AbortSignal.any([request, revoked.signal]),
     end: () => clearTimeout(timer),
   };
 }
 
-/** Until the next whole multiple of the interval: streams that were opened at any time ask at the same one, in one statement. */
+/** The time to the next multiple of the interval. This aligns all streams, so that they share one query. */
 function untilNext(everyMs: number, nowMs: number): number {
   return Math.ceil(everyMs - (nowMs % everyMs));
 }
 
-/** All that decides what somebody is shown, as text to compare. */
+/** A comparable fingerprint of everything that determines what an actor may see. */
 function rightsOf(actor: Actor | undefined): string | undefined {
   if (actor === undefined) return undefined;
   const { id, sessionId, role, permissions, machines, mustEnrol } = actor;

@@ -7,10 +7,10 @@ import { Marked, Renderer, type RendererObject } from "marked";
 const PAGE = /^[\w-]{1,100}(\/[\w-]{1,100}){0,3}$/;
 
 /**
- * A page of the `docs/` folder that ships with this release, as HTML. Undefined if there is none.
+ * Render a page of the `docs/` folder that ships with this release as HTML. Undefined if the page does not exist.
  *
  * @param page - the file's path without `.md`
- * @param from - `docs/` is in this folder or above it; the working directory is the user's
+ * @param from - where to start searching upward for `docs/`; not the working directory, which is the user's project
  */
 export async function readManualPage(
   page: string,

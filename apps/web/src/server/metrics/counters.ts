@@ -1,13 +1,13 @@
 import type { WorkCounted } from "@sagascope/core/postgres";
 
-/** A counter of the engine as Prometheus sees it, and the counts it is made of, each with its labels. */
+/** A Prometheus counter and the engine counts that feed it, each with its labels. */
 export interface CounterSpec {
   readonly name: string;
   readonly help: string;
   readonly counts: readonly (readonly [WorkCounted, Readonly<Record<string, string>>])[];
 }
 
-/** What only goes up, by machine. */
+/** Monotonic counters, per machine. */
 export const COUNTERS: readonly CounterSpec[] = [
   {
     name: "sagascope_instances_started_total",

@@ -6,7 +6,7 @@ import type { MetricFacts } from "./read-metric-facts.ts";
 
 const NO_VALUE_MS = 0;
 
-/** Facts in the text format of Prometheus. Names and meanings: docs/reference/metrics.md. */
+/** Render metrics in the Prometheus text format. They are documented in docs/reference/metrics.md. */
 export function metricsText(facts: MetricFacts): Promise<string> {
   const registry = new Registry();
   for (const { name, help, counts } of COUNTERS) {

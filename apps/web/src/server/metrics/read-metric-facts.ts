@@ -19,7 +19,6 @@ import {
 } from "@sagascope/core/internal";
 import type { SqlPool } from "@sagascope/core/postgres";
 
-/** Everything metrics are made of. */
 export interface MetricFacts {
   readonly totals: readonly CountedSpan[];
   readonly statuses: readonly StatusCount[];
@@ -44,7 +43,7 @@ const LEASED_CALLS = `
   SELECT project, count(*)::int AS calls FROM sagascope.effect
   WHERE status = 'pending' AND leased_until > clock_timestamp() GROUP BY 1 ORDER BY 1`;
 
-/** Read what metrics are made of: totals that the engine counted, and how things stand. Nothing that ever happened is scanned. */
+/** Read the engine's running totals and the current state. No query scans history. */
 export async function readMetricFacts(sql: SqlPool): Promise<MetricFacts> {
   const inputs = await listInputs(sql);
   const [stalled, totals, backlog, workers, feeds, timers, readings, openAlerts, leasedCalls] =

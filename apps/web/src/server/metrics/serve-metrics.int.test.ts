@@ -46,7 +46,7 @@ beforeAll(async () => {
 });
 afterAll(() => database.drop());
 
-/** The values of a metric, by its labels. */
+/** A metric's values, one per label set. */
 const valuesOf = (name: string) =>
   text
     .split("\n")
@@ -54,7 +54,7 @@ const valuesOf = (name: string) =>
     .map((line) => Number(line.split(" ").at(-1)));
 
 describe("metrics", () => {
-  it("show growth of dead letters, backlog and its age, what is leased, and what dispatchers retried and gave up [OPS-01][OPS-09]", () => {
+  it("report dead letters, backlog and its age, leases, and retried deliveries [OPS-01] [OPS-09]", () => {
     expect(valuesOf("sagascope_dead_letters_total")).toEqual([2]);
     expect(valuesOf("sagascope_dead_letters_open")).toEqual([1]);
     expect(valuesOf("sagascope_deliveries_waiting")).toEqual([1]);
@@ -64,7 +64,7 @@ describe("metrics", () => {
     expect(valuesOf("sagascope_deliveries_retried_total")).toEqual([4]);
   });
 
-  it("show how sagas end, how much had to be retried, and what is overdue [OPS-02]", () => {
+  it("report saga outcomes, retries and overdue instances [OPS-02]", () => {
     expect(text).toContain(
       'sagascope_instances_ended_total{project="shop",machine="pay",outcome="compensated"} 3',
     );
@@ -74,7 +74,7 @@ describe("metrics", () => {
     expect(text).toContain("# TYPE sagascope_instances_overdue gauge");
   });
 
-  it("have every name that the dashboard for Grafana asks for", () => {
+  it("include every name that the Grafana dashboard queries", () => {
     const file = path.resolve(import.meta.dirname, "../../../../../docs/grafana/sagascope.json");
     const asked = readFileSync(file, "utf8").match(/sagascope_\w+/g) ?? [];
     expect(asked.length).toBeGreaterThan(10);
@@ -99,7 +99,7 @@ describe("metrics", () => {
     expect(text).toContain('name="billing",state="no-worker"} 1');
   });
 
-  it("are for those who show a token with their scope", async () => {
+  it("require a token with the metrics scope", async () => {
     expect((await get()).status).toBe(401);
     expect((await get("sgs_unknown")).status).toBe(401);
     expect((await get(await tokenFor("ingest"))).status).toBe(403);

@@ -9,7 +9,7 @@ import { readMetricFacts } from "./read-metric-facts.ts";
 
 const TEXT_FORMAT = "text/plain; version=0.0.4; charset=utf-8";
 
-/** `GET /api/metrics`: for whoever shows a token with the scope `metrics`. */
+/** `GET /api/metrics`. Requires a token with the scope `metrics`. */
 export async function serveMetrics(pool: pg.Pool, headers: Headers): Promise<Response> {
   const sql = fromPgPool(pool);
   try {

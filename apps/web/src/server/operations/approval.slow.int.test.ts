@@ -51,7 +51,7 @@ async function selected(subject: string, purpose: "replay" | "resolve" = "replay
   return run;
 }
 
-/** The id of the request that an attempt stores instead of starting. */
+/** The id of the approval request that `attempt` stores instead of starting a job. */
 async function requested(attempt: Promise<unknown>): Promise<string> {
   const error = await attempt.catch((thrown: unknown) => thrown);
   expect(error).toMatchObject({ cause: { code: "APPROVAL_REQUESTED" } });
@@ -81,7 +81,7 @@ it("starts a job once, for its requester, with the approved selection and option
   await requested(as("bob").replayJobs.start(run));
   await requested(as("ada").replayJobs.start({ ...run, requestOnly: true }));
 
-  // As the console starts it: with the stored options.
+  // Start it as the console does, with the stored options.
   const listed = (await as("ada").approvals.list()).find((each) => each.id === id);
   const job = await finished(await as("ada").replayJobs.start({ ...run, ...listed?.options }));
   expect(job).toMatchObject({ actor: "ada@example.com", approvedBy: "bob@example.com" });
@@ -163,7 +163,7 @@ it("does not use an approval that was withdrawn or has expired", async () => {
   await requested(as("ada").replayJobs.resolve(run));
 });
 
-it("binds the command line with direct database access, and an earlier release", async () => {
+it("also applies to the CLI with direct database access, and to an earlier release", async () => {
   await stuckOrder("direct");
   const { id, hash } = await as("ada").instanceJobs.preview({
     machine: "order",

@@ -26,7 +26,7 @@ afterAll(() => database.drop());
 const audit = () => callerAs("viewer", database).audit;
 
 describe("audit.check", () => {
-  it("says who checked the chain last, and what came out", async () => {
+  it("reports who last checked the chain, and the result", async () => {
     expect(await audit().lastCheck()).toBeNull();
 
     expect(await audit().check()).toMatchObject({ checked: 3, brokenSeq: undefined });
@@ -37,18 +37,18 @@ describe("audit.check", () => {
     expect(rows).toMatchObject([{ action: "audit.check", outcome: "whole", actor: last?.by }]);
   });
 
-  it("is an entry of the chain itself, which the next check goes over", async () => {
+  it("is itself an audit entry, which the next check covers", async () => {
     expect(await checkAudit(database.prisma, MARA)).toMatchObject({ checked: 4 });
     expect(await audit().lastCheck()).toMatchObject({ by: MARA.email, checked: 4 });
   });
 
-  it("says that older rows were not checked when there are more than it may", async () => {
+  it("reports a partial check when there are more rows than the limit", async () => {
     await checkAudit(database.prisma, MARA, 2);
 
     expect(await audit().lastCheck()).toMatchObject({ checked: 2, isPartial: true });
   });
 
-  it("notes a chain that is broken, and where", async () => {
+  it("records where the chain is broken", async () => {
     await database.pool.query("ALTER TABLE sagascope.audit DISABLE TRIGGER audit_append_only");
     await database.pool.query("UPDATE sagascope.audit SET reason = 'another' WHERE seq = 2");
 

@@ -5,10 +5,10 @@ import type { Actor } from "../access/actor.ts";
 import { AUDIT_CHECK } from "../reads/audit/last-check.ts";
 import { type AuditVerification, verifyAudit } from "../reads/audit/verify-audit.ts";
 
-/** Some seconds: as long as somebody who asked for it waits. The command `audit verify` checks any number. */
+/** Takes a few seconds, which is as long as a user will wait. The `audit verify` command has no limit. */
 const ROWS_MAX = 200_000;
 
-/** Check the chain because somebody asked for it, and note in the audit who did and what came out. */
+/** Verify the audit chain on a user's request, and audit who did so and the result. */
 export async function checkAudit(
   prisma: PrismaClient,
   actor: Pick<Actor, "email">,

@@ -4,29 +4,25 @@ import { type CommandView, fromPg } from "@sagascope/core/postgres";
 import type pg from "pg";
 import { CommandNotFoundError } from "../reads/dead-letters/errors.ts";
 
-/** A person's request, and how far it has come. While it waits, whoever asked follows it by its id. */
+/** An operator command and its progress. While it is pending, the client follows it by id. */
 export interface CommandAnswer<Report extends CommandReport> {
   readonly commandId: string;
   readonly kind: string;
   readonly dryRun: boolean;
-  /** `waiting` until a worker takes it, `running` while a service call that it had made again is on its way. */
+  /** `waiting` until a worker claims it; `running` while a service call that it retried is in flight. */
   readonly status: CommandView["status"];
   readonly requestedAt: Date;
   readonly finishedAt: Date | undefined;
   readonly report: Report | undefined;
 }
 
-/** Whether a request is of the kind that was asked after: each kind has a report of its own. */
+/** Whether a command is of the expected kind. Each kind has its own report type. */
 export type IsOfKind = (command: Pick<CommandView, "target">) => boolean;
 
-/** A person waits this long without wondering; a worker needs some milliseconds. */
+/** Short enough for a user to wait. A worker usually needs a few milliseconds. */
 export const WAIT_MS = 5_000;
 
-/**
- * How far a request has come.
- *
- * @throws {CommandNotFoundError} if there is none, or it is of another kind
- */
+/** @throws {CommandNotFoundError} if the command does not exist or is of another kind */
 export async function readCommand<Report extends CommandReport>(
   pool: pg.Pool,
   id: string,

@@ -28,7 +28,7 @@ afterAll(async () => {
 const caller = () => callerAs("responder", database).operations;
 const keyOf = (subject: string) => ({ machineId: "payment", subject });
 
-/** A payment whose card service gave up, or answered. */
+/** Start a payment whose card service either exhausts its attempts or succeeds. */
 async function payment(subject: string, state: "capturing" | "captured"): Promise<void> {
   shop.cardIsDown = state === "capturing";
   await publish(database.pool, "commands", "shop.pay", subject, { total: 5, card: CARD });
@@ -43,7 +43,7 @@ const instanceOf = (subject: string) =>
   database.prisma.instance.findFirstOrThrow({ where: { subject } });
 
 describe("actions on an instance", () => {
-  it("are dry runs unless told otherwise: nothing changes, and no secret is shown", async () => {
+  it("are dry runs by default, which change nothing and show no secret", async () => {
     await payment("o-1", "capturing");
     const before = await instanceOf("o-1");
 
@@ -65,7 +65,7 @@ describe("actions on an instance", () => {
     expect(await caller().command({ id: answer.commandId })).toEqual(answer);
   });
 
-  it("skip a call for real with a reason, as the person who asked", async () => {
+  it("skip a call, auditing the user and the reason", async () => {
     await payment("o-2", "capturing");
 
     const order = { ...keyOf("o-2"), dryRun: false, reason: ` ${REASON} ` };
@@ -84,7 +84,7 @@ describe("actions on an instance", () => {
     );
   });
 
-  it("resume a call that gave up", async () => {
+  it("resume a dead-lettered call", async () => {
     await payment("o-3", "capturing");
     shop.cardIsDown = false;
     const order = { ...keyOf("o-3"), dryRun: false, reason: REASON };
@@ -95,7 +95,7 @@ describe("actions on an instance", () => {
     expect(await instanceOf("o-3")).toMatchObject({ states: ["captured"] });
   });
 
-  it("send, cancel, rewind and migrate, each as core plans it", async () => {
+  it("send, cancel, rewind and migrate as core plans them", async () => {
     await payment("o-4", "captured");
     const order = { ...keyOf("o-4"), dryRun: false, reason: REASON };
     expect(await caller().send({ ...order, event: "PAY" })).toMatchObject({
@@ -118,7 +118,7 @@ describe("actions on an instance", () => {
     expect(await instanceOf("o-4")).toMatchObject({ status: "cancelled", phase: "cancelled" });
   });
 
-  it("hand back a command to follow when nobody answers in time", async () => {
+  it("return a pending command when no worker responds in time", async () => {
     await payment("o-5", "captured");
     await database.pool.query(
       "UPDATE sagascope.instance SET project = 'asleep' WHERE subject = 'o-5'",

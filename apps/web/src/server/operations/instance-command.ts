@@ -6,10 +6,8 @@ import type { Actor } from "../access/actor.ts";
 import { InstanceNotFoundError } from "../reads/errors.ts";
 import { answerOf, type CommandAnswer, readCommand, WAIT_MS } from "./command-answer.ts";
 
-/** What an action on an instance came to. */
 export type InstanceAnswer = CommandAnswer<InstanceReport>;
 
-/** What is to be done to an instance. */
 export interface InstanceOrder {
   readonly machineId: string;
   readonly subject: string;
@@ -19,30 +17,30 @@ export interface InstanceOrder {
 }
 
 /**
- * Hand an action on an instance to the workers, and wait a moment for what comes of it.
+ * Store an instance action as an operator command, and wait briefly for its result.
  *
  * @throws {InstanceNotFoundError}
- * @throws {OperationRefusedError} if a real one gives no reason, or it is malformed
+ * @throws {OperationRefusedError} if the action is malformed, or has no reason and is not a dry run
  */
 export async function runInstanceCommand(
-  doors: { readonly prisma: PrismaClient; readonly pool: pg.Pool },
+  db: { readonly prisma: PrismaClient; readonly pool: pg.Pool },
   actor: Actor,
   { machineId, subject, ...order }: InstanceOrder,
   waitMs = WAIT_MS,
 ): Promise<InstanceAnswer> {
-  const instance = await doors.prisma.instance.findUnique({
+  const instance = await db.prisma.instance.findUnique({
     where: { machineId_subject: { machineId, subject } },
     select: { project: true },
   });
   if (!instance) throw new InstanceNotFoundError(machineId, subject);
-  const id = await requestCommand(fromPgPool(doors.pool), {
+  const id = await requestCommand(fromPgPool(db.pool), {
     ...order,
     kind: "instance",
     project: instance.project,
     target: { machineId, subject },
     actor: actor.email,
   });
-  return answerOf(id, await awaitCommand(fromPg(doors.pool), id, { timeoutMs: waitMs }));
+  return answerOf(id, await awaitCommand(fromPg(db.pool), id, { timeoutMs: waitMs }));
 }
 
 /** @throws {CommandNotFoundError} */

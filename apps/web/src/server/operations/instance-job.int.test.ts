@@ -148,7 +148,7 @@ describe("a bulk action on instances", () => {
     ]);
   });
 
-  it("cancels only what was frozen and has not moved since", async () => {
+  it("cancels only instances that were selected and have not changed since", async () => {
     const subjects = await stuckOrders("cancel", 2);
     const selection = await api().instanceJobs.preview({
       machine: "order",

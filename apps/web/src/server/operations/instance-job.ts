@@ -107,7 +107,7 @@ export async function startInstanceJob(
 /**
  * Jobs on instances and jobs on dead letters are controlled with different permissions, so each has its own procedures.
  *
- * @throws {OperationRefusedError} if the job is of the other sort
+ * @throws {OperationRefusedError} if the job is of the other kind
  */
 export async function requireJobOf(
   pool: pg.Pool,

@@ -27,7 +27,7 @@ afterAll(async () => {
 
 const responder = () => callerAs("responder", database);
 
-/** Publish something that fails, and wait for its letter. */
+/** Publish an event that fails, and wait for its dead letter. */
 async function letterOf(subject: string, type: string, data = {}): Promise<string> {
   await publish(database.pool, "commands", type, subject, data);
   const row = await eventually(`a letter of ${subject}`, async () => {
@@ -37,8 +37,8 @@ async function letterOf(subject: string, type: string, data = {}): Promise<strin
   return row.id;
 }
 
-describe("requests about a dead letter", () => {
-  it("shows a letter with its error, its masked envelope and never its sealed original", async () => {
+describe("dead-letter commands", () => {
+  it("shows a dead letter with its error and masked envelope, but not its sealed original", async () => {
     shop.cardIsDown = true;
     const id = await letterOf("o-1", "shop.pay", { total: 5, card: CARD });
 
@@ -57,7 +57,7 @@ describe("requests about a dead letter", () => {
     expect(letter).not.toHaveProperty("sealed");
   });
 
-  it("says what a replay would do, and what follows if the service answers [RPL-02]", async () => {
+  it("previews a replay, including the outcome if the service succeeds [RPL-02]", async () => {
     shop.cardIsDown = true;
     const id = await letterOf("o-2", "shop.pay", { total: 5 });
 
@@ -74,7 +74,7 @@ describe("requests about a dead letter", () => {
     expect(await database.prisma.audit.count()).toBe(0);
   });
 
-  it("replays for real with a reason, as the person who asked, and closes the letter [AUD-01]", async () => {
+  it("replays and resolves a dead letter, auditing the user and the reason [AUD-01]", async () => {
     shop.cardIsDown = true;
     const id = await letterOf("o-3", "shop.pay", { total: 5 });
     shop.cardIsDown = false;
@@ -98,7 +98,7 @@ describe("requests about a dead letter", () => {
     expect(history.commands).toMatchObject([{ id: answer.commandId, outcome: "processed" }]);
   });
 
-  it("keeps one history of a letter that came back", async () => {
+  it("keeps a single history for a dead letter that fails again", async () => {
     const id = await letterOf("o-4", "shop.spoil");
 
     expect(await responder().deadLetters.get({ id })).toMatchObject({ event: "SPOIL" });
@@ -112,7 +112,7 @@ describe("requests about a dead letter", () => {
     ]);
   });
 
-  it("resolves a letter without a replay, and keeps why", async () => {
+  it("resolves a dead letter with a reason and no replay", async () => {
     const id = await letterOf("o-5", "shop.spoil");
 
     const answer = await responder().deadLetters.resolve({ id, reason: "refunded by hand" });
@@ -121,7 +121,7 @@ describe("requests about a dead letter", () => {
     expect(await responder().deadLetters.get({ id })).toMatchObject({ resolution: "resolved" });
   });
 
-  it("hands back a command to follow when nobody answers in time", async () => {
+  it("returns a pending command when no worker responds in time", async () => {
     const id = await letterOf("o-6", "shop.spoil");
     await database.pool.query("UPDATE sagascope.dead_letter SET project = 'asleep' WHERE id = $1", [
       id,
@@ -138,7 +138,7 @@ describe("requests about a dead letter", () => {
     expect(await responder().deadLetters.command({ id: answer.commandId })).toEqual(answer);
   });
 
-  it("refuses blank reasons, unknown letters and unknown commands [RPL-04]", async () => {
+  it("refuses blank reasons, unknown dead letters and unknown commands [RPL-04]", async () => {
     const { deadLetters } = responder();
     await expect(deadLetters.replay({ id: "x", reason: "  " })).rejects.toMatchObject({
       code: "BAD_REQUEST",

@@ -12,38 +12,36 @@ import type { Actor } from "../access/actor.ts";
 import { DeadLetterNotFoundError } from "../reads/dead-letters/errors.ts";
 import { answerOf, type CommandAnswer, readCommand, WAIT_MS } from "./command-answer.ts";
 
-/** What a request about a letter came to. */
 export type LetterAnswer = CommandAnswer<ReplayReport>;
 
-/** What is asked of a letter. */
 export type LetterRequest = Pick<CoreRequest, "kind" | "dryRun" | "force" | "reason" | "edit"> & {
   readonly letterId: string;
 };
 
 /**
- * Hand a request about a letter to the workers, and wait a moment for what comes of it.
+ * Store a dead-letter request as an operator command, and wait briefly for its result.
  *
  * @throws {DeadLetterNotFoundError}
- * @throws {ReplayRefusedError} if a real request gives no reason
+ * @throws {ReplayRefusedError} if the request has no reason and is not a dry run
  */
 export async function runLetterCommand(
-  doors: { readonly prisma: PrismaClient; readonly pool: pg.Pool },
+  db: { readonly prisma: PrismaClient; readonly pool: pg.Pool },
   actor: Actor,
   { letterId, ...request }: LetterRequest,
   waitMs = WAIT_MS,
 ): Promise<LetterAnswer> {
-  const letter = await doors.prisma.deadLetter.findUnique({
+  const letter = await db.prisma.deadLetter.findUnique({
     where: { id: letterId },
     select: { project: true },
   });
   if (!letter) throw new DeadLetterNotFoundError(letterId);
-  const id = await requestCommand(fromPgPool(doors.pool), {
+  const id = await requestCommand(fromPgPool(db.pool), {
     ...request,
     project: letter.project,
     target: { letterId },
     actor: actor.email,
   });
-  return answerOf(id, await awaitCommand(fromPg(doors.pool), id, { timeoutMs: waitMs }));
+  return answerOf(id, await awaitCommand(fromPg(db.pool), id, { timeoutMs: waitMs }));
 }
 
 /** @throws {CommandNotFoundError} */

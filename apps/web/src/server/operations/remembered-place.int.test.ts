@@ -28,7 +28,7 @@ afterAll(() => database.drop());
 const as = (id: string) => callerAs("viewer", { ...database, actor: { ...actorAs("viewer"), id } });
 
 describe("remembered places", () => {
-  it("are a person's own: pinned ones first, then where they were last", async () => {
+  it("are per user, with pinned ones first and then the most recent", async () => {
     const { places } = as("ada");
     await places.visit({ kind: "instance", place: "fulfil/a/1" });
     await places.visit({ kind: "letter", place: "l-1" });
@@ -46,7 +46,7 @@ describe("remembered places", () => {
     expect((await places.list()).filter(({ pinned }) => pinned)).toEqual([]);
   });
 
-  it("that are gone are left out, and of many only the newest are kept", async () => {
+  it("omit deleted targets and keep only the newest", async () => {
     const { places } = as("bob");
     await places.visit({ kind: "instance", place: "fulfil/nobody" });
     await places.pin({ kind: "instance", place: "fulfil/a/60", pinned: true });
@@ -61,7 +61,7 @@ describe("remembered places", () => {
     expect(await database.prisma.rememberedPlace.count({ where: { userId: "bob" } })).toBe(51);
   });
 
-  it("of an API token are none", async () => {
+  it("are not stored for an API token", async () => {
     const { places } = as("a token's id");
     await places.visit({ kind: "instance", place: "fulfil/a/1" });
     expect(await places.list()).toEqual([]);

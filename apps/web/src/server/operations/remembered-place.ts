@@ -2,9 +2,9 @@ import type { PrismaClient } from "@sagascope/database";
 import type { Actor } from "../access/actor.ts";
 import type { PlaceKey } from "../reads/places/list-places.ts";
 
-const KEPT_MAX = 50; // of what is not pinned
+const KEPT_MAX = 50; // unpinned places per user
 
-/** Remember that a person was somewhere. An API token is no person, and remembers nothing. */
+/** Record a user's visit. Does nothing for an API token, which has no user row. */
 export async function visitPlace(
   prisma: PrismaClient,
   actor: Pick<Actor, "id">,
@@ -21,7 +21,7 @@ export async function visitPlace(
       WHERE user_id = ${actor.id} AND NOT pinned ORDER BY visited_at DESC OFFSET ${KEPT_MAX})`;
 }
 
-/** Keep a place at hand, or no longer. */
+/** Pin or unpin a place. */
 export async function pinPlace(
   prisma: PrismaClient,
   actor: Pick<Actor, "id">,

@@ -27,9 +27,9 @@ import type { Actor } from "../access/actor.ts";
 import { ReplayJobNotFoundError, SelectionNotFoundError } from "../reads/dead-letters/errors.ts";
 import { type LetterFilter, searchOf } from "../reads/dead-letters/letter-filter.ts";
 
-const RESOLVED_AT_ONCE = 500;
+const RESOLVE_CONCURRENCY = 500;
 
-/** What a person narrows the letters to. */
+/** The user's filter for a selection of dead letters. */
 export interface SelectionInput {
   readonly project?: string;
   readonly machine?: string;
@@ -47,9 +47,10 @@ export interface SelectionInput {
 }
 
 /**
- * Freeze the letters that a filter finds.
+ * Freeze the dead letters that match a filter.
  *
- * @throws {OperationRefusedError} if several projects have letters and none is named, or if `succeededIn` is not a finished dry run
+ * @throws {OperationRefusedError} if several projects have dead letters and none is named, or if `succeededIn` is not a
+ *   finished dry run
  */
 export async function previewSelection(
   pool: pg.Pool,
@@ -69,7 +70,7 @@ export async function previewSelection(
   return freezeSelection(sql, { project, filter: narrowed, purpose, actor: actor.email });
 }
 
-/** @throws {ReplayRefusedError} if the selection was not frozen to be replayed, or cannot be */
+/** @throws {ReplayRefusedError} if the selection was not frozen for a replay, or cannot be replayed */
 export async function startJob(
   pool: pg.Pool,
   actor: Actor,
@@ -85,20 +86,20 @@ export async function startJob(
   return getJob(pool, id);
 }
 
-/** @throws {ReplayRefusedError} if the selection was not frozen to be resolved, or is being resolved already */
+/** @throws {ReplayRefusedError} if the selection was not frozen for resolving, or is already being resolved */
 export async function startResolution(
   pool: pg.Pool,
   actor: Actor,
   request: Pick<JobRequest & ApprovalRequester, "selectionId" | "hash" | "reason" | "requestOnly">,
 ): Promise<ReplayJobView> {
   const sql = fromPgPool(pool);
-  // There is nothing to try first, and nobody to spare.
-  const pace = { canary: 0, parallel: RESOLVED_AT_ONCE };
+  // Resolving calls no downstream service, so it needs no canary or rate limit.
+  const pace = { canary: 0, parallel: RESOLVE_CONCURRENCY };
   const how = { ...pace, dryRun: false, kind: "resolve" as const, actor: actor.email };
   return getJob(pool, await startReplayJob(sql, { ...request, ...how, account: actor }));
 }
 
-/** @throws {ReplayRefusedError} if a value is out of its bounds, or the job has ended */
+/** @throws {ReplayRefusedError} if a value is out of range, or the job has ended */
 export async function setPace(
   pool: pg.Pool,
   actor: Actor,
@@ -115,7 +116,7 @@ export async function getSelection(pool: pg.Pool, id: string): Promise<Selection
   return selection;
 }
 
-/** @throws {ReplayRefusedError} if the job is not in a state for that, or no reason is given */
+/** @throws {ReplayRefusedError} if the job's state does not allow the change, or no reason is given */
 export async function changeJob(
   pool: pg.Pool,
   actor: Actor,

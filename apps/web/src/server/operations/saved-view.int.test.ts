@@ -23,7 +23,7 @@ const audit = () =>
   });
 
 describe("saved views", () => {
-  it("are one's own unless shared, and the same name again replaces what it stood for", async () => {
+  it("are private unless shared, and are replaced by saving the same name", async () => {
     const ada = as("viewer", "ada");
     const bob = as("responder", "bob");
     await ada.views.save({ page: "instances", name: "mine", query: "q=1" });
@@ -37,7 +37,7 @@ describe("saved views", () => {
     expect(await audit()).toEqual([]);
   });
 
-  it("are shared by those who operate, for everyone to see, and that is audited", async () => {
+  it("can be shared with everyone by users who may operate, which is audited", async () => {
     const bob = as("responder", "bob");
     const view = { page: "instances", name: "stuck sagas", query: "attention=stuck" } as const;
     await expect(as("viewer", "ada").views.share(view)).rejects.toMatchObject({
@@ -72,7 +72,7 @@ describe("saved views", () => {
     ]);
   });
 
-  it("of somebody else's own can be neither seen nor removed, not even by an admin", async () => {
+  it("that are private cannot be seen or removed by others, even an admin", async () => {
     const { id } = await as("viewer", "ada").views.save({
       page: "instances",
       name: "secret",
