@@ -7,7 +7,6 @@ import type { Actor } from "../access/actor.ts";
 export interface KnownActors {
   /** The request's user. Calls `find` on a cache miss. */
   of(headers: Headers, find: () => Promise<Actor | undefined>): Promise<Actor | undefined>;
-  /** Clear the cache, for example after a sign-out. */
   forget(): void;
 }
 

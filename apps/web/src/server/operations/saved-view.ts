@@ -6,9 +6,9 @@ import type { Prisma, PrismaClient } from "@sagascope/database";
 import { type Actor, mayDo } from "../access/actor.ts";
 import type { ViewPage } from "../reads/views/list-views.ts";
 
-const OWN_VIEWS_MAX = 100; // of one person and page; more than anybody finds again
+const OWN_VIEWS_MAX = 100; // per user and page
 
-/** No view with this id is the person's to change. */
+/** The view does not exist, or the user may not change it. */
 export class SavedViewNotFoundError extends SagascopeError {
   readonly code = "SAVED_VIEW_NOT_FOUND";
   readonly fault = "caller";
@@ -18,13 +18,12 @@ export class SavedViewNotFoundError extends SagascopeError {
   }
 }
 
-/** A view cannot be kept as it was asked for. */
 export class SavedViewRefusedError extends SagascopeError {
   readonly code = "SAVED_VIEW_REFUSED";
   readonly fault = "caller";
 }
 
-/** What is kept under a name; the same name again replaces what it stood for. */
+/** Saving under an existing name replaces that view. */
 export interface ViewInput {
   readonly page: ViewPage;
   readonly name: string;
@@ -33,9 +32,9 @@ export interface ViewInput {
 }
 
 /**
- * Keep a view: one's own, or one for everyone, which is audited.
+ * Save a private or shared view. Saving a shared view is audited.
  *
- * @throws {SavedViewRefusedError} if somebody else shared one of that name, or the person has very many
+ * @throws {SavedViewRefusedError} if another user shares a view with that name, or the user has too many views
  */
 export async function saveView(
   prisma: PrismaClient,
@@ -43,18 +42,18 @@ export async function saveView(
   { page, name, query, shared }: ViewInput,
 ): Promise<{ readonly id: string }> {
   return prisma.$transaction(async (tx) => {
-    const known = await tx.savedView.findFirst({
+    const existing = await tx.savedView.findFirst({
       where: { page, name, shared, ...(shared ? {} : { ownerId: actor.id }) },
       select: { id: true, ownerId: true, query: true },
     });
-    if (known && !mayChange(actor, known)) {
+    if (existing && !mayChange(actor, existing)) {
       throw new SavedViewRefusedError(`another user shares a view called '${name}'`);
     }
-    if (!known && !shared) await refuseTooMany(tx, actor, page);
+    if (!existing && !shared) await refuseTooMany(tx, actor, page);
     const owner = { ownerId: actor.id, ownerName: actor.name };
-    const { id } = known
+    const { id } = existing
       ? await tx.savedView.update({
-          where: { id: known.id },
+          where: { id: existing.id },
           data: { query, updatedAt: new Date() },
           select: { id: true },
         })
@@ -63,14 +62,20 @@ export async function saveView(
           select: { id: true },
         });
     if (shared) {
-      await audit(tx, actor, known ? "view.change" : "view.share", { page, name }, { id, query });
+      await audit(
+        tx,
+        actor,
+        existing ? "view.change" : "view.share",
+        { page, name },
+        { id, query },
+      );
     }
     return { id };
   });
 }
 
 /**
- * Forget a view: one's own, or a shared one if it is one's own too or one administers. The latter is audited.
+ * Delete the user's own view, or any shared view if the user is an admin. Deleting a shared view is audited.
  *
  * @throws {SavedViewNotFoundError}
  */

@@ -35,8 +35,8 @@ afterAll(() => database.drop());
 
 const responder = () => callerAs("responder", database);
 
-describe("selections of the console", () => {
-  it("hold what their purpose needs, and say what it is", async () => {
+describe("dead-letter selections", () => {
+  it("contain only the dead letters that suit their purpose, and report that purpose", async () => {
     const { replayJobs } = responder();
     const replay = await replayJobs.preview({ purpose: "replay" });
     expect(replay).toMatchObject({ letters: 2, subjects: 1, leftOut: { state: 1 } });
@@ -65,7 +65,7 @@ describe("selections of the console", () => {
     });
   });
 
-  it("are archived and restored with a reason, after a dry run that moves nothing", async () => {
+  it("are archived and restored with a reason, after a dry run that changes nothing", async () => {
     const { replayJobs, deadLetters } = responder();
     const { id: selectionId, hash } = await replayJobs.preview({ purpose: "archive" });
     const which = { selectionId, hash };
@@ -86,7 +86,7 @@ describe("selections of the console", () => {
     expect(await deadLetters.restore(restored)).toEqual(["done-2"]);
   });
 
-  it("give each of their causes to somebody, with a reason", async () => {
+  it("assign all of their causes, with a reason", async () => {
     const { replayJobs, deadLetters } = responder();
     const { id: selectionId, hash } = await replayJobs.preview({ purpose: "assign" });
     const request = { selectionId, hash, assignee: "Jonas", reason: "on call" };
@@ -102,7 +102,7 @@ describe("selections of the console", () => {
     ).rejects.toMatchObject({ code: "BAD_REQUEST" });
   });
 
-  it("start one job, whoever asks how often, and its pace is changed while it runs", async () => {
+  it("start only one job despite concurrent requests, and allow changing its pace while it runs", async () => {
     const { replayJobs } = responder();
     const { id: selectionId, hash } = await replayJobs.preview({ purpose: "replay" });
     const request = { selectionId, hash, reason: "the mail is back", ratePerSecond: 1 };
@@ -137,7 +137,7 @@ describe("selections of the console", () => {
     });
   });
 
-  it("that were frozen to be resolved are not replayed, and the other way round", async () => {
+  it("frozen for resolving cannot be replayed, and vice versa", async () => {
     const { replayJobs } = responder();
     const resolve = await replayJobs.preview({ purpose: "resolve" });
     const which = { selectionId: resolve.id, hash: resolve.hash, reason: "by hand" };

@@ -71,7 +71,7 @@ it("starts a chart that takes no input with its first event", async () => {
   );
 });
 
-it("names invalid data and stores nothing", async () => {
+it("reports the invalid field and stores nothing", async () => {
   expect(await start("b-2", '{"amount":"5"}')).toEqual({
     outcome: "invalid",
     field: "data",

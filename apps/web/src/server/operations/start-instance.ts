@@ -18,7 +18,7 @@ import { mismatchWords } from "../reads/asyncapi/schema-example.ts";
 import { getStarts } from "../reads/machines/list-starts.ts";
 import { WAIT_MS } from "./command-answer.ts";
 
-/** What the form sends. */
+/** The input of the start form. */
 export interface StartOrder {
   readonly machineId: string;
   readonly subject: string;

@@ -6,9 +6,9 @@ import type { Actor } from "../access/actor.ts";
 import { env } from "../env.ts";
 
 /**
- * Open fields of a letter's original with the console's keys.
+ * Unseal fields of a dead letter's original with the console's keys.
  *
- * @throws {OperationRefusedError} if there is no such letter, or nothing here opens it
+ * @throws {OperationRefusedError} if the dead letter does not exist, or none of the keys can unseal it
  */
 export function unsealOriginal(
   pool: pg.Pool,

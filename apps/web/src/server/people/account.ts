@@ -4,7 +4,7 @@ import type { PrismaClient } from "@sagascope/database";
 import type { Actor } from "../access/actor.ts";
 import { AccessNotFoundError } from "../access/errors.ts";
 
-/** A person's own account, as they see it. */
+/** A user's view of their own account. */
 export interface AccountView {
   readonly name: string;
   readonly email: string;
@@ -13,15 +13,15 @@ export interface AccountView {
   readonly hasPassword: boolean;
   readonly hasCompanySignIn: boolean;
   readonly hasSecondFactor: boolean;
-  /** A rule of this console asks for a second factor, which is not set up. */
+  /** The console requires a second factor that is not set up yet. */
   readonly mustEnrol: boolean;
 }
 
-/** Somewhere that a person is signed in; its token is never shown. */
+/** A session, without its token. */
 export interface SessionView {
   readonly id: string;
   readonly createdAt: Date;
-  /** To the day: a session is prolonged once a day. */
+  /** Accurate to a day, because sessions are refreshed once a day. */
   readonly lastSeenAt: Date;
   readonly expiresAt: Date;
   readonly address: string | null;
@@ -48,7 +48,7 @@ export async function getAccount(prisma: PrismaClient, actor: Actor): Promise<Ac
   };
 }
 
-/** Where a person is signed in, the newest first. */
+/** The user's unexpired sessions, newest first. */
 export async function listSessions(
   prisma: PrismaClient,
   actor: Actor,
@@ -68,7 +68,10 @@ export async function listSessions(
   }));
 }
 
-/** End one of a person's own sessions, or every one but this. @throws {AccessNotFoundError} if it is none of theirs */
+/**
+ * End one of the user's sessions, or all except the current one. @throws {AccessNotFoundError} if the user has no such
+ * session
+ */
 export async function endSessions(
   prisma: PrismaClient,
   actor: Actor,

@@ -3,7 +3,7 @@ import { fromPrisma } from "@sagascope/core/postgres";
 import type { Prisma, PrismaClient } from "@sagascope/database";
 import type { Actor } from "../access/actor.ts";
 
-/** What was done to whom, for the audit. */
+/** A change to record in the audit log. */
 export interface Deed {
   readonly action: string;
   readonly target: string;
@@ -13,15 +13,15 @@ export interface Deed {
   readonly detail?: Readonly<Record<string, string | number | boolean | null | readonly string[]>>;
 }
 
-/** Do something and note it in the audit, both or neither. What `run` answers first is returned. */
+/** Run a change and audit it in one transaction. `run` returns the result and the audit entry. */
 export function audited<Result>(
   prisma: PrismaClient,
   actor: Pick<Actor, "email">,
   run: (tx: Prisma.TransactionClient) => Promise<readonly [Result, Deed]>,
 ): Promise<Result> {
   return prisma.$transaction(async (tx) => {
-    const [result, deed] = await run(tx);
-    await appendDeeds(tx, actor.email, [deed]);
+    const [result, change] = await run(tx);
+    await appendDeeds(tx, actor.email, [change]);
     return result;
   });
 }
@@ -30,8 +30,8 @@ export function audited<Result>(
 export function appendDeeds(
   tx: Prisma.TransactionClient,
   actor: string,
-  deeds: readonly Deed[],
+  changes: readonly Deed[],
 ): Promise<void> {
-  const entries = deeds.map((deed) => ({ actor, outcome: "done", detail: {}, ...deed }));
+  const entries = changes.map((change) => ({ actor, outcome: "done", detail: {}, ...change }));
   return appendAudit(fromPrisma(tx), entries);
 }

@@ -9,7 +9,6 @@ import { audited, type Deed } from "./audited.ts";
 import { signOutEverywhere } from "./sign-out-everywhere.ts";
 import { deleteInvalidLinks } from "./valid-links.ts";
 
-/** What can be changed about somebody. */
 export type UserChange =
   | { readonly kind: "role"; readonly role: string }
   | { readonly kind: "disable" }
@@ -26,12 +25,12 @@ const ACTIONS = {
 } as const satisfies Record<UserChange["kind"], string>;
 
 /**
- * Change somebody's role, shut them out, let them in again, end their sessions or take away their second factor. Whoever is shut
- * out loses every session in the same transaction, and whoever may not administer afterwards the tokens they made that let do what a
- * person does: they know them.
+ * Change a user's role, disable or enable them, end their sessions or remove their second factor. Disabling ends all
+ * sessions in the same transaction. A user who is not an admin afterwards also loses the personal API tokens that they
+ * created, since they know those secrets.
  *
  * @throws {AccessNotFoundError} if there is no such user
- * @throws {AccessRefusedError} if it is the actor's own role or access, or at least one admin must remain
+ * @throws {AccessRefusedError} if actors would change their own role or disable themselves, or no admin would remain
  */
 export async function changeUser(
   prisma: PrismaClient,
@@ -92,7 +91,7 @@ async function applyChange(
   }
 }
 
-/** @throws {AccessRefusedError} if nobody is left who may administer */
+/** @throws {AccessRefusedError} if no admin remains */
 export async function requireAdmin(tx: Prisma.TransactionClient): Promise<void> {
   if (!(await hasAdmin(tx))) throw new AccessRefusedError("at least one administrator must remain");
 }

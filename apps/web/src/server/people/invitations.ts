@@ -17,17 +17,17 @@ import {
 } from "./valid-links.ts";
 
 const DAY_MS = 86_400_000;
-const GOOD_MS = { invitation: 7 * DAY_MS, reset: DAY_MS } as const;
+const VALIDITY_MS = { invitation: 7 * DAY_MS, reset: DAY_MS } as const;
 const SECRET_BYTES = 32;
 
-/** A link's secret, to be shown once; only its hash is kept. */
+/** A new link's secret. It is shown once, and only its hash is stored. */
 export interface MadeLink {
   readonly userId: string;
   readonly token: string;
   readonly expiresAt: Date;
 }
 
-/** Whom a link is for, as its page shows it. */
+/** The link details shown on its page. */
 export interface OpenLink {
   readonly kind: LinkKind;
   readonly name: string;
@@ -35,7 +35,7 @@ export interface OpenLink {
 }
 
 /**
- * Add somebody who may set a first password by a one-time link, or come by the company's own sign-in under this address.
+ * Add a user, who can then set a password through a one-time link or use single sign-on with this address.
  *
  * @throws {AccessRefusedError} if the address is taken, or the role does not exist
  */
@@ -95,7 +95,7 @@ export async function resetPassword(
   });
 }
 
-/** Whom a link is for, if it is still good. */
+/** Look up a link by its token; undefined if it is no longer valid. */
 export async function findLink(prisma: PrismaClient, token: string): Promise<OpenLink | undefined> {
   const row = await prisma.verification.findFirst({ where: { identifier: identifierOf(token) } });
   const link = row && (await findValidLink(prisma, row));
@@ -137,7 +137,7 @@ async function makeLink(
   kind: LinkKind,
 ): Promise<MadeLink> {
   const token = randomBytes(SECRET_BYTES).toString("base64url");
-  const expiresAt = new Date(Date.now() + GOOD_MS[kind]);
+  const expiresAt = new Date(Date.now() + VALIDITY_MS[kind]);
   await deleteLinksFor(tx, userId);
   await tx.verification.create({
     data: {
@@ -167,7 +167,7 @@ export async function setPassword(
   });
 }
 
-/** Links are looked up by hash: who reads the table cannot use them. */
+/** Links are stored by hash, so reading the table does not reveal a usable link. */
 function identifierOf(token: string): string {
   return `${LINK_PREFIX}${createHash("sha256").update(token).digest("hex")}`;
 }

@@ -1,12 +1,11 @@
 import { PERSONAL_SCOPES } from "@sagascope/core/internal";
 import type { PrismaClient } from "@sagascope/database";
 
-/** Somebody who may sign in, or could. */
 export interface UserView {
   readonly id: string;
   readonly name: string;
   readonly email: string;
-  /** As stored; one that no longer exists lets its people do nothing. */
+  /** The stored role name. If that role no longer exists, the user has no permissions. */
   readonly role: string | null;
   /** `invited` has no way to sign in yet. */
   readonly state: "active" | "invited" | "disabled";
@@ -18,7 +17,10 @@ export interface UserView {
   /** Such an identity has or had access, and no admin has reviewed the account. */
   readonly needsReview: boolean;
   readonly sessions: number;
-  /** Live API tokens they made: those that end when they may not administer any more, and those of services, which go on. */
+  /**
+   * Valid API tokens that the user created. `theirs` are revoked when the user loses `administer`; `ofServices` are
+   * not.
+   */
   readonly tokens: { readonly theirs: number; readonly ofServices: number };
   readonly lastSeenAt: Date | undefined;
   readonly createdAt: Date;
@@ -26,7 +28,7 @@ export interface UserView {
 
 const USERS_MAX = 1_000;
 
-/** Everybody, by name. */
+/** All users, sorted by name. */
 export async function listUsers(
   prisma: PrismaClient,
 ): Promise<{ readonly users: readonly UserView[]; readonly more: boolean }> {
@@ -62,8 +64,8 @@ export async function listUsers(
   return { users, more: rows.length > USERS_MAX };
 }
 
-/** How many live tokens each maker has. */
-async function countTokens(prisma: PrismaClient): Promise<(maker: string) => UserView["tokens"]> {
+/** Count valid tokens per creator. */
+async function countTokens(prisma: PrismaClient): Promise<(creator: string) => UserView["tokens"]> {
   const count = async (isTheirs: boolean) => {
     const personal = { scopes: { hasSome: [...PERSONAL_SCOPES] } };
     const groups = await prisma.apiToken.groupBy({
@@ -80,7 +82,10 @@ async function countTokens(prisma: PrismaClient): Promise<(maker: string) => Use
     return new Map(groups.map(({ createdBy, _count }) => [createdBy, _count]));
   };
   const [theirs, ofServices] = await Promise.all([count(true), count(false)]);
-  return (maker) => ({ theirs: theirs.get(maker) ?? 0, ofServices: ofServices.get(maker) ?? 0 });
+  return (creator) => ({
+    theirs: theirs.get(creator) ?? 0,
+    ofServices: ofServices.get(creator) ?? 0,
+  });
 }
 
 function stateOf(isDisabled: boolean, canSignIn: boolean): UserView["state"] {

@@ -47,7 +47,7 @@ const auditOf = (target: string) =>
   database.prisma.auditEntry.findMany({ where: { target }, orderBy: { seq: "asc" } });
 
 describe("an invitation", () => {
-  it("gives a password to whom it is for, once, and stands in the audit without its secret", async () => {
+  it("sets the invited user's password once, and is audited without its secret", async () => {
     const { prisma } = database;
     const { token, userId, email } = await invited("responder");
     expect(await findLink(prisma, token)).toEqual({ kind: "invitation", name: "Per Son", email });
@@ -64,7 +64,7 @@ describe("an invitation", () => {
     expect(JSON.stringify(await prisma.verification.findMany())).not.toContain(token);
   });
 
-  it("is used by one of twenty who try at once", async () => {
+  it("is accepted by only one of 20 concurrent requests", async () => {
     const { token } = await invited();
     const tries = await Promise.allSettled(
       Array.from({ length: 20 }, () => acceptLink(database.prisma, { token, passwordHash: HASH })),
@@ -72,7 +72,7 @@ describe("an invitation", () => {
     expect(tries.filter(({ status }) => status === "fulfilled")).toHaveLength(1);
   });
 
-  it("is refused once it is too old, is replaced, or its owner is disabled", async () => {
+  it("is refused after it expires or is replaced, or its user is disabled", async () => {
     const { prisma } = database;
     const old = await invited();
     await prisma.verification.updateMany({
@@ -89,7 +89,7 @@ describe("an invitation", () => {
     }
   });
 
-  it("is refused for an address that somebody has, and for a role that nobody made", async () => {
+  it("is refused for an existing address or an unknown role", async () => {
     const { email } = await invited();
     const person = { name: "X", email: email.toUpperCase(), role: "viewer" };
     await expect(inviteUser(database.prisma, ADA, person)).rejects.toThrow("already exists");
@@ -123,7 +123,7 @@ describe("a one-time link", () => {
   }
 
   it.each(["disabled", "demoted", "given fewer permissions"] as const)(
-    "ends for good when its creator is %s",
+    "is permanently invalidated when its creator is %s",
     async (how) => {
       const { prisma } = database;
       await saveRole(prisma, ADA, { ...deputy, permissions: ["administer"] });
@@ -182,8 +182,8 @@ describe("a one-time link", () => {
   });
 });
 
-describe("who may administer", () => {
-  it("cannot be taken from the last one, by two who do it to each other at once either", async () => {
+describe("admins", () => {
+  it("cannot remove the last admin, even when two demote each other concurrently", async () => {
     const { prisma } = database;
     await addAdmin("bo", "bo@example.com");
     const bo = { ...ADA, id: "bo", email: "bo@example.com" };
@@ -196,13 +196,13 @@ describe("who may administer", () => {
     await prisma.user.delete({ where: { id: "bo" } });
   });
 
-  it("cannot change their own role or shut themselves out", async () => {
+  it("cannot change their own role or disable themselves", async () => {
     for (const change of [{ kind: "role", role: "viewer" }, { kind: "disable" }] as const) {
       await expect(changeUser(database.prisma, ADA, ADA.id, change)).rejects.toThrow();
     }
   });
 
-  it("ends the sessions of whom they disable, in the same step", async () => {
+  it("end a user's sessions by disabling the user", async () => {
     const { prisma } = database;
     const { userId } = await invited();
     const session = { expiresAt: new Date(Date.now() + 1e6), userId };
@@ -214,7 +214,7 @@ describe("who may administer", () => {
   });
 });
 
-describe("a role of one's own", () => {
+describe("a custom role", () => {
   const clerk = {
     name: "clerk",
     description: "",
@@ -222,7 +222,7 @@ describe("a role of one's own", () => {
     machines: ["parcel"],
   };
 
-  it("lets its people do what it names, and look, at its machines only", async () => {
+  it("grants its permissions plus view, on its machines only", async () => {
     const { prisma } = database;
     await saveRole(prisma, ADA, { ...clerk, permissions: ["dryRun"] });
     expect(await findRole(prisma, "clerk")).toEqual({
@@ -232,7 +232,7 @@ describe("a role of one's own", () => {
     });
   });
 
-  it("lets nobody do anything once it is gone, and is not removed while somebody has it", async () => {
+  it("cannot be removed while assigned, and grants nothing once removed", async () => {
     const { prisma } = database;
     await saveRole(prisma, ADA, { ...clerk, name: "guest", permissions: ["view"] });
     const { userId } = await invited("guest");
@@ -242,12 +242,12 @@ describe("a role of one's own", () => {
     expect(await findRole(prisma, "guest")).toBeUndefined();
   });
 
-  it("cannot administer and be limited at once", async () => {
+  it("cannot both administer and be limited to machines", async () => {
     const role = { ...clerk, permissions: ["administer" as const] };
     await expect(saveRole(database.prisma, ADA, role)).rejects.toThrow("cannot be limited");
   });
 
-  it("keeps words of the database that are no permissions of this version from counting", async () => {
+  it("ignores stored permissions that this version does not know", async () => {
     await database.prisma.role.create({
       data: { name: "odd", permissions: ["view", "fly", "constructor"], createdBy: "x" },
     });
@@ -255,8 +255,8 @@ describe("a role of one's own", () => {
   });
 });
 
-describe("sessions of one's own", () => {
-  it("are ended one by one, and nobody ends another person's", async () => {
+describe("a user's sessions", () => {
+  it("can be ended individually, but not by another user", async () => {
     const { prisma } = database;
     const [own, other] = [await invited(), await invited()];
     const actorOf = ({ userId, email }: typeof own) => ({

@@ -42,11 +42,11 @@ export async function reviewIdentities(prisma: PrismaClient): Promise<readonly D
         data: { addressVerified: true },
       });
     }
-    const deeds: Deed[] = [];
-    for (const [user, founder] of suspects) deeds.push(...(await settle(tx, user, founder)));
+    const changes: Deed[] = [];
+    for (const [user, founder] of suspects) changes.push(...(await settle(tx, user, founder)));
     await deleteInvalidLinks(tx);
-    await appendDeeds(tx, "console", deeds);
-    return deeds;
+    await appendDeeds(tx, "console", changes);
+    return changes;
   };
   return prisma.$transaction(run, { timeout: TIMEOUT_MS });
 }
@@ -89,13 +89,13 @@ async function settle(
   const others = user.accounts.filter(({ id }) => id !== founder.id);
   const isDenied = lastClaimOf(user, founder) === "unverified";
   if (others.length > 0 || (isDenied && !(await isIndispensable(tx, user.id)))) {
-    const deeds = [await removeIdentity(tx, user, founder)];
+    const changes = [await removeIdentity(tx, user, founder)];
     // The unverified identity may have set the password, which an owner with single sign-on does not need.
     const providers = new Set(others.map(({ providerId }) => providerId));
     if (providers.has(OIDC_PROVIDER) && providers.has("credential")) {
-      deeds.push(await removePassword(tx, user));
+      changes.push(await removePassword(tx, user));
     }
-    return deeds;
+    return changes;
   }
   if (founder.addressVerified === false) return [];
   await tx.account.update({ where: { id: founder.id }, data: { addressVerified: false } });

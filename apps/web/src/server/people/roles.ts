@@ -18,7 +18,6 @@ import { deleteInvalidLinks } from "./valid-links.ts";
 
 const MACHINES_MAX = 200;
 
-/** A role as an admin writes it. */
 export const roleInput = z.object({
   name: z
     .string()
@@ -33,10 +32,9 @@ export const roleInput = z.object({
   machines: z.array(z.string().min(1).max(200)).max(MACHINES_MAX).default([]),
 });
 
-/** See `roleInput`. */
 export type RoleInput = z.infer<typeof roleInput>;
 
-/** A role and how many people have it. */
+/** A role and its number of users. */
 export interface RoleView {
   readonly name: string;
   readonly description: string;
@@ -52,7 +50,7 @@ const DESCRIPTIONS = {
   admin: "Full access, including users and settings",
 } as const;
 
-/** Built-in roles, then an admin's own by name. */
+/** Built-in roles first, then custom roles by name. */
 export async function listRoles(prisma: PrismaClient): Promise<readonly RoleView[]> {
   const [own, counts] = await Promise.all([
     prisma.role.findMany({ orderBy: { name: "asc" } }),
@@ -79,9 +77,9 @@ export async function listRoles(prisma: PrismaClient): Promise<readonly RoleView
 }
 
 /**
- * Make a role, or change the one of that name; its people have the change with their next request.
+ * Create or update a role. The change applies from its users' next request.
  *
- * @throws {AccessRefusedError} if it could not work, or at least one admin must remain
+ * @throws {AccessRefusedError} if a machine-limited role would have `administer`, or no admin would remain
  */
 export async function saveRole(prisma: PrismaClient, actor: Actor, role: RoleInput): Promise<void> {
   if (role.machines.length > 0 && role.permissions.includes("administer")) {
@@ -91,7 +89,7 @@ export async function saveRole(prisma: PrismaClient, actor: Actor, role: RoleInp
   }
   const { name, description, machines } = role;
   const permissions = [...knownPermissions(role.permissions)];
-  if (!permissions.includes("view")) permissions.unshift("view"); // nothing can be done without looking
+  if (!permissions.includes("view")) permissions.unshift("view"); // every other permission depends on it
   await audited(prisma, actor, async (tx) => {
     await tx.$executeRaw`LOCK TABLE sagascope.role IN SHARE ROW EXCLUSIVE MODE`;
     const data = { description, permissions, machines: [...new Set(machines)] };
@@ -112,7 +110,7 @@ export async function saveRole(prisma: PrismaClient, actor: Actor, role: RoleInp
   });
 }
 
-/** Who may not administer any more must not do it by a token they made. */
+/** A user who loses `administer` must not keep access through a token that they created. */
 async function endTokensOfRole(tx: Prisma.TransactionClient, role: string): Promise<string[]> {
   const ended: string[] = [];
   for (const { email } of await tx.user.findMany({ where: { role }, select: { email: true } })) {
@@ -121,7 +119,10 @@ async function endTokensOfRole(tx: Prisma.TransactionClient, role: string): Prom
   return ended;
 }
 
-/** @throws {AccessRefusedError} if somebody has it still; @throws {AccessNotFoundError} */
+/**
+ * @throws {AccessRefusedError} if the role is still assigned
+ * @throws {AccessNotFoundError}
+ */
 export async function removeRole(prisma: PrismaClient, actor: Actor, name: string): Promise<void> {
   await audited(prisma, actor, async (tx) => {
     await tx.$executeRaw`LOCK TABLE sagascope.role IN SHARE ROW EXCLUSIVE MODE`;

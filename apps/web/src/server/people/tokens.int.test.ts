@@ -36,7 +36,7 @@ async function actorOf({ token }: { readonly token: string }): Promise<Actor> {
 const auditOf = (target: string) =>
   database.prisma.auditEntry.findMany({ where: { target }, orderBy: { seq: "asc" } });
 
-describe("tokens of somebody who may not administer any more", () => {
+describe("tokens of a user who loses the administer permission", () => {
   async function adminWithTokens() {
     count += 1;
     const id = `boss-${count}`;
@@ -53,7 +53,7 @@ describe("tokens of somebody who may not administer any more", () => {
   }
 
   it.each([{ kind: "disable" }, { kind: "role", role: "viewer" }] as const)(
-    "end with it, those that a token of theirs made too, while a service's goes on: %o",
+    "are revoked with their descendants, except service tokens: %o",
     async (change) => {
       const { pool, prisma } = database;
       const { boss, own, till, child, actors } = await adminWithTokens();
@@ -74,7 +74,7 @@ describe("tokens of somebody who may not administer any more", () => {
     },
   );
 
-  it("end when a role of their maker's loses that permission", async () => {
+  it("are revoked when their creator's role loses the permission", async () => {
     const { prisma } = database;
     const { boss, actors } = await adminWithTokens();
     const keeper = { name: "keeper", description: "", machines: [] };
@@ -135,7 +135,7 @@ describe("tokens of somebody who may not administer any more", () => {
     expect(await ownersOfChild()).toEqual([ADA.id]);
   });
 
-  it("go on while their maker may administer", async () => {
+  it("stay valid while their creator is still an admin", async () => {
     const { prisma } = database;
     const { boss, actors } = await adminWithTokens();
     await changeUser(prisma, ADA, boss.id, { kind: "endSessions" });
@@ -144,7 +144,7 @@ describe("tokens of somebody who may not administer any more", () => {
 });
 
 describe("an API token", () => {
-  it("opens nothing once it has expired", async () => {
+  it("is rejected after it expires", async () => {
     const { pool } = database;
     const { id, token } = await createToken(pool, ADA, {
       name: "short",
@@ -160,7 +160,7 @@ describe("an API token", () => {
     expect(await checkApiToken(fromPg(pool), token, "read")).toEqual({ kind: "unknown" });
   });
 
-  it("says to the minute when it was last used, and nothing before", async () => {
+  it("records its last use to the minute, and none before the first use", async () => {
     const { pool } = database;
     const { id, token } = await createToken(pool, ADA, { name: "used", scopes: ["read"] });
     const lastUsed = async () =>
@@ -176,14 +176,14 @@ describe("an API token", () => {
     await setBack("-1 hour");
     const recent = await lastUsed();
     await findTokenActor(fromPg(pool), token);
-    expect(await lastUsed()).toEqual(recent); // within the minute nothing is written
+    expect(await lastUsed()).toEqual(recent); // no write within the same minute
     await setBack("2 hours");
     const old = await lastUsed();
     await findTokenActor(fromPg(pool), token);
     expect(Number(await lastUsed())).toBeGreaterThan(Number(old) + 60_000);
   });
 
-  it("is shown once, kept as a hash, and stands in the audit when made and revoked", async () => {
+  it("is shown once, stored as a hash, and audited on creation and revocation", async () => {
     const { pool } = database;
     const { id, token } = await createToken(pool, ADA, { name: "ci", scopes: ["read"], days: 1 });
     const { tokens } = await listTokens(pool);

@@ -21,7 +21,7 @@ const CREATOR_ENDED = `
   UNION ALL SELECT 1 FROM sagascope."user" WHERE id = $1 AND (banned OR role IS DISTINCT FROM $2)
   UNION ALL SELECT 1 FROM sagascope.role WHERE name = $2 AND NOT 'administer' = ANY (permissions)`;
 
-/** API tokens, the newest first, never the tokens themselves. */
+/** API tokens without their secrets, newest first. */
 export async function listTokens(
   pool: pg.Pool,
 ): Promise<{ readonly tokens: readonly ApiTokenView[]; readonly more: boolean }> {
@@ -29,7 +29,7 @@ export async function listTokens(
   return { tokens: rows.slice(0, TOKENS_MAX), more: rows.length > TOKENS_MAX };
 }
 
-/** Make a token and note it in the audit, both or neither. The answer is the one chance to see it. */
+/** Create a token and audit it in one transaction. The secret is returned only this once. */
 export async function createToken(
   pool: pg.Pool,
   actor: Actor,
@@ -88,7 +88,7 @@ async function requireUnseal(sql: Sql, actor: Actor): Promise<void> {
   );
 }
 
-/** Make a token good for nothing from now on. @throws {AccessNotFoundError} */
+/** @throws {AccessNotFoundError} */
 export async function revokeToken(pool: pg.Pool, actor: Actor, id: string): Promise<void> {
   await fromPgPool(pool).transaction("revoke api token", async (sql) => {
     const name = await revokeApiToken(sql, id);

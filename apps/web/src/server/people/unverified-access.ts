@@ -25,15 +25,15 @@ export async function removeUnverifiedAccess(
   user: User & { readonly emailVerified: boolean },
 ): Promise<readonly Deed[]> {
   const accounts = await tx.account.findMany({ where: { userId: user.id } });
-  const deeds: Deed[] = [];
+  const changes: Deed[] = [];
   for (const account of accounts) {
     if (account.providerId !== OIDC_PROVIDER) {
-      if (!user.emailVerified) deeds.push(await removePassword(tx, user));
+      if (!user.emailVerified) changes.push(await removePassword(tx, user));
     } else if (!(account.addressVerified ?? user.emailVerified)) {
-      deeds.push(await removeIdentity(tx, user, account));
+      changes.push(await removeIdentity(tx, user, account));
     }
   }
-  return deeds;
+  return changes;
 }
 
 /** Unlink a single sign-on identity. It is linked again when it signs in with a verified address. */

@@ -2,7 +2,7 @@ import type { Prisma } from "@sagascope/database";
 import { z } from "zod";
 import { mayAdminister } from "./admins.ts";
 
-/** Starts the `identifier` of the verification rows that are one-time links. */
+/** The `identifier` prefix of the verification rows that are one-time links. */
 export const LINK_PREFIX = "link:";
 
 const linkSchema = z.object({ userId: z.string(), kind: z.enum(["invitation", "reset"]) });
@@ -50,7 +50,7 @@ export async function findValidLink(
   return { ...link, name: user.name, email: user.email };
 }
 
-/** Call after taking rights away, so that restoring them does not revive a link. */
+/** Call after removing rights, so that restoring them does not revive a link. */
 export async function deleteInvalidLinks(tx: Prisma.TransactionClient): Promise<void> {
   const rows = await tx.verification.findMany({
     where: { identifier: { startsWith: LINK_PREFIX } },

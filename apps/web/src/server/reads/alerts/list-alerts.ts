@@ -1,6 +1,6 @@
 import type { PrismaClient } from "@sagascope/database";
 
-/** What a channel was told of an alert, or is going to be. */
+/** A sent or pending notification of an alert to one channel. */
 export interface NoticeView {
   readonly id: string;
   readonly channel: string;
@@ -8,12 +8,12 @@ export interface NoticeView {
   readonly attempts: number;
   readonly dueAt: Date;
   readonly endedAt: Date | undefined;
-  /** Undefined: it is not told yet. */
+  /** Undefined while the notification is pending. */
   readonly outcome: string | undefined;
   readonly lastError: string | undefined;
 }
 
-/** One alert, with whom it was told. */
+/** An alert with its notifications. */
 export interface AlertView {
   readonly id: string;
   readonly rule: string;
@@ -26,13 +26,13 @@ export interface AlertView {
   readonly notices: readonly NoticeView[];
 }
 
-/** Alerts and who watches them. */
+/** The alerts, and the process that evaluates them. */
 export interface AlertList {
   readonly at: Date;
   readonly open: readonly AlertView[];
-  /** The last ones that recovered. */
+  /** The most recent recovered alerts. */
   readonly past: readonly AlertView[];
-  /** Open alerts that are not shown, beyond those that are. */
+  /** The number of open alerts omitted from `open`. */
   readonly openLeftOut: number;
   readonly watch: { readonly owner: string | undefined; readonly evaluatedAt: Date | undefined };
 }
@@ -40,7 +40,7 @@ export interface AlertList {
 const OPEN_MAX = 200;
 const PAST_MAX = 50;
 
-/** Alerts that stand, the newest first, and the last ones that recovered. */
+/** Open alerts, newest first, and the most recent recovered ones. */
 export async function listAlerts(prisma: PrismaClient, now: Date): Promise<AlertList> {
   const newest = [{ raisedAt: "desc" }, { id: "asc" }] as const;
   const [open, openCount, past, watch] = await Promise.all([
@@ -92,7 +92,7 @@ async function listNotices(
   return byAlert;
 }
 
-/** The notice of a test, to see how it ended. */
+/** Look up a notification, to show the result of a channel test. */
 export async function findNotice(
   prisma: PrismaClient,
   id: string,

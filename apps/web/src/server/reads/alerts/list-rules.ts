@@ -2,7 +2,7 @@ import { parseSealKeys } from "@sagascope/core";
 import { openChannel, type QuietHours } from "@sagascope/core/internal";
 import type { PrismaClient } from "@sagascope/database";
 
-/** A rule, with the names of the channels it tells. */
+/** A rule, with the channels that it notifies. */
 export interface RuleView {
   readonly id: string;
   readonly name: string;
@@ -19,14 +19,13 @@ export interface ChannelView {
   readonly id: string;
   readonly name: string;
   readonly kind: string;
-  /** Where it leads, as far as that is no secret. */
+  /** The non-secret part of the channel's destination. */
   readonly settings: Readonly<Record<string, unknown>>;
   readonly updatedAt: Date;
   /** Why the console cannot decrypt its secrets. */
   readonly problem?: string;
 }
 
-/** Every rule by its name. */
 export async function listRules(prisma: PrismaClient, sealKeys?: string): Promise<RuleView[]> {
   const [rules, channels] = await Promise.all([
     prisma.alertRule.findMany({ orderBy: { name: "asc" } }),
@@ -46,7 +45,6 @@ export async function listRules(prisma: PrismaClient, sealKeys?: string): Promis
   }));
 }
 
-/** Every channel by its name. */
 export async function listChannels(
   prisma: PrismaClient,
   sealKeys?: string,

@@ -1,14 +1,14 @@
 import { SagascopeError } from "@sagascope/core/errors";
 import type { DocumentKind } from "@sagascope/core/internal";
 
-/** What each kind of document is of. */
+/** What each kind of document describes. */
 const WHAT = {
   machine: "machine",
   system: "project",
   import: "imported service",
 } as const satisfies Record<DocumentKind, string>;
 
-/** Nothing is registered or imported under this name, or no such version of it. */
+/** No document is registered or imported under this name, or the version does not exist. */
 export class DocumentNotFoundError extends SagascopeError {
   readonly code = "DOCUMENT_NOT_FOUND";
   readonly fault = "caller";

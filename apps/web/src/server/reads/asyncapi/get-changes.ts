@@ -11,13 +11,12 @@ import type pg from "pg";
 import { DocumentNotFoundError } from "./errors.ts";
 import { type DocumentKey, type VersionView, viewVersion } from "./get-document.ts";
 
-/** What changed between two versions of a document. */
 export interface ChangesView {
-  /** What it is compared with; undefined for the first version, which nothing came before. */
+  /** The version compared against; undefined for the first version. */
   readonly since: VersionView | undefined;
   readonly counts: Readonly<Record<ChangeClass, number>>;
   readonly changes: readonly DocumentChange[];
-  /** There are more than are listed. */
+  /** `changes` is truncated. */
   readonly isCut: boolean;
 }
 
@@ -26,7 +25,7 @@ const CHANGES_MAX = 300;
 const NONE = { breaking: 0, unclear: 0, compatible: 0 };
 
 /**
- * Compare a version with an earlier one: the one before it, unless another is named.
+ * Compare a version with `sinceId`, or by default with its predecessor.
  *
  * @throws {DocumentNotFoundError}
  */

@@ -83,7 +83,7 @@ const asyncapi = () => callerAs("viewer", database).asyncapi;
 const payment = { kind: "machine", name: "payment" } as const;
 
 describe("asyncapi.get", () => {
-  it("shows the kept document with the topics and types that really reach the machine", async () => {
+  it("returns the stored document with the topics and types routed to the machine", async () => {
     const answer = await asyncapi().get(payment);
 
     expect(await asyncapi().validity(payment)).toEqual({ isValid: true });
@@ -103,7 +103,7 @@ describe("asyncapi.get", () => {
     expect(answer.yaml).toContain("asyncapi: 3.0.0");
   });
 
-  it("marks what it inferred from real envelopes, and shows none of their secrets", async () => {
+  it("marks schemas inferred from real envelopes, and masks their secrets", async () => {
     const { messages, json } = await asyncapi().get(payment);
     const [pay] = messages;
     expect(pay?.data.origin).toBe("inferred");
@@ -116,7 +116,7 @@ describe("asyncapi.get", () => {
     expect(json).not.toContain("4111");
   });
 
-  it("shows an older version by its id, and says which one holds now", async () => {
+  it("returns an older version by id, and marks the current one", async () => {
     const { versions } = await asyncapi().get(payment);
     const answer = await asyncapi().get({ ...payment, documentId: versions[1]?.documentId });
 
@@ -128,7 +128,7 @@ describe("asyncapi.get", () => {
     expect(answer.messages.map(({ type }) => type)).toEqual(["shop.pay"]);
   });
 
-  it("shows the whole system, with who sends and takes what", async () => {
+  it("returns the whole system, with each message's producers and consumers", async () => {
     const { messages, title } = await asyncapi().get({ kind: "system", name: "shop" });
     expect(title).toBe("shop system");
     expect(messages.map(({ type, direction, parties }) => [type, direction, parties])).toEqual([
@@ -139,7 +139,7 @@ describe("asyncapi.get", () => {
     ]);
   });
 
-  it("says that something or a version of it is not there", async () => {
+  it("reports an unknown document or version", async () => {
     await expect(asyncapi().get({ ...payment, name: "nobody" })).rejects.toMatchObject({
       code: "NOT_FOUND",
     });
@@ -150,7 +150,7 @@ describe("asyncapi.get", () => {
 });
 
 describe("asyncapi.changes", () => {
-  it("compares with the version before, or with any other", async () => {
+  it("compares with the previous version, or with a given one", async () => {
     const { since, counts, changes } = await asyncapi().changes(payment);
     expect(since).toMatchObject({ version: "1" });
     expect(counts).toMatchObject({ breaking: 0 });
@@ -169,7 +169,7 @@ describe("asyncapi.changes", () => {
 });
 
 describe("asyncapi.traffic", () => {
-  it("counts what came and went on the machine's own topics, with a masked example", async () => {
+  it("counts received and sent events on the machine's topics, with a masked example", async () => {
     const { types, isCut, letters } = await asyncapi().traffic(payment);
 
     expect(isCut).toBe(false);
@@ -191,7 +191,7 @@ describe("asyncapi.traffic", () => {
     expect(letters).toEqual([{ type: "shop.pay", open: 1 }]);
   });
 
-  it("counts for a whole system both ways", async () => {
+  it("counts both directions for a system", async () => {
     const { types, letters } = await asyncapi().traffic({ kind: "system", name: "shop" });
     expect(types.map(({ direction, type, count }) => [direction, type, count])).toEqual([
       ["receives", "payment.captured", 1],
@@ -203,7 +203,7 @@ describe("asyncapi.traffic", () => {
 });
 
 describe("asyncapi.list", () => {
-  it("lists machines and systems with what they take, send and failed at", async () => {
+  it("lists machines and systems with their message and dead-letter counts", async () => {
     const { rows } = await asyncapi().list();
     expect(rows.find(({ name }) => name === "payment")).toMatchObject({
       kind: "machine",

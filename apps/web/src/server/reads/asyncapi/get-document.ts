@@ -20,25 +20,22 @@ import { type MessageExample, messageExample } from "./message-example.ts";
 import { INLINE_CHARACTERS_MAX } from "./run-parser.ts";
 import { type MessageView, viewMessages } from "./view-messages.ts";
 
-/** Names a document: what of, and which version; the present one where none is said. */
+/** Identifies a document version. Without `documentId`, the current one. */
 export interface DocumentKey {
   readonly kind: DocumentKind;
   readonly name: string;
   readonly documentId?: number | undefined;
 }
 
-/** A kept version of a document. */
 export interface VersionView {
   readonly documentId: number;
   readonly version: string;
-  /** Of the chart it was made from. */
+  /** The hash of the chart that it was generated from. */
   readonly structureHash: string | null;
   readonly registeredAt: Date;
-  /** It holds now. */
   readonly isCurrent: boolean;
 }
 
-/** A document and its parts. */
 export interface DocumentView
   extends Pick<Outline, "asyncapi" | "description" | "servers" | "channels" | "schemas"> {
   readonly kind: DocumentKind;
@@ -47,16 +44,15 @@ export interface DocumentView
   readonly title: string;
   readonly shown: VersionView;
   readonly versions: readonly VersionView[];
-  /** There are older versions than are listed. */
+  /** `versions` is truncated. */
   readonly moreVersions: boolean;
   readonly messages: readonly MessageView[];
-  /** Who takes what is sent. */
+  /** The consumers of the message types that are sent. */
   readonly consumers: readonly { readonly type: string; readonly sink: string }[];
   readonly json: string;
   readonly yaml: string;
 }
 
-/** Where documents are read from. */
 export interface DocumentSource {
   readonly prisma: PrismaClient;
   readonly pool: pg.Pool;
@@ -68,7 +64,7 @@ const VERSIONS_MAX = 50;
 const CONSUMERS_MAX = 500;
 
 /**
- * A document that is kept, with what was seen of its messages laid over it.
+ * A stored document, enriched with schemas and examples from observed messages.
  *
  * @throws {DocumentNotFoundError}
  */
@@ -147,7 +143,6 @@ async function loadDocument(
   return { stored, document: withTraffic(own, samples, (value) => shown(value, shared).value) };
 }
 
-/** A version for the page. */
 export function viewVersion(version: DocumentVersion, currentId: number | undefined): VersionView {
   const { id, structureHash, registeredAt } = version;
   return {

@@ -8,7 +8,6 @@ import { fromPg } from "@sagascope/core/postgres";
 import type { PrismaClient } from "@sagascope/database";
 import type pg from "pg";
 
-/** A document in the list of all. */
 export interface DocumentRow {
   readonly kind: DocumentKind;
   readonly name: string;
@@ -19,13 +18,13 @@ export interface DocumentRow {
   readonly versions: number;
   readonly receives: number;
   readonly sends: number;
-  /** Open letters of the machine; of all machines for a system. */
+  /** The machine's open dead letters; for a system, those of all its machines. */
   readonly openLetters: number;
 }
 
 const DOCUMENTS_MAX = 500;
 
-/** Every machine, system and imported service with a document; `more` if there are more than are listed. */
+/** Every machine, system and imported service that has a document. `more` means that the list is truncated. */
 export async function listDocuments({
   prisma,
   pool,

@@ -6,39 +6,39 @@ import type pg from "pg";
 import { readExactEnvelopes } from "../envelopes/read-exact-envelopes.ts";
 import { readRedaction, type Shown, shown } from "../redacted.ts";
 
-/** How often one type went in or out. */
+/** Traffic of one event type in one direction. */
 export interface TypeTraffic {
   readonly direction: "receives" | "sends";
   readonly topic: string;
   readonly type: string;
   readonly count: number;
   readonly lastAt: Date;
-  /** Subjects it was about. */
+  /** The number of distinct subjects. */
   readonly subjects: number;
-  /** Envelopes in each of 24 equal parts of the span, the oldest first. */
+  /** Envelope counts in 24 equal buckets of the period, oldest first. */
   readonly trend: readonly number[];
-  /** The newest one, redacted. */
+  /** The newest envelope, masked. */
   readonly example: Shown;
 }
 
-/** What went in and out lately. */
+/** A document's recent traffic. */
 export interface DocumentTraffic {
   readonly since: Date;
   readonly until: Date;
-  /** The span was cut short of 24 hours, since more envelopes than can be counted came. */
+  /** The period is shorter than 24 hours, because the scan limit was reached. */
   readonly isCut: boolean;
   readonly types: readonly TypeTraffic[];
-  /** Open letters, by the type that led to them. */
+  /** Open dead letters per event type. */
   readonly letters: readonly { readonly type: string; readonly open: number }[];
 }
 
-/** The table has no index on types, so only the newest envelopes are counted: about 50 ms of reading. */
+/** The table has no index on type, so only the newest envelopes are scanned. This takes about 50 ms. */
 const SCANNED_MAX = 20_000;
 const SPAN_HOURS = 24;
 const TREND_PARTS = 24;
 const ROWS_MAX = 1_000;
 
-/** Count the envelopes of a document's messages among the newest of the last 24 hours. */
+/** Count a document's messages among the newest envelopes of the last 24 hours. */
 export async function listTraffic(
   { prisma, pool }: { readonly prisma: PrismaClient; readonly pool: pg.Pool },
   kind: DocumentKind,
@@ -69,7 +69,7 @@ export async function listTraffic(
 
 type Span = Pick<DocumentTraffic, "since" | "until" | "isCut">;
 
-/** From the oldest envelope that is counted to now, by the database's clock. */
+/** The period from the oldest scanned envelope to now, by the database's clock. */
 async function findSpan(prisma: PrismaClient): Promise<Span> {
   const rows = await prisma.$queryRaw<
     { oldest: Date | null; dayAgo: Date; now: Date; scanned: number }[]
@@ -91,7 +91,7 @@ interface TypeCount {
   readonly direction: "receives" | "sends";
   readonly topic: string;
   readonly type: string;
-  /** Null: of the whole span. */
+  /** The trend bucket; null for the total over the whole period. */
   readonly part: number | null;
   readonly count: number;
   readonly subjects: number;
@@ -99,7 +99,10 @@ interface TypeCount {
   readonly lastSeq: bigint;
 }
 
-/** What a machine sends is told by its name on the envelope; what others send, by topic and type alone. */
+/**
+ * A machine's own events are matched by its name on the envelope. Other producers' events are matched by topic and type
+ * only.
+ */
 async function countTypes(
   prisma: PrismaClient,
   machineId: string | null,

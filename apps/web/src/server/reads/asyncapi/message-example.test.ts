@@ -72,6 +72,6 @@ it.each<JsonObject>([
   { type: "record" },
   { $ref: "#/missing" },
   { type: "string", minLength: 4e8 },
-])("generates nothing for %j, and says why", (schema) => {
+])("generates nothing for %j, and gives the reason", (schema) => {
   expect(exampleOf(schema)).toEqual({ value: undefined, problem: expect.any(String) });
 });

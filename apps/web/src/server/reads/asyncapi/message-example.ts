@@ -9,8 +9,8 @@ export interface MessageExample extends SchemaExample {
 }
 
 /**
- * A valid example from an imported document, or else one generated from the schema. The examples in our own documents are recorded
- * envelopes, which nobody should send again.
+ * A valid example from an imported document, or else one generated from the schema. The examples in our own documents
+ * are recorded envelopes, which must not be sent again.
  */
 export function messageExample(
   document: JsonObject,

@@ -2,15 +2,15 @@ import { InvalidDocumentError } from "@sagascope/core";
 import { keptByText } from "./kept-by-text.ts";
 import { runParser } from "./run-parser.ts";
 
-const KEPT_MAX = 20; // a result is larger than its document
+const CACHE_SIZE_MAX = 20; // a parsed document is larger than its source
 
 /**
- * Parse a document for the official viewer. Its own parser compiles schemas to code, which the console's policy on scripts
- * forbids; what it hands on as text needs none of that.
+ * Parse a document on the server for the official viewer. The viewer's parser compiles schemas to code, which the
+ * console's script policy forbids. The serialized result needs no such code.
  *
- * @throws {InvalidDocumentError} if the document does not hold
+ * @throws {InvalidDocumentError} if the document is invalid
  */
-export const parsedDocument = keptByText(KEPT_MAX, parse);
+export const parsedDocument = keptByText(CACHE_SIZE_MAX, parse);
 
 async function parse(text: string): Promise<string> {
   const { parsed, problems } = await runParser(text);

@@ -3,7 +3,6 @@ import type { JsonObject, JsonValue } from "@sagascope/core";
 import { compileSchema } from "@sagascope/core/internal";
 import { sample } from "openapi-sampler";
 
-/** An example for a schema. */
 export interface SchemaExample {
   /** Undefined if none could be generated. */
   readonly value: JsonValue | undefined;
@@ -17,7 +16,7 @@ interface Samples {
   readonly required: JsonValue;
 }
 
-/** Imported schemas are not ours: nested references or a backtracking pattern could otherwise block the console. */
+/** Imported schemas are untrusted: nested references or a backtracking pattern could otherwise block the console. */
 const CPU_MAX_MS = 2_000;
 const CHARACTERS_MAX = 100_000;
 /** The sampler builds a long string or array in one step, which the time limit cannot interrupt. */

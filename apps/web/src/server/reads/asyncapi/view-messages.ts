@@ -4,7 +4,7 @@ import type { StoredDocument } from "@sagascope/core/internal";
 import { type MessageData, messageData, type OutlineMessage } from "@sagascope/core/internal";
 import type { PrismaClient } from "@sagascope/database";
 
-/** A message with what its chart and the routes say about it. */
+/** A message, with details from its chart and routes. */
 export interface MessageView
   extends Pick<
     OutlineMessage,
@@ -23,7 +23,7 @@ export interface MessageView
   readonly data: MessageData;
   readonly bindings: JsonObject;
   readonly examples: readonly JsonValue[];
-  /** The chart's event that it becomes. */
+  /** The chart event that it maps to. */
   readonly event: string | undefined;
   /** Where the chart publishes it. */
   readonly publishedAt: readonly { readonly from: string; readonly event: string | null }[];
@@ -31,7 +31,6 @@ export interface MessageView
 
 const ROUTES_MAX = 1_000;
 
-/** Lay out the messages of a document for its page. */
 export async function viewMessages(
   prisma: PrismaClient,
   stored: StoredDocument,

@@ -2,15 +2,15 @@ import { Prisma, type PrismaClient } from "@sagascope/database";
 import { OVERDUE_INSTANCES } from "./count-overdue.ts";
 import { fromStuckInstances } from "./list-stuck-groups.ts";
 
-/** Why an instance may need a person. */
+/** Why an instance may need an operator. */
 export type AttentionKind = "stuck" | "overdue" | "letters";
 
-/** How many rows are looked at for keys; who has more has another problem than a list. */
+/** The maximum number of rows scanned for instance keys. */
 export const KEYS_MAX = 5_000;
 
 /**
- * A query for `machine_id` and `subject` of the instances that need a person for this reason, each once, and `looked_at`,
- * which is the same in each row: more than `KEYS_MAX` means that there are more.
+ * A query for the distinct `machine_id` and `subject` of instances that need attention for this reason. Every row has
+ * the same `looked_at`, the number of rows scanned. A value above `KEYS_MAX` means that the result is truncated.
  */
 export async function attentionKeys(
   prisma: PrismaClient,
@@ -27,7 +27,10 @@ export async function attentionKeys(
     FROM (${OVERDUE_INSTANCES} ORDER BY due_at LIMIT ${KEYS_MAX + 1}) AS overdue`;
 }
 
-/** Of very many, those whose letters came last. The order is the index's, so that no more are read than are given. */
+/**
+ * When truncated, this keeps the instances with the newest dead letters. The order matches the index, so that only the
+ * returned rows are read.
+ */
 const WITH_OPEN_LETTERS = Prisma.sql`
   SELECT machine_id, subject, sum(count(*)) OVER () AS looked_at
   FROM (

@@ -17,7 +17,7 @@ const facts: AttentionFacts = {
 };
 
 describe("attentionOf", () => {
-  it("repeats the status stuck", () => {
+  it("mirrors the display status stuck", () => {
     expect(attentionOf({ ...facts, displayStatus: "stuck" }, now)).toEqual({ kind: "stuck" });
   });
 
@@ -31,23 +31,23 @@ describe("attentionOf", () => {
     ["waits for another try", { ...facts, effects: [{ ...call, dueAt: at(10) }] }],
     ["has ended", { ...facts, status: "done" }],
     ["is late by no more than the pace of polling", { ...facts, timers: [{ dueAt: at(-4) }] }],
-  ])("leaves alone what %s", (_name, each) => {
+  ])("does not flag an instance that %s", (_name, each) => {
     expect(attentionOf(each, now)).toBeUndefined();
   });
 
-  it("calls overdue what a timer should have moved, since it was due", () => {
+  it("flags a late timer as overdue since its due time", () => {
     expect(attentionOf({ ...facts, timers: [{ dueAt: at(-40) }] }, now)).toEqual({
       kind: "overdue",
       since: at(-40),
     });
   });
 
-  it("calls overdue a call whose lease ran out and that nobody took up", () => {
+  it("flags a call as overdue if its lease expired and no worker reclaimed it", () => {
     const abandoned = { ...call, dueAt: at(-60), leasedUntil: at(-30) };
     expect(attentionOf({ ...facts, effects: [abandoned] }, now)?.kind).toBe("overdue");
   });
 
-  it("calls overdue what is older than its timeouts add up to, unless it undoes", () => {
+  it("flags an instance older than the sum of its timeouts as overdue, unless it is compensating", () => {
     const old = { ...facts, timeBudgetMs: 1_000, timers: [{ dueAt: at(1) }] };
     expect(attentionOf(old, now)).toEqual({ kind: "overdue", since: at(-59) });
     expect(attentionOf({ ...old, resumedAt: at(-1) }, now)).toBeUndefined();

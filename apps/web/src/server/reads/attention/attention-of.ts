@@ -1,6 +1,5 @@
 import type { DisplayStatus } from "@sagascope/core/internal/status";
 
-/** What is known of one instance when it is asked whether it needs a person. */
 export interface AttentionFacts {
   readonly displayStatus: DisplayStatus;
   readonly status: string;
@@ -8,7 +7,7 @@ export interface AttentionFacts {
   readonly startedAt: Date;
   /** When an operator last restarted, resumed or rewound it. */
   readonly resumedAt: Date | null;
-  /** What the timeouts of its machine add up to; null if they have no sum. */
+  /** The sum of its machine's timeouts; null if unbounded. */
   readonly timeBudgetMs: number | null;
   readonly effects: readonly {
     readonly status: string;
@@ -20,7 +19,6 @@ export interface AttentionFacts {
   readonly timers: readonly { readonly dueAt: Date }[];
 }
 
-/** Why an instance needs a person, if it does. */
 export type Attention =
   | { readonly kind: "stuck" }
   | { readonly kind: "overdue"; readonly since: Date };

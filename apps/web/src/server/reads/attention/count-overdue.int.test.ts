@@ -12,7 +12,7 @@ beforeAll(async () => {
 });
 afterAll(() => database.drop());
 
-/** Register a saga of two steps. @returns its chart's id */
+/** Register a two-step saga. @returns its chart id */
 async function register(maxAttempts: number): Promise<number> {
   const retry = new RetryPolicy({ maxAttempts, baseMs: 1_000, factor: 1, jitter: "none" });
   const saga = sagaBuilder("fulfil", { startEvent: "START" })
@@ -32,10 +32,10 @@ async function register(maxAttempts: number): Promise<number> {
   return record?.id ?? 0;
 }
 
-describe("what is older than its timeouts add up to", () => {
-  it("is overdue for a saga with retries and undoing, as its policy is now", async () => {
+describe("an instance older than the sum of its timeouts", () => {
+  it("is overdue under the saga's current retry policy, unless it is compensating", async () => {
     const { prisma } = database;
-    const chartId = await register(3); // three tries of 5 s, three waits of a second, 8 s for shipping: 26 s
+    const chartId = await register(3); // three 5 s attempts, three 1 s backoffs and 8 s for shipping: 26 s
     const inAnHour = new Date(Date.now() + 3_600_000);
     const seed = async (subject: string, ageMs: number, phase: "running" | "compensating") => {
       await seedInstance(prisma, {
@@ -47,7 +47,7 @@ describe("what is older than its timeouts add up to", () => {
         startedAt: new Date(Date.now() - ageMs),
       });
       const call = { machineId: "fulfil", subject, src: "ship", dueAt: inAnHour };
-      await seedEffect(prisma, call); // waits for another try: by itself it is not late
+      await seedEffect(prisma, call); // waiting for a retry, so the call itself is not late
     };
     await seed("order-1", 20_000, "running");
     await seed("order-2", 120_000, "running");

@@ -2,21 +2,24 @@ import { Prisma, type PrismaClient } from "@sagascope/database";
 import { INSTANCE_OF_KEY } from "../instances/matching-instances.ts";
 import { readStatusSql } from "../instances/status-sql.ts";
 
-/** Active instances of one machine that something should have moved already. */
+/** A machine's active instances that should already have progressed. */
 export interface OverdueCount {
   readonly machineId: string;
   readonly count: number;
-  /** How long the latest one is over its time. */
+  /** How late the most overdue instance is. */
   readonly byMs: number;
 }
 
-/** Past this, work that is due is late; less is the pace of polling. */
+/** Work is overdue this long after it was due; a shorter delay is normal polling latency. */
 const LATE_SECONDS = 5;
 
 /**
- * Every instance with late work, which includes all with the status `overdue`, and when it was due: its timer, or a call that waits to be tried, or, unless it undoes, the time that
- * its timeouts add up to. By the database's clock, and across tables that no relation ties, hence SQL. Ages are compared with a time
- * that is read once, so that an index finds the few that are too old.
+ * Every instance with late work, and when that work was due. This includes all instances with the status `overdue`.
+ * Late work is a timer, a call waiting for an attempt, or the sum of the timeouts of an instance that is not
+ * compensating.
+ *
+ * This is raw SQL because it uses the database's clock and joins tables that have no Prisma relation. Ages are compared
+ * with `statement_timestamp()`, which is stable, so that an index can find the old instances.
  */
 export const OVERDUE_INSTANCES = Prisma.sql`
     SELECT machine_id, subject, min(due_at) AS due_at
@@ -33,7 +36,7 @@ export const OVERDUE_INSTANCES = Prisma.sql`
     WHERE due_at < clock_timestamp() - make_interval(secs => ${LATE_SECONDS})
     GROUP BY machine_id, subject`;
 
-/** Count the overdue instances by machine, the worst machine first. */
+/** Count overdue instances per machine, most overdue first. */
 export async function countOverdue(prisma: PrismaClient): Promise<OverdueCount[]> {
   return prisma.$queryRaw<OverdueCount[]>`
     SELECT i.machine_id AS "machineId", count(*)::int AS count,

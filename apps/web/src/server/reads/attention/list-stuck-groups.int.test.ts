@@ -18,7 +18,7 @@ beforeAll(async () => {
       states: { ...Object.fromEntries(waiting), dead: {}, end: { type: "final" } },
     },
   });
-  // Two in each state that waits for an event, for longer than the one that nothing moves.
+  // Two instances in each waiting state, all older than the one stuck instance.
   await database.pool.query(
     `INSERT INTO sagascope.instance (machine_id, subject, project, chart_id, revision, status, phase, states, snapshot,
        correlation_id, updated_at)
@@ -31,7 +31,7 @@ beforeAll(async () => {
 afterAll(() => database.drop());
 
 describe("listStuckGroups", () => {
-  it("finds what is stuck however many places there are where instances rightly wait", async () => {
+  it("finds a stuck instance among many states in which instances legitimately wait", async () => {
     const groups = await listStuckGroups(database.prisma);
     expect(groups.map(({ states, count }) => [states, count])).toEqual([[["dead"], 1]]);
     const page = { cursor: undefined, limit: 10 };

@@ -6,7 +6,7 @@ export interface StuckGroup {
   readonly machineId: string;
   readonly chartId: number;
   readonly states: readonly string[];
-  /** Whether a service call of theirs was dead-lettered. */
+  /** Whether one of their service calls was dead-lettered. */
   readonly gaveUp: boolean;
   readonly count: number;
   readonly oldestAt: Date;

@@ -1,17 +1,17 @@
 import type { PrismaClient } from "@sagascope/database";
 import { z } from "zod";
 
-/** The entry that a check of the chain leaves in the audit. */
+/** The audit entry written by a check of the chain. */
 export const AUDIT_CHECK = { action: "audit.check", target: "audit chain" } as const;
 
-/** Who checked the chain last, and what came out. */
+/** Who last checked the chain, and the result. */
 export interface AuditCheck {
   readonly by: string;
   readonly at: Date;
-  /** Rows that were checked: the newest then, and all of them unless `isPartial`. */
+  /** The number of rows checked: all rows at that time, or only the newest if `isPartial`. */
   readonly checked: number;
   readonly isPartial: boolean;
-  /** The first row that did not fit. */
+  /** The first row that failed verification. */
   readonly brokenSeq: string | undefined;
 }
 
@@ -21,7 +21,7 @@ const detailSchema = z.object({
   brokenSeq: z.string().nullable(),
 });
 
-/** The last time somebody had the chain checked; null: nobody has. */
+/** The latest check of the chain; null if there has been none. */
 export async function findLastCheck(prisma: PrismaClient): Promise<AuditCheck | null> {
   const row = await prisma.audit.findFirst({
     where: AUDIT_CHECK,

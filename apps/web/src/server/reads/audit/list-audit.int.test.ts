@@ -30,7 +30,7 @@ const seqsOf = async (input: { filter?: object; cursor?: string; limit?: number 
 };
 
 describe("audit.list", () => {
-  it("pages through the rows, the newest first", async () => {
+  it("paginates, newest first", async () => {
     expect(await seqsOf({ limit: 3 })).toEqual({
       seqs: ["5", "4", "3"],
       nextCursor: "3",
@@ -51,11 +51,11 @@ describe("audit.list", () => {
     [{ q: "never" }, []],
     [{ q: "l_3" }, []],
     [{ q: "%" }, []],
-  ])("narrows to %j", async (filter, seqs) => {
+  ])("filters by %j", async (filter, seqs) => {
     expect((await seqsOf({ filter })).seqs).toEqual(seqs);
   });
 
-  it("narrows to a span of time, as its export does", async () => {
+  it("filters by time range, in the list and the export", async () => {
     const { rows } = await audit().list({ filter: {}, limit: 5 });
     const third = rows.find(({ seq }) => seq === "3")?.at ?? new Date(0);
     const shift = (sign: "+" | "-") =>
@@ -65,7 +65,7 @@ describe("audit.list", () => {
         ALTER TABLE sagascope.audit ENABLE TRIGGER audit_append_only`);
     await shift("-");
     const day = (days: number) => new Date(third.getTime() - days * 86_400_000);
-    const span = { from: day(3.5), before: day(1.5) }; // of rows 3 and 4
+    const span = { from: day(3.5), before: day(1.5) }; // covers rows 3 and 4
     expect(await seqsOf({ filter: span })).toMatchObject({ seqs: ["4", "3"], count: 2 });
     expect((await seqsOf({ filter: { before: day(3.5) } })).seqs).toEqual(["2", "1"]);
     const { lines } = await audit().export({ filter: span, format: "json" });
@@ -73,12 +73,12 @@ describe("audit.list", () => {
     await shift("+");
   });
 
-  it("masks what is secret in the details", async () => {
+  it("masks secrets in the details", async () => {
     const { rows } = await audit().list({ filter: {} });
     expect(JSON.stringify(rows)).not.toContain("hunter2");
   });
 
-  it("offers the people and actions there are", async () => {
+  it("lists the distinct actors and actions", async () => {
     expect(await audit().facets()).toEqual({
       actors: ["ada@example.com", "jonas@shop.example", "mara@shop.example"],
       moreActors: false,
@@ -89,15 +89,15 @@ describe("audit.list", () => {
 });
 
 describe("audit.verification", () => {
-  it("finds the whole chain sound, in pages", async () => {
+  it("verifies an intact chain in pages", async () => {
     expect(await verifyAudit(database.prisma, 100, 2)).toMatchObject({
-      checked: 6, // with the entry of the export above
+      checked: 6, // includes the entry for the export above
       isPartial: false,
       brokenSeq: undefined,
     });
   });
 
-  it("says that it checked only the newest rows when there are more than it may", async () => {
+  it("reports a partial check when there are more rows than the limit", async () => {
     expect(await verifyAudit(database.prisma, 3, 2)).toMatchObject({
       checked: 3,
       isPartial: true,
@@ -105,7 +105,7 @@ describe("audit.verification", () => {
     });
   });
 
-  it("names the first row that was changed behind the console's back", async () => {
+  it("reports the first row that was tampered with", async () => {
     await database.pool.query("ALTER TABLE sagascope.audit DISABLE TRIGGER audit_append_only");
     await database.pool.query("UPDATE sagascope.audit SET reason = 'another' WHERE seq = 3");
 
@@ -114,7 +114,7 @@ describe("audit.verification", () => {
   });
 });
 
-describe("what people typed", () => {
+describe("free text entered by users", () => {
   it("is masked in the list as it is in an export", async () => {
     const secret = `Bearer ${"a1B2".repeat(10)}`;
     await fromPgPool(database.pool).transaction("seed audit", (sql) =>

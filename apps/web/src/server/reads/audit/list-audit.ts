@@ -3,14 +3,13 @@ import type { PrismaClient } from "@sagascope/database";
 import { type Shown, shown, shownText } from "../redacted.ts";
 import { type AuditFilter, whereOf } from "./audit-filter.ts";
 
-/** One row of the audit. */
 export interface AuditRow {
   readonly seq: string;
   readonly at: Date;
   readonly actor: string;
   readonly action: string;
   readonly target: string;
-  /** Of a row about a user who still exists. */
+  /** Set if the target is a user who still exists. */
   readonly targetEmail?: string;
   readonly reason: string | null;
   readonly outcome: string;
@@ -18,22 +17,24 @@ export interface AuditRow {
   readonly hash: string;
 }
 
-/** One page of the audit, the newest row first. */
 export interface AuditPage {
   readonly rows: readonly AuditRow[];
-  /** Give it back to get the next page; absent on the last. */
+  /** The cursor for the next page; undefined on the last page. */
   readonly nextCursor: string | undefined;
-  /** How many match; `countMax` means that many or more. */
+  /** The number of matches, capped at `countMax`. */
   readonly count: number;
   readonly countMax: number;
 }
 
-/** What it tells of machines' data was masked by their rules when it was written, and e-mail addresses name who did it. */
+/**
+ * Only the built-in rules apply. Machine data was masked by the machines' rules when it was written, and email
+ * addresses must stay visible because they identify actors.
+ */
 const builtIn = createRedactor();
 
-const COUNT_MAX = 10_000; // counting further costs more than it tells
+const COUNT_MAX = 10_000; // an exact count above this is not worth its cost
 
-/** List the audit, the newest row first, from before a row on. */
+/** List audit entries before the cursor, newest first. */
 export async function listAudit(
   prisma: PrismaClient,
   filter: AuditFilter,
@@ -79,10 +80,10 @@ async function emailsByTarget(
   return new Map(users.map(({ id, email }) => [`user:${id}`, email]));
 }
 
-/** What the audit can be filtered by. */
+/** The values that the audit log can be filtered by. */
 export interface AuditFacets {
   readonly actors: readonly string[];
-  /** There are more actors than are listed. */
+  /** `actors` is truncated. */
   readonly moreActors: boolean;
   readonly actions: readonly string[];
   readonly moreActions: boolean;
@@ -90,7 +91,7 @@ export interface AuditFacets {
 
 const FACETS_MAX = 100;
 
-/** Read who did something, and what was done; the first by name where there are very many. */
+/** The distinct actors and actions, sorted by name and capped at `FACETS_MAX`. */
 export async function listAuditFacets(prisma: PrismaClient): Promise<AuditFacets> {
   const [actors, actions] = await Promise.all([
     prisma.audit.groupBy({ by: ["actor"], orderBy: { actor: "asc" }, take: FACETS_MAX + 1 }),

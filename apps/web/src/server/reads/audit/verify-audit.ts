@@ -2,21 +2,20 @@ import { findBrokenRow, listAudit } from "@sagascope/core/internal";
 import { fromPrisma } from "@sagascope/core/postgres";
 import type { PrismaClient } from "@sagascope/database";
 
-/** What checking the chain of the audit came to. */
 export interface AuditVerification {
-  /** Rows that were checked: the newest, and all of them unless `isPartial`. */
+  /** The number of rows checked: all rows, or only the newest if `isPartial`. */
   readonly checked: number;
-  /** There are older rows that were not checked. */
+  /** Older rows were not checked. */
   readonly isPartial: boolean;
-  /** The first row that does not fit: it, or the one before it, was changed or is missing. */
+  /** The first row that failed verification: it or its predecessor was changed or deleted. */
   readonly brokenSeq: string | undefined;
   readonly checkedAt: Date;
 }
 
-const ROWS_MAX = 20_000; // about a third of a second; more belongs into a job, not behind a page
+const ROWS_MAX = 20_000; // about 0.3 s; more would be too slow for a page load
 const PAGE_ROWS = 2_000;
 
-/** Check the newest rows of the audit against their hashes, from the oldest of them on, in pages. */
+/** Verify the hashes of the newest `rowsMax` audit rows, oldest first, in pages. */
 export async function verifyAudit(
   prisma: PrismaClient,
   rowsMax = ROWS_MAX,

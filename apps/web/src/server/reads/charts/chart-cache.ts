@@ -4,10 +4,10 @@ import type { PrismaClient } from "@sagascope/database";
 const CHARTS_MAX = 2_000;
 
 /**
- * Cache what `derive` computes from a chart version. The key includes the content hash: after a failover or a restore, the same id can
- * name another chart.
+ * Cache what `derive` computes from a chart version. The key includes the content hash: after a failover or a restore,
+ * the same id can name another chart.
  *
- * @returns a lookup by chart ids; an id that does not exist is not in its result
+ * @returns a lookup by chart ids, whose result omits unknown ids
  */
 export function createChartCache<Value>(derive: (chart: Chart) => Value) {
   const byHash = new Map<string, Value>();

@@ -1,6 +1,6 @@
 import type { PrismaClient } from "@sagascope/database";
 
-/** A machine by name, with the version that instances start on now. */
+/** A machine and the version that new instances start on. */
 export interface MachineName {
   readonly machineId: string;
   readonly project: string;
@@ -9,13 +9,13 @@ export interface MachineName {
 
 const MACHINES_MAX = 500;
 
-/** Registered machines by name, and how many there are in all. */
+/** Registered machines sorted by name, and their total count. */
 export interface MachineNames {
   readonly machines: readonly MachineName[];
   readonly count: number;
 }
 
-/** The registered machines; the first of them where there are very many. */
+/** The registered machines, capped at `MACHINES_MAX`. */
 export async function listMachines(prisma: PrismaClient): Promise<MachineNames> {
   const found = await prisma.machine.findMany({
     select: { machineId: true, project: true, machineVersion: { select: { version: true } } },

@@ -6,13 +6,13 @@ export interface ChartVersion {
   readonly version: string;
   readonly structureHash: string;
   readonly registeredAt: Date;
-  /** Instances that start now run on it. */
+  /** New instances start on this version. */
   readonly isCurrent: boolean;
 }
 
 const VERSIONS_MAX = 100;
 
-/** The versions of a machine's chart, the newest first; `more` if there are older ones than are listed. */
+/** The versions of a machine's chart, newest first. `more` means that older ones were omitted. */
 export async function listVersions(
   prisma: PrismaClient,
   machineId: string,

@@ -3,13 +3,13 @@ import { parseChart } from "@sagascope/core/charts";
 import { describe, expect, it } from "vitest";
 import { buildChoreographyMap, type ChoreographyFacts } from "./choreography-map.ts";
 
-const says = (id: string, hears: string, said: string) =>
+const publishingChart = (id: string, trigger: string, said: string) =>
   parseChart({
     id,
     initial: "open",
-    states: { open: { on: { [hears]: { target: "open", meta: { publish: said } } } } },
+    states: { open: { on: { [trigger]: { target: "open", meta: { publish: said } } } } },
   });
-const machine = (chart: ReturnType<typeof says>) => ({
+const machine = (chart: ReturnType<typeof publishingChart>) => ({
   machineId: chart.id,
   project: "shop",
   version: "1",
@@ -28,8 +28,8 @@ const seen = (from: string, type: string, count: number, topic = "events") => ({
 
 const FACTS: ChoreographyFacts = {
   machines: [
-    machine(says("order", "PLACE", "order.placed")),
-    machine(says("mail", "SEND", "mail.sent")),
+    machine(publishingChart("order", "PLACE", "order.placed")),
+    machine(publishingChart("mail", "SEND", "mail.sent")),
   ],
   routes: [
     { topic: "commands", type: "shop.place", machine: "order", event: "PLACE" },
@@ -50,7 +50,7 @@ const linkOf = (to: string, type: string, from = map()) =>
   from.links.find((link) => link.to === to && link.type === type);
 
 describe("the choreography map", () => {
-  it("draws what a chart says to whom a route hands it, with how often and what went wrong", () => {
+  it("links a producer to its routed consumer, with event and dead-letter counts", () => {
     expect(linkOf("machine:mail", "order.placed")).toEqual({
       from: "machine:order",
       to: "machine:mail",
@@ -65,12 +65,12 @@ describe("the choreography map", () => {
     });
   });
 
-  it("draws a declared link that nothing came along", () => {
+  it("draws a declared link that has no traffic", () => {
     const link = linkOf("machine:mail", "order.placed", map({ seen: [] }));
     expect(link).toMatchObject({ count: 0, lastAt: null });
   });
 
-  it("tells who sends from outside from what came", () => {
+  it("derives external producers from observed events", () => {
     expect(linkOf("machine:order", "shop.place")).toMatchObject({
       from: "outside:/till",
       count: 7,
@@ -78,14 +78,14 @@ describe("the choreography map", () => {
     expect(map().nodes.map(({ id, said }) => [id, said])).toContainEqual(["outside:/till", 7]);
   });
 
-  it("names a route that nobody serves, until somebody does", () => {
+  it("reports a route without a producer until one is observed", () => {
     expect(map().unsaid).toEqual([{ machine: "mail", topic: "parcels", type: "parcel.lost" }]);
     expect(map({ seen: [seen("outside:/van", "parcel.lost", 1, "parcels")] }).unsaid).toEqual([
       { machine: "order", topic: "commands", type: "shop.place" },
     ]);
   });
 
-  it("takes an observed service for the sender of what comes on its topic", () => {
+  it("treats an observed service as the producer of its topic's events", () => {
     const observed = map({
       observers: [{ name: "carrier", topic: "parcels", types: [] }],
       seen: [seen("service:carrier", "parcel.lost", 4, "parcels")],
@@ -97,7 +97,7 @@ describe("the choreography map", () => {
     expect(observed.unsaid.map(({ type }) => type)).toEqual(["shop.place"]);
   });
 
-  it("names what is said and taken by nobody, and no more once a relay or a feed takes it", () => {
+  it("reports an event without a consumer until a relay or feed consumes it", () => {
     expect(map().unheard).toEqual([
       { machine: "mail", topic: "events", type: "mail.sent", count: 0 },
     ]);
@@ -116,8 +116,8 @@ describe("the choreography map", () => {
     ]);
   });
 
-  it("marks a circle that nothing in the charts ends, and a route to a chart without a transition on it", () => {
-    const circle = map({
+  it("marks an endless cycle, and a route whose event the chart does not handle", () => {
+    const cycle = map({
       routes: [
         ...FACTS.routes,
         { topic: "events", type: "mail.sent", machine: "order", event: "PLACE" },
@@ -125,15 +125,15 @@ describe("the choreography map", () => {
       ],
       seen: [seen("outside:/till", "shop.close", 1, "commands")],
     });
-    expect(circle.cycles).toEqual([
+    expect(cycle.cycles).toEqual([
       {
         machines: expect.arrayContaining(["order", "mail"]),
         types: expect.arrayContaining(["order.placed", "mail.sent"]),
         isEndless: true,
       },
     ]);
-    expect(linkOf("machine:order", "mail.sent", circle)?.isEndless).toBe(true);
-    expect(linkOf("machine:order", "shop.close", circle)?.isUnhandled).toBe(true);
+    expect(linkOf("machine:order", "mail.sent", cycle)?.isEndless).toBe(true);
+    expect(linkOf("machine:order", "shop.close", cycle)?.isUnhandled).toBe(true);
   });
 
   it("draws a saga's command to the service that it names, and that service's replies", () => {
@@ -159,7 +159,7 @@ describe("the choreography map", () => {
     expect(drawn.unheard.map(({ type }) => type)).toContain("charge");
   });
 
-  it("counts a machine's letters of every type on its place", () => {
+  it("counts dead letters of every type on the machine's node", () => {
     const letters = [...FACTS.letters, { consumer: "mail", type: "gone", open: 1 }];
     expect(map({ letters }).nodes.find(({ id }) => id === "machine:mail")?.openLetters).toBe(4);
   });
@@ -180,7 +180,7 @@ describe("findings", () => {
   const trip = (changes: Partial<ChoreographyFacts> = {}) =>
     map({ machines, routes: [route], seen: [], ...changes });
 
-  it("name a saga's command that nothing consumes, and none of its progress events", () => {
+  it("report a saga's command that has no consumer, but not its progress events", () => {
     expect(trip().unheard.map(({ type }) => type)).toEqual(["seat.book"]);
   });
 
@@ -196,11 +196,11 @@ describe("findings", () => {
       "the route is a default",
       { routes: [{ ...route, topic: "shop.commands", type: "xsm.trip.BOOK" }] },
     ],
-  ])("miss no producer if %s", (_case, changes) => {
+  ])("report no missing producer if %s", (_case, changes) => {
     expect(trip(changes).unsaid).toEqual([]);
   });
 
-  it("miss the producer if schedules and clients serve only other machines or events", () => {
+  it("report a missing producer if schedules and clients serve only other machines or events", () => {
     const others = [
       seen("outside:client", "sagascope.start", 1, "@mail"),
       seen("outside:client", "OTHER", 1, "@trip"),
