@@ -1,9 +1,9 @@
-/** Currencies the shop trades in. */
+/** The currencies that the shop accepts. */
 export const CURRENCIES = ["EUR", "GBP", "USD"] as const;
 
 /**
- * What a customer ordered, as every event about a new order carries it. Amounts are in the smallest unit (cents). A
- * type, not an interface: so TypeScript knows that it is JSON.
+ * An order, as carried by every event about a new order. Amounts are in the currency's smallest unit (cents). It is a
+ * type alias, not an interface, so that TypeScript accepts it as JSON.
  */
 export type OrderDetails = {
   readonly customer: string;
@@ -28,35 +28,35 @@ export type OrderLine = {
   readonly price: number;
 };
 
-/** An order that cannot be taken. Names the field, and never repeats what might be secret. */
+/** The order is invalid. The message names the field, and never quotes a value that might be secret. */
 export class InvalidOrderError extends Error {
   override readonly name = "InvalidOrderError";
 }
 
 /**
- * The order's details out of an event's data or a machine's context; other fields are left behind.
+ * Validate and extract the order details from an event's data or a machine's context. Other fields are dropped.
  *
- * @throws {InvalidOrderError} if one is missing, of the wrong type, or not something the shop deals in
+ * @throws {InvalidOrderError} if a field is missing, has the wrong type, or has an unsupported value
  */
 export function readOrder(source: unknown): OrderDetails {
   const { customer, email, card, address, lines, total, currency } = fieldsOf(source, "order");
   const paidWith = fieldsOf(card, "card");
   const sentTo = fieldsOf(address, "address");
   return {
-    customer: textOf(customer, "customer"),
-    email: textOf(email, "email"),
+    customer: requireText(customer, "customer"),
+    email: requireText(email, "email"),
     card: {
-      number: textOf(paidWith.number, "card.number"),
-      expiry: textOf(paidWith.expiry, "card.expiry"),
+      number: requireText(paidWith.number, "card.number"),
+      expiry: requireText(paidWith.expiry, "card.expiry"),
     },
     address: {
-      street: textOf(sentTo.street, "address.street"),
-      postcode: textOf(sentTo.postcode, "address.postcode"),
-      city: textOf(sentTo.city, "address.city"),
-      country: textOf(sentTo.country, "address.country"),
+      street: requireText(sentTo.street, "address.street"),
+      postcode: requireText(sentTo.postcode, "address.postcode"),
+      city: requireText(sentTo.city, "address.city"),
+      country: requireText(sentTo.country, "address.country"),
     },
     lines: linesOf(lines),
-    total: amountOf(total, "total"),
+    total: requireAmount(total, "total"),
     currency: currencyOf(currency),
   };
 }
@@ -68,9 +68,9 @@ function linesOf(lines: unknown): readonly OrderLine[] {
   return lines.map((line: unknown, index) => {
     const { sku, quantity, price } = fieldsOf(line, `lines[${index}]`);
     return {
-      sku: textOf(sku, `lines[${index}].sku`),
-      quantity: amountOf(quantity, `lines[${index}].quantity`),
-      price: amountOf(price, `lines[${index}].price`),
+      sku: requireText(sku, `lines[${index}].sku`),
+      quantity: requireAmount(quantity, `lines[${index}].quantity`),
+      price: requireAmount(price, `lines[${index}].price`),
     };
   });
 }
@@ -82,14 +82,14 @@ function fieldsOf(value: unknown, field: string): Readonly<Record<string, unknow
   return { ...value };
 }
 
-function textOf(value: unknown, field: string): string {
+function requireText(value: unknown, field: string): string {
   if (typeof value !== "string" || value === "") {
     throw new InvalidOrderError(`${field} must be a text that is not empty`);
   }
   return value;
 }
 
-function amountOf(value: unknown, field: string): number {
+function requireAmount(value: unknown, field: string): number {
   if (typeof value !== "number" || !Number.isInteger(value) || value < 1) {
     throw new InvalidOrderError(`${field} must be a whole number of at least 1`);
   }

@@ -22,25 +22,25 @@ describe("the project", () => {
     ]);
   });
 
-  it("routes nothing to a machine that the machine does not hear", () => {
+  it("routes only events that the target machine handles", () => {
     for (const route of project.routes) {
       expect(MACHINES.get(route.machine)?.consumedEvents).toContain(eventOf(route));
     }
   });
 
-  it("routes to each machine everything that it hears", () => {
+  it("has a route for every event that a machine handles", () => {
     for (const machine of MACHINES.values()) {
       const routed = project.routes.filter((route) => route.machine === machine.id).map(eventOf);
       expect(new Set(routed)).toEqual(new Set(machine.consumedEvents));
     }
   });
 
-  it("hears on the topic events only what one of its machines publishes there", () => {
+  it("consumes only types from the topic 'events' that one of its machines publishes", () => {
     const { unsaid } = choreographyOfProject(project);
     expect(new Set(unsaid.map(({ topic }) => topic))).toEqual(new Set(["commands"]));
   });
 
-  it("records what the carrier tells about a parcel, and does nothing about it", async () => {
+  it("records the carrier's parcel events without handling them", async () => {
     const engine = createMemoryEngine(project);
     const scanned = createEnvelope({
       type: "parcel.scanned",
@@ -53,7 +53,7 @@ describe("the project", () => {
     expect(await engine.openLetters()).toEqual([]);
   });
 
-  it("keeps payment without an answer to an outage, so that it becomes a dead letter", () => {
+  it("has no onError for a payment capture, so that an outage becomes a dead letter", () => {
     const capturing = MACHINES.get("payment")?.chart.states?.capturing;
     expect(capturing?.invoke?.[0]).toMatchObject({ src: "capturePayment" });
     expect(capturing?.invoke?.[0]?.onError ?? []).toEqual([]);

@@ -7,16 +7,16 @@ const draws = (...parts: readonly (string | number)[]) => {
 };
 
 describe("seededRandom", () => {
-  it("draws the same numbers from the same parts", () => {
+  it("returns the same numbers for the same parts", () => {
     expect(draws("order", 42)).toEqual(draws("order", 42));
   });
 
-  it("draws other numbers from other parts", () => {
+  it("returns different numbers for different parts", () => {
     expect(draws("order", 42)).not.toEqual(draws("order", 43));
     expect(draws(1, "order", 42)).not.toEqual(draws(2, "order", 42));
   });
 
-  it("draws evenly from 0 up to 1", () => {
+  it("is uniform over [0, 1)", () => {
     const all = draws("even");
     expect(Math.min(...all)).toBeGreaterThanOrEqual(0);
     expect(Math.max(...all)).toBeLessThan(1);

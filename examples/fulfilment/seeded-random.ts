@@ -1,9 +1,9 @@
-/** Draws a number from 0 up to, not including, 1. */
+/** Returns a number in [0, 1). */
 export type Random = () => number;
 
 /**
- * A random source that depends on nothing but `parts`, so that one order, or one call, always meets the same luck
- * whatever else happens at the same time. Not for secrets.
+ * A random source determined only by `parts`, so that an order or call always gets the same values regardless of
+ * concurrency. Not cryptographically secure.
  */
 export function seededRandom(...parts: readonly (string | number)[]): Random {
   let state = hashOf(parts.join("|"));
@@ -15,12 +15,12 @@ export function seededRandom(...parts: readonly (string | number)[]): Random {
   };
 }
 
-/** A whole number from `min` to `max`, both included. */
+/** An integer from `min` to `max`, inclusive. */
 export function intBetween(random: Random, min: number, max: number): number {
   return min + Math.floor(random() * (max - min + 1));
 }
 
-/** One of `choices`, each as likely as the others. */
+/** Pick one of `choices` with equal probability. */
 export function pickFrom<const Choices extends readonly [unknown, ...(readonly unknown[])]>(
   random: Random,
   choices: Choices,

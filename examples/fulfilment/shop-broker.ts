@@ -1,14 +1,14 @@
 import { type Broker, brokerOfUrl } from "@sagascope/core";
 
-/** Where customers' orders arrive at the broker. */
+/** The broker topic on which customers' orders arrive. */
 export const COMMANDS_AT_BROKER = "shop.commands";
-/** Where the shop tells everybody else what happened. */
+/** The broker topic on which the shop publishes its events. */
 export const EVENTS_AT_BROKER = "shop.events";
 
 /**
- * The broker that the shop runs on, by one setting: `redis://…`, `nats://…`, `amqp://…`, `kafka://…` or `sqs://region`.
+ * Create the shop's broker from a URL: `redis://…`, `nats://…`, `amqp://…`, `kafka://…` or `sqs://region`.
  *
- * @returns undefined where there is none: then orders come over HTTP
+ * @returns undefined without a URL, in which case orders arrive over HTTP
  */
 export function shopBroker(url: string | undefined): Broker | undefined {
   return url ? brokerOfUrl(url) : undefined;

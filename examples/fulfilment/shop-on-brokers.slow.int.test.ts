@@ -26,7 +26,7 @@ describe.each(await testBrokers())("the shop on $name", ({ isMissing, open }) =>
   });
 
   it.skipIf(isMissing)(
-    `takes orders from it and tells its events there, past a consumer that crashed and a message that is too large [EXA-08]${skipReason(isMissing, "this broker")}`,
+    `consumes orders and publishes events despite a crashed consumer and an oversized message${skipReason(isMissing, "this broker")} [EXA-08]`,
     async () => {
       const server = await open();
       const sender = server.connect();

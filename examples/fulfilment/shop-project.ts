@@ -5,7 +5,7 @@ import { payment } from "./machines/payment.ts";
 import { warehouse } from "./machines/warehouse.ts";
 import { COMMANDS_AT_BROKER, EVENTS_AT_BROKER } from "./shop-broker.ts";
 
-/** Which machine hears which event. */
+/** Each route delivers one event type on one topic to a machine. */
 const routes: readonly Route[] = [
   { topic: "commands", type: "xsm.fulfil.START", machine: "fulfil" },
 
@@ -28,16 +28,16 @@ const routes: readonly Route[] = [
 ];
 
 /**
- * The shop.
+ * Define the shop's project.
  *
- * @param broker - where orders come from and the shop's events go to; undefined: orders come over HTTP
+ * @param broker - the source of orders and the destination of events; if undefined, orders arrive over HTTP
  */
 export function shopOn(broker: Broker | undefined): Project {
   return defineProject({
     name: "shop",
     topics: ["commands", "events"],
-    // Everybody may publish on `events`: what none of our machines is interested in is only recorded. The carrier tells there
-    // where a parcel is, and so shows in the order's conversation.
+    // Other services may publish to `events` too, and events without a route are only recorded. The carrier publishes
+    // parcel tracking there, so it appears in the order's conversation.
     observers: [
       {
         name: "carrier",
@@ -46,7 +46,7 @@ export function shopOn(broker: Broker | undefined): Project {
         types: ["parcel.scanned", "parcel.delivered"],
       },
     ],
-    // What others may count on; the AsyncAPI pages infer the rest from what they see.
+    // Declared schemas are the contract for consumers. The AsyncAPI pages infer the other schemas from recorded events.
     schemas: {
       "payment.captured": {
         type: "object",

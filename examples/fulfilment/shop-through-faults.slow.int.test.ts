@@ -20,7 +20,7 @@ import { createWorld } from "./world/world.ts";
 const SENT_FIRST = 4;
 const CAPTURES = "card/captures";
 
-// The brokers run concurrently and share the outside world, so each has its own order numbers.
+// The brokers' tests run concurrently and share the simulated services, so each has its own order numbers.
 const world = createWorld(1, true, () => performance.now());
 const KINDS = (await testBrokers()).map((kind, index) => ({
   ...kind,
@@ -29,7 +29,7 @@ const KINDS = (await testBrokers()).map((kind, index) => ({
 beforeAll(() => void vi.stubGlobal("fetch", worldFetch(world)));
 afterAll(() => void vi.unstubAllGlobals());
 
-describe.concurrent.each(KINDS)("the shop on $name, in trouble", ({ isMissing, open, orders }) => {
+describe.concurrent.each(KINDS)("the shop on $name, with faults", ({ isMissing, open, orders }) => {
   let database: TestDatabase;
   beforeAll(async () => {
     database = await createTestDatabase();
@@ -39,20 +39,20 @@ describe.concurrent.each(KINDS)("the shop on $name, in trouble", ({ isMissing, o
   });
 
   it.skipIf(isMissing)(
-    `charges each order once, though connections are cut, a consumer is killed with orders in hand, and all of them come twice [EXA-08]${skipReason(isMissing, "this broker")}`,
+    `charges each order once despite dropped connections, a consumer killed with orders in flight, and duplicates of every order${skipReason(isMissing, "this broker")} [EXA-08]`,
     async () => {
       const server = await open();
       const [sender, broker] = [server.connect(), server.connect()];
       await sender.createTopics([COMMANDS_AT_BROKER, EVENTS_AT_BROKER]);
-      await sendSurely(sender, orders.slice(0, SENT_FIRST));
-      const vanish = await takeSome(server);
+      await sendUntilAccepted(sender, orders.slice(0, SENT_FIRST));
+      const killConsumer = await holdSomeOrders(server);
       const engine = await startTestEngine(database, shopOn(broker));
       try {
         server.cut();
-        await sendSurely(sender, orders);
-        vanish();
+        await sendUntilAccepted(sender, orders);
+        killConsumer();
         server.cut();
-        await sendSurely(sender, orders.slice(SENT_FIRST));
+        await sendUntilAccepted(sender, orders.slice(SENT_FIRST));
 
         const count = async (text: string) =>
           Number((await database.pool.query<{ n: string }>(text)).rows[0]?.n);
@@ -74,7 +74,7 @@ describe.concurrent.each(KINDS)("the shop on $name, in trouble", ({ isMissing, o
           expect(charges).toMatchObject([{ order, carriedOut: 1 }]);
         }
       } finally {
-        vanish();
+        killConsumer();
         await engine.stop(0);
         await Promise.all([sender, broker].map((one) => one.close({ drainMs: 0 })));
         await server.close();
@@ -83,8 +83,8 @@ describe.concurrent.each(KINDS)("the shop on $name, in trouble", ({ isMissing, o
   );
 });
 
-/** As a customer does who must be sure: again, the same, until it is accepted. */
-async function sendSurely(sender: Broker, orders: readonly string[]): Promise<void> {
+/** Resend each order until it is accepted, as an at-least-once producer would. */
+async function sendUntilAccepted(sender: Broker, orders: readonly string[]): Promise<void> {
   for (const order of orders) {
     await eventually("an order to be accepted", async () => {
       const { outcome } = await publishEvents(sender, [placedOrder(order)]);
@@ -93,8 +93,12 @@ async function sendSurely(sender: Broker, orders: readonly string[]): Promise<vo
   }
 }
 
-/** Somebody who has taken orders and will be gone: killed, or, where there are no other processes, ended. @returns the end */
-async function takeSome(server: TestBrokerServer): Promise<() => void> {
+/**
+ * Start a consumer that takes some orders without acknowledging them.
+ *
+ * @returns a function that kills its process, or closes it if the broker is in memory
+ */
+async function holdSomeOrders(server: TestBrokerServer): Promise<() => void> {
   if (server.elsewhere !== undefined) {
     const doomed = await startDoomedConsumer(server.elsewhere, COMMANDS_AT_BROKER);
     expect(doomed.held).toBeGreaterThan(0);

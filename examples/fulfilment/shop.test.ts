@@ -50,7 +50,7 @@ describe("order, payment and warehouse", () => {
     expect(shop.context("order").reason).toBe("card declined: insufficient funds");
   });
 
-  it("cancel an order whose goods are sold out, and give the money back", async () => {
+  it("cancel and refund an order whose items are sold out", async () => {
     const shop = openShop("order-42");
     await shop.send("commands", "shop.order.place", SOLD_OUT);
     expect(shop.published).toEqual([
@@ -65,7 +65,7 @@ describe("order, payment and warehouse", () => {
     expect(shop.states("warehouse")).toEqual(["released"]);
   });
 
-  it("keep the call as a dead letter while the card company is down, and complete after a replay", async () => {
+  it("dead-letter the call while the card provider is down, and complete after a replay", async () => {
     world.change({ card: { down: true } });
     const shop = openShop("order-42");
     await shop.send("commands", "shop.order.place", ORDER);
@@ -79,7 +79,7 @@ describe("order, payment and warehouse", () => {
     expect(shop.states("order")).toEqual(["completed"]);
   });
 
-  it("give the money back if the customer cancels while the payment is under way", async () => {
+  it("refund the payment if the customer cancels while it is in flight", async () => {
     world.change({ card: { down: true } });
     const shop = openShop("order-42");
     await shop.send("commands", "shop.order.place", ORDER);
@@ -91,7 +91,7 @@ describe("order, payment and warehouse", () => {
     expect(shop.states("warehouse")).toEqual(["released"]);
   });
 
-  it("put the goods back if the customer cancels a parcel that is being packed", async () => {
+  it("restock the items if the customer cancels while the parcel is being packed", async () => {
     world.change({ carrier: { down: true } });
     const shop = openShop("order-42");
     await shop.send("commands", "shop.order.place", ORDER);
@@ -103,7 +103,7 @@ describe("order, payment and warehouse", () => {
     expect(world.calls().map(({ operation }) => operation)).toContain("warehouse/releases");
   });
 
-  it("refuse an order in a currency the shop does not trade in", async () => {
+  it("reject an order in an unsupported currency", async () => {
     const shop = openShop("order-42");
     await expect(
       shop.send("commands", "shop.order.place", { ...ORDER, currency: "DOUBLOONS" }),
@@ -123,7 +123,7 @@ describe("fulfil", () => {
     ]);
   });
 
-  it("undoes charge and reservation if the carrier refuses, and tells the customer", async () => {
+  it("compensates the charge and reservation if the carrier refuses, and emails the customer", async () => {
     const shop = openShop("order-43");
     await shop.send("commands", "xsm.fulfil.START", SENT_NOWHERE);
     expect(shop.states("fulfil")).toEqual(["failed"]);
@@ -145,14 +145,14 @@ describe("fulfil", () => {
     expect(shop.context("fulfil").compensated).toEqual(["reserve"]);
   });
 
-  it("ends for a person to look at if the refund fails as well", async () => {
+  it("ends in compensationFailed if the refund fails too", async () => {
     const shop = openShop("order-43");
     const card = { ...ORDER.card, number: NO_REFUND_CARD };
     await shop.send("commands", "xsm.fulfil.START", { ...SENT_NOWHERE, card });
     expect(shop.states("fulfil")).toEqual(["compensationFailed"]);
   });
 
-  it("tries three times to reserve before it gives up", async () => {
+  it("fails after three attempts to reserve", async () => {
     world.change({ warehouse: { down: true } });
     const shop = openShop("order-43");
     await shop.send("commands", "xsm.fulfil.START", ORDER);

@@ -2,7 +2,7 @@ import { RetryPolicy } from "sagascope";
 
 export const retry = new RetryPolicy({ maxAttempts: 5 });
 
-/** The bank applies each key once, and repeats its answer. */
+/** Call the bank. It applies each idempotency key once, and returns the same response to a repeated request. */
 export async function callBank(path: "charges" | "refunds", body: object, signal: AbortSignal) {
   const response = await fetch(`${process.env.BANK_URL}/${path}`, {
     method: "POST",

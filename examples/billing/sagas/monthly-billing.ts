@@ -11,7 +11,7 @@ export const monthlyBilling = sagaBuilder<{ scheduledFor: string }>("monthlyBill
       const due = await db
         .select({ id, email, cents })
         .from(subscriptions)
-        .where(and(eq(isActive, true), lt(createdAt, new Date(month)))); // signing up pays for that month
+        .where(and(eq(isActive, true), lt(createdAt, new Date(month)))); // the month of sign-up was already paid at sign-up
       return { month, due };
     },
     retry,
@@ -19,7 +19,8 @@ export const monthlyBilling = sagaBuilder<{ scheduledFor: string }>("monthlyBill
   .forEach("charge", {
     items: ({ context }) => context.results.load.due,
     concurrency: 20,
-    // The key names the month, so an extra run charges no customer twice. A declined card is a result: an error would end the run.
+    // The idempotency key includes the month, so an extra run charges no customer twice. A declined card is returned as
+    // a result, because an error would fail the whole run.
     invoke: ({ item: { id, email, cents }, context, signal }) =>
       callBank("charges", { email, cents, key: `${id}/${context.results.load.month}` }, signal),
     retry,

@@ -14,7 +14,7 @@ export const subscription = sagaBuilder<{ email: string; cents: number }>("subsc
       const { isDeclined } = await callBank("charges", { ...context.input, key }, signal);
       if (isDeclined) throw new NonRetryableError("card declined");
     },
-    // The bank refunds by the charge's key, so this also works if the charge's answer was lost.
+    // The bank refunds by the charge's idempotency key, so this works even if the charge's response was lost.
     compensate: ({ stepIdempotencyKey: key, signal }) => callBank("refunds", { key }, signal),
     compensateOnFailure: true,
     retry,

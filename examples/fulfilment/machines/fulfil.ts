@@ -21,7 +21,10 @@ const saga = sagaBuilder("fulfil", { startEvent: "START" })
   .step("ship", { invoke: "bookShipment", timeoutMs: 10_000 })
   .onFailure("notify");
 
-/** Sees an order through, step by step; if one fails for good, those before it are undone in reverse. */
+/**
+ * A saga that fulfils an order step by step. If a step fails permanently, the earlier steps are compensated in reverse
+ * order.
+ */
 export const fulfil: MachineDefinition = {
   chart: { ...saga.build(), version: "1" },
   logic: {
@@ -40,14 +43,14 @@ export const fulfil: MachineDefinition = {
     },
   },
   services: {
-    // The saga has an answer to every failure. These tries keep it from giving up over a moment's trouble.
+    // Any failed step makes the saga compensate. These retries keep a brief outage from failing the order.
     chargeCard: { timeoutMs: 15_000, attemptsMax: 3, backoffMs: 500 },
     refundCard: { timeoutMs: 5_000, attemptsMax: 6, backoffMs: 500 },
     releaseStock: { timeoutMs: 5_000, attemptsMax: 6, backoffMs: 500 },
   },
 };
 
-/** A saga keeps what it was started with as its input. */
+/** A saga stores its start event's data in `context.input`. */
 function orderOf({ context }: ServiceCall): OrderDetails {
   return readOrder(context.input);
 }

@@ -4,18 +4,18 @@ import { readOrder } from "../order-details.ts";
 import { sendMail } from "../services/mail.ts";
 import type { Heard } from "./seen-events.ts";
 
-/** Why an order ends: told by whoever ended it, or by the chart. */
+/** Why an order ended. Comes from the event's data, or else from the action's params in the chart. */
 interface Reason {
   readonly reason?: string;
 }
 
-/** Decides about an order: placed, paid, packed, and when it is over. */
+/** Tracks an order through placement, payment and packing, and decides when it is complete or cancelled. */
 export const order: MachineDefinition = {
   chart,
   searchable: ["customer", "parcelId"],
   logic: {
     actions: {
-      // Pure: changes the context inside the step.
+      // A pure action: it updates the context as part of the step.
       takeOrder: assign(({ event }: Heard<unknown>) => ({ ...readOrder(event.payload) })),
       noteParcel: assign(({ event }: Heard<{ parcelId: string }>) => ({
         parcelId: event.payload.parcelId,
@@ -24,7 +24,7 @@ export const order: MachineDefinition = {
         reason: event.payload?.reason ?? params?.reason ?? null,
       })),
 
-      // With effects: runs after the step was committed, at least once.
+      // A side-effect action: it runs after the step has committed, at least once.
       mailCustomer: (call: ServiceCall) =>
         sendMail(call, { to: readOrder(call.context).email, template: templateOf(call.params) }),
     },

@@ -4,7 +4,7 @@ import { readOrder } from "../order-details.ts";
 import { type CaptureAnswer, captureCard, refundCard } from "../services/card.ts";
 import type { Answered, Heard } from "./seen-events.ts";
 
-/** Takes the money of an order, and gives it back if the order is cancelled. */
+/** Captures an order's payment, and refunds it if the order is cancelled. */
 export const payment: MachineDefinition = {
   chart,
   logic: {
@@ -34,8 +34,8 @@ export const payment: MachineDefinition = {
     successStates: ["settled"],
   },
   services: {
-    // The chart has no answer to an outage: after these tries the call becomes a dead letter.
-    // A bank may take its time; a customer whose card was charged after all is the worse case.
+    // The chart has no `onError`, so the call becomes a dead letter after these attempts. The timeout is generous
+    // because a call that times out may still charge the card.
     capturePayment: { timeoutMs: 20_000, attemptsMax: 4, backoffMs: 500 },
     refundPayment: { timeoutMs: 5_000, attemptsMax: 6, backoffMs: 500 },
   },

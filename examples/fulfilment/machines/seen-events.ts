@@ -1,13 +1,13 @@
-// What a machine's own code sees when it decides.
+// Argument types for the machines' actions and guards.
 import type { JsonObject } from "@sagascope/core";
 
-/** An event from outside, with its data. */
+/** The arguments for an external event, whose data is in `event.payload`. */
 export interface Heard<Data> {
   readonly context: JsonObject;
   readonly event: { readonly type: string; readonly payload: Data };
 }
 
-/** The answer of a service that the machine called. */
+/** The arguments for a service's result, which is in `event.output`. */
 export interface Answered<Output> {
   readonly context: JsonObject;
   readonly event: { readonly type: string; readonly output: Output };

@@ -5,7 +5,7 @@ import { printLabel } from "../services/carrier.ts";
 import { type PackAnswer, packParcel, releaseStock } from "../services/warehouse.ts";
 import type { Answered, Heard } from "./seen-events.ts";
 
-/** Packs what was paid for. */
+/** Packs an order once it has been paid. */
 export const warehouse: MachineDefinition = {
   chart,
   logic: {

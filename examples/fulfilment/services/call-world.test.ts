@@ -10,7 +10,7 @@ const CALL = {
 afterEach(() => vi.unstubAllGlobals());
 
 describe("callWorld", () => {
-  it("sends the order, the idempotency key and the signal along", async () => {
+  it("passes on the order, the idempotency key and the signal", async () => {
     const fetched = vi.fn<typeof fetch>(async () => Response.json({ captureId: "C-1" }));
     vi.stubGlobal("fetch", fetched);
     const reply = await callWorld("card/captures", CALL, { total: 100 });
@@ -22,7 +22,7 @@ describe("callWorld", () => {
     expect(init?.signal).toBe(CALL.signal);
   });
 
-  it("says who cannot be reached", async () => {
+  it("names the service that is unreachable", async () => {
     vi.stubGlobal("fetch", async () => {
       throw new TypeError("fetch failed");
     });
@@ -32,7 +32,7 @@ describe("callWorld", () => {
     });
   });
 
-  it("leaves the reason of an aborted call as it is", async () => {
+  it("rethrows the reason of an aborted call unchanged", async () => {
     const signal = AbortSignal.abort(new Error("the state was left"));
     vi.stubGlobal("fetch", async () => {
       throw signal.reason;
@@ -40,7 +40,7 @@ describe("callWorld", () => {
     await expect(callWorld("card/captures", { ...CALL, signal }, {})).rejects.toBe(signal.reason);
   });
 
-  it("tells an outage from a no", async () => {
+  it("distinguishes an outage from a refusal", async () => {
     vi.stubGlobal("fetch", async () => Response.json({ reason: "sold out" }, { status: 409 }));
     const reply = await callWorld("warehouse/reservations", CALL, {});
     expect(() => acceptedBody(reply)).toThrow("sold out");

@@ -1,32 +1,33 @@
 const WORLD_URL = process.env.WORLD_URL ?? "http://127.0.0.1:4290";
 
-/** The parts of a service call that reach the outside world. */
+/** The fields of a service call that are needed to call an external service. */
 export interface OutsideCall {
   readonly subject: string;
   readonly idempotencyKey: string;
   readonly signal: AbortSignal;
 }
 
-/** What the far side said, as long as it said something: success or a plain no. */
+/** An external service's response: a success or a definite refusal. */
 export interface Reply {
   readonly status: number;
   readonly body: Readonly<Record<string, unknown>>;
 }
 
-/** The far side is down, or does not answer in time. Trying again later may help. */
+/** The external service is down or timed out. A retry may succeed. */
 export class ServiceUnavailableError extends Error {
   override readonly name = "ServiceUnavailableError";
 }
 
-/** The far side answered and said no. Trying again will not help. */
+/** The external service refused the request. A retry will not help. */
 export class ServiceRefusedError extends Error {
   override readonly name = "ServiceRefusedError";
 }
 
 /**
- * Post to the world. The key makes a repeat harmless: the far side does the work once and answers the same again.
+ * POST to one of the simulated external services. The idempotency key makes retries safe: the service does the work
+ * once and repeats its response.
  *
- * @throws {ServiceUnavailableError} if the far side cannot be reached or answers 5xx
+ * @throws {ServiceUnavailableError} if the service is unreachable or responds with 5xx
  */
 export async function callWorld(path: string, call: OutsideCall, request: object): Promise<Reply> {
   const service = path.split("/")[0] ?? path;
@@ -47,21 +48,21 @@ export async function callWorld(path: string, call: OutsideCall, request: object
 }
 
 /**
- * A reply's body, if the far side did what it was asked.
+ * The body of a successful reply.
  *
- * @throws {ServiceRefusedError} with the far side's reason, if it did not
+ * @throws {ServiceRefusedError} with the service's reason, if it refused the request
  */
 export function acceptedBody(reply: Reply): Reply["body"] {
   if (reply.status < 400) return reply.body;
   throw new ServiceRefusedError(reasonOf(reply));
 }
 
-/** Why the far side said no. */
+/** The service's reason for refusing a request. */
 export function reasonOf({ status, body }: Reply): string {
   return typeof body.reason === "string" ? body.reason : `answered ${status}`;
 }
 
-/** A text field of a body; empty if the far side left it out. */
+/** A string field of a response body; empty if it is missing. */
 export function textIn(body: Reply["body"], field: string): string {
   const value = body[field];
   return typeof value === "string" ? value : "";

@@ -1,22 +1,20 @@
 import type { OrderDetails } from "../order-details.ts";
 import { acceptedBody, callWorld, type OutsideCall, reasonOf, textIn } from "./call-world.ts";
 
-/** What is to be paid, and with which card. */
 export type Payment = Pick<OrderDetails, "card" | "total" | "currency">;
 
-/** The card company's answer. A type, not an interface, so that it is JSON by its shape. */
+/** The card provider's response. It is a type alias, not an interface, so that TypeScript accepts it as JSON. */
 export type CaptureAnswer =
   | { readonly approved: true; readonly captureId: string }
   | { readonly approved: false; readonly reason: string };
 
-/** The card company declined. */
 export class CardDeclinedError extends Error {
   override readonly name = "CardDeclinedError";
 }
 
 const DECLINED = 402;
 
-/** Take the money. A declined card is an answer, not an error. */
+/** Capture a payment. A declined card is returned as a result, so that a chart can branch on it. */
 export async function captureCard(call: OutsideCall, payment: Payment): Promise<CaptureAnswer> {
   const reply = await callWorld("card/captures", call, payment);
   if (reply.status === DECLINED) return { approved: false, reason: reasonOf(reply) };
@@ -24,9 +22,9 @@ export async function captureCard(call: OutsideCall, payment: Payment): Promise<
 }
 
 /**
- * Take the money, for a saga: there every "no" is a failed step.
+ * Capture a payment in a saga. A declined card throws, because that is how a saga step fails.
  *
- * @throws {CardDeclinedError} if the card company declines
+ * @throws {CardDeclinedError} if the card is declined
  */
 export async function chargeCard(call: OutsideCall, payment: Payment) {
   const answer = await captureCard(call, payment);
@@ -34,7 +32,7 @@ export async function chargeCard(call: OutsideCall, payment: Payment) {
   return { captureId: answer.captureId };
 }
 
-/** Give back whatever was taken for this order, which may be nothing. */
+/** Refund whatever was captured for this order. Also succeeds if nothing was captured. */
 export async function refundCard(call: OutsideCall, payment: Payment) {
   const reply = await callWorld("card/refunds", call, payment);
   return { refundId: textIn(acceptedBody(reply), "refundId") };

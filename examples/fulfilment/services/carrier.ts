@@ -3,13 +3,12 @@ import { acceptedBody, callWorld, type OutsideCall, textIn } from "./call-world.
 
 type Destination = Pick<OrderDetails, "address">;
 
-/** Get an address label for a parcel. */
 export async function printLabel(call: OutsideCall, destination: Destination) {
   const reply = await callWorld("carrier/labels", call, destination);
   return { labelId: textIn(acceptedBody(reply), "labelId") };
 }
 
-/** Have a parcel collected. An address the carrier does not serve is an error. */
+/** Book a parcel's collection. Throws if the carrier does not serve the address. */
 export async function bookShipment(call: OutsideCall, destination: Destination) {
   const reply = await callWorld("carrier/shipments", call, destination);
   return { shipmentId: textIn(acceptedBody(reply), "shipmentId") };

@@ -1,6 +1,6 @@
 import { acceptedBody, callWorld, type OutsideCall } from "./call-world.ts";
 
-/** Send a customer one of the shop's letters. */
+/** Send a customer a templated email. */
 export async function sendMail(
   call: OutsideCall,
   mail: { readonly to: string; readonly template: string },

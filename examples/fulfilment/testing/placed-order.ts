@@ -1,6 +1,6 @@
 import type { CloudEvent } from "../traffic/order-events.ts";
 
-/** A customer's order. The same order is the same event. */
+/** The event that places an order. The same subject always produces the same event. */
 export const placedOrder = (subject: string): CloudEvent => ({
   time: "2030-01-01T00:00:00Z",
   correlationid: `till-${subject}`,

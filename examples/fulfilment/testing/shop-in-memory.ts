@@ -22,18 +22,18 @@ export const MACHINES: ReadonlyMap<string, CompiledMachine> = new Map(
   }),
 );
 
-/** The shop of one order: all its machines in one process, without database or clock. */
+/** Runs all of the shop's machines for one order in this process, without a database or clock. */
 export interface ShopInMemory {
-  /** Hand an event to the machines its routes name, and go on until nothing moves any more. */
+  /** Deliver an event along its routes, and run until no work is left. */
   send(topic: string, type: string, data: object): Promise<void>;
-  /** Call the services again that failed where the chart had no answer, as a replay does. */
+  /** Retry the service calls whose errors no chart handled, as a replay would. */
   replay(): Promise<void>;
-  /** Active states of a machine; empty if it has heard of nothing yet. */
+  /** A machine's active states; empty if it has not received an event yet. */
   states(machineId: string): readonly string[];
   context(machineId: string): StepResult["context"];
   /** Types of all published events, in order. */
   readonly published: readonly string[];
-  /** `<machine>.<service>: <error>` of each failure that no chart had an answer for. */
+  /** `<machine>.<service>: <error>` for each failure that no chart handled. */
   readonly deadLetters: readonly string[];
 }
 
@@ -43,10 +43,10 @@ interface Work {
   readonly run: () => Promise<void>;
 }
 
-/** Timers beyond this are for people who wait for days. */
+/** Longer timers are business deadlines, and do not fire here. */
 const PATIENCE_MS = 15_000;
 
-/** A shop in which order `subject` is about to be placed. */
+/** Create an in-memory shop for the order `subject`. */
 export function openShop(subject: string): ShopInMemory {
   const steps = new Map<string, StepResult>();
   const timers = new Map<string, { readonly machineId: string; readonly timer: PlannedTimer }>();

@@ -19,7 +19,7 @@ const PRODUCTS = [
   { sku: "tray-oak", price: 2_700 },
 ] as const;
 
-/** An order as somebody might place it. The people are invented and their mail leads nowhere. */
+/** Generate a random order. The customers are fictional, with example.com addresses. */
 export function drawOrder(random: Random): OrderDetails {
   const first = pickFrom(random, FIRST_NAMES);
   const last = pickFrom(random, LAST_NAMES);
@@ -45,7 +45,7 @@ function drawLine(random: Random): OrderLine {
   return { ...pickFrom(random, PRODUCTS), quantity: intBetween(random, 1, 3) };
 }
 
-/** A name as a mail address has it: lower case, no accents. */
+/** Convert a name for use in an email address: lower case, no accents. */
 function plain(name: string): string {
   return name
     .normalize("NFD")

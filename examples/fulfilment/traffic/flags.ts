@@ -9,7 +9,6 @@ with the token in SAGASCOPE_INGEST_TOKEN.
   --concurrency <n>  posts under way at once (default 4)
   --first <n>        number of the first order (default: 40, or the next one that no run has used)`;
 
-/** How a run of traffic was asked for. */
 export interface TrafficFlags {
   readonly rate: number;
   readonly orders: number;
@@ -18,7 +17,7 @@ export interface TrafficFlags {
   readonly first?: number;
 }
 
-/** Read the command line; prints the help, or what is wrong with a flag, and gives undefined if nothing is to run. */
+/** Parse the command line. Returns undefined after printing the help or an error. */
 export function readFlags(args: readonly string[]): TrafficFlags | undefined {
   try {
     const { values } = parseArgs({

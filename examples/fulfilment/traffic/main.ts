@@ -12,8 +12,8 @@ import { createTraffic, type TrafficCounts } from "./traffic.ts";
 
 const TICK_MS = 50;
 const REPORT_MS = 1_000;
-/** The token or the address is wrong: every further post would be refused too. */
-const HOPELESS = new Set([401, 403, 404]);
+/** These statuses mean that the token or URL is wrong, so every later request would fail too. */
+const FATAL_STATUSES = new Set([401, 403, 404]);
 
 const flags = readFlags(process.argv.slice(2));
 if (flags !== undefined) run(flags);
@@ -36,7 +36,7 @@ function run({ rate, orders, seed, concurrency, first }: NonNullable<typeof flag
     onRefused(status, reason) {
       console.error(`traffic: refused with ${status}: ${reason}`);
       process.exitCode = 1;
-      if (HOPELESS.has(status)) stop();
+      if (FATAL_STATUSES.has(status)) stop();
     },
   });
 
@@ -58,7 +58,10 @@ function run({ rate, orders, seed, concurrency, first }: NonNullable<typeof flag
   whenAskedToStop(stop);
 }
 
-/** Where runs against the stack of this folder remember which order numbers are used; none if there is no stack. */
+/**
+ * The file in which runs against this folder's local stack record the used order numbers; undefined if there is no
+ * stack.
+ */
 function numbersFile(): string | undefined {
   const folder = process.env.SAGASCOPE_DATA ?? ".sagascope";
   return existsSync(folder) ? path.join(folder, "order-numbers") : undefined;

@@ -22,7 +22,7 @@ describe("the events of an order", () => {
     }
   });
 
-  it("carry an order that the shop can read, unless they are meant not to", () => {
+  it("carry a valid order, except in the unknown-currency scenario", () => {
     for (const number of NUMBERS) {
       const [first] = orderEvents(1, number);
       const read = () => readOrder(first?.event.data);
@@ -34,7 +34,7 @@ describe("the events of an order", () => {
     }
   });
 
-  it("use an id again, with other data, only where that is the story", () => {
+  it("reuse an id only in the reused-id scenario", () => {
     for (const number of NUMBERS) {
       const ids = orderEvents(1, number).map(({ event }) => event.id);
       const isReused = new Set(ids).size < ids.length;
@@ -44,7 +44,7 @@ describe("the events of an order", () => {
 });
 
 describe("scenarios", () => {
-  it("add up to a hundred percent, and come about as often as they say", () => {
+  it("add up to 100 percent, and occur at about their declared frequencies", () => {
     const percents = Object.values(SCENARIO_PERCENT);
     expect(percents.reduce((sum, percent) => sum + percent, 0)).toBe(100);
     for (const [scenario, percent] of Object.entries(SCENARIO_PERCENT)) {
@@ -54,7 +54,7 @@ describe("scenarios", () => {
     }
   });
 
-  it("open with the same stories for every seed, order 42 the one to rescue", () => {
+  it("start the same way for every seed, with order 42 stuck", () => {
     for (const seed of [1, 2, 3]) {
       expect([40, 41, 42].map((number) => scenarioOf(seed, number))).toEqual([
         "order-happy",

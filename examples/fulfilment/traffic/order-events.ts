@@ -22,7 +22,7 @@ export interface CloudEvent {
   readonly data: object;
 }
 
-/** An event, and how long after the one before it was accepted it is sent. */
+/** An event, and how long to wait after the previous event was accepted before sending it. */
 export interface TimedEvent {
   readonly afterMs: number;
   readonly event: Omit<CloudEvent, "time">;
@@ -32,12 +32,12 @@ const PLACE = "shop.order.place";
 const CANCEL = "shop.order.cancel";
 const START = "xsm.fulfil.START";
 
-/** Long enough for an order to be over in an ordinary world. */
+/** Long enough for an order to finish when no faults are injected. */
 const LATE_MS = 15_000;
 
 /**
- * All events that the till sends about order `number`. The same seed and number give the same events with the same ids,
- * so sending them again does no harm.
+ * All events that the till sends for order `number`. The same seed and number produce the same events and ids, so
+ * resending them is safe.
  */
 export function orderEvents(seed: number, number: number): readonly TimedEvent[] {
   const order = drawOrder(seededRandom(seed, "order", number));

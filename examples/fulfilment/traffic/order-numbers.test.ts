@@ -16,7 +16,7 @@ afterEach(() => rmSync(folder, { recursive: true }));
 const draw = (next: () => number | undefined, count: number) => Array.from({ length: count }, next);
 
 describe("order numbers", () => {
-  it("begin with 40, or where they were told to", () => {
+  it("start at 40, or at the given first number", () => {
     expect(draw(numberSource({ orders: 3 }), 3)).toEqual([40, 41, 42]);
     expect(draw(numberSource({ orders: 3, first: 900 }), 3)).toEqual([900, 901, 902]);
   });
@@ -34,14 +34,14 @@ describe("order numbers", () => {
     expect(new Set(numbers).size).toBe(90);
   });
 
-  it("are not to be had while another run takes some", () => {
+  it("are unavailable while another run holds the lock", () => {
     writeFileSync(`${file}.lock`, "");
     expect(takeNumbers(file, 1)).toBeUndefined();
     rmSync(`${file}.lock`);
     expect(takeNumbers(file, 1)).toBe(40);
   });
 
-  it("begin with 40 again if the file is unreadable", () => {
+  it("start at 40 again if the file is corrupt", () => {
     writeFileSync(file, "nonsense");
     expect(takeNumbers(file, 1)).toBe(40);
   });

@@ -1,16 +1,16 @@
 import { closeSync, openSync, readFileSync, rmSync, statSync, writeFileSync } from "node:fs";
 
-/** The numbers of the demo begin here, so that order 42 comes soon. */
+/** The demo's first order number, chosen so that order 42 comes early. */
 export const FIRST_NUMBER = 40;
 
 const LOCK_STALE_MS = 5_000;
 
-/** An endless run takes its numbers in small portions, since those it does not use are lost. */
-const PORTION = 20;
+/** An endless run reserves numbers in small blocks, because unused numbers are never released. */
+const BLOCK_SIZE = 20;
 
 /**
- * Gives order numbers one after the other: from `first`, or those that no other run has used or will use according to
- * `file`, or simply from 40. Gives undefined while another run is just taking numbers.
+ * Create a generator of order numbers. It counts from `first` if given, otherwise reserves unused numbers in `file`, or
+ * counts from 40 without a file. It returns undefined while another run holds the lock.
  */
 export function numberSource(source: {
   readonly first?: number;
@@ -26,7 +26,7 @@ export function numberSource(source: {
   let end = 0;
   return () => {
     if (next === end) {
-      const count = Number.isFinite(orders) ? orders : PORTION;
+      const count = Number.isFinite(orders) ? orders : BLOCK_SIZE;
       const taken = takeNumbers(file, count);
       if (taken === undefined) return undefined;
       next = taken;
@@ -37,8 +37,8 @@ export function numberSource(source: {
 }
 
 /**
- * Take `count` numbers and say which is the first; undefined if another run holds the lock. The file holds the next
- * free number; a lock file beside it keeps two runs apart.
+ * Reserve `count` numbers and return the first; undefined if another run holds the lock. The file stores the next free
+ * number, and a lock file serialises access to it.
  */
 export function takeNumbers(file: string, count: number): number | undefined {
   const lock = `${file}.lock`;
@@ -63,7 +63,7 @@ function acquire(lock: string): boolean {
   }
 }
 
-/** A run that was killed in between leaves its lock behind. */
+/** A run that was killed while holding the lock leaves the lock file behind. */
 function isStale(lock: string): boolean {
   const held = statSync(lock, { throwIfNoEntry: false });
   return held !== undefined && Date.now() - held.mtimeMs > LOCK_STALE_MS;

@@ -1,35 +1,35 @@
 import type { CloudEvent } from "./order-events.ts";
 
-/** Where events are posted to. */
+/** The console's HTTP event endpoint. */
 export interface EventDoor {
   readonly url: string;
   readonly token: string;
 }
 
-/** What became of a post: stored, worth another try, or turned away for good. */
+/** The outcome of a request: stored, retryable, or permanently rejected. */
 export type PostOutcome =
   | { readonly outcome: "accepted" }
   | { readonly outcome: "unavailable"; readonly retryAfterMs: number | undefined }
   | { readonly outcome: "refused"; readonly status: number; readonly reason: string };
 
 const TIMEOUT_MS = 10_000;
-const WORTH_ANOTHER_TRY = new Set([408, 429, 500, 502, 503, 504]);
+const RETRYABLE_STATUSES = new Set([408, 429, 500, 502, 503, 504]);
 
 /**
- * Post events once, in the structured mode of the CloudEvents HTTP binding, or in the batched one if they are several.
- * Safe to repeat: an event that was stored before is known by its id.
+ * POST events without retrying, using the CloudEvents HTTP binding: structured mode for one event, batched mode for
+ * several. Safe to repeat, because events are deduplicated by id.
  */
 export async function postEvents(
-  door: EventDoor,
+  endpoint: EventDoor,
   events: readonly CloudEvent[],
 ): Promise<PostOutcome> {
   const [only] = events;
   const single = events.length === 1;
   try {
-    const response = await fetch(`${door.url}/api/events/commands`, {
+    const response = await fetch(`${endpoint.url}/api/events/commands`, {
       method: "POST",
       headers: {
-        authorization: `Bearer ${door.token}`,
+        authorization: `Bearer ${endpoint.token}`,
         "content-type": `application/cloudevents${single ? "" : "-batch"}+json`,
       },
       body: JSON.stringify(single ? only : events),
@@ -44,7 +44,7 @@ export async function postEvents(
 
 function outcomeOf({ status, headers, ok }: Response, text: string): PostOutcome {
   if (ok) return { outcome: "accepted" };
-  if (!WORTH_ANOTHER_TRY.has(status)) {
+  if (!RETRYABLE_STATUSES.has(status)) {
     return { outcome: "refused", status, reason: text.slice(0, 300) };
   }
   const seconds = Number(headers.get("retry-after") ?? Number.NaN);

@@ -3,9 +3,7 @@ import { COMMANDS_AT_BROKER } from "../shop-broker.ts";
 import type { CloudEvent } from "./order-events.ts";
 import type { PostOutcome } from "./post-events.ts";
 
-/**
- * Publish events once, in order. Safe to repeat: an event that arrives again is known by its id.
- */
+/** Publish events in order, without retrying. Safe to repeat, because events are deduplicated by id. */
 export async function publishEvents(
   broker: Broker,
   events: readonly CloudEvent[],

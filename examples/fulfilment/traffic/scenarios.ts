@@ -1,39 +1,39 @@
 import { seededRandom } from "../seeded-random.ts";
 
 /**
- * The stories that orders live through, with their shares in percent. Some orders go through the machines that react to
- * each other (`order`, `payment`, `warehouse`), the others through the saga `fulfil`.
+ * The order scenarios and their frequencies in percent. Some orders use the choreography (`order`, `payment`,
+ * `warehouse`), and the others use the saga `fulfil`.
  */
 export const SCENARIO_PERCENT = {
   // order, payment, warehouse
   "order-happy": 40,
   "order-declined": 5, // the card is declined: cancelled
-  "order-sold-out": 4, // paid, then sold out: cancelled, money given back
-  "order-cancelled": 3, // the customer changes their mind after a moment
-  "order-stuck": 2, // the card's issuer is silent for a minute: a dead letter that can be replayed
+  "order-sold-out": 4, // paid, then sold out: cancelled and refunded
+  "order-cancelled": 3, // the customer cancels shortly after ordering
+  "order-stuck": 2, // the card issuer is unavailable for a minute: a dead letter that can be replayed
   // fulfil
   "saga-happy": 34,
   "saga-compensated": 7, // the carrier refuses the address: refunded, stock released
-  "saga-stuck": 1, // so too, but the refund fails as well: a person has to look
+  "saga-stuck": 1, // the same, but the refund fails too: needs an operator
   // poison: envelopes that cannot be handled
-  "unknown-type": 1, // a type that nobody takes
-  "unknown-currency": 1, // data that the machine's own code refuses
-  "reused-id": 1, // an id that was used before, with other data
-  "late-cancel": 1, // a command for an order that is over
+  "unknown-type": 1, // a type without a route
+  "unknown-currency": 1, // data that the machine's own code rejects
+  "reused-id": 1, // a reused id with different data
+  "late-cancel": 1, // a command for an order that has finished
 } as const;
 
 export type Scenario = keyof typeof SCENARIO_PERCENT;
 
 const SCENARIOS = Object.entries(SCENARIO_PERCENT) as readonly (readonly [Scenario, number])[];
 
-/** The first orders of a demo are always the same: order 42 is the one to rescue. */
+/** A demo's first orders are fixed. Order 42 gets stuck, so that the user can replay it. */
 const OPENING: Readonly<Record<number, Scenario>> = {
   40: "order-happy",
   41: "saga-happy",
   42: "order-stuck",
 };
 
-/** Which story order `number` lives through. */
+/** Choose the scenario of order `number`. */
 export function scenarioOf(seed: number, number: number): Scenario {
   const opening = OPENING[number];
   if (opening !== undefined) return opening;

@@ -137,7 +137,7 @@ const CODE: Readonly<Record<string, readonly [string, Readonly<Record<string, nu
   };
 
 describe("the defaults page", () => {
-  it.each(Object.entries(CODE))("says what the code does [%s]", (_id, [section, values]) => {
+  it.each(Object.entries(CODE))("matches the code [%s]", (_id, [section, values]) => {
     const code = Object.entries(values).map(([setting, value]) => [setting, written(value)]);
     expect(Object.fromEntries(sections.get(section) ?? [])).toEqual(Object.fromEntries(code));
   });

@@ -10,7 +10,7 @@ import {
 import { ReplayRefusedError } from "../operations/errors.ts";
 import { InvalidProjectError } from "../projects/errors.ts";
 
-/** The names that users of the other system import, by row of the acceptance table. */
+/** The public names of xstate-statemachine, by row of the acceptance table. */
 const PUBLIC_NAMES: Readonly<Record<string, string>> = {
   "PUB-01":
     "Envelope EnvelopeCorruptError EnvelopeTooLargeError default_event_name new_id SPECVERSION ATTEMPT_EXTENSION MAX_DATA_DEPTH",
@@ -35,7 +35,7 @@ const PUBLIC_NAMES: Readonly<Record<string, string>> = {
 const NOT_NEEDED = "not needed: ";
 const ROOT = new URL("../../../../", import.meta.url);
 const read = (path: string) => readFileSync(new URL(path, ROOT), "utf8");
-const doors: Readonly<Record<string, string>> = JSON.parse(
+const entryPoints: Readonly<Record<string, string>> = JSON.parse(
   read("packages/core/package.json"),
 ).exports;
 
@@ -45,7 +45,7 @@ interface NameRow {
   readonly door: string;
 }
 
-/** The rows of the page that tells users where the names went. */
+/** The rows of the docs page that maps those names to ours. */
 const rows: readonly NameRow[] = read("docs/reference/xstate-statemachine-api.md")
   .split("\n")
   .filter((line) => line.startsWith("| `"))
@@ -56,9 +56,9 @@ const rows: readonly NameRow[] = read("docs/reference/xstate-statemachine-api.md
     door: door.replaceAll("`", ""),
   }));
 
-/** Source of the module behind a door: what it exports is named in it. */
+/** The source code of a package entry point, which names its exports. */
 function sourceOf(door: string): string {
-  const file = doors[door.replace("@sagascope/core", ".")];
+  const file = entryPoints[door.replace("@sagascope/core", ".")];
   if (file === undefined) throw new Error(`'${door}' is no door of the package`);
   return read(`packages/core/${file}`);
 }
@@ -82,9 +82,9 @@ describe("the public names of xstate-statemachine", () => {
     for (const name of names.split(" ")) {
       const row = rows.find(({ there }) => there === name);
       expect(row, name).toBeDefined();
-      const isSaid =
+      const isDocumented =
         row?.here.startsWith(NOT_NEEDED) === true || namesIn(row?.here ?? "").length > 0;
-      expect(isSaid, name).toBe(true);
+      expect(isDocumented, name).toBe(true);
     }
   });
 
@@ -102,7 +102,7 @@ describe("the public names of xstate-statemachine", () => {
     },
   );
 
-  it("have errors that say whose fault they are, by a stable code [ERR-01]", () => {
+  it("include errors with a stable code and a fault category [ERR-01]", () => {
     const errors = [
       new EnvelopeCorruptError("id", "is missing"),
       new EnvelopeTooLargeError(2, 1),
@@ -125,7 +125,7 @@ describe("the public names of xstate-statemachine", () => {
     expect(errors[1]).toBeInstanceOf(EnvelopeCorruptError);
   });
 
-  it("are looked for in a way that would notice", () => {
+  it("are checked with a lookup that detects missing exports", () => {
     const source = 'export { one, type Two } from "./x.ts";\nexport function three() {}\n';
 
     expect(["one", "Two", "three", "four", "ne"].map((name) => isExportedBy(source, name))).toEqual(

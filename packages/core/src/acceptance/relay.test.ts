@@ -22,7 +22,7 @@ function relayProject(publish: RelayPublish): Project {
 const upTo = (count: number) => Array.from({ length: count }, (_n, index) => index);
 
 describe("a relay whose worker is killed in the middle of a batch", () => {
-  it("leaves the rest waiting until its lease ends; another worker delivers it then, in order [TRB-21][LIM-01]", async () => {
+  it("leaves the remaining events until its lease expires, then another worker delivers them in order [TRB-21] [LIM-01]", async () => {
     const arrived: number[] = [];
     const tries: number[] = [];
     let isDead = false;
@@ -61,7 +61,7 @@ describe("a relay whose worker is killed in the middle of a batch", () => {
     clock.advance(LEASE_MS);
     await next.runUntilQuiet();
 
-    // The fourth had arrived, but nobody knew any more: it is offered once again.
+    // The fourth event was delivered but not recorded before the crash, so it is delivered again.
     expect(arrived).toEqual([0, 1, 2, 3, 3, 4, 5, 6, 7, 8, 9]);
     expect(new Set(tries)).toEqual(new Set([1]));
     expect(await next.inspect.deliveries()).toEqual([]);

@@ -8,7 +8,7 @@ import { ANY_WAIT_MS, command, counter, counterEngine, seenBy } from "./counter.
 import { go, jobProject } from "./jobs.ts";
 
 describe("an envelope whose step throws", () => {
-  it("is tried again after a wait that doubles, never at once [RTY-04]", async () => {
+  it("is retried with exponential backoff, never immediately [RTY-04]", async () => {
     const clock = simulatedClock();
     const startedAtMs = clock.now().getTime();
     const triedAtMs: number[] = [];
@@ -34,14 +34,14 @@ describe("an envelope whose step throws", () => {
 
     await engine.advance(ANY_WAIT_MS);
 
-    // The engine in memory always draws the longest wait: 200, 400 and 800 ms.
+    // The in-memory engine always uses the maximum jittered delay: 200, 400 and 800 ms.
     expect(triedAtMs).toEqual([0, 200, 600, 1_400]);
     expect(await engine.openLetters()).toMatchObject([{ reason: "max_attempts", attempts: 4 }]);
   });
 });
 
-describe("a commit that somebody else was quicker than", () => {
-  /** An engine whose commits with steps meet so many conflicts first. */
+describe("a commit conflict", () => {
+  /** An engine whose step commits fail with the given number of conflicts before they succeed. */
   const contested = (conflicts: number) => {
     const clock = simulatedClock();
     const calls: string[] = [];
@@ -68,11 +68,12 @@ describe("a commit that somebody else was quicker than", () => {
   };
 
   it.each([1, 2, 3, 5, 20])(
-    "is planned anew on what is stored, as often as it takes (%i), with no try counted and each call made once [RTY-05]",
+    "replans from the stored state after each of %i conflicts, using no attempt and making each call once [RTY-05]",
     async (conflicts) => {
       const { engine, calls, left } = contested(conflicts);
       await engine.publish("in", go("s-1"));
-      // A run gives a piece of work some tries, and leaves it to the next one then; a worker looks again by itself.
+      // A run retries a conflict only a few times, then leaves the work to the next run. A real worker polls again by
+      // itself.
       for (let run = 0; run < conflicts; run += 1) await engine.advance(ANY_WAIT_MS);
 
       expect(left()).toBe(0);
@@ -83,7 +84,7 @@ describe("a commit that somebody else was quicker than", () => {
     },
   );
 
-  it("may run an action once more, and its first result is nowhere [RTY-05]", async () => {
+  it("may run an action again, and discards its first result [RTY-05]", async () => {
     let runs = 0;
     let isContested = true;
     const engine = counterEngine(

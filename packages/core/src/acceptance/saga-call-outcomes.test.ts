@@ -11,7 +11,7 @@ const MINUTE_MS = 60_000;
 const retry = new RetryPolicy({ maxAttempts: 3, baseMs: 100, jitter: "none" });
 const failure = (fields: object) => Object.assign(new Error("request failed"), fields);
 
-/** Deduplicates charges by idempotency key. `answers` says how each request ends; the last one repeats. */
+/** Deduplicates charges by idempotency key. `answers` lists the outcome of each request; the last one repeats. */
 function fakeBank(...answers: ("ok" | "refuse" | "late" | "silent" | "reset")[]) {
   const charges = new Set<string>();
   const requests: Pick<ServiceCall, "idempotencyKey" | "attempt">[] = [];
@@ -112,7 +112,7 @@ describe("a result that cannot be stored", () => {
 });
 
 describe("the retries of a step", () => {
-  it("share one idempotency key and count their attempts, so a lost answer is applied once", async () => {
+  it("share one idempotency key and count their attempts, so a call whose response was lost takes effect once", async () => {
     const bank = fakeBank("silent", "reset", "ok");
     const bench = await run(bank, { retry, timeoutMs: 1_000 });
 
@@ -124,7 +124,7 @@ describe("the retries of a step", () => {
     await assertReplayConsistent(bench, "order", "o-1");
   });
 
-  it("report an abandoned attempt when each has its own key, and its replay undoes only that one", async () => {
+  it("report an abandoned attempt when each has its own key, and its replay compensates only that attempt", async () => {
     const bank = fakeBank("late", "ok");
     const bench = await run(bank, { retry, timeoutMs: 1_000, keyPerAttempt: true });
     const { charge } = (await bench.client.result("order", "o-1")) as { charge: { id: string } };
@@ -144,7 +144,7 @@ describe("the retries of a step", () => {
   });
 });
 
-describe("a compensable step that the saga gives up on", () => {
+describe("a compensable step that the saga stops retrying", () => {
   it.each([
     ["succeeds after its timeout", ["late"], { timeoutMs: 1_000 }],
     ["never answers", ["silent"], { timeoutMs: 1_000 }],
@@ -349,7 +349,7 @@ describe("a failed call", () => {
     [new Response(null, { status: 402 }), { message: "HTTP 402" }],
     [Object.create(null), { message: "{}" }],
     [undefined, { message: "undefined" }],
-  ])("keeps what a thrown %o says", async (thrown, error) => {
+  ])("keeps the details of a thrown %o", async (thrown, error) => {
     const bench = await run(fakeBank(), { invoke: () => Promise.reject(thrown) });
     expect((await bench.client.get("order", "o-1"))?.context).toMatchObject({ error });
   });
@@ -379,7 +379,7 @@ describe("step options", () => {
     ]);
   });
 
-  it("of a compensation are refused without one", () => {
+  it("for a compensation are rejected if the step has no compensation", () => {
     const step = (options: object) => () => sagaBuilder("s").step("a", { invoke, ...options });
     expect(step({ compensateTimeoutMs: 5 })).toThrow(
       "has a compensateTimeoutMs, but no compensate",
@@ -392,7 +392,7 @@ describe("step options", () => {
     );
   });
 
-  it("limit a compensation in time", async () => {
+  it("set a timeout for a compensation", async () => {
     const bench = sagaBench((clock) =>
       sagaBuilder("order")
         .step("a", { invoke, compensate: () => clock.sleep(5_000), compensateTimeoutMs: 1_000 })

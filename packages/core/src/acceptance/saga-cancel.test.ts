@@ -11,7 +11,7 @@ import { assertReplayConsistent } from "../testing/kit/replay-instance.ts";
 
 const HOUR_MS = 3_600_000;
 
-/** Each call takes a second, and logs its name when it has taken effect. */
+/** Each call takes a second, and logs its name once it has taken effect. */
 async function startOrder({
   failing = [] as string[],
   startEvent = undefined as string | undefined,

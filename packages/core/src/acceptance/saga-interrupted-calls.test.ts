@@ -33,7 +33,7 @@ it.each(["stops", "crashes"])(
     const project = shop(() => new Promise(onCall));
     const worker = { project: "shop", workerId: "first", leaseMs: 10_000, effectLeaseMs: 15_000 };
     const stores = memoryEngineStores(database, worker);
-    // A crash leaves the lease of the call to expire.
+    // After a crash, the call's lease is not released and has to expire.
     const abandoned = { ...stores.effects, releaseEffects: async () => undefined };
     const first = createEngine({
       project,

@@ -9,9 +9,9 @@ import { failing, sagaBench, startOf } from "./saga-project.ts";
 
 const RUNS = 10_000;
 const BATCH = 500;
-/** Runs after which caches and compiled code have grown to what they will be. */
+/** Enough runs for caches and compiled code to reach their steady-state size. */
 const WARM_UP_RUNS = 2_000;
-/** A leak of 130 bytes a run, less than the smallest thing a run makes, would come to more. */
+/** A leak of 130 bytes per run, which is less than any object that a run creates, would exceed this. */
 const GROWTH_BYTES_MAX = 1_024 * 1_024;
 const TEST_TIMEOUT_MS = 300_000;
 const HOUR_MS = 3_600_000;
@@ -19,14 +19,14 @@ const HOUR_MS = 3_600_000;
 setFlagsFromString("--expose-gc");
 const collectGarbage = runInNewContext("gc") as () => void;
 
-/** Live bytes, once all that nobody holds is gone. */
+/** Heap usage after a full garbage collection. */
 function liveBytes(): number {
   collectGarbage();
   return process.memoryUsage().heapUsed;
 }
 
-/** Empty the tables: what an engine is to keep lies in them, and nothing else may grow. */
-function forgetAll(db: MemoryDatabase): void {
+/** Empty the tables. They hold everything that an engine should retain, so any other growth is a leak. */
+function emptyTables(db: MemoryDatabase): void {
   db.transaction(() => {
     for (const { machineId, subject } of db.instances.rows()) {
       db.instances.remove(keyOf(machineId, subject));
@@ -44,7 +44,7 @@ function forgetAll(db: MemoryDatabase): void {
 }
 
 describe("memory", () => {
-  it("does not grow with 10,000 saga runs, a third of which fail and are undone [SAG-27]", {
+  it("does not grow over 10,000 saga runs, a third of which fail and are compensated [SAG-27]", {
     timeout: TEST_TIMEOUT_MS,
   }, async () => {
     const saga = sagaBuilder("fulfil", { startEvent: "START" })
@@ -66,7 +66,7 @@ describe("memory", () => {
       }
       expect(await engine.inspect.deliveries()).toEqual([]);
       expect(await engine.inspect.timers()).toEqual([]);
-      forgetAll(engine.database);
+      emptyTables(engine.database);
       bench.calls.length = 0;
       bench.inputs.length = 0;
       if (run + BATCH === WARM_UP_RUNS) warm = liveBytes();

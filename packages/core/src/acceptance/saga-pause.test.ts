@@ -49,7 +49,7 @@ describe("a saga that pauses on programming errors", () => {
     expect(await bench.reasons()).toEqual([]);
   });
 
-  it("stays paused when the replay meets the same bug", async () => {
+  it("stays paused when the replay hits the same bug", async () => {
     const bench = await run([bug(), bug()]);
     expect(JSON.stringify(await bench.replay({ dryRun: true }))).toContain("pauses again");
     await bench.replay();

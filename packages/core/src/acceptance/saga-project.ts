@@ -4,10 +4,10 @@ import type { JsonValue } from "../kernel/json.ts";
 import { defineProject, type Project } from "../projects/define-project.ts";
 import type { SagaBuilder } from "../sagas/saga-builder.ts";
 
-/** What a fake service does when it is called for the n-th time, from 0; the default answers `<service>-ok`. */
+/** A fake service. `n` is the zero-based call count. The default returns `<service>-ok`. */
 export type FakeService = (call: ServiceCall, n: number) => Promise<JsonValue> | JsonValue;
 
-/** A saga on a bus with fake services that write down each call. */
+/** A project with one event-driven saga, whose fake services record each call. */
 export interface SagaBench {
   readonly project: Project;
   /** `<service> <subject>` in the order of the calls. */
@@ -24,7 +24,7 @@ export const failing =
     throw new Error(message);
   };
 
-/** Put a saga, started by `xsm.<saga>.START` on `commands`, into a project. */
+/** Create a project for a saga that is started by `xsm.<saga>.START` on `commands`. */
 export function sagaBench(
   saga: SagaBuilder,
   services: Readonly<Record<string, FakeService>> = {},

@@ -43,7 +43,7 @@ function saga(options: object = {}, name = "order") {
     });
 }
 
-/** Starts `o-1`, and plays the payment service by hand. */
+/** Starts `o-1`, and lets the test act as the payment service. */
 async function start(
   machine = saga().machine(),
   input: Input = { cents: 500 },
@@ -107,7 +107,7 @@ describe("a request step", () => {
     });
   });
 
-  it("is compensated by a command that names it, once that is confirmed", async () => {
+  it("is compensated by a command that refers to it, and waits for the confirmation", async () => {
     const { bench, commands, reply, state } = await start();
     await reply("charged", CH_1);
     expect(commands[1]).toMatchObject({
@@ -164,7 +164,7 @@ describe("a request step", () => {
 });
 
 describe("a reply", () => {
-  it("is not taken for that of the next request with the same types", async () => {
+  it("is not mistaken for the reply to the next request with the same types", async () => {
     const twice = sagaBuilder("order").request("deposit", CHARGE).request("rest", CHARGE).machine();
     const { bench, reply, state } = await start(twice as never);
     await reply("charged", CH_1);
@@ -201,7 +201,7 @@ describe("a reply", () => {
     expect([await state(), await bench.reported()]).toEqual(["failed", []]);
   });
 
-  it("does not count for the request that a rewind has sent in its place", async () => {
+  it("does not answer a new request that was sent after a rewind", async () => {
     const { bench, commands, reply, state } = await start();
     await reply("declined");
     await bench.act({ kind: "rewind", revision: 1 });
@@ -284,7 +284,7 @@ describe("a request that times out", () => {
     expect(commands[2]?.extensions.requestid).not.toBe(commands[1]?.extensions.requestid);
   });
 
-  it("reports a late success that nothing can undo", async () => {
+  it("reports a late success if the step has no compensation", async () => {
     const { bench, reply } = await start(saga({ compensate: null }).machine());
     await bench.advance(TIMEOUT_MS);
     await reply("charged", CH_1);
@@ -313,7 +313,7 @@ describe("a failed compensation", () => {
     expect(await bench.reported()).toEqual([expect.stringContaining("release refused")]);
   });
 
-  /** Its two compensations have the same types, and the first one has timed out. */
+  /** Set up a saga with two compensations of the same types, of which the first has timed out. */
   async function timedOut() {
     const request = { ...CHARGE, compensate: REFUND };
     const twice = sagaBuilder("order").request("deposit", request).request("rest", request);
@@ -324,7 +324,7 @@ describe("a failed compensation", () => {
     return started;
   }
 
-  it("that is confirmed late says so, and a resume continues with the next one", async () => {
+  it("reports a late confirmation, and a resume continues with the next compensation", async () => {
     const { bench, commands, reply, state, error } = await timedOut();
     await reply("refunded");
     await reply("notRefunded");
@@ -397,7 +397,7 @@ describe("declaring a request", () => {
       { compensate: { command: "refund", failure: "notRefunded" } },
       "needs success to wait for a reply",
     ],
-  ])("refuses %o", (options, message) => {
+  ])("rejects %o", (options, message) => {
     expect(() => saga(options)).toThrow(message);
   });
 
@@ -451,13 +451,13 @@ describe("declaring a request", () => {
       ]);
   });
 
-  it("refuses a wait for one of its replies", () => {
+  it("rejects a wait for one of its replies", () => {
     expect(() => saga().waitFor("again", { event: "charged" })).toThrow(
       "is the reply to a request",
     );
   });
 
-  it("warns of commands that nothing delivers, and of replies without a route", () => {
+  it("warns of commands without a consumer, and of replies without a route", () => {
     const project = defineProject({
       name: "shop",
       machines: [saga({ compensate: null }).machine()],
@@ -470,7 +470,7 @@ describe("declaring a request", () => {
     ]);
   });
 
-  it("refuses a compensation that has no reply and that nothing delivers", () => {
+  it("rejects a compensation that has no reply and no consumer", () => {
     const machines = [saga({ compensate: { command: "refund" } }).machine()];
     expect(() => defineProject({ name: "shop", machines })).toThrow(
       "delivers the command 'refund'",

@@ -112,7 +112,7 @@ describe("sleep", () => {
       { durationMs: 5, when: async () => true },
       "when of step 'nap' must be a synchronous function",
     ],
-  ])("refuses the options %o", (options, message) => {
+  ])("rejects the options %o", (options, message) => {
     expect(() => sagaBuilder("order").sleep("nap", options as never)).toThrow(message);
   });
 });
@@ -139,7 +139,7 @@ describe("when", () => {
     return { bench, lines, instance: await bench.findInstance("order", "o-1") };
   }
 
-  it("skips steps, branches, waits and sleeps, and says so", async () => {
+  it("skips steps, branches, waits and sleeps, and publishes an event for each skip", async () => {
     const { bench, lines, instance } = await order({ wants: false, fails: false });
     const skipped = ["first", "gift", "wrap", "paid", "nap", "last"];
     expect(lines).toEqual(["always"]);
@@ -177,7 +177,7 @@ describe("when", () => {
     expect(await bench.client.result("order", "o-1")).toEqual({ charge: "charged" });
   });
 
-  it("refuses a step that has the name of its state", () => {
+  it("rejects a step whose name collides with a condition's state", () => {
     const saga = sagaBuilder("order").step("pay", { invoke: "pay", when: () => true });
     expect(() => saga.step("payIf", { invoke: "pay" })).toThrow("duplicate step 'payIf'");
   });

@@ -31,7 +31,7 @@ interface Trace extends SagaGolden {
   readonly on_failure_actions: readonly string[];
 }
 
-/** On a bus a saga waits for its command, so those that start by themselves get one here. */
+/** An event-driven saga waits for a start command, so give one to the golden sagas that start automatically. */
 const traces = readGolden<{ cases: readonly Trace[] }>("saga_traces").cases.map((golden) => ({
   ...golden,
   saga: { ...golden.saga, start_event: "START" },
@@ -43,7 +43,7 @@ class RuntimeError extends Error {
 
 describe("a saga run by the engine", () => {
   it.each(traces)(
-    "does in $name what it should: calls, end, context, publications [SAG-15][SAG-16][SAG-17][SAG-22]",
+    "matches the golden trace $name: calls, final state, context and publications [SAG-15] [SAG-16] [SAG-17] [SAG-22]",
     async (golden) => {
       const failures = golden.failing_services.map((service) => [
         service,
@@ -94,7 +94,7 @@ describe("a saga run by the engine", () => {
     ]);
   });
 
-  it("does nothing on a second START, while it runs or after its end [SAG-18]", async () => {
+  it("ignores a second START, while it runs or after it has finished [SAG-18]", async () => {
     const clock = simulatedClock();
     const bench = sagaBench(fulfil(), { ship: () => clock.sleep(1_000).then(() => "parcel") });
     const engine = createMemoryEngine(bench.project, { clock });
@@ -106,7 +106,7 @@ describe("a saga run by the engine", () => {
     expect((await engine.findInstance("fulfil", "o-1"))?.states).toEqual(["completed"]);
   });
 
-  it("abandons a step that takes too long: undone like a failed one, its late answer kept and lost [SAG-19][LIM-07]", async () => {
+  it("treats a step that times out as failed, and records but ignores its late result [SAG-19] [LIM-07]", async () => {
     const clock = simulatedClock();
     const saga = sagaBuilder("fulfil", { startEvent: "START" })
       .step("reserve", { invoke: "reserveStock", compensate: "releaseStock" })
@@ -137,7 +137,7 @@ describe("a saga run by the engine", () => {
         retry: new RetryPolicy({ maxAttempts: max, baseMs: 1_000, jitter: "none" }),
       });
 
-  it("tries a step again as its policy says, then undoes what was done [SAG-20]", async () => {
+  it("retries a step according to its policy, then compensates the completed steps [SAG-20]", async () => {
     const bench = sagaBench(retrying(3), { chargeCard: failing("card declined") });
     const engine = createMemoryEngine(bench.project);
     await engine.handle(startOf("fulfil"));
@@ -152,7 +152,7 @@ describe("a saga run by the engine", () => {
     ]);
   });
 
-  it("forgets its failed tries when one succeeds [SAG-20]", async () => {
+  it("resets a step's attempt count when an attempt succeeds [SAG-20]", async () => {
     const bench = sagaBench(retrying(3), {
       chargeCard: (_call, n) => (n < 2 ? failing("busy")(_call, n) : "tx-1"),
     });
@@ -165,7 +165,7 @@ describe("a saga run by the engine", () => {
     });
   });
 
-  it("gives services the command's payload and the subject, not the command [SAG-23][TRB-27]", async () => {
+  it("passes services the command's payload and the subject, not the whole command [SAG-23] [TRB-27]", async () => {
     const bench = sagaBench(fulfil());
     const engine = createMemoryEngine(bench.project);
     await engine.handle(startOf("fulfil", "order-42", { sku: "a-1", quantity: 2 }));
@@ -173,7 +173,7 @@ describe("a saga run by the engine", () => {
     expect(bench.inputs).toEqual(Array.from({ length: 3 }, () => ({ sku: "a-1", quantity: 2 })));
   });
 
-  it("that cannot undo leaves one letter with the whole sequence, cause first [SAG-24][TRB-25]", async () => {
+  it("leaves one dead letter with all errors, root cause first, if compensation fails [SAG-24] [TRB-25]", async () => {
     const bench = sagaBench(fulfil(), {
       chargeCard: failing("card declined"),
       releaseStock: failing("warehouse API down"),
@@ -194,7 +194,7 @@ describe("a saga run by the engine", () => {
     expect(await engine.openLetters()).toHaveLength(1);
   });
 
-  it("killed in the middle of undoing goes on from there, and undoes that step again [SAG-25][TRB-26][INB-20]", async () => {
+  it("resumes after a crash during compensation, and repeats the interrupted compensation [SAG-25] [TRB-26] [INB-20]", async () => {
     const stuck = simulatedClock();
     const bench = sagaBench(fulfil(), {
       ship: failing("no courier"),
@@ -271,7 +271,7 @@ describe("a saga run by the engine", () => {
     expect((await engine.findInstance("fulfil", "o-1"))?.states).toEqual(["steps.reserve"]);
   });
 
-  it("keeps the chart it started with when its builder changes, and new ones take the new [SAG-29][LIM-13]", async () => {
+  it("keeps its original chart when the builder changes, while new instances use the new chart [SAG-29] [LIM-13]", async () => {
     const clock = simulatedClock();
     const old = sagaBench(fulfil(), { reserveStock: () => clock.sleep(1_000).then(() => "held") });
     const longer = fulfil().step("survey", { invoke: "askForOpinion" });

@@ -9,12 +9,12 @@ import { simulatedClock } from "../testing/kit/simulated-clock.ts";
 import { createMortalEngine } from "./mortal-engine.ts";
 
 const HOUR_MS = 3_600_000;
-/** How long nobody takes over from a worker that died: the length of its lease. */
+/** A crashed worker's work is taken over only after its lease expires. */
 const LEASE_MS = 10_000;
 
 const DELAYS_MS = [1_000, 10_000, 90_000, HOUR_MS, 2 * HOUR_MS - 1] as const;
 
-/** One machine that waits for as long as it is asked to. */
+/** One machine that waits for the requested delay. */
 const project = defineProject({
   name: "waiting",
   topics: ["in", "events"],
@@ -41,25 +41,25 @@ const project = defineProject({
 
 const wait = fc.record({
   delayMs: fc.constantFrom(...DELAYS_MS),
-  /** Time that passes before the next one is asked for. */
+  /** Time that passes before the next wait is requested. */
   pauseMs: fc.integer({ min: 0, max: 30_000 }),
-  /** The worker dies after it, and another one comes. */
+  /** The worker crashes after this request, and is replaced. */
   isFatal: fc.boolean(),
 });
 
 describe("timers across any restarts", () => {
-  it("fire at their time to the millisecond, or when somebody takes over, never before and never twice", async () => {
+  it("fire exactly when due or at takeover, never early and never twice", async () => {
     await fc.assert(
       fc.asyncProperty(fc.array(wait, { minLength: 1, maxLength: 12 }), async (waits) => {
         const time = manualClock();
         const database = createMemoryDatabase({ clock: time });
-        let born = 0;
-        const bear = () => {
-          born += 1;
-          const options = { clock: simulatedClock(time), database, workerId: `w-${born}` };
+        let spawned = 0;
+        const spawnWorker = () => {
+          spawned += 1;
+          const options = { clock: simulatedClock(time), database, workerId: `w-${spawned}` };
           return createMortalEngine(project, options);
         };
-        let worker = bear();
+        let worker = spawnWorker();
         const askedAtMs: number[] = [];
         const deathsAtMs: number[] = [];
         for (const [n, { delayMs, pauseMs, isFatal }] of waits.entries()) {
@@ -73,8 +73,8 @@ describe("timers across any restarts", () => {
           askedAtMs.push(time.now().getTime());
           if (isFatal) {
             deathsAtMs.push(time.now().getTime());
-            worker = bear();
-            await worker.live((engine) => engine.advance(LEASE_MS + 1)); // takes over
+            worker = spawnWorker();
+            await worker.live((engine) => engine.advance(LEASE_MS + 1)); // the new worker takes over
           }
           await worker.live((engine) => engine.advance(pauseMs));
         }
@@ -86,7 +86,7 @@ describe("timers across any restarts", () => {
           expect(steps.map(({ causeKind }) => causeKind)).toEqual(["event", "timer"]);
           const dueMs = (askedAtMs[n] ?? 0) + delayMs;
           const lateMs = (steps[1]?.atMs ?? 0) - dueMs;
-          // A death within a lease before it: then the heir was not there in time.
+          // A crash less than one lease before the due time delays the timer until the takeover.
           const isOrphan = deathsAtMs.some((at) => at <= dueMs && dueMs <= at + LEASE_MS);
           expect([n, lateMs >= 0, isOrphan ? lateMs <= LEASE_MS + 1 : lateMs === 0]).toEqual([
             n,

@@ -7,10 +7,13 @@ import { type FakeService, sagaBench, startOf } from "./saga-project.ts";
 
 const MINUTE_MS = 60_000;
 const HOUR_MS = 60 * MINUTE_MS;
-/** One starts each minute; the last one ends with the two hours. */
+/** One saga starts each minute, and the last one finishes at the two-hour mark. */
 const SAGAS = 60;
 
-/** Reserving takes four minutes, charging is tried again after ten and twenty, shipping has 25 minutes. */
+/**
+ * Reserving takes four minutes, charging is retried after ten and then twenty minutes, and shipping times out after 25
+ * minutes.
+ */
 const slow = () =>
   sagaBuilder("fulfil", { startEvent: "START" })
     .step("reserve", { invoke: "reserve", compensate: "release", timeoutMs: 10 * MINUTE_MS })
@@ -26,15 +29,15 @@ const slow = () =>
     })
     .step("ship", { invoke: "ship", timeoutMs: 25 * MINUTE_MS });
 
-/** Minutes after its start at which a saga takes each of its steps. */
+/** The time of each step, in minutes after the saga's start. */
 const COMPLETED = [0, 4, 4, 14, 14, 34, 34, 40];
 const UNDONE = [0, 4, 4, 14, 14, 34, 34, 59, 60, 61];
 
-/** Every third one is never shipped. */
+/** Every third saga times out while shipping. */
 const isUndone = (saga: number) => saga % 3 === 2;
 
 describe("two hours on the simulated clock", () => {
-  it("have every call, retry and time limit of sixty sagas at its own time, to the millisecond", async () => {
+  it("run every call, retry and timeout of sixty sagas on time, to the millisecond", async () => {
     const clock = simulatedClock();
     const charged = new Map<string, number>();
     const takes =
@@ -55,7 +58,7 @@ describe("two hours on the simulated clock", () => {
       refund: takes(1),
       release: takes(1),
     });
-    // The calls of the steps may take as long as their steps; an undoing has no limit but the default of 30 s.
+    // Step calls use their step's timeout, but compensations default to 30 s, so raise their timeouts.
     const patient = { refund: { timeoutMs: HOUR_MS }, release: { timeoutMs: HOUR_MS } };
     const machines = bench.project.machines.map((machine) => ({ ...machine, services: patient }));
     const engine = createMemoryEngine({ ...bench.project, machines }, { clock });

@@ -7,12 +7,12 @@ import { RetryPolicy } from "../sagas/retry-policy.ts";
 import { sagaBuilder } from "../sagas/saga-builder.ts";
 import { createBank, failFor } from "./payroll.ts";
 
-/** A running engine over one kind of store. */
+/** A running engine on one store implementation. */
 export interface WaitingBench {
   readonly client: Pick<Client, "start" | "cancel" | "result">;
-  /** Lets the engine work until the condition holds, for much less than an hour. */
+  /** Run the engine until the condition holds. Takes much less than an hour of engine time. */
   until(condition: () => Promise<boolean> | boolean): Promise<void>;
-  /** Keeps a service in flight. */
+  /** Keeps a service call in flight until the condition holds. */
   delayUntil(condition: () => boolean): Promise<void>;
   operate(subject: string, action: InstanceAction): Promise<void>;
   listCalls(): Promise<readonly { readonly ref: string; readonly status: string }[]>;
@@ -26,7 +26,7 @@ const lostAnswer = Object.assign(new Error("socket hang up"), { code: "ECONNRESE
 const retryAfter = (ms: number) =>
   new RetryPolicy({ maxAttempts: 3, baseMs: ms, maxMs: ms, jitter: "none" });
 
-/** What a saga does with calls that wait for a limit or a retry. Each saga pays `hold` first. */
+/** Tests how a saga handles calls that are waiting for a limit or a retry. Each saga first makes the payment `hold`. */
 export function waitingCallsContract(open: (project: Project) => Promise<WaitingBench>): void {
   async function setUp(
     kind: "step" | "parallel" | "forEach",
@@ -96,7 +96,7 @@ export function waitingCallsContract(open: (project: Project) => Promise<Waiting
         "to retry",
       ],
       ["a service's retry waits for its delay", { retry: retryAfter(HOUR_MS) }, {}, "retried"],
-    ])("reports a lost answer while %s", async (_title, policy, options, text) => {
+    ])("reports a lost response while %s", async (_title, policy, options, text) => {
       const bench = await setUp("step", policy, options);
       bench.bank.afterPay = failFor(["pay"], lostAnswer);
       await bench.start("only", text);
@@ -134,7 +134,7 @@ export function waitingCallsContract(open: (project: Project) => Promise<Waiting
     const WAITING =
       "bill 'only' is still in 'steps.pay': 'pay' has not finished (1 of 6 items succeeded); 'pay' is waiting for a rate or concurrency limit";
 
-    it("says so once, and compensates at once when it is cancelled", async () => {
+    it("reports the wait once, and compensates immediately when it is cancelled", async () => {
       const bench = await setUp("forEach", perHour(1));
       await bench.start("only", WAITING);
       expect(await bench.statusOf("only")).toBe(WAITING);

@@ -4,7 +4,7 @@ import { defineProject } from "../projects/define-project.ts";
 import { operate } from "../testing/fixtures/operation-bench.ts";
 import { createMemoryEngine } from "../testing/kit/memory-engine.ts";
 
-/** Notes what belongs to orders; the events come by the names of their types. */
+/** A machine that reacts to `order.*`. Each route uses the envelope's type as the event name. */
 const project = defineProject({
   name: "wildcards",
   topics: ["in", "events"],
@@ -33,7 +33,7 @@ const project = defineProject({
 const event = (type: string) => createEnvelope({ type, source: "/test", subject: "n-1" });
 
 describe("a transition on a partial wildcard", () => {
-  it("takes every event below its name, and no other", async () => {
+  it("matches every event with its prefix, and no other", async () => {
     const engine = createMemoryEngine(project);
     const states = async () => (await engine.findInstance("notes", "n-1"))?.states;
     expect(await engine.handle(event("order.placed"), "in")).toBe("processed");
@@ -43,7 +43,7 @@ describe("a transition on a partial wildcard", () => {
     expect(await states()).toEqual(["full"]);
   });
 
-  it("takes what an operator sends below its name, and says what else there is", async () => {
+  it("matches an operator's event with its prefix, and lists the accepted events for any other", async () => {
     const engine = createMemoryEngine(project);
     await engine.handle(event("order.placed"), "in");
     const send = (type: string) =>

@@ -6,7 +6,7 @@ import { createTestDatabase } from "../testing/fixtures/test-database.ts";
 import { startTestEngine } from "../testing/fixtures/test-engine.ts";
 import { XSTATE_SAMPLES } from "../testing/fixtures/xstate-samples.ts";
 
-/** The samples that depend on how a worker orders its lanes, or on what the database keeps of an envelope. */
+/** The samples that depend on how a worker orders its lanes, or on how the database stores an envelope. */
 const SAMPLES = [
   "a send that leaves the promise's state before its result",
   "a send that restarts the promise before its result",

@@ -20,7 +20,7 @@ import { assertReplayConsistent } from "../testing/kit/replay-instance.ts";
 
 const SUBJECT = "s-1";
 
-/** A worker that has loaded the machine afresh, on the database of the one before it. */
+/** Start a worker with a freshly loaded machine, on the previous worker's database. */
 function startWorker(
   machine: AnyStateMachine,
   options?: XStateOptions,

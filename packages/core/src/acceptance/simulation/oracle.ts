@@ -12,7 +12,7 @@ interface Case extends Report, Pick<Run, "requests" | "published" | "log" | "hea
   readonly context: SagaContext<unknown, Record<string, { readonly id: string } | undefined>>;
 }
 
-/** Yields what contradicts it. */
+/** Yields a description of each violation. */
 type Rule = (one: Case) => Iterable<string>;
 
 const BEFORE_OPERATOR: readonly Rule[] = [everyEffectIsAccountedFor, resultsAreTrue, noFalseAlarm];
@@ -31,7 +31,7 @@ const AFTER_OPERATOR: readonly Rule[] = [
   failuresAreVisible,
 ];
 
-/** Compare the ledgers with what the product reports. Each line begins with the rule that is broken. */
+/** Compare the ledgers with what the product reports. Each returned line starts with the violated rule. */
 export function findViolations(run: Run): readonly string[] {
   const apply = (rules: readonly Rule[], when: string) => (report: Report) =>
     rules.flatMap((rule) =>
@@ -158,7 +158,10 @@ function* everyEffectIsAccountedFor({ entries, result, context, letters }: Case)
   }
 }
 
-/** It took effect after its compensation ran, and no worker learned of it in time to store that. No engine can report it. */
+/**
+ * The request took effect after its compensation ran, and no worker learned of it in time to record that. No engine
+ * could report it.
+ */
 function isUnknowable({ followsCompensation, request }: Entry): boolean {
   return (
     followsCompensation && !(request && isReceived(request) && request.answer?.error === undefined)
@@ -196,7 +199,10 @@ function* noFalseAlarm(one: Case): Iterable<string> {
     if (source !== "envelope" || /_(ok|failed)$/.test(eventType)) yield `dead letter '${reason}'`;
 }
 
-/** A worker ran throughout, and each request promptly succeeded or, for a step, was refused. */
+/**
+ * A worker was running throughout, and every request either succeeded promptly or was a step request that was promptly
+ * refused.
+ */
 function isUneventful({ order, requests, published, healthyTicks, result }: Case): boolean {
   const endTick = Math.max(...published.map(({ tick }) => tick));
   const ticks = healthyTicks.filter((tick) => tick >= order.startTick && tick <= endTick);
@@ -211,14 +217,17 @@ function isUneventful({ order, requests, published, healthyTicks, result }: Case
   );
 }
 
-/** With this, `everyEffectIsAccountedFor` demands that the ledgers match the outcome, except for payments in dead letters. */
+/**
+ * Together with this rule, `everyEffectIsAccountedFor` requires the ledgers to match the outcome, except for payments
+ * in dead letters.
+ */
 function* nothingIsLeftToDo({ result, letters }: Case): Iterable<string> {
   if (!["completed", "failed", "cancelled"].includes(result)) yield `the result is '${result}'`;
   for (const { source, reason } of letters)
     if (source !== "envelope") yield `dead letter '${reason}' is open`;
 }
 
-/** With `keyPerAttempt`, the other rules demand that each further effect is reported and then compensated. */
+/** With `keyPerAttempt`, the other rules require each additional effect to be reported and then compensated. */
 function* stepsTakeEffectOnce({ entries }: Case): Iterable<string> {
   const steps = entries
     .filter(({ request, step }) => request && !step.keyPerAttempt)
@@ -239,7 +248,7 @@ function* stepsRunInOrder(one: Case): Iterable<string> {
   if (`${inReverse}` !== `${context.compensated}`) yield `compensated ${context.compensated}`;
 }
 
-/** `everyEffectIsAccountedFor` demands the converse. */
+/** `everyEffectIsAccountedFor` checks the converse. */
 function* onlyCalledItemsAreCompensated(one: Case): Iterable<string> {
   for (const { step } of one.requests.filter((request) => request.isCompensation)) {
     if (step.group === undefined) continue;
@@ -264,7 +273,7 @@ function* conditionsDecideSteps({ order, requests, context, result }: Case): Ite
   for (const name of skipped) if (!order.skips.includes(name)) yield `${name} was skipped`;
 }
 
-/** `stepsRunInOrder` demands that the next stage waits for it. */
+/** `stepsRunInOrder` checks that the next stage waits for the sleep. */
 function* sleepsLastTheirDuration(one: Case): Iterable<string> {
   const {
     saga: { stages },
@@ -279,7 +288,7 @@ function* sleepsLastTheirDuration(one: Case): Iterable<string> {
   }
 }
 
-/** When the saga announced the last result or skip of a stage; infinite if one is missing. */
+/** The tick at which the saga published a stage's last result or skip; infinity if any is missing. */
 function completedTick({ order, published }: Case, stage: Stage | undefined): number {
   const ticks = (stage?.steps ?? []).map(
     ({ name, group = name }) =>
@@ -314,7 +323,7 @@ function* everyEventIsHandledOrDeadLettered({
   }
 }
 
-/** The first message that was stored before the deadline decides a wait, whenever a worker gets to it. */
+/** The first message stored before the deadline decides a wait, regardless of when a worker handles it. */
 function* deadlinesDecideWaits(one: Case): Iterable<string> {
   const { results, error } = one.context;
   for (const { name, messages, deadlineTick } of enteredWaits(one)) {
@@ -399,7 +408,7 @@ function* failuresAreVisible({ order, requests, log, context: { error } }: Case)
   if (error?.reason !== "error") return;
   const lastOf = (name: string) =>
     requests.findLast(({ step, isCompensation }) => step.name === name && !isCompensation);
-  // The error of a `forEach` names its failed items. One used all its attempts, and stopped the others.
+  // The error of a `forEach` names its failed items. One of them used all its attempts, which stopped the others.
   const last =
     itemsOf(order.saga)
       .filter(({ name }) => error.message.includes(name))

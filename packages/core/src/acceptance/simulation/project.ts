@@ -12,7 +12,7 @@ export const PROJECT = "shop";
 
 export interface Release {
   readonly version: number;
-  /** Without it, instances of earlier versions are held. */
+  /** If false, instances of earlier versions are held. */
   readonly listsPrevious: boolean;
 }
 
@@ -39,12 +39,12 @@ export function buildProject(
   });
 }
 
-/** The step behind the name of a service, or behind the event type of a dead letter of its call. */
+/** The step name for a service name, or for the event type of a call's dead letter. */
 export function stepNameOf(service: string): string {
   return service.replace(/^invoke\.|compensate_|_v\d+$/g, "");
 }
 
-/** The step or item that a dead letter of a call names. */
+/** The step or item that a call's dead letter refers to. */
 export function stepOfLetter(letter: {
   readonly workKey: string;
   readonly eventType: string;

@@ -9,7 +9,7 @@ import {
   TICK_MS,
 } from "./scenario.ts";
 
-/** Whether a request takes effect, and what its caller gets. */
+/** Whether a request takes effect, and what its caller receives. */
 export const BEHAVIOURS = {
   succeeds: { takesEffect: true, answer: "result" },
   returnsUnstorable: { takesEffect: true, answer: "cycle" },
@@ -24,7 +24,7 @@ type Behaviour = keyof typeof BEHAVIOURS;
 
 const FAULTS = (Object.keys(BEHAVIOURS) as Behaviour[]).filter((name) => name !== "succeeds");
 
-/** A worker, as the providers know it. */
+/** A worker, as seen by the providers. */
 export interface Caller {
   /** The tick in which it crashed or stopped. */
   endTick?: number;
@@ -40,7 +40,7 @@ export interface Request {
   readonly caller: Caller;
   readonly behaviour: Behaviour;
   readonly timing: "prompt" | "lateAnswer" | "lateEffect";
-  /** Absent if no answer reached the caller. `isLate`: the call's signal was aborted by then. */
+  /** Absent if no response reached the caller. `isLate` means that the call's signal had already been aborted. */
   answer?: { readonly tick: number; readonly error?: string; readonly isLate: boolean };
 }
 
@@ -51,7 +51,7 @@ export interface Entry {
   readonly order: Order;
   readonly step: Step;
   readonly request?: Request;
-  /** A compensation had looked for it before it existed. */
+  /** Its compensation ran before it took effect. */
   readonly followsCompensation: boolean;
   isUndone: boolean;
 }
@@ -101,7 +101,9 @@ export function createProviders(seed: number, timers: Timers, tickNow: () => num
     if (entry !== undefined) entry.isUndone = true;
   };
 
-  /** Independent of the order in which different steps are called. Half of the faults persist for three requests. */
+  /**
+   * Does not depend on the order in which different steps are called. Half of the faults persist for three requests.
+   */
   const drawBehaviour = (order: Order, step: Step, isCompensation: boolean) => {
     const seeds = [seed, order.subject, step.name, isCompensation];
     const earlier = requests.filter(
@@ -111,7 +113,7 @@ export function createProviders(seed: number, timers: Timers, tickNow: () => num
       ...seeds,
       createDice(...seeds).chance(0.5) ? Math.floor(earlier / 3) : earlier,
     );
-    // Otherwise few lists would succeed as a whole.
+    // Items fail less often, because otherwise few lists would succeed completely.
     const faultRate = order.faultRate / (step.group !== undefined && !isCompensation ? 3 : 1);
     const isFaulty = !hasRecovered && dice.chance(faultRate);
     const isSlow = !hasRecovered && order.isSlow && !isCompensation;
@@ -149,7 +151,7 @@ export function createProviders(seed: number, timers: Timers, tickNow: () => num
         };
         requests.push(request);
         const does = BEHAVIOURS[behaviour];
-        // Aborting a request does not keep the provider from applying it.
+        // Aborting a request does not prevent the provider from applying it.
         if (obeysSignal) signal.addEventListener("abort", () => reject(signal.reason));
         after(timing === "lateEffect" ? delayTicks : 0, () => {
           if (!does.takesEffect) return;

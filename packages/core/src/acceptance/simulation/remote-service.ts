@@ -5,14 +5,14 @@ import { stepNameOf } from "./project.ts";
 import type { Providers } from "./providers.ts";
 import type { Order, Step } from "./scenario.ts";
 
-/** The providers behind a broker, as request steps reach them. It outlives every worker. */
+/** The providers behind a broker, used by request steps. It outlives every worker. */
 export interface RemoteService {
   readonly receive: RelayPublish;
   /** The replies that were sent since the last call. */
   takeReplies(): readonly Envelope[];
 }
 
-/** It follows the documented protocol, except that it may reply late, twice or never. */
+/** The service follows the documented protocol, except that it may reply late, twice or never. */
 export function createRemoteService(orders: readonly Order[], providers: Providers): RemoteService {
   const received = new Set<string>();
   const replies: Envelope[] = [];
@@ -47,7 +47,7 @@ export function createRemoteService(orders: readonly Order[], providers: Provide
       providers.call({}, order, step, compensates !== undefined, call as never).then(
         (result) => {
           reply("ok");
-          // A reply is always JSON, so the fault `returnsUnstorable` stands for a duplicate here.
+          // A reply is always JSON, so here the fault `returnsUnstorable` sends a duplicate reply instead.
           if (Object.hasOwn(Object(result), "self")) reply("ok");
         },
         ({ code }) => code === "ECONNRESET" || reply("failed"),

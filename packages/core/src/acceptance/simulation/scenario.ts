@@ -1,15 +1,15 @@
 import { seededDraw } from "../../sagas/seeded-draw.ts";
 import type { Death } from "../mortal-engine.ts";
 
-/** Everything happens on a tick. Deadlines fall halfway between two, so nothing ties with one. */
+/** Everything happens on a tick. Deadlines fall halfway between ticks, so that nothing coincides with a deadline. */
 export const TICK_MS = 10_000;
-/** No delay of a provider and no timeout is longer. */
+/** Upper bound on provider delays and timeouts. */
 export const DELAY_TICKS_MAX = 7;
-/** Of each `forEach`, which has more items than this. */
+/** The concurrency of every `forEach`. Each has more items than this. */
 export const ITEM_CONCURRENCY = 2;
 const START_TICK_MAX = 70;
 const SAGAS = 8;
-/** One further saga for each, with requests, a sleep and conditions. */
+/** Each entry adds one saga with requests, a sleep and conditions. */
 const REQUEST_COMPENSATIONS = ["afterSuccess", "alsoOnFailure", "none"] as const;
 const COMPENSATIONS = [
   "afterSuccess",
@@ -23,7 +23,7 @@ const COMPENSATIONS = [
 
 export type Provider = "bank" | "warehouse" | "courier";
 
-/** A call of a provider or a request to it, the wait for a payment, or a sleep of `timeoutMs`. */
+/** A call or request to a provider, a wait for a payment, or a sleep of `timeoutMs`. */
 export interface Step {
   readonly name: string;
   readonly provider: Provider;
@@ -32,17 +32,17 @@ export interface Step {
   readonly keyPerAttempt: boolean;
   readonly compensation: "none" | "afterSuccess" | "alsoOnFailure";
   readonly compensationAttempts: number;
-  /** It has a `when`. */
+  /** Whether the step has a `when` condition. */
   readonly isConditional?: boolean;
   readonly isRequest?: boolean;
-  /** Of an item: the name of its `forEach`. */
+  /** For an item, the name of its `forEach`. */
   readonly group?: string;
 }
 
 export interface Stage {
   readonly name: string;
   readonly kind: "step" | "parallel" | "wait" | "forEach" | "request" | "sleep";
-  /** Those of a `forEach` are its items. */
+  /** For a `forEach`, its items. */
   readonly steps: readonly [Step, ...Step[]];
 }
 
@@ -51,7 +51,7 @@ export interface Saga {
   readonly stages: readonly Stage[];
 }
 
-/** What a customer sends. A redelivery repeats the id. */
+/** A message from a customer. A redelivery has the same id. */
 export type Message = { readonly tick: number; readonly id: string } & (
   | { readonly kind: "paid" | "declined"; readonly wait: string }
   | { readonly kind: "cancel"; readonly wait?: undefined }
@@ -61,7 +61,7 @@ export interface Order {
   readonly subject: string;
   readonly saga: Saga;
   readonly startTick: number;
-  /** The share of its requests that a provider does not answer promptly and successfully. */
+  /** The fraction of the order's requests that do not get a prompt, successful response. */
   readonly faultRate: number;
   /** Every request of a step takes effect late, so that compensations overtake them. */
   readonly isSlow: boolean;
@@ -69,16 +69,19 @@ export interface Order {
   readonly isWatched: boolean;
   /** The steps whose condition does not hold. */
   readonly skips: readonly string[];
-  /** In the order of sending. */
+  /** In the order in which they are sent. */
   readonly messages: readonly Message[];
 }
 
-/** Ends the worker. After a `deploy` or `hold`, the next one runs a new version; a `hold` lacks the code of the earlier ones. */
+/**
+ * Terminates the worker. After `deploy` or `hold`, the next worker runs a new version; after `hold`, it lacks the code
+ * of earlier versions.
+ */
 export interface Outage {
   readonly kind: "crash" | "stop" | "deploy" | "hold";
   readonly tick: number;
   readonly restartTick: number;
-  /** Of a crash. If the worker makes fewer calls in that tick, it dies after them. */
+  /** Where a crash happens. If the worker makes fewer store calls in that tick, it crashes after the last one. */
   readonly death: Death;
 }
 
@@ -87,18 +90,18 @@ export interface Scenario {
   readonly sagas: readonly Saga[];
   readonly orders: readonly Order[];
   readonly outages: readonly Outage[];
-  /** Nothing above happens later. */
+  /** No order, message or outage is scheduled after this tick. */
   readonly lastTick: number;
 }
 
 export interface Dice {
-  /** Both bounds are included. */
+  /** Both bounds are inclusive. */
   int(min: number, max: number): number;
   chance(probability: number): boolean;
   pick<const Item>(items: readonly Item[]): Item;
 }
 
-/** Random choices that follow from their seeds alone. */
+/** Random choices determined only by the seeds. */
 export function createDice(...seeds: readonly unknown[]): Dice {
   let throws = 0;
   const next = () => seededDraw(++throws, ...seeds);
@@ -130,7 +133,7 @@ export function buildScenario(seed: number, orderCount: number): Scenario {
   return { seed, sagas, orders, outages, lastTick };
 }
 
-/** Compensations and attempts take turns, because a few random sagas could all lack one of them. */
+/** Compensation modes and attempt counts are assigned round-robin, because a small random sample could miss one. */
 function buildSaga(dice: Dice, index: number): Saga {
   let turn = index - 1;
   const stages = times(dice.int(2, 4), (at): Stage => {
@@ -241,7 +244,7 @@ function buildOrder(dice: Dice, subject: string, saga: Saga): Order {
   };
 }
 
-/** The deploy ends the hold. In each of two crash loops, further workers die while they take over. */
+/** A hold is ended by a deploy. Two crash loops kill further workers while they are taking over. */
 function buildOutages(dice: Dice): readonly Outage[] {
   const kinds: Outage["kind"][] = ["hold", "deploy"];
   for (const kind of ["crash", "crash", "stop"] as const)

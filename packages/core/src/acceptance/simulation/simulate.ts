@@ -36,10 +36,10 @@ import {
 } from "./scenario.ts";
 
 const LEASES = { leaseMs: 1.5 * TICK_MS, effectLeaseMs: 1.5 * TICK_MS };
-/** After a worker's start, until the leases of the one before it have ended. */
+/** Ticks from a worker's start until its predecessor's leases have expired. */
 const TAKEOVER_TICKS = 1;
 const TICKS_MAX = 1_000;
-/** An order needs one for each unstorable result, failed compensation and unknown outcome that follows another. */
+/** An order needs one pass for each consecutive unstorable result, failed compensation or unknown outcome. */
 const OPERATOR_PASSES_MAX = 5;
 const KEYS = parseSealKeys(`k1:${generateSealKey()}`);
 
@@ -48,10 +48,10 @@ export type Letter = Pick<
   "id" | "consumer" | "subject" | "source" | "reason" | "eventType" | "envelopeId"
 > & { readonly workKey: string; readonly callRef?: string | null | undefined };
 
-/** An empty database whose time is that of `clock`. */
+/** An empty database that uses `clock` as its time source. */
 export interface Backend {
   readonly clock: ManualClock;
-  /** Its `result` does not wait. */
+  /** A client whose `result` does not wait. */
   readonly client: Client;
   openLetters(): Promise<readonly Letter[]>;
   events(): Promise<readonly RecordedEvent[]>;
@@ -62,7 +62,7 @@ export interface Backend {
   request(command: CommandRequest): Promise<unknown>;
 }
 
-/** What the product reports about an order, and what the ledgers hold of it at that time. */
+/** What the product reports about an order, and the order's ledger entries at that time. */
 export interface Report {
   readonly order: Order;
   readonly state: InstanceState | undefined;
@@ -81,17 +81,17 @@ export interface LogLine {
   readonly error?: { readonly message: string };
 }
 
-/** All that can be observed from outside. */
+/** Everything that is externally observable. */
 export interface Run {
   readonly scenario: Scenario;
-  /** When everything has come to rest. */
+  /** Taken once no work is left. */
   readonly beforeOperator: readonly Report[];
-  /** When the operator has then worked through the dead letters. */
+  /** Taken after the operator has worked through the dead letters. */
   readonly afterOperator: readonly Report[];
   readonly requests: readonly Request[];
   readonly published: readonly { subject: string; type: string; tick: number }[];
   readonly log: readonly LogLine[];
-  /** Ticks in which a worker that had all work and all code ran until nothing was due. */
+  /** Ticks in which a worker that held all the work, and had the code of every version, ran until nothing was due. */
   readonly healthyTicks: readonly number[];
 }
 
@@ -104,7 +104,7 @@ interface World {
   tickNow(): number;
 }
 
-/** Play a scenario tick by tick, then play the operator. */
+/** Run a scenario tick by tick, then simulate the operator. */
 export async function simulate(scenario: Scenario, backend: Backend): Promise<Run> {
   const startMs = backend.clock.now().getTime();
   const tickOf = (at: Date) => (at.getTime() - startMs) / TICK_MS;
@@ -177,12 +177,16 @@ export async function simulate(scenario: Scenario, backend: Backend): Promise<Ru
 }
 
 interface Worker {
-  /** Do all that is due, and end if there is an outage. @returns whether there was anything to do */
+  /**
+   * Run all due work, then terminate if there is an outage.
+   *
+   * @returns whether there was any work
+   */
   run(outage: Outage | undefined): Promise<boolean>;
   idle(): Promise<void>;
 }
 
-/** The rounds of the once-runner, which cannot be stopped gracefully itself. */
+/** Runs the same rounds as the once-runner, which is not used because it cannot be stopped gracefully. */
 async function startWorker(world: World, release: Release): Promise<Worker> {
   const { scenario, backend, providers, tickNow } = world;
   const { clock } = backend;
@@ -202,7 +206,7 @@ async function startWorker(world: World, release: Release): Promise<Worker> {
   const charts = await backend.register(project);
   const mortality = createMortality();
   const own = backend.storesOf({ project: PROJECT, workerId: `w-${tickNow()}`, ...LEASES });
-  // The group of a `forEach` does its work without a step or a request.
+  // Count claims as work, because a `forEach` group can progress without a step or a request.
   let claimCount = 0;
   const claimEffects: typeof own.effects.claimEffects = async (...args) => {
     const claimed = await own.effects.claimEffects(...args);
@@ -224,7 +228,7 @@ async function startWorker(world: World, release: Release): Promise<Worker> {
       newId: createIdMinter({ clock }),
       random: () => 1,
       logger: jsonLogger((line) => world.log.push({ ...JSON.parse(line), tick: tickNow() })),
-      // A round never waits for a call: it has either answered by the next round, or waits for the clock.
+      // A round never waits for a call: by the next round, the call has either returned or is sleeping on the clock.
       sleepers: { count: () => Number.POSITIVE_INFINITY, onSleep: () => undefined },
     },
     () => undefined,
@@ -262,7 +266,11 @@ async function playCustomer({ backend: { client }, providers }: World, order: Or
   }
 }
 
-/** Do what each dead letter of a call asks for. @returns whether there were any */
+/**
+ * Take the action that each call's dead letter requires.
+ *
+ * @returns whether there were any such dead letters
+ */
 async function playOperator(
   { backend, providers }: World,
   orders: readonly Order[],

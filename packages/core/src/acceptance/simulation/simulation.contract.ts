@@ -6,7 +6,7 @@ import { BEHAVIOURS } from "./providers.ts";
 import { buildScenario } from "./scenario.ts";
 import { type Backend, simulate } from "./simulate.ts";
 
-/** Each must occur, or the rules could hold for lack of cases. */
+/** Each situation must occur, or the rules could pass vacuously. */
 const SITUATIONS = [
   ...[...Object.keys(BEHAVIOURS), "lateAnswer", "lateEffect"].flatMap((fault) => [
     `step ${fault}`,
@@ -39,7 +39,7 @@ export function simulationContract(
   openBackend: () => Promise<Backend>,
 ): void {
   it(
-    "what the product reports matches the ledgers of the bank, warehouse and courier",
+    "the reported outcomes match the ledgers of the bank, warehouse and courier",
     async () => {
       const occurred = new Set<string>();
       await fc.assert(
