@@ -11,8 +11,8 @@ afterAll(() => database.drop());
 const run = (text: string) => database.pool.query(text);
 const caller = () => callerAs("admin", database);
 
-describe("a list that stops before its end", () => {
-  it("says how many machines there are", async () => {
+describe("a truncated list", () => {
+  it("reports the total number of machines", async () => {
     const put = (from: number, upTo: number) =>
       run(`WITH version AS (
              INSERT INTO sagascope.machine_version (project, machine_id, version, structure_hash, content_hash, chart)
@@ -27,7 +27,7 @@ describe("a list that stops before its end", () => {
     expect([cut.machines.length, cut.count]).toEqual([500, 620]);
   });
 
-  it("says how many views there are", async () => {
+  it("reports the total number of views", async () => {
     const put = (from: number, upTo: number) =>
       run(`INSERT INTO sagascope.saved_view (id, owner_id, owner_name, page, name, query, shared)
            SELECT 'v-' || n, 'somebody', 'Somebody', 'instances', 'view ' || n, 'q=' || n, true
@@ -40,7 +40,7 @@ describe("a list that stops before its end", () => {
     expect([cut.views.length, cut.count]).toEqual([200, 230]);
   });
 
-  it("says that the audit names more people and actions", async () => {
+  it("reports that the audit log has more actors and actions", async () => {
     const put = (from: number, upTo: number, action: string) =>
       run(`INSERT INTO sagascope.audit (seq, at, actor, action, target, outcome, detail, prev_hash, hash)
            SELECT n, clock_timestamp(), 'actor ' || n, ${action}, 't', 'done', '{}', 'h', 'h'
@@ -54,7 +54,7 @@ describe("a list that stops before its end", () => {
     expect([cut.actions.length, cut.moreActions]).toEqual([100, true]);
   });
 
-  it("says of each step how many envelopes more it announced", async () => {
+  it("reports how many published envelopes each step omits", async () => {
     const put = (revision: number, envelopes: number) =>
       run(`INSERT INTO sagascope.event (id, source, type, subject, topic, correlation_id, direction, machine_id, revision, envelope)
            SELECT 'p-${revision}-' || n, '/shop', 'sent', 'order-1', 'events', 'c', 'published', 'fulfil', ${revision}, '{}'

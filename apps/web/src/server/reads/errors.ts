@@ -1,6 +1,5 @@
 import { SagascopeError } from "@sagascope/core/errors";
 
-/** There is no instance of this machine for this subject. */
 export class InstanceNotFoundError extends SagascopeError {
   readonly code = "INSTANCE_NOT_FOUND";
   readonly fault = "caller";
@@ -10,7 +9,7 @@ export class InstanceNotFoundError extends SagascopeError {
   }
 }
 
-/** An instance never committed such a step, or the step is past its retention. */
+/** The step was never committed, or retention has deleted it. */
 export class StepNotFoundError extends SagascopeError {
   readonly code = "STEP_NOT_FOUND";
   readonly fault = "caller";
@@ -20,7 +19,7 @@ export class StepNotFoundError extends SagascopeError {
   }
 }
 
-/** No envelope of this conversation, or with this id, is recorded. */
+/** No recorded envelope has this id or correlation id. */
 export class EnvelopeNotFoundError extends SagascopeError {
   readonly code = "ENVELOPE_NOT_FOUND";
   readonly fault = "caller";
@@ -30,7 +29,6 @@ export class EnvelopeNotFoundError extends SagascopeError {
   }
 }
 
-/** No chart version has this id. */
 export class ChartNotFoundError extends SagascopeError {
   readonly code = "CHART_NOT_FOUND";
   readonly fault = "caller";

@@ -4,47 +4,49 @@ import type { Choreography } from "@sagascope/core/choreography";
 import { choreographyOf } from "@sagascope/core/internal";
 import { isSagaProgress, needsNoProducer } from "./expected-gaps.ts";
 
-/** What a place on the map is. `outside` is whoever sends envelopes and is neither a machine nor observed. */
+/** `outside` is a producer that is neither a machine nor an observed service. */
 export type MapNodeKind = "machine" | "service" | "outside" | "relay" | "feed";
 
-/** A type of envelope on a topic. */
-interface Said {
+interface TopicType {
   readonly topic: string;
   readonly type: string;
 }
 
-/** Envelopes of one type from one sender, as they were recorded lately. */
-export interface SeenEnvelopes extends Said {
-  /** Node id of the sender. */
+/** Recently recorded envelopes of one type from one producer. */
+export interface SeenEnvelopes extends TopicType {
+  /** The producer's node id. */
   readonly from: string;
   readonly count: number;
   readonly lastAt: Date;
 }
 
-/** What is known of a choreography, as it came from the database. */
+/** The database inputs from which the map is built. */
 export interface ChoreographyFacts {
   readonly machines: readonly {
     readonly machineId: string;
     readonly project: string;
     readonly version: string;
     readonly chart: Chart;
-    /** Where it publishes. */
+    /** The topic that it publishes to. */
     readonly topic: string;
     readonly active: number;
     /** The event that `client.start` and schedules send it. */
     readonly startEvent?: string | undefined;
   }[];
   /** What each recurring schedule starts or publishes. */
-  readonly schedules?: readonly (Said | { readonly machine: string })[];
-  readonly routes: readonly (Said & { readonly machine: string; readonly event?: string })[];
+  readonly schedules?: readonly (TopicType | { readonly machine: string })[];
+  readonly routes: readonly (TopicType & { readonly machine: string; readonly event?: string })[];
   readonly observers: readonly {
     readonly name: string;
     readonly topic: string;
-    /** What it is known to publish; none: anything. */
+    /** The types that it is known to publish; empty means any. */
     readonly types: readonly string[];
   }[];
-  /** Who else takes something; the type `*` stands for all of a topic. */
-  readonly takers: readonly (Said & { readonly kind: "relay" | "feed"; readonly name: string })[];
+  /** Consumers other than machines. The type `*` matches the whole topic. */
+  readonly takers: readonly (TopicType & {
+    readonly kind: "relay" | "feed";
+    readonly name: string;
+  })[];
   readonly seen: readonly SeenEnvelopes[];
   readonly letters: readonly {
     readonly consumer: string;
@@ -53,61 +55,60 @@ export interface ChoreographyFacts {
   }[];
 }
 
-/** Somebody who says or takes something. */
+/** A producer or consumer. */
 export interface MapNode {
-  /** Its kind and name. */
+  /** `<kind>:<name>` */
   readonly id: string;
   readonly kind: MapNodeKind;
   readonly name: string;
-  /** Version of the running chart, and instances in flight; of a machine. */
+  /** Machines only: the current chart version and the number of active instances. */
   readonly version?: string;
   readonly active?: number;
-  /** Envelopes from it lately, whoever takes them. */
+  /** The number of envelopes that it published recently, to any consumer. */
   readonly said: number;
   readonly openLetters: number;
 }
 
-/** One type of envelope on its way from one to another. */
-export interface MapLink extends Said {
+/** One event type flowing from a producer to a consumer. */
+export interface MapLink extends TopicType {
   readonly from: string;
   readonly to: string;
-  /** What the receiving chart calls it; null where nobody's chart takes it. */
+  /** The receiving chart's event name; null if the consumer is not a chart. */
   readonly event: string | null;
-  /** Envelopes lately, and when the last one was recorded. */
+  /** The number of recent envelopes, and when the last one was recorded. */
   readonly count: number;
   readonly lastAt: Date | null;
-  /** Of this type, at this receiver, from whomever. */
+  /** This consumer's open dead letters of this type, from any producer. */
   readonly openLetters: number;
-  /** Part of a circle that nothing in the charts ends. */
+  /** Part of a cycle that has no exit in the charts. */
   readonly isEndless: boolean;
-  /** The receiving chart has no transition on it: each one is a dead letter. */
+  /** The receiving chart has no transition for this event, so every envelope is dead-lettered. */
   readonly isUnhandled: boolean;
 }
 
-/** Who tells whom what, as declared and as seen. */
+/** The graph of producers and consumers, both declared and observed. */
 export interface ChoreographyMap {
   readonly nodes: readonly MapNode[];
   readonly links: readonly MapLink[];
-  /** What leads back to itself: the machines in order, and what each tells the next. */
+  /** Each cycle's machines in order, and the event type that each sends to the next. */
   readonly cycles: readonly {
     readonly machines: readonly string[];
     readonly types: readonly string[];
     readonly isEndless: boolean;
   }[];
   /** Published without a consumer, except for the progress events of sagas. */
-  readonly unheard: readonly (Said & { readonly machine: string; readonly count: number })[];
+  readonly unheard: readonly (TopicType & { readonly machine: string; readonly count: number })[];
   /** Routed without a producer: no machine, observed service or schedule, and no recent sender or client. */
-  readonly unsaid: readonly (Said & { readonly machine: string })[];
+  readonly unsaid: readonly (TopicType & { readonly machine: string })[];
 }
 
-/** The id of a place on the map. */
 export function nodeId(kind: MapNodeKind, name: string): string {
   return `${kind}:${name}`;
 }
 
 type BareLink = Pick<MapLink, "from" | "to" | "topic" | "type" | "event">;
 
-/** Put declared charts and routes together with what was seen. Pure. */
+/** Combine the declared charts and routes with observed traffic. Pure. */
 export function buildChoreographyMap(stored: ChoreographyFacts): ChoreographyMap {
   const declared = choreographyOf({
     machines: stored.machines,
@@ -119,7 +120,7 @@ export function buildChoreographyMap(stored: ChoreographyFacts): ChoreographyMap
   const facts = { ...stored, seen: withRepliers(stored.seen, declared) };
   const links = [
     ...declaredLinks(facts, declared),
-    ...linksToTakers(facts),
+    ...linksToRelaysAndFeeds(facts),
     ...linksFromOutside(facts),
   ].map((link) => complete(facts, declared, link));
   return {
@@ -132,7 +133,7 @@ export function buildChoreographyMap(stored: ChoreographyFacts): ChoreographyMap
     })),
     unheard: declared.unheard
       .filter((said) => !isSagaProgress(facts, said))
-      .filter((said) => !facts.takers.some((taker) => takes(taker, said)))
+      .filter((said) => !facts.takers.some((consumer) => consumes(consumer, said)))
       .map((said) => ({ ...said, count: seenFrom(facts, machine(said.machine), said).count })),
     unsaid: declared.unsaid
       .filter((route) => !needsNoProducer(facts, route))
@@ -156,7 +157,7 @@ function declaredLinks(facts: ChoreographyFacts, declared: Choreography): readon
   }));
 }
 
-/** A reply counts for the service that its request names, whatever its `source`. */
+/** Attribute a reply to the service that its request names, regardless of its `source`. */
 function withRepliers(
   seen: readonly SeenEnvelopes[],
   { links }: Choreography,
@@ -167,11 +168,11 @@ function withRepliers(
   });
 }
 
-function linksToTakers({ machines, takers }: ChoreographyFacts): readonly BareLink[] {
+function linksToRelaysAndFeeds({ machines, takers }: ChoreographyFacts): readonly BareLink[] {
   return machines.flatMap(({ machineId, topic, chart }) =>
     [...new Set(publicationsOf(chart).map(({ type }) => type))].flatMap((type) =>
       takers
-        .filter((taker) => takes(taker, { topic, type }))
+        .filter((consumer) => consumes(consumer, { topic, type }))
         .map(({ kind, name }) => ({
           from: machine(machineId),
           to: nodeId(kind, name),
@@ -183,7 +184,7 @@ function linksToTakers({ machines, takers }: ChoreographyFacts): readonly BareLi
   );
 }
 
-/** Nobody declares who sends from outside: it is told from what came. */
+/** External producers are not declared, so they are inferred from observed events. */
 function linksFromOutside({ seen, routes }: ChoreographyFacts): readonly BareLink[] {
   return seen
     .filter(({ from }) => from.startsWith(nodeId("outside", "")))
@@ -200,16 +201,16 @@ function linksFromOutside({ seen, routes }: ChoreographyFacts): readonly BareLin
     );
 }
 
-function isSame(one: Said, other: Said): boolean {
+function isSame(one: TopicType, other: TopicType): boolean {
   return one.topic === other.topic && one.type === other.type;
 }
 
-function takes(taker: Said, said: Said): boolean {
-  return taker.topic === said.topic && (taker.type === "*" || taker.type === said.type);
+function consumes(consumer: TopicType, said: TopicType): boolean {
+  return consumer.topic === said.topic && (consumer.type === "*" || consumer.type === said.type);
 }
 
 function complete(facts: ChoreographyFacts, declared: Choreography, link: BareLink): MapLink {
-  const isLink = (other: Said & { readonly from: string; readonly to: string }) =>
+  const isLink = (other: TopicType & { readonly from: string; readonly to: string }) =>
     isSame(link, other) && machine(other.from) === link.from && machine(other.to) === link.to;
   return {
     ...link,
@@ -226,7 +227,7 @@ function complete(facts: ChoreographyFacts, declared: Choreography, link: BareLi
   };
 }
 
-function seenFrom({ seen }: ChoreographyFacts, from: string, said: Said) {
+function seenFrom({ seen }: ChoreographyFacts, from: string, said: TopicType) {
   const rows = seen.filter((one) => one.from === from && isSame(one, said));
   const latest = Math.max(...rows.map(({ lastAt }) => lastAt.getTime()));
   const count = rows.reduce((sum, row) => sum + row.count, 0);
@@ -243,7 +244,7 @@ function nodesOf(facts: ChoreographyFacts, links: readonly MapLink[]): readonly 
       name: machineId,
       version,
       active,
-      said: saidBy(facts, machine(machineId)),
+      said: countPublishedBy(facts, machine(machineId)),
       openLetters: lettersOf(facts, machineId),
     })),
     ...unique(
@@ -266,13 +267,13 @@ function unique(ids: readonly string[], facts: ChoreographyFacts): readonly MapN
       id,
       kind: id.slice(0, at) as MapNodeKind,
       name,
-      said: saidBy(facts, id),
+      said: countPublishedBy(facts, id),
       openLetters: lettersOf(facts, name),
     };
   });
 }
 
-function saidBy({ seen }: ChoreographyFacts, id: string): number {
+function countPublishedBy({ seen }: ChoreographyFacts, id: string): number {
   return seen.filter(({ from }) => from === id).reduce((sum, { count }) => sum + count, 0);
 }
 

@@ -3,10 +3,10 @@ import { openTestDatabase, type WebTestDatabase } from "../../testing/open-test-
 import { seedChart, seedEvent, seedInstance, seedLetter } from "../../testing/seed-rows.ts";
 import { callerAs } from "../../trpc/testing/caller-as.ts";
 
-const chart = (id: string, hears: string, says: string) => ({
+const chart = (id: string, trigger: string, published: string) => ({
   id,
   initial: "open",
-  states: { open: { on: { [hears]: { target: "open", meta: { publish: says } } } } },
+  states: { open: { on: { [trigger]: { target: "open", meta: { publish: published } } } } },
 });
 
 let database: WebTestDatabase;
@@ -92,7 +92,7 @@ beforeAll(async () => {
 afterAll(() => database.drop());
 
 describe("choreography.get", () => {
-  it("puts charts, routes, observers, imported documents, relays and a day's envelopes together", async () => {
+  it("combines charts, routes, observers, imported documents, relays and a day's envelopes", async () => {
     const map = await callerAs("viewer", { prisma: database.prisma }).choreography.get();
 
     expect(map.nodes.map(({ id, active, openLetters }) => [id, active, openLetters])).toEqual([
@@ -115,7 +115,7 @@ describe("choreography.get", () => {
     expect(map).toMatchObject({ isCut: false, more: false });
   });
 
-  it("knows where a machine publishes that has been quiet, so that nobody's ear is missing", async () => {
+  it("uses a machine's registered topic to find its consumers when it has no traffic", async () => {
     const { prisma } = database;
     await prisma.machine.update({ where: { machineId: "mail" }, data: { topic: "letters" } });
     await prisma.subscription.create({

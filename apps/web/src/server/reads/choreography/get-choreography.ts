@@ -10,11 +10,11 @@ import {
 } from "./choreography-map.ts";
 import { attributeEnvelopes, listRecentEnvelopes, type Recent } from "./list-seen-envelopes.ts";
 
-/** The map, and what its counts are of. */
+/** The map, and the period that its counts cover. */
 export interface ChoreographyView extends ChoreographyMap {
   readonly since: Date;
   readonly isCut: boolean;
-  /** There are more machines than are drawn. */
+  /** Some machines are omitted from the map. */
   readonly more: boolean;
 }
 
@@ -22,10 +22,10 @@ type ScheduleTarget = NonNullable<ChoreographyFacts["schedules"]>[number];
 
 const MACHINES_MAX = 200;
 const ROWS_MAX = 5_000;
-/** Where charts publish unless their project says otherwise. */
+/** The topic that charts publish to unless their project sets another. */
 const DEFAULT_TOPIC = "events";
 
-/** Who tells whom what, from the charts that run, the routes that are registered and the envelopes of the last day. */
+/** Build the map from the current charts, the registered routes and the last day's envelopes. */
 export async function getChoreography(prisma: PrismaClient): Promise<ChoreographyView> {
   const [machines, subscriptions, observers, documented, feeds, recent, letters, active] =
     await Promise.all([
@@ -81,7 +81,7 @@ export async function getChoreography(prisma: PrismaClient): Promise<Choreograph
       })),
     schedules: await listScheduleTargets(prisma),
     routes,
-    observers: [...observers, ...documented.filter((service) => isTaken(service, routes))],
+    observers: [...observers, ...documented.filter((service) => isConsumed(service, routes))],
     takers: [
       ...subscriptions
         .filter(({ kind }) => kind === "relay")
@@ -102,7 +102,7 @@ export async function getChoreography(prisma: PrismaClient): Promise<Choreograph
   return { ...map, since, isCut, more: machines.length > MACHINES_MAX };
 }
 
-/** Of the schedules that are still declared. */
+/** The targets of the schedules that are still declared. */
 async function listScheduleTargets(prisma: PrismaClient): Promise<ScheduleTarget[]> {
   const rows = await prisma.schedule.findMany({
     where: { nextAt: { not: null } },
@@ -112,15 +112,15 @@ async function listScheduleTargets(prisma: PrismaClient): Promise<ScheduleTarget
   return rows.map(({ definition }) => (definition as { readonly target: ScheduleTarget }).target);
 }
 
-/** Of somebody else's document only what a machine takes is part of this choreography. */
-function isTaken(
+/** An imported service is part of the choreography only if a machine consumes its events. */
+function isConsumed(
   { topic, types }: DocumentedService,
   routes: ChoreographyFacts["routes"],
 ): boolean {
   return routes.some((route) => route.topic === topic && types.includes(route.type));
 }
 
-/** Of machines that a worker of an earlier version registered, without their topic: what was seen last decides. */
+/** Earlier worker versions registered machines without their topic. For those, use the topic of the latest envelope. */
 function outboundTopics({ groups }: Recent): ReadonlyMap<string, string> {
   const oldestFirst = [...groups].sort(
     (one, other) => one.lastAt.getTime() - other.lastAt.getTime(),

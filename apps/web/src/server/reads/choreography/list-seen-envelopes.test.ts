@@ -11,8 +11,8 @@ const group = (source: string, count: number, machineId: string | null = null) =
 });
 const nobody = () => null;
 
-describe("who sent an envelope", () => {
-  it("is its machine, else the service that observes it, else its source", () => {
+describe("an envelope's producer", () => {
+  it("is its machine, or else its observed service, or else its source", () => {
     const seen = attributeEnvelopes(
       [group("", 1, "order"), group("/carrier", 2), group("/till", 3)],
       ({ source }) => (source === "/carrier" ? "carrier" : null),
@@ -24,7 +24,7 @@ describe("who sent an envelope", () => {
     ]);
   });
 
-  it("is one of many where there are too many to draw, and none of them is lost", () => {
+  it("is grouped under other senders when there are too many to draw, keeping the total", () => {
     const groups = Array.from({ length: 30 }, (_source, at) => group(`/till/${at}`, at + 1));
     const seen = attributeEnvelopes(groups, nobody);
     const others = seen.find(({ from }) => from === `outside:${OTHER_SENDERS}`);

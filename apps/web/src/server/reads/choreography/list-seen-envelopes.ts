@@ -2,20 +2,23 @@ import type { PrismaClient } from "@sagascope/database";
 import type { NameSender } from "../observers/name-observed.ts";
 import { nodeId, type SeenEnvelopes } from "./choreography-map.ts";
 
-/** The table has no index on types, so only the newest envelopes are counted: about 50 ms of reading. */
+/** The table has no index on type, so only the newest envelopes are scanned. This takes about 50 ms. */
 const SCANNED_MAX = 20_000;
 const SPAN_HOURS = 24;
 const GROUPS_MAX = 5_000;
-/** Senders from outside with a place of their own; applications that name a new source each time would fill the map. */
+/**
+ * External producers that get their own node. Applications that use a new source per event would otherwise flood the
+ * map.
+ */
 const OUTSIDE_MAX = 8;
-/** Everybody else from outside. */
+/** The node for all remaining external producers. */
 export const OTHER_SENDERS = "other senders";
 
-/** What was recorded lately, by sender and type, and since when it was counted. */
+/** Recent envelope counts by producer and type. */
 export interface Recent {
-  /** 24 hours ago, or the oldest envelope counted if that is later: rates divide by the time since. */
+  /** 24 hours ago, or the time of the oldest scanned envelope if later. Rates are computed over the time since then. */
   readonly since: Date;
-  /** The span was cut short of 24 hours, since more envelopes than can be counted came. */
+  /** The period is shorter than 24 hours, because the scan limit was reached. */
   readonly isCut: boolean;
   readonly groups: readonly EnvelopeGroup[];
 }
@@ -30,7 +33,7 @@ export interface EnvelopeGroup {
   readonly lastAt: Date;
 }
 
-/** Count the newest envelopes of the last 24 hours by who sent them, in one read. */
+/** Count the newest envelopes of the last 24 hours by producer, in one query. */
 export async function listRecentEnvelopes(prisma: PrismaClient): Promise<Recent> {
   const [row] = await prisma.$queryRaw<
     {
@@ -64,7 +67,7 @@ export async function listRecentEnvelopes(prisma: PrismaClient): Promise<Recent>
   };
 }
 
-/** Say who sent each group. Pure; the busiest senders from outside keep their names. */
+/** Attribute each group to a producer node. Only the busiest external producers keep their names. Pure. */
 export function attributeEnvelopes(
   groups: readonly EnvelopeGroup[],
   nameSender: NameSender,

@@ -67,7 +67,7 @@ beforeAll(async () => {
 afterAll(() => database.drop());
 
 describe("getConversation", () => {
-  it("ties together envelopes, what was done with them, what waits and what was given up", async () => {
+  it("returns the envelope count, participants, pending deliveries and dead letters", async () => {
     const conversation = await getConversation(database.prisma, "c-1");
     expect(conversation).toMatchObject({ subject: "order-42", recorded: 2 });
     expect(conversation.waiting).toMatchObject([{ eventId: "e2", sink: "mail", attempts: 2 }]);
@@ -76,7 +76,7 @@ describe("getConversation", () => {
     expect(conversation).toMatchObject({ waitingCount: 1, letterCount: 1, participantCount: 1 });
   });
 
-  it("says that nothing of it is recorded", async () => {
+  it("reports an unknown correlation id", async () => {
     await expect(getConversation(database.prisma, "c-9")).rejects.toMatchObject({
       code: "ENVELOPE_NOT_FOUND",
     });
@@ -84,7 +84,7 @@ describe("getConversation", () => {
 });
 
 describe("getSkeleton", () => {
-  it("tells of each envelope who said it because of what, and nothing that it carries", async () => {
+  it("returns each envelope's producer and cause, without its data", async () => {
     const page = await getSkeleton(database, { correlationId: "c-1", after: "0" });
     expect(page.more).toBe(false);
     expect(decodeSkeleton(page)).toMatchObject([
@@ -120,7 +120,7 @@ describe("getSkeleton", () => {
     await prisma.event.deleteMany({ where: { correlationId: "c-7" } });
   });
 
-  it("reads on after a position", async () => {
+  it("continues after a position", async () => {
     const [first] = decodeSkeleton(
       await getSkeleton(database, { correlationId: "c-1", after: "0" }),
     );
@@ -128,7 +128,7 @@ describe("getSkeleton", () => {
     expect(next.ids).toEqual(["e2"]);
   });
 
-  it("sends ten thousand envelopes in one statement and less than 700 kB, and the rest on the next page", async () => {
+  it("returns 10,000 envelopes in one query and under 700 kB, and the rest on the next page", async () => {
     const written = 10_040;
     await database.pool.query(
       `INSERT INTO sagascope.event (id, source, type, subject, topic, correlation_id, causation_id, direction, envelope)
@@ -156,8 +156,8 @@ describe("getSkeleton", () => {
   });
 });
 
-describe("listDeeds", () => {
-  it("tells who took an envelope, which calls it led to and by which step it was published", async () => {
+describe("listEnvelopeActivity", () => {
+  it("returns an envelope's consumers, resulting calls and publishing step", async () => {
     const { prisma, pool } = database;
     await prisma.event.updateMany({ where: { id: "e2" }, data: { revision: 1 } });
     const call = { machineId: "fulfil", subject: "order-42", src: "reserve", revision: 1 };
@@ -183,9 +183,9 @@ describe("listDeeds", () => {
       "SELECT seq::text FROM sagascope.event WHERE correlation_id = 'c-1' ORDER BY seq",
     );
     const seqs = rows.map(({ seq }) => seq);
-    const deeds = await listDeeds(prisma, { correlationId: "c-1", seqs: [...seqs, "999999"] });
-    expect(deeds.map(({ seq }) => seq)).toEqual(seqs);
-    expect(deeds[0]).toMatchObject({
+    const activity = await listDeeds(prisma, { correlationId: "c-1", seqs: [...seqs, "999999"] });
+    expect(activity.map(({ seq }) => seq)).toEqual(seqs);
+    expect(activity[0]).toMatchObject({
       publishedBy: null,
       taken: [{ machineId: "fulfil", subject: "order-42", revision: 1 }],
       calls: [
@@ -200,7 +200,7 @@ describe("listDeeds", () => {
       ],
       timers: [{ machineId: "fulfil", label: "after 5 s", dueAtMs: failed.getTime() }],
     });
-    expect(deeds[1]).toMatchObject({
+    expect(activity[1]).toMatchObject({
       publishedBy: { revision: 1, event: "START", kind: "event" },
       taken: [],
       calls: [],
@@ -210,7 +210,7 @@ describe("listDeeds", () => {
     await prisma.timer.deleteMany();
   });
 
-  it("tells nothing of another conversation's envelopes", async () => {
+  it("ignores another conversation's envelopes", async () => {
     const { rows } = await database.pool.query<{ seq: string }>(
       "SELECT seq::text FROM sagascope.event WHERE correlation_id = 'c-2'",
     );
@@ -220,7 +220,7 @@ describe("listDeeds", () => {
 });
 
 describe("getEnvelope", () => {
-  it("gives the data masked, and what became of the envelope", async () => {
+  it("returns the masked data, and the envelope's consumers, effects and dead letters", async () => {
     const envelope = await getEnvelope(database.prisma, "e1");
     expect(envelope.data).toEqual({ value: { total: 3, email: "***" }, masked: 1 });
     expect(envelope.effects).toEqual([{ id: "e2", type: "stock.reserved" }]);
@@ -231,7 +231,7 @@ describe("getEnvelope", () => {
 });
 
 describe("listConversations", () => {
-  it("counts what belongs to each", async () => {
+  it("counts each conversation's envelopes, dead letters and instances", async () => {
     expect(await listConversations(database.prisma)).toMatchObject([
       {
         correlationId: "c-1",
@@ -244,7 +244,7 @@ describe("listConversations", () => {
     ]);
   });
 
-  it("tells the instances that nothing will move from those that wait", async () => {
+  it("distinguishes stuck instances from waiting ones", async () => {
     const { prisma } = database;
     expect(await listConversations(prisma)).toMatchObject([{ active: 1, stuck: 1 }]);
     await seedEffect(prisma, { machineId: "fulfil", subject: "order-42", src: "ship" });

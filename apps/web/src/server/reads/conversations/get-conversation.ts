@@ -5,9 +5,12 @@ import type { PrismaClient } from "@sagascope/database";
 import { readEventRefs } from "../envelopes/event-refs.ts";
 import { EnvelopeNotFoundError } from "../errors.ts";
 
-/** An envelope that a consumer or relay still has to act on. */
+/** A pending delivery to a machine or relay. */
 export interface WaitingDelivery {
-  /** The id, or the `namesakeRef` if another event of the conversation has it too. So is `envelopeId` below. */
+  /**
+   * The event's id, or its `namesakeRef` if another event in the conversation shares the id. The same applies to
+   * `envelopeId` below.
+   */
   readonly eventId: string;
   readonly sink: string;
   readonly kind: string;
@@ -15,7 +18,6 @@ export interface WaitingDelivery {
   readonly dueAt: Date;
 }
 
-/** A dead letter of a conversation. */
 export interface ConversationLetter {
   readonly id: string;
   readonly envelopeId: string | null;
@@ -24,7 +26,6 @@ export interface ConversationLetter {
   readonly attempts: number;
 }
 
-/** An instance that takes part in a conversation. */
 export interface Participant {
   readonly machineId: string;
   readonly subject: string;
@@ -34,19 +35,22 @@ export interface Participant {
   readonly states: readonly string[];
 }
 
-/** What one correlation id ties together, but for the envelopes themselves, of which there may be many: see `getSkeleton`. */
+/**
+ * Everything that shares a correlation id, except the envelopes themselves. There may be many of those; see
+ * `getSkeleton`.
+ */
 export interface Conversation {
   readonly correlationId: string;
-  /** Of the first envelope. */
+  /** The first envelope's subject. */
   readonly subject: string | null;
-  /** Rows of envelopes; what its sender repeated counts each time. */
+  /** The number of recorded envelopes, including duplicates. */
   readonly recorded: number;
   readonly startedAt: Date | null;
   readonly lastAt: Date | null;
-  /** Those that waited longest, and how many there are. */
+  /** The oldest pending deliveries, and the total count. */
   readonly waiting: readonly WaitingDelivery[];
   readonly waitingCount: number;
-  /** Open ones, the oldest, and how many there are. */
+  /** The oldest open dead letters, and the total count. */
   readonly letters: readonly ConversationLetter[];
   readonly letterCount: number;
   readonly participants: readonly Participant[];
@@ -54,10 +58,10 @@ export interface Conversation {
 }
 
 const WAITING_MAX = 1_000;
-const LETTERS_MAX = 500; // each says why in words
+const LETTERS_MAX = 500; // lower, because each carries an error text
 const PARTICIPANTS_MAX = 100;
 
-/** @throws {EnvelopeNotFoundError} if nothing of it is recorded */
+/** @throws {EnvelopeNotFoundError} if no envelope or instance has this correlation id */
 export async function getConversation(
   prisma: PrismaClient,
   correlationId: string,
@@ -99,7 +103,7 @@ export async function getConversation(
   };
 }
 
-/** A delivery knows the time of its event, so that only its partition is looked into. */
+/** The join includes the event's time, so that only its partition is scanned. */
 async function listWaiting(
   prisma: PrismaClient,
   correlationId: string,
@@ -125,7 +129,9 @@ async function listWaiting(
   };
 }
 
-/** `envelope_id` is withheld if the conversation has an event with that id which is not known to be this letter's. */
+/**
+ * `envelope_id` is withheld if the conversation has an event with that id which is not known to be this dead letter's.
+ */
 const LIST_LETTERS = `
   SELECT d.id, d.consumer, d.cause_title AS "causeTitle", d.attempts, e.seq,
          CASE WHEN e.seq IS NULL OR e.is_own THEN d.envelope_id END AS "envelopeId"

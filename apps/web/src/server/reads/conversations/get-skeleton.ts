@@ -5,7 +5,7 @@ import { encodeSkeleton, type SkeletonPage } from "../../../lib/conversation-ske
 import { readEventRefs } from "../envelopes/event-refs.ts";
 import { nameObserved } from "../observers/name-observed.ts";
 
-/** More would keep the console's one thread from others for longer than a tenth of a second. */
+/** A larger page would block the event loop for over 100 ms. */
 const PAGE = 10_000;
 
 interface Row {
@@ -20,15 +20,15 @@ interface Row {
   readonly atMs: number;
 }
 
-/** $1 correlation id, $2 position to read on after, $3 how many at most. */
+/** $1 correlation id, $2 position to continue after, $3 row limit. */
 const READ_PAGE = `
   SELECT seq::text, id, type, source, topic, machine_id AS "machineId", machine_version AS "machineVersion",
          causation_id AS "causationId", floor(extract(epoch FROM recorded_at) * 1000)::float8 AS "atMs"
   FROM sagascope.event WHERE correlation_id = $1 AND event.seq > $2::bigint ORDER BY event.seq LIMIT $3`;
 
 /**
- * Where each envelope of a conversation stands, in the order they were recorded, 10,000 at a time. What commits late may appear before a
- * position that was read already: who reads on has to compare counts.
+ * The metadata of a conversation's envelopes, in recorded order, 10,000 per page. A late commit can appear before a
+ * position that was already read, so a client that continues must compare counts.
  */
 export async function getSkeleton(
   { pool, prisma }: { readonly pool: pg.Pool; readonly prisma: PrismaClient },
@@ -50,7 +50,7 @@ const FIND_CAUSES = `
   SELECT e.seq::text AS effect, e.causation_id AS id, ${causeSeqOf("e.causation_id", "e.machine_id", "e.subject", "e.revision")}::text AS seq
   FROM sagascope.event e WHERE e.seq = ANY($1::bigint[])`;
 
-/** Where several events have a cause's id, refer to the one that the publishing instance took. */
+/** If several events share a cause's id, refer to the one that the publishing instance consumed. */
 async function withOwnCauses(
   { pool, prisma }: { readonly pool: pg.Pool; readonly prisma: PrismaClient },
   rows: readonly Row[],

@@ -1,7 +1,7 @@
 import { isCauseOfStep } from "@sagascope/core/internal";
 import type { PrismaClient } from "@sagascope/database";
 
-/** What a machine did with an envelope. */
+/** A step that an envelope caused. */
 export interface ConsumptionView {
   readonly eventId: string;
   readonly machineId: string;

@@ -4,7 +4,6 @@ import { fromPrisma } from "@sagascope/core/postgres";
 import type { PrismaClient } from "@sagascope/database";
 import { rowSelect } from "../instances/describe-instances.ts";
 
-/** A conversation as the list shows it. */
 export interface ConversationRow {
   readonly correlationId: string;
   readonly subject: string;
@@ -14,14 +13,14 @@ export interface ConversationRow {
   readonly envelopes: number;
   readonly openLetters: number;
   readonly active: number;
-  /** Those of the active ones that nothing will move. */
+  /** The number of active instances that are stuck. */
   readonly stuck: number;
   readonly startedAt: Date;
   readonly updatedAt: Date;
 }
 
-/** The page says this number. */
-const INSTANCES_LOOKED_AT = 300;
+/** The page's text quotes this number. */
+const INSTANCES_SCANNED = 300;
 
 const RELATED_MAX = 10_000;
 
@@ -30,7 +29,7 @@ export async function listConversations(prisma: PrismaClient): Promise<Conversat
   const newest = await prisma.instance.findMany({
     select: { correlationId: true },
     orderBy: { startedAt: "desc" },
-    take: INSTANCES_LOOKED_AT,
+    take: INSTANCES_SCANNED,
   });
   const ids = [...new Set(newest.map(({ correlationId }) => correlationId))];
   const related = await prisma.instance.findMany({

@@ -11,20 +11,20 @@ export interface DeedCall {
   readonly createdAtMs: number;
   readonly startedAtMs: number | null;
   readonly finishedAtMs: number | null;
-  /** When each try failed. */
+  /** When each attempt failed. */
   readonly failedAtMs: readonly number[];
 }
 
-/** What came of one envelope, and of which step it came. */
+/** The step that published an envelope, and the work that the envelope caused. */
 export interface Deeds {
   readonly seq: string;
-  /** The step that published it: what the chart called it, and what set it off. */
+  /** The publishing step's revision, chart event and kind of cause. */
   readonly publishedBy: {
     readonly revision: number;
     readonly event: string;
     readonly kind: string;
   } | null;
-  /** Machines that took it, the first first. */
+  /** The steps that consumed it, oldest first. */
   readonly taken: readonly {
     readonly machineId: string;
     readonly subject: string;
@@ -32,7 +32,7 @@ export interface Deeds {
     readonly atMs: number;
   }[];
   readonly calls: readonly DeedCall[];
-  /** Timers that run because of it. */
+  /** Pending timers that it caused. */
   readonly timers: readonly {
     readonly machineId: string;
     readonly label: string;
@@ -41,18 +41,18 @@ export interface Deeds {
   }[];
 }
 
-/** How many envelopes one question may name: the page asks for those that it draws. */
+/** The maximum envelopes per request. The page requests only those that it draws. */
 export const DEEDS_MAX = 100;
 const ROWS_MAX = 2_000;
 
-const LIST_TAKEN = `
+const LIST_CONSUMING_STEPS = `
   SELECT e.seq::text, h.machine_id AS "machineId", h.subject, h.revision, floor(extract(epoch FROM h.at) * 1000)::float8 AS "atMs"
   FROM sagascope.event e JOIN sagascope.history h ON ${isCauseOfStep("e", "h")}
   WHERE e.seq = ANY($1::bigint[]) ORDER BY h.at LIMIT ${ROWS_MAX}`;
 
-type Of<Row> = Row & { readonly causeId: string };
+type WithCause<Row> = Row & { readonly causeId: string };
 
-/** What was done with some envelopes of a conversation, in a fixed number of statements. An unknown position has no answer. */
+/** The activity of some envelopes of a conversation, in a fixed number of queries. Unknown positions are omitted. */
 export async function listDeeds(
   prisma: PrismaClient,
   input: { readonly correlationId: string; readonly seqs: readonly string[] },
@@ -65,7 +65,7 @@ export async function listDeeds(
     ORDER BY e.seq`;
   const ids = events.map(({ id }) => id);
   const taken = await prisma.$queryRawUnsafe<(Deeds["taken"][number] & { seq: string })[]>(
-    LIST_TAKEN,
+    LIST_CONSUMING_STEPS,
     events.map(({ seq }) => seq),
   );
   const instances = [
@@ -74,7 +74,7 @@ export async function listDeeds(
   const machines = instances.map(({ machineId }) => machineId);
   const subjects = instances.map(({ subject }) => subject);
   const [calls, timers] = await Promise.all([
-    prisma.$queryRaw<Of<DeedCall>[]>`
+    prisma.$queryRaw<WithCause<DeedCall>[]>`
       SELECT cause_event_id AS "causeId", machine_id AS "machineId", subject, src, status, attempts,
              floor(extract(epoch FROM created_at) * 1000)::float8 AS "createdAtMs",
              floor(extract(epoch FROM started_at) * 1000)::float8 AS "startedAtMs",
@@ -85,7 +85,7 @@ export async function listDeeds(
       FROM unnest(${machines}::text[], ${subjects}::text[]) AS i (machine_id, subject)
       JOIN sagascope.effect USING (machine_id, subject)
       WHERE cause_event_id = ANY(${ids}) AND status <> 'waiting' ORDER BY id LIMIT ${ROWS_MAX}`,
-    prisma.$queryRaw<Of<Deeds["timers"][number] & { subject: string }>[]>`
+    prisma.$queryRaw<WithCause<Deeds["timers"][number] & { subject: string }>[]>`
       SELECT cause_event_id AS "causeId", machine_id AS "machineId", subject, label,
              floor(extract(epoch FROM scheduled_at) * 1000)::float8 AS "scheduledAtMs",
              floor(extract(epoch FROM due_at) * 1000)::float8 AS "dueAtMs"
@@ -95,17 +95,18 @@ export async function listDeeds(
   ]);
   return events.map(({ seq, id, revision, event, kind }) => {
     const steps = taken.filter((step) => step.seq === seq);
-    // Calls and timers name their cause by id only: they are this event's if their instance took it.
-    const takers = new Set(steps.map(({ machineId, subject }) => `${machineId}\n${subject}`));
+    // Calls and timers identify their cause by id only, so they belong to this event only if their instance consumed
+    // it.
+    const consumers = new Set(steps.map(({ machineId, subject }) => `${machineId}\n${subject}`));
     const isOwn = ({ machineId, subject }: { machineId: string; subject: string }) =>
-      takers.has(`${machineId}\n${subject}`);
+      consumers.has(`${machineId}\n${subject}`);
     return {
       seq,
       publishedBy:
         revision === null || event === null || kind === null ? null : { revision, event, kind },
       taken: steps.map(({ seq: _seq, ...step }) => step),
-      calls: ownOf(calls.filter(isOwn), id),
-      timers: ownOf(timers.filter(isOwn), id).map(({ subject: _subject, ...timer }) => timer),
+      calls: causedBy(calls.filter(isOwn), id),
+      timers: causedBy(timers.filter(isOwn), id).map(({ subject: _subject, ...timer }) => timer),
     };
   });
 }
@@ -118,6 +119,9 @@ interface EventRow {
   readonly kind: string | null;
 }
 
-function ownOf<Row>(rows: readonly Of<Row>[], id: string): Omit<Of<Row>, "causeId">[] {
+function causedBy<Row>(
+  rows: readonly WithCause<Row>[],
+  id: string,
+): Omit<WithCause<Row>, "causeId">[] {
   return rows.filter((row) => row.causeId === id).map(({ causeId: _cause, ...row }) => row);
 }

@@ -47,7 +47,7 @@ beforeAll(async () => {
 afterAll(() => database.drop());
 
 describe("causes", () => {
-  it("show a real message, masked by today's rules, even if they were stored with placeholders", async () => {
+  it("show a real message, masked by the current rules, even if they were stored with placeholders", async () => {
     const [newest, ...older] = (await causesOf()).map(({ title }) => title);
     expect(older).toEqual(["Error: card answered 503", "Error: card answered 503"]);
     expect(newest).toMatch(/^Error: card answered 429, password=(?!hunter2)/);

@@ -1,6 +1,5 @@
 import { SagascopeError } from "@sagascope/core/errors";
 
-/** No dead letter has this id. */
 export class DeadLetterNotFoundError extends SagascopeError {
   readonly code = "DEAD_LETTER_NOT_FOUND";
   readonly fault = "caller";
@@ -10,7 +9,6 @@ export class DeadLetterNotFoundError extends SagascopeError {
   }
 }
 
-/** No bulk replay has this id. */
 export class ReplayJobNotFoundError extends SagascopeError {
   readonly code = "REPLAY_JOB_NOT_FOUND";
   readonly fault = "caller";
@@ -20,7 +18,6 @@ export class ReplayJobNotFoundError extends SagascopeError {
   }
 }
 
-/** No operator command has this id. */
 export class CommandNotFoundError extends SagascopeError {
   readonly code = "COMMAND_NOT_FOUND";
   readonly fault = "caller";
@@ -30,7 +27,6 @@ export class CommandNotFoundError extends SagascopeError {
   }
 }
 
-/** No frozen selection has this id. */
 export class SelectionNotFoundError extends SagascopeError {
   readonly code = "SELECTION_NOT_FOUND";
   readonly fault = "caller";

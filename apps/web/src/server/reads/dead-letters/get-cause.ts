@@ -2,12 +2,12 @@ import { findLetterCare, type LetterCare } from "@sagascope/core/internal";
 import { fromPg } from "@sagascope/core/postgres";
 import type pg from "pg";
 
-/** Who looks after a cause, and whom its letters touch. */
+/** A cause's assignee and notes, and how many subjects it affects. */
 export interface CauseView extends LetterCare {
-  /** Business keys of its open letters, of so many letters as `lettersLookedAt` says. */
+  /** Distinct subjects among the newest `lettersLookedAt` open dead letters. */
   readonly subjects: number;
   readonly lettersLookedAt: number;
-  /** Whether there are more open letters than were looked at. */
+  /** Whether there are more open dead letters than were scanned. */
   readonly isPart: boolean;
 }
 
@@ -18,10 +18,10 @@ const COUNT_SUBJECTS = `
     SELECT subject FROM sagascope.dead_letter WHERE fingerprint = $1 AND resolved_at IS NULL
     ORDER BY captured_at DESC, id LIMIT $2) newest`;
 
-/** Read the care of a cause and count its subjects, among its newest letters if there are very many. */
+/** Read a cause's assignee and notes, and count the subjects of its newest open dead letters. */
 export async function getCause(pool: pg.Pool, fingerprint: string): Promise<CauseView> {
   const sql = fromPg(pool);
-  const [care, [counted]] = await Promise.all([
+  const [triage, [counted]] = await Promise.all([
     findLetterCare(sql, fingerprint),
     sql.query<{ subjects: number; letters: number }>("count subjects of cause", COUNT_SUBJECTS, [
       fingerprint,
@@ -29,5 +29,5 @@ export async function getCause(pool: pg.Pool, fingerprint: string): Promise<Caus
     ]),
   ]);
   const { subjects, letters } = counted ?? { subjects: 0, letters: 0 };
-  return { ...care, subjects, lettersLookedAt: letters, isPart: letters > LETTERS_MAX };
+  return { ...triage, subjects, lettersLookedAt: letters, isPart: letters > LETTERS_MAX };
 }

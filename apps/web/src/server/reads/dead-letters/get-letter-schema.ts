@@ -4,17 +4,17 @@ import type { PrismaClient } from "@sagascope/database";
 import type pg from "pg";
 import { DeadLetterNotFoundError } from "./errors.ts";
 
-/** What the data of a letter's envelope has to look like. */
+/** The schema for a dead letter's event data. */
 export interface LetterSchema {
   readonly machineId: string;
-  /** Of the machine's present document; an edited envelope is checked against what is declared there. */
+  /** The version of the machine's current document, against which an edited envelope is validated. */
   readonly version: string;
   readonly data: MessageData;
 }
 
 /**
- * What the machine that gave a letter up says about its type, in its present AsyncAPI document; null where it has none, or
- * says nothing about that type.
+ * The schema of a dead letter's event type in its machine's current AsyncAPI document. Null if there is no document, or
+ * it does not describe that type.
  *
  * @throws {DeadLetterNotFoundError}
  */

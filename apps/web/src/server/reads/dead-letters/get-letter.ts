@@ -13,7 +13,7 @@ import { readRedaction } from "../redacted.ts";
 import { DeadLetterNotFoundError } from "./errors.ts";
 import { type LetterError, letterErrors } from "./letter-errors.ts";
 
-/** Everything of the row but the sealed original, which never leaves the server. */
+/** Every column except the sealed original, which never leaves the server. */
 const letterSelect = {
   id: true,
   project: true,
@@ -49,7 +49,7 @@ const letterSelect = {
 
 type Selected = Prisma.DeadLetterGetPayload<{ select: typeof letterSelect }>;
 
-/** The call that gave up, if the letter is of one. */
+/** The failed call, if the dead letter is for a service call. */
 export interface LetterCall {
   readonly src: string;
   readonly ref: string;
@@ -57,29 +57,29 @@ export interface LetterCall {
   readonly status: string;
 }
 
-/** A dead letter with what stands around it. */
+/** A dead letter with its related data. */
 export interface LetterView
   extends Omit<
     Selected,
     "effectId" | "errors" | "redactedPaths" | "sealKeyId" | "snapshot" | "envelope"
   > {
   readonly errors: readonly LetterError[];
-  /** Redacted when it was captured, and by the rules of now. */
+  /** Masked at capture, and again by the current rules. */
   readonly envelope: unknown;
   readonly envelopeBytes: number;
   readonly redacted: number;
-  /** Of the chart at the failure: its value and context, redacted. */
+  /** The instance's state value and masked context at the time of the failure. */
   readonly snapshot: { readonly value: unknown; readonly context: unknown } | undefined;
-  /** Whether the original bytes are kept, sealed. */
+  /** Set if the sealed original is stored. */
   readonly sealKeyId: string | null;
-  /** The chart's event for the type, if the letter is of an envelope. */
+  /** The chart event that the type maps to, if the dead letter is for an envelope. */
   readonly event: string | undefined;
   readonly call: LetterCall | undefined;
-  /** Of an imported message that was replayed. */
+  /** Set for an imported message that was replayed. */
   readonly replay?: SendStatus;
-  /** Open letters of the same cause, this one included. */
+  /** Open dead letters with the same cause, including this one. */
   readonly openOfCause: number;
-  /** Later work of the subject that waits for this consumer. */
+  /** The subject's pending deliveries for this consumer. */
   readonly waiting: number;
   readonly instance:
     | { readonly phase: string; readonly status: string; readonly states: readonly string[] }
@@ -144,7 +144,7 @@ export async function getLetter(
 
 const WAITING_MAX = 1_000;
 
-/** XState's snapshot holds more than a person needs: children and history stay out. */
+/** Show only the value and context of the XState snapshot, without children and history. */
 function shownSnapshot(snapshot: JsonValue): LetterView["snapshot"] {
   if (typeof snapshot !== "object" || snapshot === null || Array.isArray(snapshot))
     return undefined;

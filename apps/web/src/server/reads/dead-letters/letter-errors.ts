@@ -17,10 +17,10 @@ const errorSchema = z.object({
     .catch(undefined),
 });
 
-/** One error of a letter's chain; scrubbed when it was captured, and once more by the rules of now. */
+/** One error in a dead letter's chain, masked at capture and again by the current rules. */
 export type LetterError = z.infer<typeof errorSchema>;
 
-/** What one letter is called among others: what its last error said; else its cause. */
+/** A dead letter's display title: its last error message, or else its cause's title. */
 export function letterTitle(
   letter: {
     readonly machineId: string | null;
@@ -33,7 +33,7 @@ export function letterTitle(
   return errors.at(-1)?.message || letter.causeTitle;
 }
 
-/** The stored chain of errors, oldest first; whatever is no error is left out. */
+/** The stored error chain, oldest first. Malformed entries are skipped. */
 export function letterErrors(stored: unknown, redactor: Redactor): LetterError[] {
   if (!Array.isArray(stored)) return [];
   return stored.flatMap((error) => {

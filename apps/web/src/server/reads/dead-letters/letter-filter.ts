@@ -4,13 +4,13 @@ import { instantSchema } from "../instant-schema.ts";
 
 const HOUR_MS = 3_600_000;
 
-/** How far back letters may be looked for, in hours. */
+/** The `since` filter values, in hours. */
 const SINCE_HOURS = { "15m": 0.25, "1h": 1, "24h": 24, "7d": 7 * 24, "30d": 30 * 24 } as const;
 
-/** What a list of dead letters may be narrowed to; all of it stands in the page's URL. */
+/** The dead-letter list's filters, all of which appear in the page's URL. */
 export const letterFilterSchema = z.object({
   state: z.enum(LETTER_STATES).default("open"),
-  /** The machine, relay or feed that gave up. */
+  /** The machine, relay or feed that failed. */
   machine: z.string().max(1_024).optional(),
   reason: z.string().max(100).optional(),
   /** Fingerprint of the cause. */
@@ -22,20 +22,19 @@ export const letterFilterSchema = z.object({
   from: instantSchema.optional(),
   /** Captured before this instant. */
   before: instantSchema.optional(),
-  /** A part of the subject. */
+  /** A substring of the subject. */
   q: z.string().trim().max(1_024).optional(),
 });
 
-/** See `letterFilterSchema`. */
 export type LetterFilter = z.infer<typeof letterFilterSchema>;
 
-/** When the letters of a filter begin; undefined if it does not say. */
+/** The start of the filter's time range, if any. */
 function capturedFromOf({ since, from }: LetterFilter, now: Date): Date | undefined {
   if (from !== undefined) return new Date(from);
   return since && new Date(now.getTime() - SINCE_HOURS[since] * HOUR_MS);
 }
 
-/** A filter as core searches by it. */
+/** Convert a filter to core's `LetterSearch`. */
 export function searchOf(filter: LetterFilter, now: Date): LetterSearch {
   const { state, machine, reason, cause, type, q, since, from, before } = filter;
   const capturedFrom = capturedFromOf(filter, now);

@@ -3,16 +3,16 @@ import { fromPg } from "@sagascope/core/postgres";
 import type pg from "pg";
 import { type LetterFilter, searchOf } from "./letter-filter.ts";
 
-/** The causes of a filter, the one that was seen last first. */
+/** The causes that match a filter, most recently seen first. */
 export interface CauseList {
   readonly causes: readonly LetterGroup[];
-  /** There are more causes than are listed. */
+  /** `causes` is truncated. */
   readonly more: boolean;
 }
 
 const CAUSES_MAX = 100;
 
-/** Group letters by cause. The filter's own cause is not looked at: the groups are what one chooses it from. */
+/** Group dead letters by cause. The filter's `cause` is ignored, because the user picks it from these groups. */
 export async function listCauses(pool: pg.Pool, filter: LetterFilter): Promise<CauseList> {
   const search = searchOf({ ...filter, cause: undefined }, new Date());
   const found = await listLetterGroups(fromPg(pool), search, CAUSES_MAX + 1);

@@ -4,28 +4,28 @@ import type { PrismaClient } from "@sagascope/database";
 import type pg from "pg";
 import { type LetterFilter, searchOf } from "./letter-filter.ts";
 
-/** How many letters a filter finds, and what else they can be filtered by. */
+/** The number of dead letters that match a filter, and the counts for other filter values. */
 export interface LetterFacets extends LetterCounts {
-  /** Letters resolved in the last seven days, counted up to `resolvedInWeekMax`, which means that many or more. */
+  /** Dead letters resolved in the last seven days, capped at `resolvedInWeekMax`. */
   readonly resolvedInWeek: number;
   readonly resolvedInWeekMax: number;
 }
 
 const WEEK_MS = 7 * 24 * 3_600_000;
-const RESOLVED_MAX = 10_000; // counting further costs more than it tells
+const RESOLVED_MAX = 10_000; // an exact count above this is not worth its cost
 
-/** Count the letters of a filter by machine, reason and type. */
+/** Count the matching dead letters by machine, reason and type. */
 export async function listFacets(
-  doors: { readonly prisma: PrismaClient; readonly pool: pg.Pool },
+  db: { readonly prisma: PrismaClient; readonly pool: pg.Pool },
   filter: LetterFilter,
   now: Date,
 ): Promise<LetterFacets> {
   const [resolvedInWeek, counts] = await Promise.all([
-    doors.prisma.deadLetter.count({
+    db.prisma.deadLetter.count({
       where: { resolvedAt: { gt: new Date(now.getTime() - WEEK_MS) } },
       take: RESOLVED_MAX,
     }),
-    countLetters(fromPg(doors.pool), searchOf(filter, now)),
+    countLetters(fromPg(db.pool), searchOf(filter, now)),
   ]);
   return { ...counts, resolvedInWeek, resolvedInWeekMax: RESOLVED_MAX };
 }

@@ -2,7 +2,7 @@ import type { PrismaClient } from "@sagascope/database";
 import { readRedaction } from "../redacted.ts";
 import { type LetterError, letterErrors } from "./letter-errors.ts";
 
-/** The work was given up, for the first time or again. */
+/** One occasion on which the work was dead-lettered. */
 export interface OccurrenceView {
   readonly number: number;
   readonly at: Date;
@@ -11,7 +11,7 @@ export interface OccurrenceView {
   readonly lastError: LetterError | undefined;
 }
 
-/** Somebody asked for something. */
+/** An operator command for the dead letter. */
 export interface LetterCommandView {
   readonly id: string;
   readonly kind: string;
@@ -25,7 +25,7 @@ export interface LetterCommandView {
   readonly finishedAt: Date | null;
 }
 
-/** What the audit keeps about the letter. */
+/** An audit entry for the dead letter. */
 export interface LetterAuditView {
   readonly seq: string;
   readonly at: Date;
@@ -36,18 +36,17 @@ export interface LetterAuditView {
   readonly commandId: string | null;
 }
 
-/** What happened to a letter; each list the newest first. */
+/** Each list is sorted newest first. */
 export interface LetterHistory {
   readonly occurrences: readonly OccurrenceView[];
   readonly commands: readonly LetterCommandView[];
   readonly audit: readonly LetterAuditView[];
-  /** There is more of something than is listed. */
+  /** At least one list is truncated. */
   readonly more: boolean;
 }
 
 const ROWS_MAX = 100;
 
-/** Read what happened to a letter. */
 export async function listLetterHistory(prisma: PrismaClient, id: string): Promise<LetterHistory> {
   const [redaction, letter, occurrences, commands, audit] = await Promise.all([
     readRedaction(prisma),

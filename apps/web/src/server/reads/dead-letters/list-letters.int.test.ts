@@ -23,7 +23,7 @@ beforeAll(async () => {
       consumer: "mail",
       subject: `order-${number}`,
       ...letter,
-      capturedAt: ago(30_000), // one instant: the ids have to tell them apart
+      capturedAt: ago(30_000), // identical timestamps, so the ids break the tie
       lastSeenAt: ago(30_000),
       occurrences: number,
     });
@@ -60,20 +60,20 @@ const idsOf = async (filter: object, cursor?: string, limit = 50) => {
 const causesOf = (filter: object = {}) => listCauses(database.pool, filterOf(filter));
 
 describe("listLetters", () => {
-  it("lists open letters, the newest capture first", async () => {
+  it("lists open dead letters, most recently captured first", async () => {
     expect(await idsOf({})).toEqual({
       ids: ["mail-1", "mail-2", "mail-3", "pay-1"],
       next: undefined,
     });
   });
 
-  it("pages through letters of one instant without a gap or a repeat", async () => {
+  it("paginates dead letters with equal timestamps without gaps or duplicates", async () => {
     const first = await idsOf({}, undefined, 2);
     expect(first.ids).toEqual(["mail-1", "mail-2"]);
     expect(await idsOf({}, first.next, 2)).toEqual({ ids: ["mail-3", "pay-1"], next: undefined });
   });
 
-  it("leaves nothing out when the letter at the page's end is resolved or deleted meanwhile", async () => {
+  it("skips nothing when a page's last dead letter is resolved between requests", async () => {
     const { next } = await idsOf({}, undefined, 2);
     const where = { id: "mail-2" };
     await database.prisma.deadLetter.update({ where, data: { resolvedAt: now } });
@@ -81,7 +81,7 @@ describe("listLetters", () => {
     await database.prisma.deadLetter.update({ where, data: { resolvedAt: null } });
   });
 
-  it("refuses a cursor that no page gave", async () => {
+  it("refuses an invalid cursor", async () => {
     await expect(idsOf({}, "mail-2")).rejects.toMatchObject({ code: "OPERATION_REFUSED" });
   });
 
@@ -96,13 +96,13 @@ describe("listLetters", () => {
     [{ state: "all", since: "7d", machine: "mail" }, ["mail-1", "mail-2", "mail-3", "old-1"]],
     [{ q: "ORDER-9" }, ["pay-1"]],
     [{ q: "100%_" }, []],
-  ])("narrows to %j", async (filter, ids) => {
+  ])("filters by %j", async (filter, ids) => {
     expect((await idsOf(filter)).ids).toEqual(ids);
   });
 });
 
 describe("listCauses", () => {
-  it("groups letters by cause, counts what came back, and draws the last 24 hours", async () => {
+  it("groups by cause, with repeat failures and a 24-hour trend", async () => {
     const { causes, more } = await causesOf();
 
     expect(more).toBe(false);
@@ -124,11 +124,11 @@ describe("listCauses", () => {
     const [mail, pay] = causes.map(({ trend }) => trend);
     expect(mail).toHaveLength(24);
     const sum = (trend: readonly number[] = []) => trend.reduce((total, count) => total + count, 0);
-    expect(sum(mail?.slice(-2))).toBe(3); // an hour may have begun since
+    expect(sum(mail?.slice(-2))).toBe(3); // a new hour may have started since seeding
     expect(sum(pay?.slice(-7, -4))).toBe(1);
   });
 
-  it("tells who looks after a cause, and the last note about it", async () => {
+  it("returns a cause's assignee and latest note", async () => {
     const { deadLetters } = callerAs("responder", database);
     await deadLetters.assign({ cause: "fp-pay", assignee: "Jonas" });
     await deadLetters.note({ cause: "fp-pay", note: "the bank answers HTML" });
@@ -146,7 +146,7 @@ describe("listCauses", () => {
     });
   });
 
-  it("follows every filter but the cause itself", async () => {
+  it("applies every filter except the cause", async () => {
     const list = async (filter: object) =>
       (await causesOf(filter)).causes.map(({ fingerprint, letters }) => [fingerprint, letters]);
 
@@ -161,7 +161,7 @@ describe("listCauses", () => {
 describe("listFacets", () => {
   const facetsOf = (filter: object = {}) => listFacets(database, filterOf(filter), now);
 
-  it("counts the letters of a filter, and of each other choice", async () => {
+  it("counts the matching dead letters, and each filter value", async () => {
     expect(await facetsOf()).toEqual({
       letters: 4,
       lookedThrough: undefined,
@@ -182,7 +182,7 @@ describe("listFacets", () => {
     });
   });
 
-  it("shows of what is chosen what else could have been", async () => {
+  it("still lists the alternatives to a selected filter value", async () => {
     const { letters, machines, types } = await facetsOf({ machine: "payment" });
     expect(letters).toBe(1);
     expect(machines.map(({ value }) => value)).toEqual(["mail", "payment"]);
@@ -190,7 +190,7 @@ describe("listFacets", () => {
     expect(await facetsOf({ q: "order-9" })).toMatchObject({ letters: 1 });
   });
 
-  it("counts the same after letters moved in every way, before and after the tallies are folded", async () => {
+  it("counts correctly through every state change, before and after the tallies are folded", async () => {
     const { prisma, pool } = database;
     const count = async () => {
       const states = ["open", "resolved", "archived", "all"];
@@ -204,7 +204,7 @@ describe("listFacets", () => {
       fingerprint: "fp-move",
     });
     expect(await count()).toEqual([5, 1, 0, 6]);
-    await pool.query("SELECT sagascope.fold_letter_tallies(3)"); // a part of the changes
+    await pool.query("SELECT sagascope.fold_letter_tallies(3)"); // only some of the changes
     const where = { id: "moving" };
     await prisma.deadLetter.update({ where, data: { resolvedAt: now } });
     expect(await count()).toEqual([4, 2, 0, 6]);

@@ -3,7 +3,10 @@ import { fromPg } from "@sagascope/core/postgres";
 import type pg from "pg";
 import { type LetterFilter, searchOf } from "./letter-filter.ts";
 
-/** List letters by capture, the newest first, from a cursor on. @throws {OperationRefusedError} if the cursor is none */
+/**
+ * List dead letters from a cursor, most recently captured first. @throws {OperationRefusedError} if the cursor is
+ * invalid
+ */
 export function listLetters(
   pool: pg.Pool,
   filter: LetterFilter,

@@ -13,7 +13,7 @@ interface Recorded {
   readonly seq: bigint | string;
 }
 
-/** Gives the reference by which the conversation page selects each of these events; see `namesakeRef`. */
+/** Returns the reference by which the conversation page selects each of these events; see `namesakeRef`. */
 export async function readEventRefs(
   prisma: PrismaClient,
   events: readonly Recorded[],

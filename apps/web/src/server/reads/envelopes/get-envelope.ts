@@ -9,9 +9,9 @@ import { readRedaction, type Shown, shown } from "../redacted.ts";
 import { readEventRefs } from "./event-refs.ts";
 import { readExactEnvelopes } from "./read-exact-envelopes.ts";
 
-/** An envelope with its data masked, and what became of it. */
+/** An envelope with masked data, and the results of its deliveries. */
 export interface EnvelopeView {
-  /** Where it was recorded. */
+  /** Its position in the event table. */
   readonly seq: string;
   readonly id: string;
   readonly type: string;
@@ -25,11 +25,11 @@ export interface EnvelopeView {
   readonly causationRef?: string | undefined;
   readonly machineId: string | null;
   readonly machineVersion: string | null;
-  /** The observed service that sent it, by the name its project gives it. */
+  /** The project's name for the observed service that sent it. */
   readonly service: string | null;
   readonly direction: string;
   readonly recordedAt: Date;
-  /** The sender's own time, as it was sent. */
+  /** The sender's `time` attribute, unchanged. */
   readonly time: string | undefined;
   readonly data: Shown;
   /** Size of the data as JSON. */
@@ -46,7 +46,7 @@ export interface EnvelopeView {
     readonly causeTitle: string;
     readonly resolvedAt: Date | null;
   }[];
-  /** Envelopes that name this one as their cause: the first ones, and how many there are. */
+  /** The first envelopes that name this one as their cause, and the total count. */
   readonly effects: readonly { readonly id: string; readonly type: string }[];
   readonly effectCount: number;
 }

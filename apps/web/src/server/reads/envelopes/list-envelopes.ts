@@ -1,7 +1,6 @@
 import type { PrismaClient } from "@sagascope/database";
 import { readEventRefs } from "./event-refs.ts";
 
-/** An envelope of a subject, as a list shows it. */
 export interface EnvelopeRow {
   readonly id: string;
   /** Selects it on the conversation page. */
@@ -16,7 +15,7 @@ export interface EnvelopeRow {
 
 const ROWS_MAX = 200;
 
-/** The newest envelopes of a subject, the newest first. */
+/** A subject's latest envelopes, newest first. */
 export async function listEnvelopes(
   prisma: PrismaClient,
   subject: string,

@@ -18,7 +18,7 @@ const world = {
   isCarrierDown: true,
   answered: new Set<string>(),
   charged: new Set<string>(),
-  /** The carrier answers once this has settled. */
+  /** The carrier responds once this has settled. */
   carrierDelay: Promise.resolve(),
   mailDelay: Promise.resolve(),
 };
@@ -68,7 +68,7 @@ const ended = ({ id }: { readonly id: string }) =>
     return job.state === "running" || job.open > 0 ? undefined : job;
   });
 
-/** Holds a service's answers until the returned function is called. */
+/** Holds back a service's responses until the returned function is called. */
 function delay(service: "carrierDelay" | "mailDelay"): () => void {
   let release = (): void => undefined;
   world[service] = new Promise((resolve) => {

@@ -1,21 +1,21 @@
 import type { ChartName, InstanceFilter } from "./instance-filter.ts";
 
-/** One choice of a filter, and how many instances it would leave under the other filters. */
+/** One value of a filter, and how many instances it matches together with the other filters. */
 export interface Facet {
   readonly value: string;
   readonly count: number;
-  /** There are that many or more: counting stopped. */
+  /** Counting stopped at the limit, so `count` is a lower bound. */
   readonly atLeast: boolean;
 }
 
-/** The choices of each filter of the list of instances. */
+/** The values of each filter of the instance list. */
 export interface InstanceFacets {
   readonly machines: readonly Facet[];
-  /** Of the chosen machine. */
+  /** The selected machine's versions. */
   readonly versions: readonly Facet[];
-  /** Of the chosen machine; the most frequent first. */
+  /** The selected machine's states, most frequent first. */
   readonly states: readonly Facet[];
-  /** The choices of the filter `is`. */
+  /** The values of the `is` filter. */
   readonly displayStatuses: readonly Facet[];
   readonly statuses: readonly Facet[];
   readonly phases: readonly Facet[];
@@ -23,7 +23,7 @@ export interface InstanceFacets {
   readonly attention: readonly Facet[];
 }
 
-/** Instances of one chart version that stand alike. */
+/** The number of instances with the same chart version, status and phase. */
 export interface StandingCount {
   readonly chartId: number;
   readonly displayStatus: string;
@@ -36,7 +36,7 @@ export interface StandingCount {
 type Dimension = "machine" | "version" | "is" | "status" | "phase";
 type Named = StandingCount & Omit<ChartName, "chartId">;
 
-/** Count the choices of machine, version, status and phase: each under all filters but its own. */
+/** Count the machine, version, status and phase facets. Each applies all filters except its own. */
 export function standingFacets(
   counts: readonly StandingCount[],
   charts: readonly ChartName[],
@@ -44,7 +44,7 @@ export function standingFacets(
 ): Pick<InstanceFacets, "machines" | "versions" | "displayStatuses" | "statuses" | "phases"> {
   const rows = nameRows(counts, charts);
   const without = (dimension: Dimension) => rows.filter((row) => fits(row, filter, dimension));
-  // A version is one of a machine, so another machine would be chosen without it.
+  // A version belongs to one machine, so the machine facet ignores the version filter too.
   const ofAnyVersion = { ...filter, version: undefined };
   return {
     machines: sumBy(
@@ -58,7 +58,7 @@ export function standingFacets(
   };
 }
 
-/** How many of these stand where the filter wants them. */
+/** Sum the counts that match the filter's machine, version, status and phase. */
 export function sumOfFilter(
   value: string,
   counts: readonly StandingCount[],

@@ -15,14 +15,14 @@ export interface InstanceMoment {
 /** How the context of one instance differs from another's: `before` is the first one's value, `after` the second's. */
 export interface ContextDifference {
   readonly changes: readonly ContextChange[];
-  /** Beyond those listed. */
+  /** The number of changes omitted from `changes`. */
   readonly more: number;
 }
 
 const CHANGES_MAX = 100;
 
 /**
- * Compare what two instances know. Both are masked first, so that masked values count as equal.
+ * Compare two instances' contexts. Both are masked first, so masked values count as equal.
  *
  * @throws {InstanceNotFoundError | StepNotFoundError}
  */

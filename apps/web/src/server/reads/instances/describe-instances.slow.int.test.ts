@@ -12,7 +12,7 @@ beforeAll(async () => {
 afterAll(() => database.drop());
 
 describe("describeInstances", () => {
-  it("says what is due of a row, however much is due of its subject at another machine", async () => {
+  it("finds a row's due work even if another machine has many timers for the same subject", async () => {
     const { prisma } = database;
     const dueAt = new Date(Date.now() + 60_000);
     for (const machineId of ["loud", "quiet"]) {
@@ -42,6 +42,6 @@ describe("describeInstances", () => {
     });
     const [, quiet] = await describeInstances(prisma, rows);
     expect(quiet).toMatchObject({ machineId: "quiet", nextDueAt: dueAt });
-    expect(quiet?.attention).toBeUndefined(); // it waits for its timer, and is not stuck
+    expect(quiet?.attention).toBeUndefined(); // it is waiting for its timer, so it is not stuck
   });
 });

@@ -6,7 +6,6 @@ import { type Attention, attentionOf } from "../attention/attention-of.ts";
 import { getChartGraphs } from "../charts/chart-graphs.ts";
 import { type PhaseDetail, phaseDetailOf } from "./phase-detail.ts";
 
-/** What a row is made from. */
 export const rowSelect = {
   machineId: true,
   subject: true,
@@ -25,7 +24,6 @@ export const rowSelect = {
 
 type Selected = Prisma.InstanceGetPayload<{ select: typeof rowSelect }>;
 
-/** One instance as lists show it. */
 export interface InstanceRow {
   readonly machineId: string;
   readonly subject: string;
@@ -42,17 +40,17 @@ export interface InstanceRow {
   readonly finishedAt: Date | undefined;
   readonly attention: Attention | undefined;
   readonly openLetters: number;
-  /** When its next timer is due, or its next try. */
+  /** When its next timer or attempt is due. */
   readonly nextDueAt: Date | undefined;
 }
 
-/** Add to rows what stands in other tables about them, with one query a table. */
+/** Enrich instance rows with data from related tables, with one query per table. */
 export async function describeInstances(
   prisma: PrismaClient,
   rows: readonly Selected[],
 ): Promise<InstanceRow[]> {
   if (rows.length === 0) return [];
-  // By machine: other instances of these subjects would use up what is read.
+  // Filter by machine too, or other machines' rows for these subjects could use up the row limit.
   const machines = [...new Set(rows.map(({ machineId }) => machineId))];
   const own = {
     OR: machines.map((machineId) => {
@@ -127,7 +125,7 @@ export async function describeInstances(
   });
 }
 
-/** A call that failed and is tried again later; one that runs is not due, it is under way. */
+/** A failed call that is waiting for a retry. A running call is in flight, not due. */
 function isWaiting(
   call: { readonly status: string; readonly dueAt: Date; readonly leasedUntil: Date | null },
   now: Date,
@@ -136,8 +134,8 @@ function isWaiting(
   return call.status === "pending" && (call.leasedUntil === null || call.leasedUntil <= now);
 }
 
-const ROWS_EACH = 20; // an instance has few calls and timers
-const ROWS_MAX = 2_000; // and one of a page may have many
+const ROWS_EACH = 20; // an instance usually has few calls and timers
+const ROWS_MAX = 2_000; // headroom for one instance on the page that has many
 
 function earliest(rows: readonly { readonly dueAt: Date }[]): Date | undefined {
   return rows.map(({ dueAt }) => dueAt).sort((one, other) => one.getTime() - other.getTime())[0];

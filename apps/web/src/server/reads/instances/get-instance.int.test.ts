@@ -135,7 +135,7 @@ beforeAll(async () => {
 afterAll(() => database.drop());
 
 describe("getInstance", () => {
-  it("gives the instance with what runs, and with letters of its own and of its conversation", async () => {
+  it("returns the instance with its timers and calls, and its own and its conversation's dead letters", async () => {
     const instance = await getInstance(database.prisma, "fulfil", "order-42");
     expect(instance).toMatchObject({ version: "3", states: ["charge"], chain: { envelopes: 3 } });
     expect(instance.timers).toMatchObject([{ label: "after.5000", state: "charge" }]);
@@ -147,14 +147,14 @@ describe("getInstance", () => {
     ]);
   });
 
-  it("masks secrets of the context and in errors [RED-03]", async () => {
+  it("masks secrets in the context and in errors [RED-03]", async () => {
     const instance = await getInstance(database.prisma, "fulfil", "order-42");
     expect(instance.context.value).toMatchObject({ total: 8990, password: "***" });
     expect(JSON.stringify(instance)).not.toMatch(/hunter2|4111111111111111|sk_live/);
     expect(instance.context.masked).toBeGreaterThanOrEqual(2);
   });
 
-  it("says whether instances that start now run on another structure", async () => {
+  it("reports whether new instances start on a chart with another structure", async () => {
     expect((await getInstance(database.prisma, "fulfil", "order-42")).newerVersion).toBeUndefined();
     const chart = { id: "fulfil", initial: "idle", states: { idle: {} } };
     await seedChart(database.prisma, { machineId: "fulfil", version: "4", chart });
@@ -164,7 +164,7 @@ describe("getInstance", () => {
     });
   });
 
-  it("says that there is none", async () => {
+  it("reports an unknown instance", async () => {
     await expect(getInstance(database.prisma, "fulfil", "order-43")).rejects.toMatchObject({
       code: "INSTANCE_NOT_FOUND",
     });
@@ -172,7 +172,7 @@ describe("getInstance", () => {
 });
 
 describe("listCalls", () => {
-  it("gives what a service answered and what came too late, masked", async () => {
+  it("returns masked outputs and late results", async () => {
     const { prisma } = database;
     const own = { ...KEY, subject: "order-calls" };
     await seedInstance(prisma, { ...own, chartId });
@@ -212,7 +212,7 @@ describe("listCalls", () => {
 });
 
 describe("listHistory", () => {
-  it("gives each step with what caused it, what it changed and what it announced", async () => {
+  it("returns each step's cause, context changes and published events", async () => {
     const { steps, more } = await listHistory(database.prisma, "fulfil", "order-42");
     expect(more).toBe(false);
     expect(
@@ -231,13 +231,13 @@ describe("listHistory", () => {
 });
 
 describe("listHistory over a migration", () => {
-  it("tells of each step which chart it was made on", async () => {
+  it("returns the chart that each step ran on", async () => {
     const { steps } = await listHistory(database.prisma, "fulfil", "order-42");
     expect(steps.map((step) => step.chartId)).toEqual([olderChartId, chartId]);
   });
 });
 
-describe("what is read page by page", () => {
+describe("pagination", () => {
   const LONG = { machineId: "fulfil", subject: "order-long" };
   const STEPS = 205;
   const PAGE = 200;
@@ -268,7 +268,7 @@ describe("what is read page by page", () => {
     }
   });
 
-  it("goes back to the first step, each with its own differences and announcements", async () => {
+  it("pages back to the first step, with each step's changes and published events", async () => {
     const newest = await listHistory(database.prisma, LONG.machineId, LONG.subject);
     expect(newest.more).toBe(true);
     expect(newest.steps.map(({ revision }) => revision)).toEqual(upTo(STEPS, PAGE));
@@ -280,7 +280,7 @@ describe("what is read page by page", () => {
     expect(older.steps[1]?.changes).toMatchObject([{ path: "count", before: 1, after: 2 }]);
   });
 
-  it("counts the steps that it does not list: visits, and the arrows that were taken", async () => {
+  it("summarizes unlisted steps as state visits and transitions taken", async () => {
     const newest = await listHistory(database.prisma, LONG.machineId, LONG.subject);
     expect(newest.earlier).toEqual({
       from: 1,
@@ -309,7 +309,7 @@ describe("what is read page by page", () => {
     expect(earlier?.visits.map(({ count }) => count)).toEqual([1, 1]);
   });
 
-  it("goes back to the first call", async () => {
+  it("pages back to the first call", async () => {
     const { prisma } = database;
     const newest = await listCalls(prisma, LONG.machineId, LONG.subject);
     expect([newest.rows.length, newest.more]).toEqual([PAGE, true]);
@@ -321,7 +321,7 @@ describe("what is read page by page", () => {
     ]);
   });
 
-  it("says that there are more letters than it comes with, and gives the rest", async () => {
+  it("reports that there are more dead letters, and returns the rest", async () => {
     const { prisma } = database;
     const instance = await getInstance(prisma, LONG.machineId, LONG.subject);
     expect([instance.letters.length, instance.moreLetters]).toEqual([50, true]);
@@ -335,7 +335,7 @@ describe("what is read page by page", () => {
     Array.from({ length: Math.min(last, count) }, (_, at) => Math.max(0, last - count) + at + 1);
 });
 
-describe("what waits in the outbox", () => {
+describe("an instance's pending deliveries", () => {
   const KEY_OUT = { machineId: "fulfil", subject: "order-out" };
 
   beforeAll(async () => {
@@ -350,7 +350,7 @@ describe("what waits in the outbox", () => {
     await seedWaiting("elsewhere", "order.paid", "mail", { ...own, subject: "order-else" });
   });
 
-  it("is what it announced and nobody took yet, and what waits for it", async () => {
+  it("include its undelivered publications and the events waiting for it", async () => {
     const { waiting, moreWaiting } = await getInstance(
       database.prisma,
       KEY_OUT.machineId,
@@ -381,7 +381,7 @@ describe("what waits in the outbox", () => {
 });
 
 describe("getStep", () => {
-  it("gives the context as it was then, masked", async () => {
+  it("returns the masked context at that step", async () => {
     const step = await getStep(database.prisma, { ...KEY, revision: 1 });
     expect(step).toMatchObject({
       states: ["idle"],
@@ -389,7 +389,7 @@ describe("getStep", () => {
     });
   });
 
-  it("says that a step is not recorded", async () => {
+  it("reports an unrecorded step", async () => {
     await expect(getStep(database.prisma, { ...KEY, revision: 9 })).rejects.toMatchObject({
       code: "STEP_NOT_FOUND",
     });

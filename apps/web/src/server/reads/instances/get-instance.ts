@@ -18,7 +18,7 @@ import { type LetterView, listLetters } from "./list-letters.ts";
 import { listWaiting, type WaitingRow } from "./list-waiting.ts";
 import { claimsCompensation, type PhaseDetail, phaseDetailOf } from "./phase-detail.ts";
 
-/** A timer that runs. */
+/** A pending timer. */
 export interface TimerView {
   readonly ref: string;
   readonly label: string;
@@ -28,9 +28,8 @@ export interface TimerView {
   readonly dueAt: Date;
 }
 
-/** An instance as it is now. */
 export interface InstanceView {
-  /** When it was read: a browser's own clock may be wrong. */
+  /** The server's time of the read, since the browser's clock may be wrong. */
   readonly readAt: Date;
   readonly machineId: string;
   readonly subject: string;
@@ -38,7 +37,7 @@ export interface InstanceView {
   readonly chartId: number;
   readonly version: string;
   readonly structureHash: string;
-  /** The machine's present chart, if instances that start now run on another one. */
+  /** The machine's current chart, if it differs from this instance's. */
   readonly newerVersion: { readonly version: string; readonly sameStructure: boolean } | undefined;
   readonly revision: number;
   readonly displayStatus: DisplayStatus;
@@ -60,15 +59,15 @@ export interface InstanceView {
   /** The newest service calls and actions; `moreCalls` if there were more. */
   readonly calls: readonly CallView[];
   readonly moreCalls: boolean;
-  /** The timers that fall due first; `moreTimers` if there are more. */
+  /** The timers that are due first; `moreTimers` if there are more. */
   readonly timers: readonly TimerView[];
   readonly moreTimers: boolean;
   /** The timeouts of steps whose calls wait in the queue of a limited service. */
   readonly pausedTimers: readonly Pick<TimerView, "ref" | "label" | "state">[];
-  /** The first letters of this instance and of its conversation; `moreLetters` if there are more. */
+  /** The first dead letters of this instance and its conversation; `moreLetters` if there are more. */
   readonly letters: readonly LetterView[];
   readonly moreLetters: boolean;
-  /** What the outbox still holds of it and for it; `moreWaiting` if there is more. */
+  /** Pending deliveries from and to this instance; `moreWaiting` if there are more. */
   readonly waiting: readonly WaitingRow[];
   readonly moreWaiting: boolean;
   readonly chain: { readonly envelopes: number; readonly envelopesMax: number };

@@ -8,9 +8,7 @@ import { endsIn } from "../search/subject-endings.ts";
 import type { SubjectPatterns } from "../search/subject-patterns.ts";
 import { fieldCondition } from "./searchable-fields.ts";
 
-/** How an instance stands. */
 export const STATUSES = ["active", "done", "cancelled"] as const;
-/** How far an instance has come. */
 export const PHASES = [
   "running",
   "compensating",
@@ -29,14 +27,14 @@ const AGES = [
   "over-7d",
 ] as const;
 
-/** What a list of instances may be narrowed to; all of it stands in the page's URL. */
+/** The instance list's filters, all of which appear in the page's URL. */
 export const instanceFilterSchema = z.object({
   machine: z.string().max(200).optional(),
   /** A version of that machine. */
   version: z.string().max(200).optional(),
   /** A state that the instance is in, or ended in. With a machine, a state includes the states inside it. */
   state: z.string().max(1_000).optional(),
-  /** Its status, as every page shows it. `phase` and `status` match the stored columns. */
+  /** The display status. `phase` and `status` match the stored columns instead. */
   is: z.enum(DISPLAY_STATUSES).optional(),
   phase: z.enum(PHASES).optional(),
   status: z.enum(STATUSES).optional(),
@@ -46,7 +44,7 @@ export const instanceFilterSchema = z.object({
   from: instantSchema.optional(),
   /** Started before this instant. */
   before: instantSchema.optional(),
-  /** When it ended: in the spans that Overview counts ends in, so that a number there leads to its list. */
+  /** When it ended. Uses the Overview's time ranges, so that a count there matches the list that it links to. */
   ended: overviewRangeSchema.optional(),
   attention: z.enum(["stuck", "overdue", "letters"]).optional(),
   /** The beginning of a subject, or its end: a number, or whole words. */
@@ -61,10 +59,9 @@ export const instanceFilterSchema = z.object({
   failure: z.string().max(200).optional(),
 });
 
-/** See `instanceFilterSchema`. */
 export type InstanceFilter = z.infer<typeof instanceFilterSchema>;
 
-/** A chart version, by what people call it. */
+/** A chart version's machine and version name. */
 export interface ChartName {
   readonly chartId: number;
   readonly machineId: string;
@@ -92,7 +89,7 @@ export function failureKeys(fingerprint: string): Prisma.Sql {
   return Prisma.sql`SELECT machine_id, subject FROM sagascope.saga_failure WHERE fingerprint = ${fingerprint}`;
 }
 
-/** Whether a filter asks for more than where instances stand and whether they need a person. */
+/** Whether a filter has conditions other than machine, version, status, phase and attention. */
 export function isConditional({
   age,
   from,
@@ -111,7 +108,7 @@ export function isConditional({
   );
 }
 
-/** What a filter asks of a row `i` beside where it stands: its age, its end, its state, its subject. */
+/** The filter's conditions on row `i` that `Place` does not cover, such as age, end time, state and subject. */
 export function conditionOf(
   { age, from, before, ended, field, value, preview, failure }: InstanceFilter,
   patterns: SubjectPatterns | undefined,
@@ -135,26 +132,26 @@ const INTERVALS = { "15m": "15 minutes", "1h": "1 hour", "1d": "1 day", "7d": "7
 
 function ageCondition(age: NonNullable<InstanceFilter["age"]>): Prisma.Sql {
   const [side, span] = age.split("-") as ["under" | "over", keyof typeof INTERVALS];
-  const since = Prisma.sql`now() - ${INTERVALS[span]}::interval`; // the statement's instant, so that an index can use it
+  const since = Prisma.sql`now() - ${INTERVALS[span]}::interval`; // `now()` is stable, so an index can be used
   return side === "under"
     ? Prisma.sql`i.started_at > ${since}`
     : Prisma.sql`i.started_at <= ${since}`;
 }
 
-/** Whether a row `i` ended in a span, which begins at the whole minute or hour where Overview's charts do. */
+/** Whether row `i` ended within a range. The range starts on the same whole minute or hour as the Overview's charts. */
 export function endedCondition(ended: NonNullable<InstanceFilter["ended"]>): Prisma.Sql {
   const since = new Date(bucketsOf(ended, new Date()).sinceMs);
   return Prisma.sql`i.finished_at >= ${since}::timestamptz`;
 }
 
-/** Machine, version, status and phase of a filter: the columns that `instance_list_idx` begins with. */
+/** A filter's machine, version, status and phase: the leading columns of `instance_list_idx`. */
 export interface Place {
   readonly chartIds: readonly number[];
   readonly statuses: readonly string[];
   readonly phases: readonly string[];
 }
 
-/** Where the rows of a filter stand; `undefined` if it narrows none of that. */
+/** The filter's `Place`; `undefined` if it restricts none of those columns. */
 export function placeOf(filter: InstanceFilter, charts: readonly ChartName[]): Place | undefined {
   const { machine, version, status, phase, is } = filter;
   if (machine === undefined && version === undefined && !status && !phase && !is) return undefined;

@@ -19,15 +19,14 @@ import type { InstanceSource } from "./matching-instances.ts";
 import { fieldKeys } from "./searchable-fields.ts";
 import { readStatusSql } from "./status-sql.ts";
 
-/** More than these are common: walking meets them. */
+/** Above this many matches a condition counts as common, so that scanning the list's index finds matches quickly. */
 export const RARE_MAX = 20_000;
 
-/** A chart version, and how long its instances take at most. */
+/** A chart version and the maximum duration of its instances. */
 export interface NamedChart extends ChartName {
   readonly timeBudgetMs: number | null;
 }
 
-/** Every chart version, by name. */
 export async function listChartNames(prisma: PrismaClient): Promise<NamedChart[]> {
   const rows = await prisma.machineVersion.findMany({
     select: { id: true, machineId: true, version: true, timeBudgetMs: true },
@@ -36,7 +35,10 @@ export async function listChartNames(prisma: PrismaClient): Promise<NamedChart[]
   return rows.map(({ id, ...name }) => ({ chartId: id, ...name }));
 }
 
-/** Decide how the rows of a filter are found. @param machine - whose charts say which states the filter's state contains */
+/**
+ * Choose the query strategy for a filter. @param machine - the machine whose charts resolve the filter's state to its
+ * nested states
+ */
 export async function chooseSource(
   prisma: PrismaClient,
   filter: InstanceFilter,
@@ -47,7 +49,7 @@ export async function chooseSource(
   const place = placeOf(filter, charts);
   const states = await statesOf(prisma, { machine, state: filter.state }, charts);
   const others = conditionOf(filter, patterns, states);
-  // The place alone decides `completed`, so that counting it reads only the index.
+  // `Place` alone determines `completed`, so counting it needs only the index.
   const condition =
     filter.is && filter.is !== "completed"
       ? Prisma.sql`${others} AND ${await readStatusSql(prisma)} = ${filter.is}`
@@ -79,7 +81,7 @@ export async function chooseSource(
   return { ...source, by: place ? "place" : "order" };
 }
 
-/** The keys of all instances that may have a status which is rare among the rows of its place. */
+/** The keys of all candidates for a status that is rare among the rows of its `Place`. */
 async function candidateKeys(
   prisma: PrismaClient,
   { is }: InstanceFilter,
@@ -104,7 +106,7 @@ async function statesOf(
   return [...new Set([state, ...paths.filter((path) => path.startsWith(`${state}.`))])];
 }
 
-/** In the order of the index, so that a look at a beginning or an end that all subjects share stops early too. */
+/** Uses index order, so that the scan stops early even for a prefix or suffix that all subjects share. */
 function ofSubjects({ prefixes, endings }: SubjectPatterns): Prisma.Sql {
   const each = prefixes.map(
     (
@@ -127,14 +129,14 @@ function endedIn(states: readonly string[]): Prisma.Sql {
     ORDER BY i.started_at DESC LIMIT ${RARE_MAX + 1}`;
 }
 
-/** How many rows a bounded query gives. */
+/** Count the rows of a bounded query. */
 export async function countUpTo(prisma: PrismaClient, query: Prisma.Sql): Promise<number> {
   const rows = await prisma.$queryRaw<{ count: number }[]>`
     SELECT count(*)::int AS count FROM (${query}) AS looked_at`;
   return rows[0]?.count ?? 0;
 }
 
-/** How many keys there are, and whether there are more than were looked at. */
+/** Count the keys, and report whether the scan was truncated. */
 export async function countKeys(
   prisma: PrismaClient,
   keys: Prisma.Sql,

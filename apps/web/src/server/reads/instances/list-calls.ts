@@ -15,22 +15,22 @@ export interface CallView {
   readonly createdAt: Date;
   readonly startedAt: Date | null;
   readonly finishedAt: Date | null;
-  /** When it is tried again, if it waits. */
+  /** When the next attempt is due, if one is pending. */
   readonly dueAt: Date;
   /** Each attempt waits for its service's limits. */
   readonly isLimited: boolean;
-  /** What an attempt saved last, masked. */
+  /** The progress that an attempt last saved, masked. */
   readonly progress: Shown | undefined;
   /** Set if the call stands for the items of a `forEach`. */
   readonly items?: ItemCounts | undefined;
   readonly leasedUntil: Date | null;
   readonly leasedBy: string | null;
   readonly errors: readonly ShownError[];
-  /** The same for each try, so that a service can tell a repetition. */
+  /** The same for every attempt, so that the service can deduplicate. */
   readonly idempotencyKey: string;
-  /** What the service answered, masked; absent until it has. */
+  /** The service's masked result; undefined until it has returned. */
   readonly output: Shown | undefined;
-  /** A result that came after the chart had gone on, masked; it moved nothing. */
+  /** A masked result that arrived after the chart had moved on, and so had no effect. */
   readonly late: LateResult | undefined;
 }
 
@@ -40,18 +40,20 @@ interface ItemCounts {
   readonly failed: number;
 }
 
-/** See `CallView.late`. */
 export interface LateResult {
   readonly at: Date | undefined;
   readonly output: Shown | undefined;
   readonly error: string | undefined;
-  /** The try that answered after its time limit; absent where the state was left. */
+  /** The attempt that returned after its timeout; undefined if the result was late because the state was exited. */
   readonly attempt: number | undefined;
 }
 
 const CALLS_MAX = 200;
 
-/** The newest calls of an instance, or those before a call, oldest first. The newest are followed by any older open ones. */
+/**
+ * An instance's newest calls, or those before a given call, oldest first. The newest page also appends any older open
+ * calls.
+ */
 export async function listCalls(
   prisma: PrismaClient,
   machineId: string,
@@ -135,12 +137,12 @@ function earlierAttemptsOf(call: unknown): number {
 function lateOf(late: unknown, redactor: Redactor, call: unknown): LateResult | undefined {
   if (late === null || typeof late !== "object") return undefined;
   const { at, output, error, attempt } = late as Readonly<Record<string, unknown>>;
-  const [said] =
+  const [shownError] =
     error === undefined ? [] : shownErrors([{ message: error }], redactor, contextOf(call));
   return {
     at: typeof at === "string" ? new Date(at) : undefined,
     output: output === undefined ? undefined : shown(output, redactor),
-    error: said?.message,
+    error: shownError?.message,
     attempt: typeof attempt === "number" ? attempt + earlierAttemptsOf(call) : undefined,
   };
 }

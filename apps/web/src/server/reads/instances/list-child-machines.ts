@@ -15,7 +15,7 @@ export interface ChildMachineView {
 
 const CHILDREN_MAX = 100;
 
-/** The first child machines of a snapshot, running ones first, and how many there are. */
+/** Up to `CHILDREN_MAX` child machines of a snapshot, running ones first, and the total count. */
 export function listChildMachines(
   snapshot: unknown,
   redactor: Redactor,
