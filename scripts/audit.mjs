@@ -1,6 +1,8 @@
-// `npm run audit`: known holes of high or critical level in what is installed, but for those argued in audit-exceptions.json:
+// `npm run audit`: reports high and critical vulnerabilities in the installed packages, except those justified in
+// audit-exceptions.json:
 //   [{"url": "https://github.com/advisories/…", "why": "…", "until": "2027-01-31"}]
-// Exit code 0 for none, 1 for some, 3 if the registry did not answer: then nothing is known.
+// Exits with 0 if there are none, 1 if there are any, and 3 if the registry did not respond, which leaves the result
+// unknown.
 
 import { spawnSync } from "node:child_process";
 import { readFileSync } from "node:fs";
@@ -13,7 +15,7 @@ const npm = process.platform === "win32" ? "npm.cmd" : "npm";
 const { stdout } = spawnSync(npm, ["audit", "--json"], {
   cwd: fromRoot("."),
   encoding: "utf8",
-  maxBuffer: 64 * 1_048_576, // cut short, a long report would pass for no answer
+  maxBuffer: 64 * 1_048_576, // a truncated report would be mistaken for no response
 });
 const exceptions = JSON.parse(readFileSync(fromRoot("scripts/audit-exceptions.json"), "utf8"));
 const verdict = judgeAudit(parse(stdout), exceptions, new Date().toISOString().slice(0, 10));

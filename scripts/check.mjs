@@ -1,4 +1,4 @@
-// `npm run check`: everything that can be checked without running the product, one line a check.
+// `npm run check`: runs all static checks, and prints one line per check.
 //   npm run check -- lint types      only these
 const { requireNode } = await import("./steps/node-version.mjs");
 requireNode(process.versions.node);

@@ -11,7 +11,7 @@ const read = (page) => readFileSync(fromRoot(page), "utf8").replaceAll("\r\n", "
 const pages = readdirSync(fromRoot("docs"), { recursive: true })
   .filter((file) => file.endsWith(".md"))
   .map((file) => `docs/${file}`);
-// Samples stand in the `init` template, so that they can import its saga and its project.
+// Samples are type-checked as if they were in the `init` template, so that they can import its saga and project.
 const samples = ["README.md", ...pages]
   .flatMap((page) => findSamples(read(page)).map((sample) => ({ ...sample, page })))
   .map((sample, index) => ({ ...sample, file: fromRoot(`templates/starter/sample-${index}.mts`) }));

@@ -26,7 +26,7 @@ function build() {
   for (const file of INPUTS) cpSync(path.join(SOURCE, file), path.join(FOLDER, file));
   run("npm", ["ci", "--no-audit", "--no-fund", "--loglevel=error"], {
     CKJS_LINKING: "dynamic",
-    npm_config_build_from_source: "true", // a binary that was fetched has no library for the server
+    npm_config_build_from_source: "true", // a prebuilt binary lacks the library that the server links against
     ...headersOfNode(),
   });
   run("cc", [
@@ -43,7 +43,7 @@ function fingerprint() {
   return hash.digest("hex").slice(0, 12);
 }
 
-/** Those that Node brought along, where it did; otherwise they are fetched. */
+/** Use the headers bundled with Node if there are any; otherwise the build downloads them. */
 function headersOfNode() {
   const prefix = path.resolve(process.execPath, "../..");
   const has = existsSync(path.join(prefix, "include/node/node_version.h"));

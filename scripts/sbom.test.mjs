@@ -7,12 +7,12 @@ import { fromRoot } from "./steps/paths.mjs";
 
 let dir;
 let bill;
-let told;
+let stdout;
 
 beforeAll(() => {
   dir = mkdtempSync(path.join(os.tmpdir(), "sagascope-sbom-"));
   const file = path.join(dir, "bill.json");
-  // No registry may be asked: the bill is of what is installed here.
+  // The script must work offline, without contacting a registry.
   const env = {
     ...process.env,
     npm_config_offline: "true",
@@ -23,21 +23,21 @@ beforeAll(() => {
     env,
   });
   expect(run.stderr).toBe("");
-  told = run.stdout;
+  stdout = run.stdout;
   bill = JSON.parse(readFileSync(file, "utf8"));
 }, 300_000);
 afterAll(() => rmSync(dir, { recursive: true }));
 
 describe("the bill of materials", () => {
-  it("is CycloneDX, and says how much is in it", () => {
+  it("is CycloneDX, and the script prints its component count", () => {
     expect(bill).toMatchObject({
       bomFormat: "CycloneDX",
       metadata: { component: { type: "application" } },
     });
-    expect(told).toContain(`${bill.components.length} components`);
+    expect(stdout).toContain(`${bill.components.length} components`);
   });
 
-  it("names each package that the product needs, in the version that the lock file pins, with its checksum", () => {
+  it("lists each required package with its locked version and checksum", () => {
     const { packages } = JSON.parse(readFileSync(fromRoot("package-lock.json"), "utf8"));
     const manifests = ["packages/core", "prisma", "apps/worker", "apps/web"].map((folder) =>
       JSON.parse(readFileSync(path.join(fromRoot(folder), "package.json"), "utf8")),

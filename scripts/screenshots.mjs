@@ -1,5 +1,5 @@
-// `npm run screenshots`: brings up a house, fills it with a few orders and takes a picture of every page in both themes
-// at 1440×900, to e2e/test-results/screenshots. Those in docs/images are renewed in place. Not part of `npm test`.
+// `npm run screenshots`: starts a local stack, places a few orders, and saves a 1440×900 screenshot of every page in
+// both themes to e2e/test-results/screenshots. The images in docs/images are updated in place. Not part of `npm test`.
 const { requireNode } = await import("./steps/node-version.mjs");
 requireNode(process.versions.node);
 const { ensureInstalled } = await import("./steps/install.mjs");

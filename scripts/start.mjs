@@ -1,5 +1,5 @@
-// `npm start`: plain JavaScript without a single dependency, since it runs before anything is installed. Old Node
-// versions have to be able to read this file, so everything else is imported after the check.
+// `npm start`. Plain JavaScript with no dependencies, because it runs before anything is installed. Old Node versions
+// must be able to parse this file, so everything else is imported after the version check.
 const { requireNode } = await import("./steps/node-version.mjs");
 requireNode(process.versions.node);
 const { ensureInstalled } = await import("./steps/install.mjs");

@@ -1,8 +1,8 @@
 import { fstatSync } from "node:fs";
 
 /**
- * Calls `stop` once: on SIGTERM or SIGINT, or when whoever started this process is gone. A parent shows that by closing
- * the IPC channel or the pipe it gave as standard input, which happens even if it is killed.
+ * Call `stop` once, on SIGTERM or SIGINT or when the parent process exits. The parent's exit closes the IPC channel or
+ * the stdin pipe, even if the parent was killed.
  */
 export function whenAskedToStop(stop: () => void): void {
   let asked = false;

@@ -1,6 +1,6 @@
 import type pg from "pg";
 
-/** A purchase and the notification about it, in one transaction: both or neither. */
+/** Insert a purchase and its notification in one transaction, so that both commit or neither does. */
 export async function buy(
   client: pg.ClientBase,
   purchase: { readonly id: number; readonly customer: string; readonly total: number },

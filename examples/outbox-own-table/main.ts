@@ -4,7 +4,8 @@ import pg from "pg";
 import { sendNotifications } from "./send-notifications.ts";
 
 const pool = new pg.Pool({ connectionString: process.env.DATABASE_URL });
-// A connection that ends, idle or just handed out, is not the end of the process: the next statement knows.
+// Without these listeners, a dropped connection, idle or checked out, would crash the process. The next query reports
+// the error instead.
 pool.on("error", () => undefined);
 pool.on("connect", (client) => client.on("error", () => undefined));
 const logger = jsonLogger((line) => process.stderr.write(`${line}\n`), { level: "info" });

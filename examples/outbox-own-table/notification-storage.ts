@@ -2,10 +2,15 @@ import { randomUUID } from "node:crypto";
 import type { ClaimedRow, ClaimRequest, OutboxStorage, Receipt } from "@sagascope/core";
 import type pg from "pg";
 
-/** One operation at a time, so that plain SQL is enough: taken in a statement of its own, before the one that looks. */
+/**
+ * Serialises all operations, which keeps the SQL simple. The lock is taken in its own statement, so that the next
+ * statement sees earlier commits.
+ */
 const ONE_AT_A_TIME = "SELECT pg_advisory_xact_lock(hashtext('notification'))";
 
-/** Waiting, and neither claimed nor put off. */
+/**
+ * SQL condition for a row that cannot be claimed yet: it is claimed, postponed, or still within the visibility delay.
+ */
 const HIDDEN = (n: string) => `(${n}.try_after > clock_timestamp()
   AND NOT ($5 AND ${n}.claim IS NOT NULL AND ${n}.claimed_by = $2)
   OR ${n}.written_at > clock_timestamp() - $6::float8 * interval '1 ms')`;
@@ -28,26 +33,29 @@ const CLAIM = `
     n.tries AS attempts, n.handed_out AS deliveries, n.written_at AS "createdAt",
     coalesce(extract(epoch FROM clock_timestamp() - n.failing_since) * 1000, 0)::float8 AS "failingForMs"`;
 
-/** Ends claims that are still held: $1 numbers, $2 claims; `x` holds whatever else is said of each. */
+/**
+ * Build a statement that settles claims that are still held. `$1` are the row numbers and `$2` the claim tokens; `x`
+ * also carries any further per-row values.
+ */
 const settle = (change: string, more = "") => `
   UPDATE notification n SET claim = NULL, claimed_by = NULL, ${change}
   FROM unnest($1::bigint[], $2::uuid[]${more && `, ${more}`}) AS x (no, claim${more && ", a, b, c, d"})
   WHERE n.no = x.no AND n.claim = x.claim AND n.state = 'waiting'`;
-const putOff = (ms: string) => `try_after = clock_timestamp() + ${ms}::float8 * interval '1 ms'`;
+const postpone = (ms: string) => `try_after = clock_timestamp() + ${ms}::float8 * interval '1 ms'`;
 
 const COMPLETE = settle("state = 'sent'");
-const HAND_BACK = settle(`${putOff("$3")}, handed_out = handed_out - 1`);
+const RELEASE = settle(`${postpone("$3")}, handed_out = handed_out - 1`);
 const RETRY = settle(
-  `${putOff("x.a")}, problem = x.b, tries = tries + x.c::int, handed_out = handed_out - (NOT x.c)::int,
+  `${postpone("x.a")}, problem = x.b, tries = tries + x.c::int, handed_out = handed_out - (NOT x.c)::int,
    failing_since = coalesce(failing_since, clock_timestamp())`,
   "$3::float8[], $4::text[], $5::boolean[], $5::boolean[]",
 );
-const GIVE_UP = settle(
+const DEAD_LETTER = settle(
   "problem = x.b, tries = tries + x.c::int, state = CASE WHEN x.d THEN 'dismissed' ELSE 'failed' END",
   "$3::text[], $4::text[], $5::boolean[], $6::boolean[]",
 );
 const RENEW = `
-  UPDATE notification n SET ${putOff("$3")}
+  UPDATE notification n SET ${postpone("$3")}
   FROM unnest($1::bigint[], $2::uuid[]) AS x (no, claim)
   WHERE n.no = x.no AND n.claim = x.claim AND n.state = 'waiting' RETURNING n.no::text AS id`;
 const STATS = `
@@ -57,9 +65,12 @@ const STATS = `
 const PURGE = `
   DELETE FROM notification WHERE state = 'sent' AND written_at <= clock_timestamp() - $1::float8 * interval '1 ms'`;
 
-/** The table `notification`, as relays and queues want it. */
+/** Implements `OutboxStorage`, the interface that relays and queues use, on the table `notification`. */
 export function notificationStorage(pool: pg.Pool): OutboxStorage {
-  const alone = async <Row extends pg.QueryResultRow>(text: string, values: readonly unknown[]) => {
+  const runLocked = async <Row extends pg.QueryResultRow>(
+    text: string,
+    values: readonly unknown[],
+  ) => {
     const client = await pool.connect();
     try {
       await client.query("BEGIN");
@@ -77,13 +88,13 @@ export function notificationStorage(pool: pg.Pool): OutboxStorage {
   const end = async (text: string, receipts: readonly Receipt[], ...more: readonly unknown[]) =>
     receipts.length === 0
       ? 0
-      : ((await alone(text, [...columns(receipts), ...more])).rowCount ?? 0);
+      : ((await runLocked(text, [...columns(receipts), ...more])).rowCount ?? 0);
 
   return {
     async claim(request: ClaimRequest) {
       const { owner, leaseMs, limit, order, topics, reclaimsOwn, visibilityDelayMs } = request;
       const token = randomUUID();
-      const { rows } = await alone<Omit<ClaimedRow, "token" | "payload"> & { content: string }>(
+      const { rows } = await runLocked<Omit<ClaimedRow, "token" | "payload"> & { content: string }>(
         CLAIM,
         [
           ...[token, owner, leaseMs, limit, reclaimsOwn ?? false, visibilityDelayMs ?? 0],
@@ -96,11 +107,11 @@ export function notificationStorage(pool: pg.Pool): OutboxStorage {
     },
     async renew(receipts, leaseMs) {
       if (receipts.length === 0) return [];
-      const { rows } = await alone<{ id: string }>(RENEW, [...columns(receipts), leaseMs]);
+      const { rows } = await runLocked<{ id: string }>(RENEW, [...columns(receipts), leaseMs]);
       return receipts.filter(({ id }) => rows.some((row) => row.id === id));
     },
     complete: (receipts) => end(COMPLETE, receipts),
-    handBack: (receipts, delayMs) => end(HAND_BACK, receipts, delayMs),
+    handBack: (receipts, delayMs) => end(RELEASE, receipts, delayMs),
     retry: (failures) =>
       end(
         RETRY,
@@ -111,7 +122,7 @@ export function notificationStorage(pool: pg.Pool): OutboxStorage {
       ),
     deadLetter: (letters) =>
       end(
-        GIVE_UP,
+        DEAD_LETTER,
         letters.map(({ receipt }) => receipt),
         letters.map(({ reason }) => reason),
         letters.map(({ error }) => error),

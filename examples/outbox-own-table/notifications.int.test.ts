@@ -70,7 +70,7 @@ function underTest(pool: pg.Pool): OutboxStorageUnderTest {
   };
 }
 
-describe("a table made by hand [EXA-13][LIM-03]", () => {
+describe("a custom outbox table [EXA-13] [LIM-03]", () => {
   outboxStorageContract({
     holds: "json",
     async makeStorage() {
@@ -80,10 +80,10 @@ describe("a table made by hand [EXA-13][LIM-03]", () => {
   });
 });
 
-describe("notifications of purchases", () => {
+describe("purchase notifications", () => {
   beforeEach(() => database.pool.query("TRUNCATE purchase, notification RESTART IDENTITY"));
 
-  it("are sent once a purchase is there, in order for each customer, and never for one that is not [EXA-11][EXA-13]", async () => {
+  it("are sent in order per customer, and only for committed purchases [EXA-11] [EXA-13]", async () => {
     const sent: [string, PurchaseNotice][] = [];
     let isDown = true;
     const relay = sendNotifications(database.pool, async (to, notice) => {

@@ -2,13 +2,12 @@ import { createOutboxRelay, type Logger, type OutboxRelay } from "@sagascope/cor
 import type pg from "pg";
 import { notificationStorage } from "./notification-storage.ts";
 
-/** What a mail is made of. */
 export interface PurchaseNotice {
   readonly purchase: number;
   readonly total: number;
 }
 
-/** Sends mail; throwing means that it is to be tried again. */
+/** Sends an email. If it throws, the relay retries the message. */
 export type SendMail = (to: string, notice: PurchaseNotice) => Promise<void>;
 
 /** A relay from the table `notification` to a mail server. Any number of processes may run one. */

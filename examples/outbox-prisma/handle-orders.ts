@@ -3,7 +3,7 @@ import type { PrismaClient } from "./generated/client.ts";
 import { prismaOutbox } from "./outbox.ts";
 import type { OrderNews } from "./place-order.ts";
 
-/** Works on the news of orders directly from the table: no broker in between. */
+/** Handle order events directly from the outbox table, without a broker. */
 export function handleOrders(
   prisma: PrismaClient,
   onNews: (news: OrderNews) => Promise<void>,

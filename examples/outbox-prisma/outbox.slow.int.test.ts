@@ -59,12 +59,12 @@ const underTest: OutboxStorageUnderTest = {
   close: async () => undefined,
 };
 
-describe("a Prisma model as a table of messages [EXA-13]", () => {
+describe("a Prisma model as an outbox table [EXA-13]", () => {
   outboxStorageContract({ holds: "json", makeStorage: async () => underTest });
 });
 
 describe("orders", () => {
-  it("are told of once they are there, and not otherwise [OBX-29][EXA-09][EXA-13]", async () => {
+  it("publish their messages only if they commit [OBX-29] [EXA-09] [EXA-13]", async () => {
     await placeOrder(prisma, { id: 1, customer: "ada" });
     await expect(placeOrder(prisma, { id: 1, customer: "eve" })).rejects.toThrow();
     const news: OrderNews[] = [];
@@ -76,7 +76,7 @@ describe("orders", () => {
     ]);
   });
 
-  it("are told of by one statement in the order's own transaction [OBX-29][OBX-30]", async () => {
+  it("publish their messages with one statement in the order's transaction [OBX-29] [OBX-30]", async () => {
     const statements: string[] = [];
     const noting = new PrismaClient({
       adapter: new PrismaPg({ connectionString: database.url }),

@@ -2,7 +2,7 @@ import type { OutboxStorage } from "@sagascope/core";
 import { defineOutboxTable, fromPrismaClient, postgresOutbox } from "@sagascope/core/postgres";
 import type { PrismaClient } from "./generated/client.ts";
 
-/** The model `OutboxMessage`, by the names that Prisma gives its columns. */
+/** Describes the Prisma model `OutboxMessage` as an outbox table, using Prisma's column names. */
 export const outboxTable = defineOutboxTable({
   table: "OutboxMessage",
   payloadType: "jsonb",
@@ -17,7 +17,7 @@ export const outboxTable = defineOutboxTable({
   },
 });
 
-/** The model as relays and queues want it, over the application's own Prisma client. */
+/** The `OutboxStorage` that relays and queues use, on the application's own Prisma client. */
 export function prismaOutbox(prisma: PrismaClient): OutboxStorage {
   return postgresOutbox(fromPrismaClient(prisma), outboxTable);
 }

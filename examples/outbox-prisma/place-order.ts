@@ -3,13 +3,13 @@ import { fromPrisma, publishMessages } from "@sagascope/core/postgres";
 import type { PrismaClient } from "./generated/client.ts";
 import { outboxTable } from "./outbox.ts";
 
-/** What is told about an order. */
+/** The body of a message about an order. */
 export interface OrderNews {
   readonly order: number;
   readonly state: string;
 }
 
-/** An order and the news of it, in one transaction: both or neither. */
+/** Create an order and its outbox messages in one transaction, so that all commit or none does. */
 export async function placeOrder(
   prisma: PrismaClient,
   order: { readonly id: number; readonly customer: string },

@@ -6,7 +6,10 @@ import { outboxTable } from "./outbox-table.ts";
 import type { KafkaProducer } from "./publish-to-kafka.ts";
 import { relayToKafka } from "./relay-to-kafka.ts";
 
-/** The part of the client that is used. It is built in C, and so not installed with this example. */
+/**
+ * The part of the Kafka client that is used here. The client is a native module, so it is not installed with this
+ * example.
+ */
 interface KafkaClient {
   readonly KafkaJS: {
     readonly Kafka: new (
@@ -20,15 +23,16 @@ interface KafkaClient {
 }
 
 const { DATABASE_URL = "", KAFKA_BROKERS = "127.0.0.1:9092" } = process.env;
-const CLIENT: string = "@confluentinc/kafka-javascript"; // by a name, so that this compiles without it
+const CLIENT: string = "@confluentinc/kafka-javascript"; // a variable, so that this compiles without the package
 const { default: client } = (await import(CLIENT)) as { default: KafkaClient };
 
 const pool = new pg.Pool({ connectionString: DATABASE_URL });
-// A connection that ends, idle or just handed out, is not the end of the process: the next statement knows.
+// Without these listeners, a dropped connection, idle or checked out, would crash the process. The next query reports
+// the error instead.
 pool.on("error", () => undefined);
 pool.on("connect", (connection) => connection.on("error", () => undefined));
 const { rows } = await pool.query("SELECT to_regclass('message') IS NULL AS missing");
-if (rows[0].missing) await pool.query(outboxTableSql(outboxTable)); // elsewhere a migration of yours
+if (rows[0].missing) await pool.query(outboxTableSql(outboxTable)); // in your application, do this in a migration
 
 const kafka = new client.KafkaJS.Kafka({ kafkaJS: { brokers: KAFKA_BROKERS.split(",") } });
 const producer = kafka.producer({ kafkaJS: { acks: -1, idempotent: true } });

@@ -1,6 +1,9 @@
 import { defineOutboxTable } from "@sagascope/core/postgres";
 
-/** Where an application writes what Kafka is to have, in the transaction of what it tells of. `outboxTableSql` makes it. */
+/**
+ * The application writes messages for Kafka to this table, in the same transaction as the change that they describe.
+ * `outboxTableSql` generates its DDL.
+ */
 export const outboxTable = defineOutboxTable({
   table: "message",
   notifyChannel: "message_written",

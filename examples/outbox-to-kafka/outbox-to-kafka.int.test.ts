@@ -29,7 +29,7 @@ interface Session {
   disconnect(): Promise<void>;
 }
 
-/** The part of the client's simpler interface that is used here. */
+/** The part of the client's KafkaJS-compatible API that is used here. */
 interface Kafka {
   producer(settings: object): KafkaProducer & Session;
   consumer(settings: object): Session & {
@@ -41,7 +41,7 @@ interface Kafka {
 const isMissing = isKafkaMissing();
 
 describe.skipIf(isMissing)(
-  `an outbox that Kafka hears of${skipReason(isMissing, "the Kafka stand-in: npm run kafka")}`,
+  `an outbox relayed to Kafka${skipReason(isMissing, "the Kafka stand-in: npm run kafka")}`,
   () => {
     let database: TestDatabase;
     let server: MockKafka;
@@ -63,7 +63,7 @@ describe.skipIf(isMissing)(
       await database?.drop();
     });
 
-    it("has each message once it is committed: topic, key, bytes and headers as they were written, a key in order and in one partition [EXA-12]", async () => {
+    it("delivers each committed message with its topic, key, bytes and headers, keeping each key in order in one partition [EXA-12]", async () => {
       const producer = kafka.producer({ kafkaJS: { acks: -1, idempotent: true } });
       await producer.connect();
       const relay = relayToKafka(database.pool, database.url, producer);

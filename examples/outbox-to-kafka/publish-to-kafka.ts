@@ -1,6 +1,6 @@
 import type { Message } from "@sagascope/core";
 
-/** The part of a Kafka client's producer that is used; `@confluentinc/kafka-javascript` and `kafkajs` have it. */
+/** The part of a Kafka producer that is used here. Both `@confluentinc/kafka-javascript` and `kafkajs` provide it. */
 export interface KafkaProducer {
   send(batch: {
     readonly topic: string;
@@ -13,8 +13,8 @@ export interface KafkaProducer {
 }
 
 /**
- * A relay's publisher: topic to topic, key to key, so that a partition keeps the order of a key, and the payload's bytes as they were
- * written. It returns once Kafka has the message; what it throws is tried again.
+ * Create a relay's `publish` function. It preserves the topic, the payload's bytes and the key, so that each key stays
+ * ordered within one partition. It resolves once Kafka has accepted the message; if it throws, the relay retries.
  */
 export function publishToKafka(producer: KafkaProducer) {
   return async ({ id, topic, key, payload, headers }: Message): Promise<void> => {

@@ -4,7 +4,7 @@ import type pg from "pg";
 import { outboxTable } from "./outbox-table.ts";
 import { type KafkaProducer, publishToKafka } from "./publish-to-kafka.ts";
 
-/** Hands what is written to the table on to Kafka, as soon as it is committed. Any number of processes may run one. */
+/** Relay the table's messages to Kafka as soon as they are committed. Any number of processes may run this relay. */
 export function relayToKafka(
   pool: pg.Pool,
   connectionString: string,

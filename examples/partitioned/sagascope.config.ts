@@ -2,7 +2,7 @@ import { defineProject, encodeEnvelope, readEnvelope } from "sagascope";
 import { natsBroker, toBroker } from "sagascope/brokers";
 import { account, closing } from "./machines.ts";
 
-/** As in nats.conf. An intake has one message in flight, so each database reads several partitions. */
+/** Must match nats.conf. An intake has one message in flight at a time, so each database reads several partitions. */
 const PARTITIONS = 16;
 
 const { NATS_URL = "nats://127.0.0.1:4222", CLOSING_CRON = "0 0 * * *" } = process.env;
@@ -31,7 +31,8 @@ export default defineProject({
     { topic: "commands", type: "account.transfer", machine: "account", event: "TRANSFER" },
     { topic: "commands", type: "day.ended", machine: "closing", event: "CLOSE" },
   ],
-  // Every database publishes each occurrence, with the same id and subject. The subject's owner runs one and ignores the rest.
+  // Every database publishes each occurrence, with the same id and subject. The database that owns the subject runs the
+  // first and ignores the duplicates.
   schedules: [
     { name: "closing", cron: CLOSING_CRON, topic: "events", type: "day.ended", missed: "all" },
   ],
@@ -41,7 +42,7 @@ export default defineProject({
       name: "credits",
       topic: "events",
       types: ["account.credit"],
-      // The payee becomes the subject. The id stays, so a credit that is sent twice is applied once.
+      // The payee becomes the subject. The id is unchanged, so a credit that is sent twice is applied once.
       publish: (delivery) => {
         const credit = readEnvelope(delivery.envelope);
         const { to } = credit.data as { to: string };

@@ -7,7 +7,7 @@ const [type, subject, json, id = randomUUID()] = process.argv.slice(2);
 if (json === undefined) throw new Error("usage: node send.mjs TYPE ACCOUNT JSON [ID]");
 const event = { specversion: "1.0", source: "/teller", id, type, subject, data: JSON.parse(json) };
 
-// The same token that a relay writes for `{subject}`, or the two would hash one account differently.
+// Must match the token that a relay writes for `{subject}`, or the two would hash an account to different partitions.
 const token = subject.replace(/[.*>\s]/g, "_");
 const connection = await connect({ servers: process.env.NATS_URL ?? "127.0.0.1:4222" });
 await jetstream(connection).publish(`accounts.${token}`, JSON.stringify(event));

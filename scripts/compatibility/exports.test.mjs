@@ -15,7 +15,7 @@ const ADDED = EXPORTS.filter(
   ({ entryPoint, name }) => !RELEASED.has(`export ${entryPoint} ${name}`),
 );
 
-/** The API reference covers all that these export. */
+/** The API reference covers every export of these entry points. */
 const MAIN_ENTRY_POINTS = [
   "sagascope",
   "sagascope/client",
@@ -61,7 +61,7 @@ it("the console and the CLI import released internals from @sagascope/core/inter
   expect(imports.filter(({ imported }) => internals.includes(imported))).toEqual([]);
 });
 
-it("the package's declarations keep released internals, with their marks", () => {
+it("the package's declarations keep released internals, with their tags", () => {
   const dist = mkdtempSync(path.join(os.tmpdir(), "sagascope-declarations-"));
   onTestFinished(() => rmSync(dist, { recursive: true }));
   const marks = {

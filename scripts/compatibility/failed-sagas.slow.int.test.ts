@@ -7,7 +7,7 @@ import { restoreDatabase, runCommand } from "./released-database.ts";
 it("groups and diagnoses a saga that failed before the upgrade", async () => {
   const database = await restoreDatabase("format-2");
   try {
-    // The release's database has no saga that finished failing, so the one that compensates is ended here.
+    // The release's database has no fully compensated saga, so finish the compensating one here.
     await database.pool.query(`
       UPDATE sagascope.instance SET status = 'done', phase = 'compensated', states = '{failed}', finished_at = updated_at
       WHERE subject = 'compensating'`);

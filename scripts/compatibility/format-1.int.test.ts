@@ -60,7 +60,7 @@ describe("a database in format 1", () => {
     expect(await rows("SELECT 1 FROM sagascope.machine_version")).toHaveLength(3);
   });
 
-  it("stores no new AsyncAPI revision, and finds no difference to the documents that it generates now", async () => {
+  it("stores no new AsyncAPI revision, and generates documents identical to the stored ones", async () => {
     const stored = await rows("SELECT name, document FROM sagascope.asyncapi_document ORDER BY id");
     expect(stored.map(({ name }) => name)).toEqual(["loan", "ledger", "reminder", "loans"]);
     const generated = [

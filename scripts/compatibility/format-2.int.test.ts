@@ -61,7 +61,7 @@ function callsOf(subject: string, file: string | URL = ledger): string[] {
 
 const lastCallOfRelease = (subject: string) => callsOf(subject, OLD_LEDGER).at(-1);
 
-// Calls that the release had not made yet must get the keys that it gives them when it continues this database.
+// Calls that the release had not yet made must get the same idempotency keys that the release would have given them.
 describe("a database in format 2", () => {
   it("migrates to the current schema with every stored value unchanged", async () => {
     await expectLosslessMigration(database);

@@ -9,7 +9,10 @@ The functions, classes and constants of each [entry point](package.md#entry-poin
 their types, the low-level API under \`sagascope/core\`, and the parts of \`sagascope/postgres\` that no guide uses.
 `;
 
-/** The text of docs/reference/api.md. Most of `sagascope/postgres` serves the console, so only what `guides` mention is listed. */
+/**
+ * Generate docs/reference/api.md. Most of `sagascope/postgres` is for the console, so only the exports that `guides`
+ * mention are listed.
+ */
 export function writeApiReference(program, guides) {
   const words = new Set(guides.match(/\w+/g));
   const checker = program.getTypeChecker();
@@ -27,7 +30,7 @@ export function writeApiReference(program, guides) {
   return [INTRODUCTION, ...sections].join("\n");
 }
 
-/** The table row of a value; none for a type. */
+/** The table row for a value export; nothing for a type. */
 function describeExport(checker, exported) {
   const isAlias = exported.flags & ts.SymbolFlags.Alias;
   const symbol = isAlias ? checker.getAliasedSymbol(exported) : exported;
@@ -35,7 +38,7 @@ function describeExport(checker, exported) {
   const signature = checker.getTypeOfSymbol(symbol).getCallSignatures().at(-1);
   const call = signature ? `(${signature.parameters.map(nameParameter).join(", ")})` : "";
   const kind = symbol.flags & ts.SymbolFlags.Class ? "class " : "";
-  // A dependency's comments are its own text.
+  // Do not copy a dependency's own doc comments.
   const origin = /.*node_modules\/((?:@[^/]+\/)?[^/]+)/.exec(
     symbol.valueDeclaration?.getSourceFile().fileName ?? "",
   );

@@ -1,4 +1,5 @@
-// The names that the docs' samples take from the reader's application, or from an earlier sample on their page.
+// Declares the names that docs samples assume from the reader's application, or from an earlier sample on the same
+// page.
 declare const broker: import("sagascope/core").Broker;
 declare const ca: string;
 declare const chart: import("sagascope").MachineDefinition["chart"];

@@ -11,7 +11,8 @@ const PROJECT_START = [
 ].join(" ");
 
 /**
- * The TypeScript samples of a Markdown page. One with `key:` after its imports is part of a project, and is wrapped in `defineProject`.
+ * Extract the TypeScript samples of a Markdown page. A sample that starts with `key:` after its imports is a project
+ * fragment, and is wrapped in `defineProject`.
  *
  * @returns each sample's code, and the page's line number of its first line
  */
@@ -22,7 +23,7 @@ export function findSamples(markdown) {
   }));
 }
 
-/** The type errors of a sample, each with its place on the page. */
+/** The type errors of a sample, each with its position on the page. */
 export function findTypeErrors(program, { file, page, line }) {
   const source = program.getSourceFile(file);
   return [

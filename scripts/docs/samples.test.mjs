@@ -8,7 +8,7 @@ it("finds TypeScript samples with their line numbers, and no other code", () => 
   expect(findSamples(page)).toEqual([{ code: "run();\n", line: 6 }]);
 });
 
-it("wraps a part of a project after its imports, without moving its lines", () => {
+it("wraps a project fragment after its imports, without changing its line numbers", () => {
   const [{ code }] = findSamples(fenced("ts", 'import { a } from "b";\n\ntopics: [a],'));
   expect(code.split("\n")).toEqual([
     'import { a } from "b";',

@@ -12,11 +12,11 @@ import { startOwnServer } from "../../packages/core/src/testing/fixtures/own-ser
 
 const READY_MS = 170_000;
 
-/** A Kubernetes API server on the loopback. It has no controllers and no nodes, so it runs no pod. */
+/** A Kubernetes API server on the loopback interface. It has no controllers or nodes, so it runs no pods. */
 export interface ApiServer {
-  /** @throws {Error} with the server's answer unless it is a success */
+  /** @throws {Error} with the server's response, if the request fails */
   call<Answer>(method: string, resource: string, body?: object): Promise<Answer>;
-  /** Run Helm against this server, and no other. */
+  /** Run Helm against this server only. */
   helm(...args: string[]): Promise<string>;
   stop(): Promise<void>;
 }

@@ -72,7 +72,7 @@ describe.skipIf(isMissing)(title, { timeout: SLOW_MS }, () => {
     (await api.call<{ items: Item[] }>("GET", resource)).items;
   const deployment = (name: string) => api.call<Workload>("GET", `${DEPLOYMENTS}/shop-${name}`);
 
-  /** Do the kubelet's part, after the server has admitted the pod under the "restricted" security standard. */
+  /** Simulate the kubelet, after the server has admitted the pod under the "restricted" security standard. */
   async function run({ spec: { template } }: Workload): Promise<RunningContainer> {
     await api.call("POST", `${CORE}/pods?dryRun=All`, {
       metadata: { name: "pod" },
@@ -87,7 +87,10 @@ describe.skipIf(isMissing)(title, { timeout: SLOW_MS }, () => {
     return container;
   }
 
-  /** Release an image, and do the job controller's part. Returns the deployments as they were when the migration had ended. */
+  /**
+   * Release an image, and simulate the job controller. Returns the deployments as they were when the migration
+   * finished.
+   */
   async function release(image: string, ...values: string[]): Promise<Workload[]> {
     const sets = [`image=${image}`, "secretName=shop", ...values].flatMap((value) => [
       "--set",
@@ -129,7 +132,7 @@ describe.skipIf(isMissing)(title, { timeout: SLOW_MS }, () => {
       "image=shop:1,secretName=shop,worker.autoscaling.enabled=true,worker.autoscaling.maxReplicas=65",
       "at most 64",
     ],
-  ])("refuses the values %s", async (values, message) => {
+  ])("rejects the values %s", async (values, message) => {
     await expect(api.helm("template", CHART, "--set", values)).rejects.toThrow(message);
   });
 

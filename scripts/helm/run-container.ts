@@ -18,14 +18,17 @@ export interface Container
 
 /** A container's command, running as an ordinary process. */
 export interface RunningContainer {
-  /** Its exit code, and what it printed. */
+  /** Resolves to its exit code and output. */
   readonly ended: Promise<{ readonly code: number | null; readonly output: string }>;
-  /** The status of a probe's request; undefined if nothing listens. */
+  /** The HTTP status of a probe; undefined if nothing is listening. */
   probe(name: ProbeName): Promise<number | undefined>;
   signal(name: NodeJS.Signals): void;
 }
 
-/** Run a container in the starter project, with only its own environment. It listens on a free port of the loopback instead of its own. */
+/**
+ * Run a container's command in the starter project, with only the container's environment. It listens on a free
+ * loopback port instead of its declared port.
+ */
 export async function runContainer(
   container: Container,
   readSecret: (name: string) => Promise<Record<string, string>>,

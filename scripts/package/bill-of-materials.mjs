@@ -8,7 +8,7 @@ export function readLockedPackages() {
   return JSON.parse(readFileSync(fromRoot("package-lock.json"), "utf8")).packages;
 }
 
-/** The locations of what the package at a location needs at run time. Optional peers are the user's to install. */
+/** The locations of a package's runtime dependencies. Optional peers are excluded, because users install them. */
 export function dependenciesOf(locked, location) {
   const { dependencies, optionalDependencies, peerDependencies = {} } = locked[location];
   const peers = Object.keys(peerDependencies).filter(
@@ -33,8 +33,8 @@ export function listInstalledLocations(locked) {
 }
 
 /**
- * Write a CycloneDX bill of the third-party packages at these locations. It comes from the lock file alone, so it is reproducible
- * and names no registry or local path.
+ * Write a CycloneDX bill of materials for the third-party packages at these locations. It is based only on the lock
+ * file, so it is reproducible and contains no registry or local path.
  *
  * @returns the number of components
  */

@@ -28,7 +28,7 @@ it("fails if the build put a key somewhere else", () => {
   expect(() => removeBuildKeys(dist)).toThrow("chunk.js contains a key");
 });
 
-it("gives Next.js other keys at each start", () => {
+it("gives Next.js new keys at each start", () => {
   const program = `
     import { installOwnKeys } from "./apps/web/serve/own-keys.mjs";
     import { loadManifest } from "next/dist/server/load-manifest.external.js";

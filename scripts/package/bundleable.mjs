@@ -12,7 +12,7 @@ const IMPORT_META = {
   "import.meta.dirname": `require("node:path").dirname(${THIS_FILE})`,
 };
 
-/** The text of a module that does nothing outside an ESM bundle. */
+/** The source of a shim module, which has an effect only inside an ESM bundle. */
 export const REQUIRE_SHIM = `"use strict";
 // In an ESM bundle, esbuild leaves the require() calls for Node's modules, ours and those of pg, to a global require.
 const { process } = globalThis;

@@ -124,7 +124,9 @@ describe("sagascope/client", () => {
     code = await bundle('export * from "sagascope/client";', options);
   });
 
-  /** Evaluate an expression where there is nothing but the language, `fetch` and its companions. */
+  /**
+   * Evaluate an expression in an edge-like context, which has only JavaScript built-ins, `fetch` and related globals.
+   */
   const onEdge = (expression) =>
     vm.runInNewContext(
       `${code}; const client = sagascope.createClient({ url: "http://${host}", token: "t" }); ${expression}`,
@@ -145,7 +147,7 @@ describe("sagascope/client", () => {
     );
   });
 
-  it("ends a wait when its signal aborts or the client closes", async () => {
+  it("stops waiting when its signal aborts or the client closes", async () => {
     const aborted = `const controller = new AbortController();
       const waiting = client.result("order", "silent", { signal: controller.signal });
       controller.abort("enough"); waiting`;
@@ -159,7 +161,7 @@ describe("sagascope/client", () => {
     await expect(onEdge('client.start("order", "moved")')).rejects.toMatchObject({ status: 307 });
   });
 
-  it("names the entry point for a database", () => {
+  it("names the correct entry point when given a database URL", () => {
     expect(() => onEdge('sagascope.createClient({ databaseUrl: "postgres://db" })')).toThrow(
       "sagascope/client/postgres",
     );

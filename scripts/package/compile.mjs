@@ -109,7 +109,7 @@ function emitDeclarations(files, write) {
   const program = ts.createProgram(files, {
     ...options,
     noEmit: false,
-    noCheck: true, // `npm run check` does that
+    noCheck: true, // `npm run check` does the type checking
     declaration: true,
     emitDeclarationOnly: true,
     stripInternal: false, // released exports that are marked as internal keep their types

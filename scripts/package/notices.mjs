@@ -6,10 +6,10 @@ import { readManifest } from "./manifest.mjs";
 
 const LICENCE_FILE = /^(licen[cs]e|notice|copying)/i;
 
-/** Licences that require the distributor to say where the source code is. */
+/** Licences that require the distributor to state where the source code is available. */
 const NEEDS_SOURCE = /\b(EPL|MPL|CDDL|[AL]?GPL)-/;
 
-/** What a package's own repository does not cover. */
+/** Additional notices that a package's own repository does not provide. */
 const REMARKS = {
   elkjs:
     "Distributed unmodified under the EPL-2.0. It is compiled from the Eclipse Layout Kernel (ELK), whose source code is " +

@@ -3,7 +3,7 @@ import path from "node:path";
 import { findChromium, findInstallCommands } from "./find-chromium.mjs";
 import { runQuietly } from "./run-node.mjs";
 
-/** A browser to test with, installed if this is a machine where we may; otherwise how to get one. */
+/** Find a browser for the tests, installing one if the system allows it. Otherwise return advice on how to get one. */
 export async function prepareChromium() {
   const found = find();
   if (found !== undefined) return { kind: "found", path: found };
@@ -19,7 +19,7 @@ export async function prepareChromium() {
   return installed === undefined ? missing() : { kind: "found", path: installed };
 }
 
-/** The titles of the browser tests that would run with these variables. */
+/** The titles of the browser tests that would run with these environment variables. */
 export async function listBrowserTests(playwright, env) {
   const { stdout } = await runQuietly(
     process.execPath,

@@ -1,9 +1,8 @@
 import { stripVTControlCharacters } from "node:util";
 
-/** No tests at all. */
+/** Zero counts. */
 export const NOTHING = { passed: 0, failed: 0, skipped: 0 };
 
-/** The sum of two counts. */
 export function addTotals(a, b) {
   return {
     passed: a.passed + b.passed,
@@ -12,7 +11,7 @@ export function addTotals(a, b) {
   };
 }
 
-/** Count a report of `vitest --reporter=json`. A file that could not even be loaded is one failure. */
+/** Count the results in a `vitest --reporter=json` report. A file that failed to load counts as one failure. */
 export function countVitest(report) {
   const broken = report.testResults.filter(
     (file) => file.status === "failed" && !file.assertionResults.some((t) => t.status === "failed"),
@@ -24,13 +23,13 @@ export function countVitest(report) {
   };
 }
 
-/** Count a report of `playwright --reporter=json`. A test that passed only when repeated has failed. */
+/** Count the results in a `playwright --reporter=json` report. A test that passed only on a retry counts as failed. */
 export function countPlaywright(report) {
   const { expected, unexpected, flaky, skipped } = report.stats;
   return { passed: expected, failed: unexpected + flaky, skipped };
 }
 
-/** What a report of vitest says of each failure: which test, or file where it could not be loaded, and the error's first line. */
+/** List the failures in a Vitest report: the test, or the file if it failed to load, and the error's first line. */
 export function listVitestFailures(report) {
   return report.testResults
     .filter((file) => file.status === "failed")
@@ -41,7 +40,7 @@ export function listVitestFailures(report) {
     });
 }
 
-/** The same of Playwright's report. */
+/** List the failures in a Playwright report. */
 export function listPlaywrightFailures(report) {
   const ofSuite = (suite) => [
     ...(suite.suites ?? []).flatMap(ofSuite),
@@ -66,7 +65,7 @@ function assertionLine(message = "") {
   return [lines[0], ...facts.map((line) => line.slice(0, 200))].join("; ");
 }
 
-/** The tests that a report of vitest says were left out, by name. */
+/** List the skipped tests in a Vitest report. */
 export function listVitestSkips(report) {
   const isLeftOut = ({ status }) => ["pending", "skipped", "todo"].includes(status);
   return report.testResults.flatMap((file) =>
@@ -74,7 +73,7 @@ export function listVitestSkips(report) {
   );
 }
 
-/** The same of Playwright's report. */
+/** List the skipped tests in a Playwright report. */
 export function listPlaywrightSkips(report) {
   const ofSuite = (suite) => [
     ...(suite.suites ?? []).flatMap(ofSuite),

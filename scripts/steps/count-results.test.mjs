@@ -44,7 +44,7 @@ describe("listVitestFailures", () => {
 });
 
 describe("listPlaywrightFailures", () => {
-  it("names each failed test, however deep, and what went wrong outside of them", () => {
+  it("names each failed test at any depth, and errors outside tests", () => {
     const spec = (title, status) => ({
       title,
       file: "a.spec.ts",
@@ -69,7 +69,7 @@ describe("listPlaywrightFailures", () => {
 });
 
 describe("listVitestSkips", () => {
-  it("names each test that is counted as skipped, in whatever file", () => {
+  it("names each test that is counted as skipped, across files", () => {
     const test = (fullName, status) => ({ fullName, status });
     const report = {
       numPassedTests: 1,
@@ -92,7 +92,7 @@ describe("listVitestSkips", () => {
 });
 
 describe("listPlaywrightSkips", () => {
-  it("names each test that is counted as skipped, however deep and in each browser", () => {
+  it("names each test that is counted as skipped, at any depth and for each browser", () => {
     const spec = (title, ...statuses) => ({
       title,
       file: "a.spec.ts",
@@ -114,14 +114,14 @@ describe("listPlaywrightSkips", () => {
 });
 
 describe("countPlaywright", () => {
-  it("counts a test that passed only when repeated as failed", () => {
+  it("counts a test that passed only on a retry as failed", () => {
     const stats = { expected: 4, unexpected: 1, flaky: 1, skipped: 2 };
     expect(countPlaywright({ stats })).toEqual({ passed: 4, failed: 2, skipped: 2 });
   });
 });
 
 describe("addTotals", () => {
-  it("adds up", () => {
+  it("sums each count", () => {
     const one = { passed: 1, failed: 2, skipped: 3 };
     expect(addTotals(one, one)).toEqual({ passed: 2, failed: 4, skipped: 6 });
   });

@@ -15,13 +15,15 @@ const MAC_APPS = [
 ];
 const WINDOWS_PROGRAM = String.raw`Google\Chrome\Application\chrome.exe`;
 
-/** The Chromium or Chrome of this machine, or `undefined`. CHROMIUM_PATH wins over every usual place. */
+/**
+ * Find the installed Chromium or Chrome; `undefined` if there is none. CHROMIUM_PATH overrides the standard locations.
+ */
 export function findChromium({ env, platform, exists }) {
   if (env.CHROMIUM_PATH) return exists(env.CHROMIUM_PATH) ? env.CHROMIUM_PATH : undefined;
-  return usualPlaces(env, platform).find((file) => exists(file));
+  return standardLocations(env, platform).find((file) => exists(file));
 }
 
-function usualPlaces(env, platform) {
+function standardLocations(env, platform) {
   if (platform === "darwin") return MAC_APPS;
   if (platform === "win32") {
     const roots = [env.PROGRAMFILES, env["PROGRAMFILES(X86)"], env.LOCALAPPDATA];
@@ -30,7 +32,7 @@ function usualPlaces(env, platform) {
   return NAMES.flatMap((name) => LINUX_FOLDERS.map((folder) => path.posix.join(folder, name)));
 }
 
-/** The commands that install a browser, on the one kind of machine where we do: Debian, as root. */
+/** The commands that install a browser. Returns `undefined` unless running as root on Debian. */
 export function findInstallCommands({ uid, osRelease }) {
   const isDebian = /^ID="?debian"?$/m.test(osRelease);
   if (uid !== 0 || !isDebian) return undefined;

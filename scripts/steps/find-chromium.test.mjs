@@ -5,7 +5,7 @@ const on = (platform, env, ...files) =>
   findChromium({ env, platform, exists: (file) => files.includes(file) });
 
 describe("findChromium", () => {
-  it("takes CHROMIUM_PATH, and nothing else where it is set", () => {
+  it("uses only CHROMIUM_PATH when it is set", () => {
     const env = { CHROMIUM_PATH: "/opt/chromium" };
     expect(on("linux", env, "/opt/chromium", "/usr/bin/chromium")).toBe("/opt/chromium");
     expect(on("linux", env, "/usr/bin/chromium")).toBeUndefined();
@@ -20,7 +20,7 @@ describe("findChromium", () => {
       { PROGRAMFILES: "C:\\Program Files" },
       "C:\\Program Files\\Google\\Chrome\\Application\\chrome.exe",
     ],
-  ])("looks in the usual places of %s", (platform, env, file) => {
+  ])("searches the standard locations on %s", (platform, env, file) => {
     expect(on(platform, env, file)).toBe(file);
     expect(on(platform, env)).toBeUndefined();
   });
@@ -29,7 +29,7 @@ describe("findChromium", () => {
 describe("findInstallCommands", () => {
   const debian = 'NAME="Debian GNU/Linux"\nID=debian\n';
 
-  it("installs on Debian as root, and nowhere else", () => {
+  it("installs only on Debian as root", () => {
     expect(findInstallCommands({ uid: 0, osRelease: debian })).toHaveLength(2);
     expect(findInstallCommands({ uid: 1000, osRelease: debian })).toBeUndefined();
     expect(findInstallCommands({ uid: 0, osRelease: "ID=ubuntu\nID_LIKE=debian" })).toBeUndefined();

@@ -1,8 +1,8 @@
 const POLL_MS = 250;
 
 /**
- * Under `npm start`, stop as on SIGTERM when npm is killed. Signals do reach us through npm; its death does not, and
- * what somebody started with `npm start` must not outlive it.
+ * Under `npm start`, shut down as on SIGTERM when npm dies. npm forwards signals, but a killed npm forwards nothing,
+ * and this process must not outlive it.
  */
 export function followNpm() {
   if (process.env.npm_lifecycle_event === undefined) return;

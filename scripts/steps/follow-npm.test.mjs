@@ -10,12 +10,12 @@ const FOLLOWER = `import(${JSON.stringify(STEP)}).then(({ followNpm }) => {
   process.stdout.write("following ");
   setInterval(() => {}, 1e6);
 })`;
-/** Stands in for npm: runs the follower on its own output, and waits. */
+/** Stands in for npm: runs the follower with inherited stdio, and waits. */
 const PARENT = `require("node:child_process")
   .spawn(process.execPath, ["-e", process.argv[1]], { stdio: "inherit" })`;
 
 describe("followNpm", () => {
-  it("stops what npm started when npm is killed", async () => {
+  it("stops the child process when npm is killed", async () => {
     const env = { ...process.env, npm_lifecycle_event: "start" };
     const parent = spawn(process.execPath, ["-e", PARENT, FOLLOWER], { env });
     let output = "";
@@ -24,7 +24,7 @@ describe("followNpm", () => {
       if (output === "following ") parent.kill("SIGKILL");
     });
 
-    await once(parent, "close"); // when the follower has let go of the output as well
+    await once(parent, "close"); // fires only after the follower has also closed the output
     expect(output).toBe("following stopping");
   });
 });

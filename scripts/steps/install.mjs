@@ -6,7 +6,7 @@ import { fromRoot, ROOT } from "./paths.mjs";
 const LOCK = fromRoot("package-lock.json");
 const INSTALLED = fromRoot("node_modules/.package-lock.json"); // written by npm when an install is complete
 
-/** Install what package-lock.json names, unless it is there already. Ends the process if that fails. */
+/** Install the packages in package-lock.json, unless they are already installed. Exits the process on failure. */
 export async function ensureInstalled() {
   if (existsSync(INSTALLED)) {
     const missing = findMissingPackages(readPackages(LOCK), readPackages(INSTALLED));
@@ -25,7 +25,9 @@ function readPackages(file) {
   return JSON.parse(readFileSync(file, "utf8")).packages;
 }
 
-/** npm tells where it is when it runs us; otherwise it is on the path. Resolves to its exit code. */
+/**
+ * Run npm: the one that started this script (`npm_execpath`), or else the one on the PATH. Resolves to its exit code.
+ */
 export function npm(args, stdio = "inherit") {
   const self = process.env.npm_execpath;
   const [command, before] = self?.endsWith(".js") ? [process.execPath, [self]] : ["npm", []];

@@ -1,4 +1,7 @@
-/** What `npm audit --json` found at high or critical level, without what was argued away and is not overdue. */
+/**
+ * Evaluate an `npm audit --json` report: its high and critical findings, those without a valid exception, and any
+ * unused exceptions.
+ */
 export function judgeAudit(report, exceptions, today) {
   if (report?.metadata?.vulnerabilities === undefined) return { kind: "unanswered" };
   const serious = Object.values(report.vulnerabilities ?? {}).flatMap(({ name, via }) =>

@@ -6,19 +6,19 @@ const report = (severity) => ({
   metadata: { vulnerabilities: { total: 1 } },
   vulnerabilities: {
     left: { name: "left", severity, via: [{ title: "Bad", url: URL, severity }] },
-    right: { name: "right", severity, via: ["left"] }, // has it through the other
+    right: { name: "right", severity, via: ["left"] }, // vulnerable only through `left`
   },
 });
 
 describe("judgeAudit", () => {
-  it("names what is high or critical, once", () => {
+  it("lists each high or critical finding once", () => {
     const { unargued } = judgeAudit(report("high"), [], "2026-01-01");
     expect(unargued).toEqual([{ package: "left", title: "Bad", url: URL, severity: "high" }]);
     expect(judgeAudit(report("critical"), [], "2026-01-01").unargued).toHaveLength(1);
     expect(judgeAudit(report("moderate"), [], "2026-01-01").unargued).toEqual([]);
   });
 
-  it("heeds an exception that is argued, until its day", () => {
+  it("honours an exception that has a reason, until it expires", () => {
     const exception = { url: URL, why: "never called", until: "2026-06-30" };
     expect(judgeAudit(report("high"), [exception], "2026-06-30").unargued).toEqual([]);
     expect(judgeAudit(report("high"), [exception], "2026-07-01").unargued).toHaveLength(1);
@@ -27,12 +27,12 @@ describe("judgeAudit", () => {
     ).toHaveLength(1);
   });
 
-  it("names exceptions that nothing needs any more", () => {
+  it("lists unused exceptions", () => {
     const exception = { url: "https://gone", why: "x", until: "2027-01-01" };
     expect(judgeAudit(report("high"), [exception], "2026-01-01").stale).toEqual([exception]);
   });
 
-  it("does not take a registry that did not answer for one that found nothing", () => {
+  it("does not mistake a registry failure for a clean report", () => {
     expect(judgeAudit({ message: "405 Method Not Allowed" }, [], "2026-01-01")).toEqual({
       kind: "unanswered",
     });

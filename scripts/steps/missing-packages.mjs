@@ -1,6 +1,6 @@
 /**
- * The places in `node_modules` where something else is installed than the lock file says, or nothing. Optional
- * packages do not count: most of them are for other platforms.
+ * The locations in `node_modules` where a package is missing or differs from the lock file. Optional packages are
+ * ignored, because most are for other platforms.
  *
  * @param locked - `packages` of package-lock.json
  * @param installed - `packages` of node_modules/.package-lock.json

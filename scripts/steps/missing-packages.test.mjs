@@ -10,7 +10,7 @@ const LOCKED = {
 };
 
 describe("findMissingPackages", () => {
-  it("finds nothing where everything for this platform is installed", () => {
+  it("finds nothing when all packages for this platform are installed", () => {
     const installed = {
       "apps/web": { version: "0.1.0" },
       "node_modules/pg": { version: "8.23.1" },
@@ -19,7 +19,7 @@ describe("findMissingPackages", () => {
     expect(findMissingPackages(LOCKED, installed)).toEqual([]);
   });
 
-  it("finds what is absent and what has another version", () => {
+  it("finds packages that are missing or have a different version", () => {
     expect(findMissingPackages(LOCKED, { "node_modules/pg": { version: "8.22.0" } })).toEqual([
       "node_modules/pg",
       "node_modules/@sagascope/web",

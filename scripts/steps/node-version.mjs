@@ -1,7 +1,7 @@
 /** The oldest Node that is supported, as in `engines` of package.json. */
 export const OLDEST_NODE = [20, 19];
 
-/** What is wrong with a Node version, as one line; `undefined` if it will do. */
+/** A one-line error if a Node version is too old; otherwise `undefined`. */
 export function findNodeProblem(version) {
   const [major, minor] = version.split(".").map(Number);
   const [oldestMajor, oldestMinor] = OLDEST_NODE;
@@ -9,7 +9,7 @@ export function findNodeProblem(version) {
   return `Node ${OLDEST_NODE.join(".")} or newer is needed, this is ${version}`;
 }
 
-/** End the process with one line if its Node is too old. */
+/** Exit with a one-line error if the Node version is too old. */
 export function requireNode(version) {
   const problem = findNodeProblem(version);
   if (problem === undefined) return;

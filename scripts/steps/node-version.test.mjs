@@ -3,11 +3,11 @@ import { describe, expect, it } from "vitest";
 import { findNodeProblem, OLDEST_NODE } from "./node-version.mjs";
 
 describe("findNodeProblem", () => {
-  it.each(["20.19.0", "20.20.2", "22.0.0", "26.1.0"])("finds nothing wrong with %s", (version) => {
+  it.each(["20.19.0", "20.20.2", "22.0.0", "26.1.0"])("accepts %s", (version) => {
     expect(findNodeProblem(version)).toBeUndefined();
   });
 
-  it.each(["18.20.8", "20.18.3", "12.0.0"])("refuses %s in one line", (version) => {
+  it.each(["18.20.8", "20.18.3", "12.0.0"])("rejects %s with a one-line message", (version) => {
     expect(findNodeProblem(version)).toBe(`Node 20.19 or newer is needed, this is ${version}`);
   });
 

@@ -3,5 +3,5 @@ import path from "node:path";
 /** The root of the repository. */
 export const ROOT = path.resolve(import.meta.dirname, "../..");
 
-/** An absolute path to something below the root. */
+/** Resolve a path relative to the repository root. */
 export const fromRoot = (...parts) => path.join(ROOT, ...parts);

@@ -8,13 +8,13 @@ const KINDS = ["dependencies", "devDependencies", "optionalDependencies"];
 
 const read = (file) => JSON.parse(readFileSync(file, "utf8"));
 const root = read(fromRoot("package.json"));
-/** Folders with an install of their own, apart from the workspaces'. */
-const apart = ["bench/peers", "scripts/kafka"];
+/** Folders that are installed separately from the workspaces. */
+const standalone = ["bench/peers", "scripts/kafka"];
 /** Installed outside the checkout, but type-checked against the versions of the root lock file. */
 const copied = ["examples/billing", "examples/partitioned"];
-const folders = [".", ...root.workspaces, ...apart, ...copied];
+const folders = [".", ...root.workspaces, ...standalone, ...copied];
 
-/** Folders with a manifest, but for those of packages and of what was built. */
+/** Folders that contain a package.json, excluding installed packages and build output. */
 function manifestsBelow(folder) {
   const entries = readdirSync(fromRoot(folder), { withFileTypes: true });
   const own = entries.some(({ name }) => name === "package.json") ? [folder] : [];
@@ -38,14 +38,14 @@ describe("dependencies", () => {
     expect(loose).toEqual([]);
   });
 
-  it("are looked at wherever there are some: every manifest that is kept is one of these", () => {
+  it("are checked for every package.json in the repository", () => {
     const kept = manifestsBelow(".");
     expect(kept.sort()).toEqual([...folders].sort());
   });
 
-  it.each(folders)("of %s stand in the lock file in the version that is pinned", (folder) => {
+  it.each(folders)("of %s have their pinned versions in the lock file", (folder) => {
     const manifest = read(path.join(fromRoot(folder), "package.json"));
-    const home = apart.includes(folder) ? folder : ".";
+    const home = standalone.includes(folder) ? folder : ".";
     const { packages } = read(path.join(fromRoot(home), "package-lock.json"));
     const wanted = KINDS.flatMap((kind) => Object.entries(manifest[kind] ?? {}));
     const installed = wanted.map(([name]) => {
@@ -55,15 +55,12 @@ describe("dependencies", () => {
     expect(installed).toEqual(wanted);
   });
 
-  it.each([".", ...apart])(
-    "of %s come from the registry with a checksum, every one that is installed",
-    (folder) => {
-      const { packages } = read(path.join(fromRoot(folder), "package-lock.json"));
-      const unsure = Object.entries(packages).filter(
-        ([at, { link, integrity, inBundle }]) =>
-          at.includes("node_modules/") && !link && !inBundle && !integrity,
-      );
-      expect(unsure.map(([at]) => at)).toEqual([]);
-    },
-  );
+  it.each([".", ...standalone])("of %s all come from the registry with a checksum", (folder) => {
+    const { packages } = read(path.join(fromRoot(folder), "package-lock.json"));
+    const unsure = Object.entries(packages).filter(
+      ([at, { link, integrity, inBundle }]) =>
+        at.includes("node_modules/") && !link && !inBundle && !integrity,
+    );
+    expect(unsure.map(([at]) => at)).toEqual([]);
+  });
 });

@@ -3,12 +3,12 @@ import { createHash } from "node:crypto";
 import { existsSync, readFileSync, writeFileSync } from "node:fs";
 import { fromRoot, ROOT } from "./paths.mjs";
 
-/** The product's schema, and that of an example: each folder holds `schema.prisma`, its config and the generated client. */
+/** The product's schema and an example's. Each folder holds `schema.prisma`, its config and the generated client. */
 const FOLDERS = ["prisma", "examples/outbox-prisma"];
 const CLI = fromRoot("node_modules/prisma");
 const SCHEMA_ENGINE = fromRoot("prisma/tools/schema-engine.mjs");
 
-/** Generate the Prisma clients that do not fit their schemas. Downloads nothing. */
+/** Regenerate any Prisma client that is out of date with its schema. Downloads nothing. */
 export function ensurePrismaClient() {
   if (!existsSync(CLI)) return;
   for (const folder of FOLDERS) ensureOne(folder);
@@ -38,7 +38,7 @@ function generate(config) {
     env: {
       CHECKPOINT_DISABLE: "1",
       PRISMA_HIDE_UPDATE_MESSAGE: "1",
-      PRISMA_SCHEMA_ENGINE_BINARY: SCHEMA_ENGINE, // the CLI would download one
+      PRISMA_SCHEMA_ENGINE_BINARY: SCHEMA_ENGINE, // otherwise the CLI downloads one
       ...process.env,
     },
   });

@@ -24,7 +24,7 @@ const CHECKS = {
   unused: () => [[bin("knip/bin/knip.js"), "--no-progress"]],
 };
 
-/** Run some checks, all where none is named; whether all were good. */
+/** Run the named checks, or all of them if none is named. Resolves to whether all passed. */
 export async function runChecks(names) {
   const unknown = names.find((name) => !(name in CHECKS));
   if (unknown) throw new Error(`check '${unknown}' does not exist`);
@@ -48,7 +48,7 @@ async function runCheck(name) {
   return failures.length === 0;
 }
 
-/** Next writes the types of its own imports and of the pages' addresses, which change with the pages; they are not kept in git. */
+/** Next.js generates the types of its own imports and of the routes. They change with the pages, and are not in git. */
 function nextTypes() {
   return [[bin("next/dist/bin/next"), "typegen", "apps/web"]];
 }

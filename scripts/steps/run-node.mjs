@@ -2,8 +2,8 @@ import { spawn } from "node:child_process";
 import { ROOT } from "./paths.mjs";
 
 /**
- * Run a Node program from the root, its output shown; resolves to its exit code. It gets pipes instead of the terminal, so that
- * programs that run at the same time do not redraw each other's lines.
+ * Run a Node program from the repository root and show its output; resolves to its exit code. It gets pipes instead of
+ * the terminal, so that concurrent programs do not redraw each other's lines.
  */
 export function runNode(args, env = {}) {
   return new Promise((resolve) => {
@@ -18,7 +18,7 @@ export function runNode(args, env = {}) {
   });
 }
 
-/** Run a program from the root and keep what it prints; resolves to exit code and output. */
+/** Run a program from the repository root and capture its output; resolves to the exit code and output. */
 export function runQuietly(command, args, env = {}) {
   return new Promise((resolve) => {
     const child = spawn(command, args, {

@@ -13,7 +13,7 @@ const event = (id: string) => ({
   data: {},
 });
 
-/** Traffic against an endpoint that answers as told, on a clock that moves as told. */
+/** A traffic generator with scripted responses and a manual clock. */
 function trafficWith(setup: Partial<TrafficSetup>, answers: PostOutcome[] = []) {
   let nowMs = 0;
   let number = 40;
@@ -42,7 +42,7 @@ function trafficWith(setup: Partial<TrafficSetup>, answers: PostOutcome[] = []) 
 }
 
 describe("traffic", () => {
-  it("opens with orders 40 to 42, then keeps its rate", async () => {
+  it("starts with orders 40 to 42, then keeps its rate", async () => {
     const { traffic, posts, tickAfter } = trafficWith({ rate: 1 });
     await tickAfter(0);
     expect(posts).toEqual([["place-40", "place-41", "place-42"]]);
@@ -51,7 +51,7 @@ describe("traffic", () => {
     expect(posts[1]).toEqual(["place-43"]);
   });
 
-  it("posts batches of at most a hundred events when one post an order would be too many", async () => {
+  it("batches up to 100 events per request at high rates", async () => {
     const { posts, tickAfter } = trafficWith({ rate: 1_000 });
     await tickAfter(0);
     await tickAfter(250);
@@ -67,7 +67,7 @@ describe("traffic", () => {
     expect(traffic.counts().orders).toBe(5);
   });
 
-  it("waits longer after each failed try, and sends the same event again", async () => {
+  it("resends the same event with exponential backoff", async () => {
     const down: PostOutcome = { outcome: "unavailable", retryAfterMs: undefined };
     const { traffic, posts, tickAfter } = trafficWith({ orders: 1 }, [down, down]);
     await tickAfter(0);
@@ -83,7 +83,7 @@ describe("traffic", () => {
     expect(traffic.isDone()).toBe(true);
   });
 
-  it("waits as long as the endpoint asks", async () => {
+  it("respects the endpoint's Retry-After", async () => {
     const busy: PostOutcome = { outcome: "unavailable", retryAfterMs: 7_000 };
     const { posts, tickAfter } = trafficWith({ orders: 1 }, [busy]);
     await tickAfter(0);
@@ -93,7 +93,7 @@ describe("traffic", () => {
     expect(posts.length).toBe(2);
   });
 
-  it("sends an order's second event only once the first is stored and its time has come", async () => {
+  it("sends an order's second event only after the first is stored and its delay has passed", async () => {
     const down: PostOutcome = { outcome: "unavailable", retryAfterMs: undefined };
     const eventsOf = () => [
       { afterMs: 0, event: event("place") },
@@ -116,7 +116,7 @@ describe("traffic", () => {
     expect(traffic.counts()).toMatchObject({ orders: 2_000, waiting: 2_000 });
   });
 
-  it("drops what is refused, and says why", async () => {
+  it("drops rejected events and reports the reason", async () => {
     const reasons: string[] = [];
     const { traffic, tickAfter } = trafficWith(
       { orders: 1, onRefused: (status, reason) => reasons.push(`${status} ${reason}`) },

@@ -2,22 +2,21 @@ import type { Random } from "../seeded-random.ts";
 import type { CloudEvent, TimedEvent } from "./order-events.ts";
 import type { PostOutcome } from "./post-events.ts";
 
-/** What a run of traffic is made of. */
 export interface TrafficSetup {
-  /** Orders a second. */
+  /** Orders per second. */
   readonly rate: number;
-  /** Orders to place; Infinity for a run without end. */
+  /** The number of orders to place; `Infinity` for an endless run. */
   readonly orders: number;
-  /** Posts under way at once. */
+  /** Maximum requests in flight. */
   readonly concurrency: number;
-  /** The number of the next order; undefined if none can be had right now. */
+  /** Returns the next order number; undefined if none is available right now. */
   readonly nextNumber: () => number | undefined;
   readonly eventsOf: (number: number) => readonly TimedEvent[];
   readonly post: (events: readonly CloudEvent[]) => Promise<PostOutcome>;
-  /** Spreads the tries after a failed post. */
+  /** The source of retry jitter. */
   readonly random: Random;
   readonly nowMs: () => number;
-  /** The event endpoint said no, and would say so again. */
+  /** Called when the endpoint permanently rejects events. */
   readonly onRefused: (status: number, reason: string) => void;
 }
 
@@ -26,37 +25,37 @@ export interface TrafficCounts {
   readonly accepted: number;
   readonly retried: number;
   readonly refused: number;
-  /** Events that wait for their time or another try. */
+  /** Events that are not yet due, or are waiting for a retry. */
   readonly waiting: number;
   readonly inFlight: number;
 }
 
-/** A run of traffic. It does nothing by itself: somebody has to call `tick` every few milliseconds. */
+/** A traffic generator. It has no timer of its own, so call `tick` every few milliseconds. */
 export interface Traffic {
   tick(): void;
   counts(): TrafficCounts;
-  /** All orders are placed and all their events are stored or refused. */
+  /** Whether all orders have been placed, and all their events stored or rejected. */
   isDone(): boolean;
 }
 
-/** What is left to send of one order. */
-interface Errand {
+/** The unsent events of one order. */
+interface PendingOrder {
   readonly events: readonly TimedEvent[];
   readonly dueMs: number;
   readonly tries: number;
 }
 
-/** Orders at once at the start, so that there is something to see. */
+/** Orders placed immediately at the start, so that the console has something to show. */
 const OPENING_ORDERS = 3;
 const BATCH_MAX = 100;
-/** With so much unsent, the endpoint is down or slow: no new orders until it has caught up. */
+/** Backpressure: a backlog this large means that the endpoint is down or slow, so new orders wait until it shrinks. */
 const WAITING_MAX = 2_000;
 const RETRY_FIRST_MS = 250;
-const RETRY_MOST_MS = 5_000;
+const RETRY_MAX_MS = 5_000;
 
-/** Traffic that places orders at a steady rate, in batches when one post an order would be too many. */
+/** Create a generator that places orders at a steady rate, batching events that are due together. */
 export function createTraffic(setup: TrafficSetup): Traffic {
-  let waiting: Errand[] = [];
+  let waiting: PendingOrder[] = [];
   let credit = OPENING_ORDERS;
   let creditedMs = setup.nowMs();
   const counts = { orders: 0, accepted: 0, retried: 0, refused: 0, inFlight: 0 };
@@ -74,21 +73,25 @@ export function createTraffic(setup: TrafficSetup): Traffic {
     }
   }
 
-  async function send(errands: readonly Errand[]): Promise<void> {
+  async function send(pendingOrders: readonly PendingOrder[]): Promise<void> {
     counts.inFlight += 1;
     const time = new Date().toISOString();
-    const heads = errands.flatMap(({ events }) => events[0] ?? []);
+    const heads = pendingOrders.flatMap(({ events }) => events[0] ?? []);
     const result = await setup.post(heads.map(({ event }) => ({ ...event, time })));
     counts.inFlight -= 1;
     if (result.outcome === "unavailable") {
       counts.retried += heads.length;
-      waiting.push(...errands.map((errand) => again(errand, result.retryAfterMs, setup)));
+      waiting.push(
+        ...pendingOrders.map((pendingOrder) =>
+          withBackoff(pendingOrder, result.retryAfterMs, setup),
+        ),
+      );
     } else if (result.outcome === "refused") {
       counts.refused += heads.length;
       setup.onRefused(result.status, result.reason);
     } else {
       counts.accepted += heads.length;
-      waiting.push(...errands.flatMap((errand) => next(errand, setup.nowMs())));
+      waiting.push(...pendingOrders.flatMap((pendingOrder) => next(pendingOrder, setup.nowMs())));
     }
   }
 
@@ -99,7 +102,7 @@ export function createTraffic(setup: TrafficSetup): Traffic {
       const ready = waiting.filter(({ dueMs }) => dueMs <= nowMs);
       const slots = setup.concurrency - counts.inFlight;
       const taken = new Set(ready.slice(0, slots * BATCH_MAX));
-      waiting = waiting.filter((errand) => !taken.has(errand));
+      waiting = waiting.filter((pendingOrder) => !taken.has(pendingOrder));
       for (const batch of batchesOf([...taken])) void send(batch);
     },
     counts: () => ({ ...counts, waiting: waiting.length }),
@@ -107,26 +110,29 @@ export function createTraffic(setup: TrafficSetup): Traffic {
   };
 }
 
-function next({ events }: Errand, nowMs: number): Errand[] {
+function next({ events }: PendingOrder, nowMs: number): PendingOrder[] {
   const [, ...rest] = events;
   const [head] = rest;
   return head === undefined ? [] : [{ events: rest, dueMs: nowMs + head.afterMs, tries: 0 }];
 }
 
-/** Doubles the wait with each try, and draws it from its upper half so that retries do not march in step. */
-function again(
-  errand: Errand,
+/**
+ * Exponential backoff with jitter: the delay is drawn from the upper half of its range, so that retries are not
+ * synchronised.
+ */
+function withBackoff(
+  pendingOrder: PendingOrder,
   retryAfterMs: number | undefined,
   { nowMs, random }: Pick<TrafficSetup, "nowMs" | "random">,
-): Errand {
-  const most = Math.min(RETRY_FIRST_MS * 2 ** errand.tries, RETRY_MOST_MS);
+): PendingOrder {
+  const most = Math.min(RETRY_FIRST_MS * 2 ** pendingOrder.tries, RETRY_MAX_MS);
   const waitMs = retryAfterMs ?? most * (0.5 + random() / 2);
-  return { ...errand, dueMs: nowMs() + waitMs, tries: errand.tries + 1 };
+  return { ...pendingOrder, dueMs: nowMs() + waitMs, tries: pendingOrder.tries + 1 };
 }
 
-function batchesOf(errands: readonly Errand[]): readonly (readonly Errand[])[] {
-  const count = Math.ceil(errands.length / BATCH_MAX);
+function batchesOf(pendingOrders: readonly PendingOrder[]): readonly (readonly PendingOrder[])[] {
+  const count = Math.ceil(pendingOrders.length / BATCH_MAX);
   return Array.from({ length: count }, (_, index) =>
-    errands.slice(index * BATCH_MAX, (index + 1) * BATCH_MAX),
+    pendingOrders.slice(index * BATCH_MAX, (index + 1) * BATCH_MAX),
   );
 }

@@ -1,6 +1,6 @@
 import type { Answer } from "./operations.ts";
 
-/** One idempotency key of one operation, and what became of it. */
+/** The requests and outcome of one operation with one idempotency key. */
 export interface Call {
   readonly operation: string;
   readonly key: string;
@@ -8,11 +8,11 @@ export interface Call {
   readonly firstMs: number;
   requests: number;
   lastStatus: number;
-  /** Set once the work was done; every repeat is answered with it. */
+  /** Set once the work has been done, and returned for every repeated request. */
   answer?: Answer;
 }
 
-/** What is told of a call. `carriedOut` is never above 1; `requests` counts the repeats too. */
+/** The reported view of a call. `carriedOut` is at most 1, whereas `requests` includes repeats. */
 export interface CallRecord {
   readonly operation: string;
   readonly key: string;
@@ -22,18 +22,17 @@ export interface CallRecord {
   readonly lastStatus: number;
 }
 
-/** Remembers calls by idempotency key. */
+/** Records calls by idempotency key. */
 export interface CallLog {
-  /** The call with this key, a new one if there was none, with one more request counted. */
+  /** Count a request for this key, and return its call, which is created if necessary. */
   count(operation: string, key: string, order: string, nowMs: number): Call;
-  /** Calls so far, oldest first; of one order if it is named. */
+  /** The calls so far, oldest first, optionally filtered by order. */
   list(order?: string): readonly CallRecord[];
 }
 
-/** A demo may run for weeks: the oldest calls are forgotten beyond this many. */
+/** A demo may run for weeks, so the oldest calls are evicted beyond this limit. */
 const CALLS_MAX = 100_000;
 
-/** An empty log. */
 export function createCallLog(): CallLog {
   const calls = new Map<string, Call>();
 
@@ -43,7 +42,7 @@ export function createCallLog(): CallLog {
       const call = calls.get(id) ?? newCall(operation, key, order, nowMs);
       call.requests += 1;
       calls.set(id, call);
-      forgetOldest(calls);
+      evictOldest(calls);
       return call;
     },
     list(order) {
@@ -57,7 +56,7 @@ function newCall(operation: string, key: string, order: string, firstMs: number)
   return { operation, key, order, firstMs, requests: 0, lastStatus: 0 };
 }
 
-function forgetOldest(calls: Map<string, Call>): void {
+function evictOldest(calls: Map<string, Call>): void {
   for (const oldest of calls.keys()) {
     if (calls.size <= CALLS_MAX) return;
     calls.delete(oldest);

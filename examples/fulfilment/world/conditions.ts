@@ -1,28 +1,27 @@
-/** The companies that the world plays. */
+/** The external companies that the world simulates. */
 export const COMPANIES = ["card", "warehouse", "carrier", "mail"] as const;
 export type Company = (typeof COMPANIES)[number];
 
-/** How well a company does at the moment. Rates are shares of its calls, from 0 to 1. */
+/** A company's current faults and latency. Rates are fractions of its calls, from 0 to 1. */
 export interface Conditions {
-  /** Answers 503 to everything, until it is set to false. */
+  /** While true, every request gets a 503. */
   readonly down: boolean;
-  /** Answers 503 and does nothing. */
+  /** Calls that get a 503 and have no effect. */
   readonly failRate: number;
-  /** Does the work, but keeps the answer back for `hangMs`. */
+  /** Calls that take effect, but whose response is delayed by `hangMs`. */
   readonly hangRate: number;
   readonly hangMs: number;
-  /** Says no where it could say yes (only the card company). */
+  /** Valid cards that are declined at random (card company only). */
   readonly declineRate: number;
-  /** Outages of 5 to 15 seconds that come by themselves. */
+  /** Frequency of random outages, each lasting 5 to 15 seconds. */
   readonly outagesPerHour: number;
-  /** Answers take from `latencyMinMs` to `latencyMaxMs`. */
+  /** Response times range from `latencyMinMs` to `latencyMaxMs`. */
   readonly latencyMinMs: number;
   readonly latencyMaxMs: number;
 }
 
 export type WorldConditions = Readonly<Record<Company, Conditions>>;
 
-/** A change to the conditions that cannot be made. */
 export class InvalidConditionsError extends Error {
   override readonly name = "InvalidConditionsError";
 }
@@ -38,23 +37,23 @@ const USUAL: Conditions = {
   latencyMaxMs: 500,
 };
 
-const NO_MISHAPS = { failRate: 0, hangRate: 0, declineRate: 0, outagesPerHour: 0 };
+const NO_FAULTS = { failRate: 0, hangRate: 0, declineRate: 0, outagesPerHour: 0 };
 
-/** An ordinary day; when `calm`, one without mishaps, for tests. */
+/** The default conditions. `calm` disables random faults, for tests. */
 export function usualConditions(calm: boolean): WorldConditions {
-  const mishaps = calm ? NO_MISHAPS : {};
+  const faults = calm ? NO_FAULTS : {};
   return {
-    card: { ...USUAL, declineRate: 0.01, outagesPerHour: 2, latencyMaxMs: 900, ...mishaps },
-    warehouse: { ...USUAL, latencyMaxMs: 700, ...mishaps },
-    carrier: { ...USUAL, latencyMaxMs: 900, ...mishaps },
-    mail: { ...USUAL, latencyMinMs: 20, latencyMaxMs: 100, ...mishaps },
+    card: { ...USUAL, declineRate: 0.01, outagesPerHour: 2, latencyMaxMs: 900, ...faults },
+    warehouse: { ...USUAL, latencyMaxMs: 700, ...faults },
+    carrier: { ...USUAL, latencyMaxMs: 900, ...faults },
+    mail: { ...USUAL, latencyMinMs: 20, latencyMaxMs: 100, ...faults },
   };
 }
 
 /**
- * Change what `change` names, for example `{ card: { down: true } }`, and leave the rest.
+ * Apply a partial update, such as `{ card: { down: true } }`.
  *
- * @throws {InvalidConditionsError} naming the field, if there is no such company or field, or the value does not fit
+ * @throws {InvalidConditionsError} naming the field, if the company or field is unknown or the value is invalid
  */
 export function changeConditions(conditions: WorldConditions, change: unknown): WorldConditions {
   const changed = { ...conditions };
@@ -63,7 +62,7 @@ export function changeConditions(conditions: WorldConditions, change: unknown): 
     if (company === undefined) {
       throw new InvalidConditionsError(`'${name}' is not one of ${COMPANIES.join(", ")}`);
     }
-    for (const [field, value] of entriesOf(fields, name)) requireFit(name, field, value);
+    for (const [field, value] of entriesOf(fields, name)) requireValidField(name, field, value);
     changed[company] = { ...conditions[company], ...(fields as object) };
   }
   return changed;
@@ -76,7 +75,7 @@ function entriesOf(value: unknown, name: string): [string, unknown][] {
   throw new InvalidConditionsError(`${name} must be an object`);
 }
 
-function requireFit(company: string, field: string, value: unknown): void {
+function requireValidField(company: string, field: string, value: unknown): void {
   if (!Object.hasOwn(USUAL, field)) {
     throw new InvalidConditionsError(
       `'${company}.${field}' is not one of ${Object.keys(USUAL).join(", ")}`,

@@ -21,15 +21,15 @@ const post = (path: string, body: string, key = "key") =>
   fetch(`${url}/${path}`, { method: "POST", headers: { "idempotency-key": key }, body });
 
 describe("the world over HTTP", () => {
-  it("answers a call, and tells of it", async () => {
+  it("responds to a call, and lists it", async () => {
     const response = await post("card/captures", JSON.stringify({ order: "order-42" }));
     expect(response.status).toBe(200);
     expect(await response.json()).toEqual({ captureId: expect.stringMatching(/^C-/) });
-    const told: unknown = await (await fetch(`${url}/calls?order=order-42`)).json();
-    expect(told).toMatchObject({ calls: [{ key: "key", requests: 1, carriedOut: 1 }] });
+    const listed: unknown = await (await fetch(`${url}/calls?order=order-42`)).json();
+    expect(listed).toMatchObject({ calls: [{ key: "key", requests: 1, carriedOut: 1 }] });
   });
 
-  it("takes changes of its conditions, and refuses senseless ones with the reason", async () => {
+  it("accepts changes to its conditions, and rejects invalid ones with a reason", async () => {
     const put = (body: string) => fetch(`${url}/control`, { method: "PUT", body });
     expect(await (await put('{"mail": {"down": true}}')).json()).toMatchObject({
       mail: { down: true },
@@ -40,7 +40,7 @@ describe("the world over HTTP", () => {
     expect(await refused.json()).toEqual({ reason: "mail.down must be true or false" });
   });
 
-  it("lets go of the answers it kept back, once a company is quick again", async () => {
+  it("releases delayed responses when a company's latency is lowered", async () => {
     const put = (latencyMs: number) => {
       const card = { latencyMinMs: latencyMs, latencyMaxMs: latencyMs };
       return fetch(`${url}/control`, { method: "PUT", body: JSON.stringify({ card }) });
@@ -52,7 +52,7 @@ describe("the world over HTTP", () => {
     expect((await held).status).toBe(200);
   });
 
-  it("refuses what is not a JSON object", async () => {
+  it("rejects a body that is not a JSON object", async () => {
     expect((await post("card/captures", "[]")).status).toBe(400);
     expect((await post("card/captures", "{")).status).toBe(400);
     expect((await post("card/captures", "x".repeat(70_000))).status).toBe(400);

@@ -5,14 +5,13 @@ import type { World } from "./world.ts";
 
 const BODY_BYTES_MAX = 64 * 1024;
 
-/** A request that makes no sense. */
 class BadRequestError extends Error {
   override readonly name = "BadRequestError";
 }
 
 /**
- * A world over HTTP: `POST /<company>/<operation>` asks for something, `GET` and `PUT /control` read and change the
- * conditions, `GET /calls?order=order-42` tells what was really done.
+ * Serve a world over HTTP. `POST /<company>/<operation>` calls an operation, `GET` and `PUT /control` read and change
+ * the conditions, and `GET /calls?order=order-42` lists what was actually done.
  */
 export function serveWorld(world: World): Server {
   const waiting = createWaitingAnswers();
@@ -33,15 +32,15 @@ async function handle(
   response: ServerResponse,
 ) {
   const url = new URL(request.url ?? "/", "http://world");
-  const door = `${request.method} ${url.pathname}`;
-  if (door === "GET /control") return send(response, 200, world.conditions());
-  if (door === "PUT /control") {
+  const route = `${request.method} ${url.pathname}`;
+  if (route === "GET /control") return send(response, 200, world.conditions());
+  if (route === "PUT /control") {
     const before = world.conditions();
     const now = world.change(await bodyOf(request));
     waiting.hurry(before, now);
     return send(response, 200, now);
   }
-  if (door === "GET /calls") {
+  if (route === "GET /calls") {
     return send(response, 200, { calls: world.calls(url.searchParams.get("order") ?? undefined) });
   }
   const key = request.headers["idempotency-key"];
@@ -67,7 +66,7 @@ function parseObject(text: string): Readonly<Record<string, unknown>> {
     const value: unknown = JSON.parse(text);
     if (typeof value === "object" && value !== null && !Array.isArray(value)) return { ...value };
   } catch {
-    // Not JSON: refused like any other body that is not an object.
+    // Invalid JSON is rejected below, like any other body that is not an object.
   }
   throw new BadRequestError("the body must be a JSON object");
 }

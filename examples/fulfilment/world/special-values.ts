@@ -1,21 +1,21 @@
-// Values with a fixed fate, in the manner of a payment company's test cards. The traffic generator uses them to make
-// the stories it wants; everything else is left to chance.
+// Values with a fixed outcome, like a payment provider's test cards. The traffic generator uses them to trigger its
+// scenarios; all other outcomes are random.
 
-/** Cards that are approved, bar bad luck. */
+/** Cards that are approved, except for random faults. */
 export const GOOD_CARDS = ["4242424242424242", "5555555555554444", "378282246310005"] as const;
 
 /** Always declined. */
 export const DECLINED_CARD = "4000000000000002";
 
-/** Its issuer does not answer for a minute after an order's first try, and then works. */
+/** Its issuer is unavailable for one minute after an order's first attempt, and then recovers. */
 export const ISSUER_DOWN_CARD = "4000000000000119";
 export const ISSUER_DOWN_MS = 60_000;
 
 /** Approved, but can never be refunded. */
 export const NO_REFUND_CARD = "4000000000005126";
 
-/** Can be ordered, but is never there. */
+/** Can be ordered, but is never in stock. */
 export const SOLD_OUT_SKU = "lamp-aurora";
 
-/** The carrier does not go there. */
+/** The carrier does not deliver to this postcode. */
 export const UNSERVED_POSTCODE = "99999";

@@ -1,11 +1,11 @@
 import type { ServerResponse } from "node:http";
 import { COMPANIES, type Company, type WorldConditions } from "./conditions.ts";
 
-/** Answers that a company lets somebody wait for. */
+/** Responses that are being delayed to simulate latency. */
 export interface WaitingAnswers {
-  /** Send it after so long, unless whoever asked has gone by then. */
+  /** Send a response after `afterMs`, unless the client has disconnected by then. */
   hold(path: string, response: ServerResponse, afterMs: number, send: () => void): void;
-  /** A company that became quicker lets nobody wait longer than it does now. */
+  /** If a company's maximum latency was lowered, reschedule its pending responses to the new maximum. */
   hurry(before: WorldConditions, now: WorldConditions): void;
 }
 

@@ -5,22 +5,22 @@ import { createWorld, type World } from "./world.ts";
 const paidWith = (number: string) => ({ order: "order-42", card: { number } });
 const GOOD = paidWith(GOOD_CARDS[0]);
 
-/** How a world treats a hundred captures. */
-const fates = (world: World) =>
+/** A world's responses to 100 captures. */
+const captureResponses = (world: World) =>
   Array.from({ length: 100 }, (_, index) => world.call("card/captures", `key-${index}`, GOOD));
 
 const stillWorld = (seed = 1, calm = true) => createWorld(seed, calm, () => 0);
 
 describe("a world", () => {
-  it("treats the same calls the same if its seed is the same, in whatever order they come", () => {
+  it("responds identically to the same calls for the same seed, in any order", () => {
     const one = stillWorld(7, false);
     const other = stillWorld(7, false);
     other.call("mail/messages", "something else first", { order: "order-1" });
-    expect(fates(one)).toEqual(fates(other));
-    expect(fates(stillWorld(8, false))).not.toEqual(fates(one));
+    expect(captureResponses(one)).toEqual(captureResponses(other));
+    expect(captureResponses(stillWorld(8, false))).not.toEqual(captureResponses(one));
   });
 
-  it("carries out an idempotency key once, and answers the same each time", () => {
+  it("performs the work once per idempotency key, and repeats its response", () => {
     const world = stillWorld();
     const answers = [1, 2, 3].map(() => world.call("card/captures", "key", GOOD));
     expect(new Set(answers.map(({ body }) => JSON.stringify(body))).size).toBe(1);
@@ -36,14 +36,14 @@ describe("a world", () => {
     ]);
   });
 
-  it("tells the calls of one order", () => {
+  it("lists the calls of one order", () => {
     const world = stillWorld();
     world.call("card/captures", "a", GOOD);
     world.call("carrier/labels", "b", { order: "order-43" });
     expect(world.calls("order-43").map(({ key }) => key)).toEqual(["b"]);
   });
 
-  it("does nothing for a company that is down, and does it once it is back", () => {
+  it("does no work while a company is down, and does it after recovery", () => {
     const world = stillWorld();
     world.change({ card: { down: true } });
     expect(world.call("card/captures", "key", GOOD).status).toBe(503);
@@ -53,10 +53,10 @@ describe("a world", () => {
     expect(world.call("card/captures", "key", GOOD).status).toBe(200);
   });
 
-  it("answers 503 by chance, and keeps answers back by chance, without doing a repeat twice", () => {
+  it("randomly responds with 503 or delays a response, without repeating the work for a retry", () => {
     const world = stillWorld();
     world.change({ card: { failRate: 0.5, hangRate: 0.5, hangMs: 99_000 } });
-    const answers = fates(world);
+    const answers = captureResponses(world);
     expect(answers.filter(({ status }) => status === 503).length).toBeGreaterThan(25);
     const hanging = answers.findIndex(({ afterMs }) => afterMs === 99_000);
     expect(answers[hanging]?.status).toBe(200);
@@ -65,7 +65,7 @@ describe("a world", () => {
     expect(repeat.afterMs).toBeLessThan(99_000);
   });
 
-  it("declines the declined test card always, and others at the rate that was set", () => {
+  it("always declines the declined test card, and other cards at the configured rate", () => {
     const world = stillWorld();
     expect(world.call("card/captures", "a", paidWith(DECLINED_CARD)).status).toBe(402);
     expect(world.call("card/captures", "b", GOOD).status).toBe(200);
@@ -73,7 +73,7 @@ describe("a world", () => {
     expect(world.call("card/captures", "c", GOOD).status).toBe(402);
   });
 
-  it("lets a silent issuer come back after a minute", () => {
+  it("recovers an unavailable issuer after a minute", () => {
     let nowMs = 0;
     const world = createWorld(1, true, () => nowMs);
     expect(world.call("card/captures", "key", paidWith(ISSUER_DOWN_CARD)).status).toBe(503);
@@ -83,7 +83,7 @@ describe("a world", () => {
     expect(world.call("card/captures", "key", paidWith(ISSUER_DOWN_CARD)).status).toBe(200);
   });
 
-  it("refuses calls without a key, and calls nobody can answer", () => {
+  it("rejects calls without a key, and unknown operations", () => {
     expect(stillWorld().call("card/captures", "", GOOD).status).toBe(400);
     expect(stillWorld().call("card/toString", "key", GOOD).status).toBe(404);
     expect(stillWorld().call("constructor", "key", GOOD).status).toBe(404);
@@ -95,7 +95,7 @@ describe("a world", () => {
     [{ card: { down: "yes" } }, "card.down must be true or false"],
     [{ card: { failRate: 2 } }, "card.failRate must be a number from 0 to 1"],
     [[], "conditions must be an object"],
-  ])("refuses the change %j and leaves everything as it was", (change, problem) => {
+  ])("rejects the change %j and leaves the conditions unchanged", (change, problem) => {
     const world = stillWorld();
     const before = world.conditions();
     expect(() => world.change(change)).toThrow(problem);

@@ -10,25 +10,25 @@ import {
 import { type Answer, OPERATIONS } from "./operations.ts";
 import { isInOutage } from "./outages.ts";
 
-/** An answer, and how long the company lets one wait for it. */
+/** A response and its simulated latency. */
 export interface TimedAnswer extends Answer {
   readonly afterMs: number;
 }
 
-/** The companies a shop depends on. */
+/** A simulation of the external companies that the shop depends on. */
 export interface World {
-  /** Ask a company for something. What happens, happens now; only the answer takes its time. */
+  /** Call a company's operation. It takes effect immediately; only the response is delayed. */
   call(path: string, key: string, body: Readonly<Record<string, unknown>>): TimedAnswer;
   conditions(): WorldConditions;
-  /** @throws {InvalidConditionsError} if the change cannot be made */
+  /** @throws {InvalidConditionsError} if the change is invalid */
   change(change: unknown): WorldConditions;
-  /** Calls so far, oldest first; of one order if it is named. */
+  /** The calls so far, oldest first, optionally filtered by order. */
   calls(order?: string): readonly CallRecord[];
 }
 
 /**
- * A world whose luck is drawn from `seed`: the same key meets the same fate in every world of that seed.
- * `nowMs` is a clock in milliseconds that never goes back.
+ * Create a world whose random faults are determined by `seed`, so that a given key always has the same outcome. `nowMs`
+ * is a monotonic clock in milliseconds.
  */
 export function createWorld(seed: number, calm: boolean, nowMs: () => number): World {
   const startedMs = nowMs();
@@ -50,15 +50,15 @@ export function createWorld(seed: number, calm: boolean, nowMs: () => number): W
       const call = log.count(path, key, String(body.order ?? ""), nowMs());
       const random = seededRandom(seed, path, key, call.requests);
       const latencyMs = latencyOf(random, now);
-      const mishap = call.answer === undefined ? mishapOf(random, now) : undefined;
+      const fault = call.answer === undefined ? drawFault(random, now) : undefined;
       const sinceFirstMs = nowMs() - call.firstMs;
       const answer =
-        isDown(company) || mishap === "fails"
+        isDown(company) || fault === "fails"
           ? unavailable(company)
           : (call.answer ?? operation.carryOut({ body, conditions: now, random, sinceFirstMs }));
       if (answer.status < 500) call.answer = answer;
       call.lastStatus = answer.status;
-      return { ...answer, afterMs: mishap === "hangs" ? now.hangMs : latencyMs };
+      return { ...answer, afterMs: fault === "hangs" ? now.hangMs : latencyMs };
     },
     conditions: () => conditions,
     change(change) {
@@ -73,8 +73,8 @@ function latencyOf(random: Random, { latencyMinMs, latencyMaxMs }: Conditions): 
   return intBetween(random, latencyMinMs, Math.max(latencyMinMs, latencyMaxMs));
 }
 
-/** A repeat of work that was done has no mishaps any more: hence a first answer only. */
-function mishapOf(random: Random, { failRate, hangRate }: Conditions) {
+/** Draw a random fault. Applies only until the work has been done; repeated requests after that have no faults. */
+function drawFault(random: Random, { failRate, hangRate }: Conditions) {
   const luck = random();
   if (luck < failRate) return "fails";
   return luck < failRate + hangRate ? "hangs" : undefined;

@@ -1,7 +1,7 @@
 // A project as it was written against the release. It must keep working unchanged.
 import { assign, defineProject, sagaBuilder } from "@sagascope/core";
 
-/** Set while the database is written: the bank does not answer and the ledger throws. */
+/** Set while the fixture database is being written: the bank does not respond and the ledger throws. */
 const isBroken: boolean = process.env.LOANS_BROKEN === "1";
 const CENTURY_MS = 3_153_600_000_000;
 

@@ -13,7 +13,7 @@ import {
 } from "@sagascope/core";
 import { fromPromise, fromTransition, sendParent, sendTo, setup, assign as update } from "xstate";
 
-/** 1 and 2 are the deploys that wrote the database. Unset, every service answers. */
+/** Deploys 1 and 2 wrote the fixture database. When unset, every service succeeds. */
 const deploy: string | undefined = process.env.TRAVEL_DEPLOY;
 const CENTURY_MS = 3_153_600_000_000;
 
@@ -28,7 +28,7 @@ const FAULTS: Readonly<Record<string, "hangs" | "fails">> = {
   "kitchen-1 bake": "hangs",
 };
 
-/** Append to the ledger of what the outside world saw. */
+/** Append to the ledger of externally visible effects. */
 function record(line: string): void {
   appendFileSync(process.env.TRAVEL_LEDGER ?? "", `${line}\n`);
 }
