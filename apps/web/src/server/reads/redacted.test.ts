@@ -3,7 +3,7 @@ import type { PrismaClient } from "@sagascope/database";
 import { describe, expect, it } from "vitest";
 import { readRedaction } from "./redacted.ts";
 
-/** A database whose rules change, and that counts who asks. */
+/** A fake database that returns these rules or errors in turn, and counts its queries. */
 function databaseWith(answers: readonly (readonly object[] | Error)[]) {
   let asked = 0;
   const findMany = async () => {
@@ -21,7 +21,7 @@ const mask = async (prisma: PrismaClient) =>
   (await readRedaction(prisma)).shared.redact({ lot: "L-1" }).value;
 
 describe("readRedaction", () => {
-  it("is one statement for all who ask at the same time, and another one later", async () => {
+  it("shares one query among concurrent callers, and queries again later", async () => {
     const { prisma, asked } = databaseWith([LOTS, []]);
     expect(await Promise.all([mask(prisma), mask(prisma)])).toEqual([
       { lot: "***" },
@@ -31,7 +31,7 @@ describe("readRedaction", () => {
     expect(await mask(prisma)).toEqual({ lot: "L-1" });
   });
 
-  it("fails with the read, rather than mask by fewer rules, and is tried again", async () => {
+  it("fails if the rules cannot be read instead of masking less, and retries on the next call", async () => {
     const { prisma } = databaseWith([new Error("gone"), LOTS]);
     await expect(mask(prisma)).rejects.toThrow("gone");
     expect(await mask(prisma)).toEqual({ lot: "***" });

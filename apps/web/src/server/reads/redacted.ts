@@ -7,29 +7,29 @@ import {
 import type { PrismaClient } from "@sagascope/database";
 import { listRedactionRules } from "./settings/list-redaction-rules.ts";
 
-/** A value that may be shown, and how many of its parts were masked. */
+/** A masked value, and the number of parts that were masked. */
 export interface Shown {
   readonly value: JsonValue;
   readonly masked: number;
 }
 
-const underWay = new WeakMap<PrismaClient, Promise<DisplayRedaction>>();
+const inFlightReads = new WeakMap<PrismaClient, Promise<DisplayRedaction>>();
 
 /**
- * How data of this database is masked, by the rules that its projects registered. Read it before anything that is shown. Parts of
- * one page that ask at the same time share one read.
+ * Read the redaction rules that the projects registered. Call it before returning any data for display. Concurrent
+ * callers share one query.
  */
 export function readRedaction(prisma: PrismaClient): Promise<DisplayRedaction> {
-  const joined = underWay.get(prisma);
+  const joined = inFlightReads.get(prisma);
   if (joined !== undefined) return joined;
   const reading = listRedactionRules(prisma)
     .then(createDisplayRedaction)
-    .finally(() => underWay.delete(prisma));
-  underWay.set(prisma, reading);
+    .finally(() => inFlightReads.delete(prisma));
+  inFlightReads.set(prisma, reading);
   return reading;
 }
 
-/** Mask what is secret in a value from the database; what cannot be masked is not shown at all. */
+/** Mask the secrets in a stored value. If masking fails, the whole value is withheld. */
 export function shown(value: unknown, redactor: Redactor): Shown {
   try {
     const { value: copy, paths } = redactor.redact(value);
@@ -39,7 +39,7 @@ export function shown(value: unknown, redactor: Redactor): Shown {
   }
 }
 
-/** A text that somebody typed, masked. */
+/** Mask text entered by a user. */
 export function shownText(text: string, redactor: Redactor): string {
   return String(shown(text, redactor).value);
 }
@@ -61,7 +61,10 @@ export interface ShownError {
   readonly attempt: number;
 }
 
-/** The recorded errors of a call or delivery, their texts masked, oldest first; what is secret in `context` is, too. */
+/**
+ * The recorded errors of a call or delivery, oldest first, with their texts masked. Secret values from `context` are
+ * masked too.
+ */
 export function shownErrors(errors: unknown, redactor: Redactor, context?: unknown): ShownError[] {
   if (!Array.isArray(errors)) return [];
   return errors.map((error: Record<string, unknown>) => ({

@@ -14,47 +14,53 @@ import type { InstanceSource } from "./matching-instances.ts";
 import { INSTANCE_OF_KEY, matchingInstances } from "./matching-instances.ts";
 import { readStatusSql } from "./status-sql.ts";
 
-const EACH_MAX = 10_000; // of one version, status and phase; counting further costs more than it tells
-const LOOKED_AT_MAX = 10_000; // rows that are read one by one
-const STATES_LOOKED_AT_MAX = 1_000; // of one version, status and phase
+const EACH_MAX = 10_000; // per version, status and phase; an exact count above this is not worth its cost
+const SCAN_MAX = 10_000; // rows read individually
+const STATES_SCAN_MAX = 1_000; // per version, status and phase
 const STATES_MAX = 200;
 const ATTENTIONS = ["stuck", "overdue", "letters"] as const satisfies readonly AttentionKind[];
 
-/** Count what each choice of each filter would leave under the other filters. */
+/** For each value of each filter, count the instances that match it together with the other filters. */
 export async function listFacets(
   prisma: PrismaClient,
   filter: InstanceFilter,
 ): Promise<InstanceFacets> {
   const charts = await listChartNames(prisma);
-  const [standing, attention, states] = await Promise.all([
-    countStanding(prisma, filter, charts),
+  const [statusGroups, attention, states] = await Promise.all([
+    countStatusGroups(prisma, filter, charts),
     Promise.all(ATTENTIONS.map((kind) => countAttention(prisma, kind, filter, charts))),
     filter.machine ? countStates(prisma, filter, charts) : [],
   ]);
-  return { ...standingFacets(standing, charts, filter), attention, states };
+  return { ...standingFacets(statusGroups, charts, filter), attention, states };
 }
 
-/** Where an instance stands is asked of the counts afterwards, so that they serve every choice of it. */
-function anywhere(filter: InstanceFilter): InstanceFilter {
+/**
+ * Drop the machine, version, status and phase filters. They are applied to the counts afterwards, so that one query
+ * serves all their facets.
+ */
+function withoutPlace(filter: InstanceFilter): InstanceFilter {
   const none = undefined;
   return { ...filter, machine: none, version: none, is: none, status: none, phase: none };
 }
 
-async function countStanding(
+async function countStatusGroups(
   prisma: PrismaClient,
   filter: InstanceFilter,
   charts: readonly ChartName[],
 ): Promise<StandingCount[]> {
-  const source = await chooseSource(prisma, anywhere(filter), charts, filter.machine);
+  const source = await chooseSource(prisma, withoutPlace(filter), charts, filter.machine);
   if (source.keys) return groupKeys(prisma, source, source.keys);
-  // Only an index's columns are asked for: every version, status and phase is a range of it.
+  // Only indexed columns are filtered, so each version, status and phase is one index range.
   if (source.by === "order" && !filter.q && !filter.state && !filter.ended && !filter.value) {
     return countRanges(prisma, source.condition, charts);
   }
   return groupRows(prisma, source);
 }
 
-/** Completed instances are counted from the index alone. Of the others, the oldest are read: that is where stuck ones are. */
+/**
+ * Completed instances are counted from the index alone. For the others the oldest rows are read, since stuck instances
+ * are among them.
+ */
 async function countRanges(
   prisma: PrismaClient,
   condition: Prisma.Sql,
@@ -81,16 +87,16 @@ async function countRanges(
 
 async function groupRows(prisma: PrismaClient, source: InstanceSource): Promise<StandingCount[]> {
   const columns = Prisma.sql`i.machine_id, i.subject, i.project, i.chart_id, i.revision, i.status, i.phase, i.states, i.started_at, i.resumed_at`;
-  const found = matchingInstances(source, { columns, ...LOOK });
+  const found = matchingInstances(source, { columns, ...SCAN_OPTIONS });
   const rows = await prisma.$queryRaw<Omit<StandingCount, "atLeast">[]>`
     SELECT chart_id AS "chartId", status, phase, ${await readStatusSql(prisma)} AS "displayStatus", count(*)::int AS count
     FROM (${found}) AS i GROUP BY 1, 2, 3, 4`;
   const looked = rows.reduce((sum, { count }) => sum + count, 0);
-  const atLeast = looked >= LOOKED_AT_MAX;
+  const atLeast = looked >= SCAN_MAX;
   return rows.map((row) => ({ ...row, atLeast }));
 }
 
-/** The keys are read once, and how many were looked at is known even where none of them fits. */
+/** Reads the keys once, and reports whether the scan was truncated even if no key matches. */
 async function groupKeys(
   prisma: PrismaClient,
   { condition }: InstanceSource,
@@ -107,7 +113,7 @@ async function groupKeys(
     FROM (SELECT coalesce(max(looked_at), 0) AS looked_at FROM k) AS n LEFT JOIN found ON true`;
 }
 
-const LOOK = { order: "newest", limit: LOOKED_AT_MAX, each: true } as const;
+const SCAN_OPTIONS = { order: "newest", limit: SCAN_MAX, each: true } as const;
 
 async function countAttention(
   prisma: PrismaClient,
@@ -117,7 +123,7 @@ async function countAttention(
 ): Promise<Facet> {
   const source = await chooseSource(
     prisma,
-    { ...anywhere(filter), attention: kind },
+    { ...withoutPlace(filter), attention: kind },
     charts,
     filter.machine,
   );
@@ -125,7 +131,10 @@ async function countAttention(
   return sumOfFilter(kind, counts, charts, filter);
 }
 
-/** The states that instances of a machine are in; those that its chart has and that were not met are unknown, or nobody's. */
+/**
+ * Count a machine's instances per state. Chart states that the scan did not find get a count of 0, which is a lower
+ * bound if the scan was truncated.
+ */
 async function countStates(
   prisma: PrismaClient,
   filter: InstanceFilter,
@@ -133,7 +142,7 @@ async function countStates(
 ): Promise<Facet[]> {
   const source = await chooseSource(prisma, { ...filter, state: undefined }, charts);
   const columns = Prisma.sql`i.states, i.chart_id, i.status, i.phase`;
-  const limit = source.by === "place" ? STATES_LOOKED_AT_MAX : LOOKED_AT_MAX;
+  const limit = source.by === "place" ? STATES_SCAN_MAX : SCAN_MAX;
   const found = matchingInstances(source, { columns, order: "newest", limit, each: true });
   const rows = await prisma.$queryRaw<{ value: string; count: number; looked: number }[]>`
     WITH found AS MATERIALIZED (${found})
@@ -141,17 +150,17 @@ async function countStates(
       (SELECT max(n)::int FROM (SELECT count(*) AS n FROM found GROUP BY chart_id, status, phase) AS each) AS looked
     FROM found CROSS JOIN unnest(states) AS s (value)
     GROUP BY 1 ORDER BY 2 DESC, 1 LIMIT ${STATES_MAX}`;
-  // Of keys it is not known whether all were looked at.
+  // For a key source, it is unknown whether the scan was complete.
   const atLeast = source.by === "keys" || (rows[0]?.looked ?? 0) >= limit;
-  const met = new Set(rows.map(({ value }) => value));
+  const seen = new Set(rows.map(({ value }) => value));
   const others = await statesOfCharts(prisma, filter, charts);
   return [
     ...rows.map(({ value, count }) => ({ value, count, atLeast })),
-    ...others.filter((value) => !met.has(value)).map((value) => ({ value, count: 0, atLeast })),
+    ...others.filter((value) => !seen.has(value)).map((value) => ({ value, count: 0, atLeast })),
   ];
 }
 
-/** The states that an instance of this machine can rest in. */
+/** The machine's leaf states. */
 async function statesOfCharts(
   prisma: PrismaClient,
   { machine, version }: InstanceFilter,

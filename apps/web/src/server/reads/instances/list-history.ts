@@ -15,12 +15,12 @@ import { type Tally, tallySteps } from "./tally-steps.ts";
 /** One committed step. */
 export interface StepView {
   readonly revision: number;
-  /** The chart version that it was made on: a migration puts an instance on another one. */
+  /** The chart version that the step ran on, which a migration can change. */
   readonly chartId: number;
   readonly at: Date;
   readonly causeKind: string;
   readonly causeId: string;
-  /** Type of the envelope that caused it, when one did and it is recorded. */
+  /** The type of the envelope that caused it, if there was one and it is still recorded. */
   readonly causeType: string | undefined;
   /** Selects that envelope on the conversation page. */
   readonly causeRef?: string | undefined;
@@ -30,14 +30,14 @@ export interface StepView {
   readonly states: readonly string[];
   readonly phase: string;
   readonly workerId: string;
-  /** What the step changed in the context, masked; `moreChanges` beyond those listed. */
+  /** The step's masked context changes; `moreChanges` counts the omitted ones. */
   readonly changes: readonly ContextChange[];
   readonly moreChanges: number;
-  /** Fields at the top of the context that stayed as they were. */
+  /** The number of unchanged top-level context fields. */
   readonly unchanged: number;
-  /** Set if its event changed nothing: it was kept for later, or nothing in the chart reacted to it. */
+  /** Set if its event changed nothing, because the chart deferred or ignored it. */
   readonly withoutEffect?: "deferred" | "ignored";
-  /** What it announced; `morePublished` beyond those listed. */
+  /** The events that it published; `morePublished` counts the omitted ones. */
   readonly published: readonly PublishedView[];
   readonly morePublished: number;
 }
@@ -45,16 +45,16 @@ export interface StepView {
 /** The steps of an instance, oldest first. */
 export interface HistoryView {
   readonly steps: readonly StepView[];
-  /** Older steps than these are recorded. */
+  /** Older steps exist. */
   readonly more: boolean;
-  /** Those older ones, counted. */
+  /** A summary of those older steps. */
   readonly earlier: Tally | undefined;
 }
 
 const STEPS_MAX = 200;
 const CHANGES_MAX = 30;
 
-/** The newest steps of an instance, or those before a revision, each with what it changed and what it announced. */
+/** An instance's newest steps, or those before a revision, each with its context changes and published events. */
 export async function listHistory(
   prisma: PrismaClient,
   machineId: string,

@@ -89,7 +89,7 @@ async function list(filter: InstanceFilter) {
 }
 
 describe("listInstances", () => {
-  it("gives the newest first, page by page, each once", async () => {
+  it("paginates newest first without duplicates", async () => {
     const seen: string[] = [];
     let cursor: InstanceCursor | undefined;
     do {
@@ -109,7 +109,7 @@ describe("listInstances", () => {
     ]);
   });
 
-  it("gives the oldest first where that is asked for, page by page", async () => {
+  it("paginates oldest first on request", async () => {
     const seen: string[] = [];
     let cursor: InstanceCursor | undefined;
     do {
@@ -124,7 +124,7 @@ describe("listInstances", () => {
     expect(seen).toEqual(["100xxa", "100%_a", "order-6", "order-5", "order-420", "order-42"]);
   });
 
-  it("neither skips nor repeats what started in the same microsecond, nor what lies between two of a millisecond", async () => {
+  it("neither skips nor repeats instances that started in the same microsecond or millisecond", async () => {
     const other = await openTestDatabase();
     try {
       const chartId = await seedChart(other.prisma, {
@@ -173,11 +173,11 @@ describe("listInstances", () => {
     [{ attention: "stuck" }, ["fulfil/order-420"]],
     [{ attention: "overdue" }, ["fulfil/order-5"]],
     [{ attention: "overdue", machine: "order" }, []],
-  ])("narrows to %o", async (filter, expected) => {
+  ])("filters by %o", async (filter, expected) => {
     expect(await list(filter)).toEqual(expected);
   });
 
-  it("narrows to what ended in a span, whenever it started", async () => {
+  it("filters by end time, regardless of start time", async () => {
     const other = await openTestDatabase();
     const chartId = await seedChart(other.prisma, { machineId: "m", chart: { id: "m", ...IDLE } });
     const seed = (subject: string, endedAgo: number | undefined, phase = "completed") =>
@@ -211,7 +211,7 @@ describe("listInstances", () => {
     await other.drop();
   });
 
-  it("says of each row what is due, what is wrong and what was given up", async () => {
+  it("returns each row's next due time, attention and open dead letters", async () => {
     const { rows } = await listInstances(
       database.prisma,
       { q: "order-42" },
@@ -232,7 +232,7 @@ describe("listFacets", () => {
   const counts = (facets: readonly { value: string; count: number }[]) =>
     Object.fromEntries(facets.map(({ value, count }) => [value, count]));
 
-  it("counts each choice under all filters but its own", async () => {
+  it("counts each value under all filters except its own", async () => {
     const facets = await listFacets(database.prisma, { machine: "fulfil", phase: "running" });
     expect(counts(facets.machines)).toEqual({ fulfil: 5, order: 1 });
     expect(counts(facets.phases)).toEqual({ running: 5, completed: 1 });
@@ -243,7 +243,7 @@ describe("listFacets", () => {
     expect(facets.machines.every(({ atLeast }) => !atLeast)).toBe(true);
   });
 
-  it("counts what a text and a need leave", async () => {
+  it("applies the text and attention filters", async () => {
     expect(counts((await listFacets(database.prisma, { q: "order-42" })).machines)).toEqual({
       fulfil: 2,
       order: 1,
@@ -253,7 +253,7 @@ describe("listFacets", () => {
     expect(counts(stuck.attention)).toEqual({ stuck: 1, overdue: 1, letters: 1 });
   });
 
-  it("says the same numbers as the lists", async () => {
+  it("returns the same counts as the lists", async () => {
     const { attention, phases } = await listFacets(database.prisma, {});
     for (const { value, count } of [...attention, ...phases]) {
       const name = attention.some((each) => each.value === value) ? "attention" : "phase";

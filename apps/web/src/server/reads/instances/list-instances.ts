@@ -4,27 +4,26 @@ import { type InstanceFilter, isConditional } from "./instance-filter.ts";
 import { chooseSource, countKeys, countUpTo, listChartNames } from "./instance-source.ts";
 import { afterCursor, type InstanceOrder, matchingInstances } from "./matching-instances.ts";
 
-/** Where a page begins: after the instance that started at this instant. */
+/** The sort key of the previous page's last instance. */
 export interface InstanceCursor {
-  /** In microseconds: `2026-11-30T08:14:56.000123Z`. */
+  /** The start time with microseconds: `2026-11-30T08:14:56.000123Z`. */
   readonly at: string;
   readonly machineId: string;
   readonly subject: string;
 }
 
-/** One page of instances. */
 export interface InstancePage {
   readonly rows: readonly InstanceRow[];
-  /** Give it back to get the next page; absent on the last. */
+  /** The cursor for the next page; undefined on the last page. */
   readonly nextCursor: InstanceCursor | undefined;
-  /** How many match; `countMax` means that many or more. */
+  /** The number of matches, capped at `countMax`. */
   readonly count: number;
   readonly countMax: number;
-  /** More need attention than were looked at: `count` is a lower bound. */
+  /** More instances need attention than were scanned, so `count` is a lower bound. */
   readonly more: boolean;
 }
 
-const COUNT_MAX = 10_000; // counting further costs more than it tells
+const COUNT_MAX = 10_000; // an exact count above this is not worth its cost
 
 const COLUMNS = Prisma.sql`i.machine_id AS "machineId", i.subject, i.chart_id AS "chartId", i.revision, i.status, i.phase, i.states,
   i.correlation_id AS "correlationId", i.started_at AS "startedAt", i.updated_at AS "updatedAt", i.finished_at AS "finishedAt",
@@ -34,10 +33,10 @@ type Found = Omit<Parameters<typeof describeInstances>[1][number], "machineVersi
   readonly at: string;
 };
 
-/** Of a version that was registered since. */
+/** Placeholder for a version registered after the chart names were read. */
 const NO_VERSION = { version: "?", timeBudgetMs: null };
 
-/** List instances by start, from a cursor on. */
+/** List instances by start time, from a cursor. */
 export async function listInstances(
   prisma: PrismaClient,
   filter: InstanceFilter,
@@ -45,7 +44,7 @@ export async function listInstances(
     readonly cursor: InstanceCursor | undefined;
     readonly limit: number;
     readonly order?: InstanceOrder;
-    /** Not asked for by an export, which wants only rows. */
+    /** Exports pass false, since they need only the rows. */
     readonly counted?: boolean;
   },
 ): Promise<InstancePage> {
@@ -83,7 +82,7 @@ export async function listInstances(
   };
 }
 
-/** Counting stops there, wherever the rows come from. */
+/** Cap the count for every kind of source. */
 function cut(rows: Prisma.Sql): Prisma.Sql {
   return Prisma.sql`SELECT FROM (${rows}) AS matching LIMIT ${COUNT_MAX + 1}`;
 }

@@ -2,10 +2,10 @@ import type { PrismaClient } from "@sagascope/database";
 import { letterTitle } from "../dead-letters/letter-errors.ts";
 import { readRedaction } from "../redacted.ts";
 
-/** A dead letter beside an instance. */
+/** A dead letter as listed on an instance's page. */
 export interface LetterView {
   readonly id: string;
-  /** What its last error said; else its cause. */
+  /** Its last error message, or else its cause's title. */
   readonly title: string;
   readonly reason?: string;
   readonly eventType: string;
@@ -15,13 +15,13 @@ export interface LetterView {
   readonly envelopeId: string | null;
   readonly lastSeenAt: Date;
   readonly resolvedAt: Date | null;
-  /** Whether it is of the instance itself, not only of its conversation. */
+  /** Whether it belongs to the instance itself, as opposed to only its conversation. */
   readonly own: boolean;
 }
 
 const LETTERS_MAX = 50;
 
-/** The letters of an instance and of its conversation: open ones first, then the newest; a page of them after `skip`. */
+/** A page of the dead letters of an instance and its conversation: open ones first, then newest first. */
 export async function listLetters(
   prisma: PrismaClient,
   of: { readonly machineId: string; readonly subject: string; readonly correlationId: string },
@@ -48,7 +48,7 @@ export async function listLetters(
     orderBy: [
       { resolvedAt: { sort: "asc", nulls: "first" } },
       { lastSeenAt: "desc" },
-      { id: "asc" }, // of one instant: no page may begin in the middle of an unordered run
+      { id: "asc" }, // tiebreaker, for stable pagination
     ],
     skip,
     take: LETTERS_MAX + 1,

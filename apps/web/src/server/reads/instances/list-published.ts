@@ -1,6 +1,5 @@
 import type { PrismaClient } from "@sagascope/database";
 
-/** An envelope that a step announced. */
 export interface PublishedView {
   readonly id: string;
   readonly type: string;
@@ -8,13 +7,13 @@ export interface PublishedView {
 
 const PUBLISHED_MAX = 500;
 
-/** What a step announced: those that are listed, and how many more there are. */
+/** A step's published events, and the number omitted. */
 export interface PublishedOfStep {
   readonly published: readonly PublishedView[];
   readonly more: number;
 }
 
-/** What the steps of an instance announced, by revision; the newest of them are listed where there are very many. */
+/** An instance's published events by revision. Only the newest `PUBLISHED_MAX` are listed. */
 export async function listPublished(
   prisma: PrismaClient,
   of: { readonly machineId: string; readonly subject: string },

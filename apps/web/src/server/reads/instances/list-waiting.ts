@@ -1,9 +1,9 @@
 import type { PrismaClient } from "@sagascope/database";
 
-/** A row of the outbox that waits: an envelope that one sink has not had yet. */
+/** A pending delivery of an envelope to one consumer. */
 export interface WaitingRow {
   readonly id: string;
-  /** `out` was announced by the instance, `in` waits to be handled by it. */
+  /** `out` was published by the instance; `in` is waiting for it. */
   readonly direction: "out" | "in";
   readonly sink: string;
   readonly eventId: string;
@@ -18,8 +18,8 @@ export interface WaitingRow {
 const ROWS_MAX = 50;
 
 /**
- * The rows of the outbox that an instance waits for, oldest first: what it announced and is not handed on yet, and what
- * came for it and is not handled yet. `more` if there are more than are listed.
+ * An instance's pending deliveries, oldest first: its undelivered publications and its unhandled incoming events.
+ * `more` means that the list is truncated.
  */
 export async function listWaiting(
   prisma: PrismaClient,

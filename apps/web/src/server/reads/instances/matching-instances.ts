@@ -2,9 +2,9 @@ import { Prisma } from "@sagascope/database";
 import type { Place } from "./instance-filter.ts";
 
 /**
- * How the rows of a filter are found. What is rare is found by its own index and sorted; what is common is met soon by
- * walking in the order of the list. Choosing here, by a bounded look, keeps a wrong estimate of the database from
- * turning a list into a walk over everything.
+ * The query strategy for a filter. Rare matches are found through their own index and then sorted. Common matches are
+ * found quickly by scanning in list order. A bounded probe makes this choice, so that a wrong planner estimate cannot
+ * cause a full scan.
  */
 export interface InstanceSource {
   readonly by: "keys" | "field" | "subject" | "ended" | "state" | "place" | "order";
@@ -13,40 +13,40 @@ export interface InstanceSource {
   readonly place: Place | undefined;
   /** See `fieldKeys`, `previewKeys` and `candidateKeys`. */
   readonly fieldKeys?: Prisma.Sql;
-  /** The state that is asked for and those inside it, part of the condition too. */
+  /** The requested state and its descendants. They are also part of `condition`. */
   readonly states: readonly string[] | undefined;
   readonly condition: Prisma.Sql;
 }
 
-/** Whether a list begins with what started last, or first. */
+/** The sort order by start time. */
 export type InstanceOrder = "newest" | "oldest";
 
-/** What is wanted of the rows that a filter leaves. */
+/** Which columns and rows to select from a filter's matches. */
 export interface Wanted {
   /** Columns of `i`. */
   readonly columns: Prisma.Sql;
   readonly order: InstanceOrder;
   readonly limit: number;
-  /** Only what comes after a row: see `afterCursor`. */
+  /** The pagination condition; see `afterCursor`. */
   readonly after?: Prisma.Sql;
-  /** `limit` rows of each version, status and phase, in no order: for counting. */
+  /** Select `limit` rows per version, status and phase, unordered, for counting. */
   readonly each?: boolean;
 }
 
-/** What is carried along until the rows that are wanted are known: everything but the snapshot. */
+/** The columns that subqueries select: everything except the snapshot. */
 const NARROW = Prisma.sql`i.machine_id, i.subject, i.project, i.chart_id, i.revision, i.status, i.phase, i.states, i.correlation_id, i.started_at,
   i.updated_at, i.finished_at, i.resumed_at`;
 
 /**
- * The instance of each key `k`, by one look at the primary key: a join is free to read all instances instead, and does so
- * from some thousand keys on.
+ * Look up the instance for each key `k` by primary key. With a plain join, the planner scans all instances once there
+ * are a few thousand keys.
  */
 export const INSTANCE_OF_KEY = Prisma.sql`
   CROSS JOIN LATERAL (
     SELECT ${NARROW} FROM sagascope.instance i
     WHERE i.machine_id = k.machine_id AND i.subject = k.subject LIMIT 1) AS i`;
 
-/** The rows of a source, each once; at most `limit` and in order, unless they are only counted. */
+/** A source's distinct rows, sorted and limited unless they are only being counted. */
 export function matchingInstances(source: InstanceSource, wanted: Wanted): Prisma.Sql {
   const condition = wanted.after
     ? Prisma.sql`${source.condition} AND ${wanted.after}`
@@ -89,7 +89,7 @@ export function matchingInstances(source: InstanceSource, wanted: Wanted): Prism
   return Prisma.sql`SELECT ${wanted.columns} FROM sagascope.instance i WHERE ${condition} ${ended}`;
 }
 
-/** What comes after a row in the order of the list; `at` is its start in microseconds, as text. */
+/** The keyset pagination condition. `at` is the row's start time with microseconds, as text. */
 export function afterCursor(
   {
     at,

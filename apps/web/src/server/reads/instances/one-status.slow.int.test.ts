@@ -313,27 +313,21 @@ describe("the status of every situation", () => {
 });
 
 describe("each count equals its list", () => {
-  it.each(DISPLAY_STATUSES)(
-    "for the filter, its choices, the CLI and the metric of %s",
-    async (is) => {
-      const subjects = subjectsThatAre(is);
-      const { rows, count } = await list({ is });
-      expect([count, rows.map(({ subject }) => subject).sort()]).toEqual([
-        subjects.length,
-        subjects,
-      ]);
-      const { instances } = JSON.parse(await cli("instances", "list", "--status", is, "--json"));
-      expect(Object.keys(bySubject(instances)).sort()).toEqual(subjects);
-      const text = await metricsText(await readMetricFacts(fromPgPool(database.pool)));
-      const series = [
-        ...text.matchAll(new RegExp(`^sagascope_instances\\{.*status="${is}"\\} (\\d+)$`, "gm")),
-      ];
-      const isReported = is !== "completed" && is !== "compensated";
-      expect(series.reduce((sum, [, value]) => sum + Number(value), 0)).toBe(
-        isReported ? subjects.length : 0,
-      );
-    },
-  );
+  it.each(DISPLAY_STATUSES)("for the filter, facet, CLI and metric of %s", async (is) => {
+    const subjects = subjectsThatAre(is);
+    const { rows, count } = await list({ is });
+    expect([count, rows.map(({ subject }) => subject).sort()]).toEqual([subjects.length, subjects]);
+    const { instances } = JSON.parse(await cli("instances", "list", "--status", is, "--json"));
+    expect(Object.keys(bySubject(instances)).sort()).toEqual(subjects);
+    const text = await metricsText(await readMetricFacts(fromPgPool(database.pool)));
+    const series = [
+      ...text.matchAll(new RegExp(`^sagascope_instances\\{.*status="${is}"\\} (\\d+)$`, "gm")),
+    ];
+    const isReported = is !== "completed" && is !== "compensated";
+    expect(series.reduce((sum, [, value]) => sum + Number(value), 0)).toBe(
+      isReported ? subjects.length : 0,
+    );
+  });
 
   it.each<InstanceFilter>([
     {},
@@ -342,7 +336,7 @@ describe("each count equals its list", () => {
     { attention: "letters" },
     { ended: "1h" },
     { q: "call" },
-  ])("for the choices of status under %o", async (filter) => {
+  ])("for the status facet under %o", async (filter) => {
     const { displayStatuses } = await api().instances.facets({ filter });
     for (const is of DISPLAY_STATUSES) {
       const count = displayStatuses.find(({ value }) => value === is)?.count ?? 0;
@@ -381,7 +375,7 @@ describe("each count equals its list", () => {
     });
   });
 
-  it("leaves unknown outcomes out of the compensated when there are too many instances to read", async () => {
+  it("excludes unknown outcomes from the compensated count when there are too many instances to read", async () => {
     await database.prisma.workCount.updateMany({ data: { completed: 1_000_000 } });
     const { completed, compensated } = await getOverview(database.prisma, "1h", new Date());
     expect([completed.count, compensated.count]).toEqual([

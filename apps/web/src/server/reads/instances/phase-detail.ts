@@ -12,7 +12,7 @@ interface PhaseFacts {
   readonly snapshot?: unknown;
 }
 
-/** Whether a phase says that everything was undone, which an open `unknown_outcome` dead letter contradicts. */
+/** Whether a phase implies that everything was compensated, which an open `unknown_outcome` dead letter contradicts. */
 export function claimsCompensation({ phase }: Pick<PhaseFacts, "phase">): boolean {
   return phase === "compensated" || phase === "cancelled";
 }

@@ -60,7 +60,7 @@ const reached = (subject: string, state: string) =>
       (await api().instances.get(keyOf(subject))).states.join() === state,
   );
 
-/** What the instance's page, the list and the diagnosis say. */
+/** The status as shown by the instance page, the list and the diagnosis. */
 async function shown(subject: string) {
   const { phase, phaseDetail } = await api().instances.get(keyOf(subject));
   const [row] = (await api().instances.list({ filter: { q: subject } })).rows;
@@ -99,7 +99,7 @@ it("shows a terminated saga as not compensated", async () => {
   ]);
 });
 
-it("shows a saga as compensated only once its unknown outcome is, with each attempt and its code", async () => {
+it("shows a saga as compensated only after its unknown outcome is compensated, with each attempt and its code", async () => {
   await client.start("order", "reset", "reset");
   await reached("reset", "failed");
   expect(await shown("reset")).toEqual([

@@ -10,7 +10,6 @@ export interface SearchableField {
   readonly isIndexing: boolean;
 }
 
-/** The searchable fields of all machines. */
 export async function listSearchableFields(prisma: PrismaClient): Promise<SearchableField[]> {
   const rows = await prisma.searchableField.findMany({
     where: { retired: false },

@@ -1,28 +1,28 @@
 import type { PrismaClient } from "@sagascope/database";
 import { RESTART_EVENT } from "../../../lib/event-words.ts";
 
-/** What happened in steps that are not listed, counted: enough to say how often each state was visited, and when last. */
+/** A summary of unlisted steps: how often each state was visited, and when last. */
 export interface Tally {
   readonly visits: readonly {
     readonly path: string;
     readonly count: number;
     readonly lastAt: Date;
   }[];
-  /** Transitions that were taken, in the order in which each was taken last. */
+  /** The transitions taken, ordered by when each was last taken. */
   readonly taken: readonly {
     readonly from: string;
     readonly event: string;
     readonly to: readonly string[];
     readonly lastAt: Date;
   }[];
-  /** The first step that was counted; absent if none was. */
+  /** The first counted revision; undefined if none was counted. */
   readonly from: number | undefined;
 }
 
-/** Steps that one answer counts at most: some tens of milliseconds, whatever an instance has been through. */
+/** Bounds the query to tens of milliseconds, however long the history is. */
 const COUNTED_MAX = 10_000;
 
-/** Counts an instance's steps before a revision, the newest 10,000 of them, and none before its last restart. */
+/** Summarize an instance's steps before a revision: at most the newest 10,000, and none before its last restart. */
 export async function tallySteps(
   prisma: PrismaClient,
   of: { readonly machineId: string; readonly subject: string },

@@ -13,7 +13,7 @@ export interface MachineCounts {
   readonly letters: number;
 }
 
-/** Where a machine's instances are. */
+/** The distribution of a machine's instances over versions and states. */
 export interface MachineView {
   readonly machineId: string;
   /** The chart to draw: the selected version's, or the current one. Undefined if there is no such version. */

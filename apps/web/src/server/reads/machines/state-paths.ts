@@ -1,4 +1,4 @@
-/** The given states and every state around them, each once: `a.b` gives `a` and `a.b`. */
+/** The given states and all their ancestors, without duplicates: `a.b` gives `a` and `a.b`. */
 export function withParents(states: readonly string[]): Set<string> {
   return new Set(
     states.flatMap((path) =>

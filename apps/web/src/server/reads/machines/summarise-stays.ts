@@ -1,6 +1,5 @@
 import { withParents } from "./state-paths.ts";
 
-/** One step of an instance's history. */
 export interface SampledStep {
   readonly subject: string;
   readonly revision: number;

@@ -3,7 +3,7 @@ import type { PrismaClient } from "@sagascope/database";
 
 const IMPORTS_MAX = 500;
 
-/** What services outside publish on which topics, as their imported documents say. */
+/** The topics and types that external services publish, according to their imported documents. */
 export async function listDocumentedServices(
   prisma: PrismaClient,
 ): Promise<readonly DocumentedService[]> {

@@ -2,13 +2,13 @@ import { type ObservedEnvelope, observerOf } from "@sagascope/core/internal";
 import type { PrismaClient } from "@sagascope/database";
 import { listDocumentedServices } from "./list-documented-services.ts";
 
-/** An envelope, as far as it tells who sent it. */
+/** The envelope fields that identify its sender. */
 export type SentEnvelope = ObservedEnvelope & { readonly type: string };
 
-/** Says what an envelope's sender is called, if a project observes it, or an imported document says that it publishes that. */
+/** Returns the name of an envelope's sender, if a project observes it or an imported document declares that event. */
 export type NameSender = (envelope: SentEnvelope) => string | null;
 
-/** The services outside that publish on some topics, by name. */
+/** Build a function that names the external services publishing on these topics. */
 export async function nameObserved(
   prisma: PrismaClient,
   topics: readonly string[],

@@ -16,18 +16,18 @@ import type { Durations } from "./measure-durations.ts";
 import type { QueueState } from "./measure-queue.ts";
 import { type Buckets, spreadOverBuckets } from "./overview-range.ts";
 
-/** What was read for the overview, as it came from the database. */
+/** The database inputs from which the overview is built. */
 export interface OverviewFacts {
   readonly machines: readonly { readonly machineId: string; readonly version: string }[];
   readonly active: readonly ActiveCount[];
-  /** What the engine counted in each bucket. */
+  /** The engine's counts per bucket. */
   readonly counted: readonly CountedSpan[];
   readonly ended: readonly EndedCount[];
   readonly durations: readonly Durations[];
   readonly stuck: readonly StuckGroup[];
   readonly overdue: readonly OverdueCount[];
   readonly letters: OpenLetters;
-  /** How many spans of time letters were counted in. */
+  /** The number of time buckets for dead-letter counts. */
   readonly letterSpans: number;
   readonly queue: QueueState;
   readonly workersAlive: number;
@@ -37,23 +37,23 @@ export interface OverviewFacts {
   readonly at: Date;
 }
 
-/** A number with what qualifies it and how it went. */
+/** A total and its values per time bucket. */
 export interface Trend {
   readonly count: number;
   readonly trend: readonly number[];
 }
 
-/** Open letters of one cause, and how many came in each span of time. */
+/** A cause's open dead letters, with counts per time bucket. */
 export interface CauseLine extends Omit<OpenCause, "buckets"> {
   readonly trend: readonly number[];
 }
 
-/** One machine's line. */
+/** One machine's row in the overview. */
 export interface MachineLine {
   readonly machineId: string;
   readonly version: string;
   readonly inFlight: number;
-  /** How `inFlight` is made up; the four add up to it. */
+  /** A breakdown of `inFlight`; the four parts add up to it. */
   readonly where: {
     readonly calling: number;
     readonly waiting: number;
@@ -68,7 +68,7 @@ export interface MachineLine {
   readonly p95Ms: number | undefined;
 }
 
-/** What was done in each bucket of the span, by all machines, as the engine counted it. The last bucket is not over yet. */
+/** The engine's counts per time bucket, across all machines. The last bucket is still in progress. */
 export interface OverviewCharts {
   readonly sinceMs: number;
   readonly bucketMs: number;
@@ -79,32 +79,31 @@ export interface OverviewCharts {
   readonly completed: readonly number[];
   readonly compensated: readonly number[];
   readonly failed: readonly number[];
-  /** Deliveries and service calls that had to be tried again. */
+  /** Deliveries and service calls that were retried. */
   readonly triedAgain: readonly number[];
   readonly deadLettered: readonly number[];
-  /** Of how many completed sagas a step had to be tried again. */
+  /** Completed sagas in which a step was retried. */
   readonly retriedRuns: number;
 }
 
-/** Everything the overview shows. */
 export interface Overview {
   readonly at: Date;
   readonly inFlight: Trend & { readonly started: number };
   readonly completed: Trend;
   readonly compensated: Trend;
   readonly failed: Trend;
-  /** Ended in the span, and in none of the three counts above. */
+  /** Instances that ended in the range and are in none of the three counts above. */
   readonly outcomeUnknown: number;
   readonly stuck: { readonly count: number; readonly oldestAt: Date | undefined };
   readonly overdue: { readonly count: number; readonly byMs: number };
   readonly letters: Trend;
   readonly charts: OverviewCharts;
   readonly machines: readonly MachineLine[];
-  /** The causes with the most open letters. */
+  /** The causes with the most open dead letters. */
   readonly causes: readonly CauseLine[];
-  /** How many causes there are in all. */
+  /** The total number of causes. */
   readonly causeCount: number;
-  /** The first of them, the longest resting first. */
+  /** The first `STUCK_SHOWN` groups, longest stuck first. */
   readonly stuckGroups: readonly StuckGroup[];
   readonly overdueByMachine: readonly OverdueCount[];
   readonly queue: QueueState;
@@ -116,9 +115,8 @@ export interface Overview {
   readonly inputs: readonly InputStatus[];
 }
 
-const STUCK_SHOWN = 20; // more than a page names
+const STUCK_SHOWN = 20; // more than the page displays
 
-/** Put the facts of the overview together. */
 export function buildOverview(buckets: Buckets, facts: OverviewFacts): Overview {
   const trendOf = (...what: readonly WorkCounted[]): Trend => {
     const rows = facts.counted.map((row) => ({
@@ -211,7 +209,7 @@ function attentionOf(machineId: string, { held, stuck, overdue }: OverviewFacts)
   return sum([...held, ...stuck, ...overdue].filter(own), (row) => row.count);
 }
 
-/** The counts were read one after the other, so each share is held to what is left. */
+/** The counts come from separate queries and may disagree, so each part is capped at the remainder. */
 function whereTheyAre(active: ActiveCount | undefined, attention: number): MachineLine["where"] {
   let left = active?.inFlight ?? 0;
   const share = (wanted: number) => {

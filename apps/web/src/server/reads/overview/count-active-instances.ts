@@ -1,15 +1,13 @@
 import type { PrismaClient } from "@sagascope/database";
 
-/** Active instances of one machine. */
 export interface ActiveCount {
   readonly machineId: string;
   readonly inFlight: number;
   readonly compensating: number;
-  /** Those with a service call under way. */
+  /** Instances with a service call in flight. */
   readonly calling: number;
 }
 
-/** Count the active instances by machine. */
 export async function countActiveInstances(prisma: PrismaClient): Promise<ActiveCount[]> {
   const [phases, calls] = await Promise.all([
     prisma.instance.groupBy({
@@ -36,7 +34,7 @@ export async function countActiveInstances(prisma: PrismaClient): Promise<Active
   });
 }
 
-const CALLS_MAX = 50_000; // only the split of a bar depends on it
+const CALLS_MAX = 50_000; // affects only the proportions of a bar
 
 function sum(rows: readonly { readonly _count: { readonly _all: number } }[]): number {
   return rows.reduce((total, row) => total + row._count._all, 0);

@@ -4,7 +4,7 @@ import { Prisma, type PrismaClient } from "@sagascope/database";
 import { INSTANCE_OF_KEY } from "../instances/matching-instances.ts";
 import { readStatusSql } from "../instances/status-sql.ts";
 
-/** Instances of one machine that ended in a span and now have one status. */
+/** Instances of one machine that ended in a time range, grouped by current status. */
 export interface EndedCount {
   readonly machineId: string;
   readonly status: DisplayStatus;
@@ -15,8 +15,9 @@ export interface EndedCount {
 const READ_MAX = 20_000;
 
 /**
- * Count the instances that ended since an instant, as the instance list does. The engine's counters count endings instead: an
- * instance that failed and was resumed has two. They stand in only when there are too many instances to read.
+ * Count the instances that ended since an instant, as the instance list does. The engine's counters count endings
+ * instead: an instance that failed and was resumed has two. They are the fallback when there are too many instances to
+ * read.
  */
 export async function countEnded(
   prisma: PrismaClient,

@@ -133,7 +133,7 @@ beforeAll(async () => {
   await database.pool.query(
     "INSERT INTO sagascope.work_entry (project, machine_id, steps, completed) VALUES ('test', 'fulfil', 2, 1)",
   );
-  // However long seeding took: a call that nobody has taken up yet would be late after some seconds.
+  // Postpone the calls, since an unclaimed one would become overdue if seeding is slow.
   await database.pool.query(
     "UPDATE sagascope.effect SET due_at = clock_timestamp() + interval '1 hour' WHERE status = 'pending'",
   );
@@ -142,7 +142,7 @@ beforeAll(async () => {
 afterAll(() => database.drop());
 
 describe("getOverview", () => {
-  it("counts what is in flight and what ended in the span", () => {
+  it("counts instances in flight and those that ended in the range", () => {
     expect(overview.inFlight).toMatchObject({ count: 6, started: 9 });
     expect(overview.completed.count).toBe(2); // instances, as the list counts them; the trend counts endings
     expect(overview.compensated.count).toBe(1);
@@ -150,13 +150,13 @@ describe("getOverview", () => {
     expect(sum(overview.completed.trend)).toBe(3);
   });
 
-  it("charts what the engine counted, what is not added up yet included", () => {
+  it("charts the engine's counts, including entries not yet rolled up", () => {
     const { charts } = overview;
     expect([charts.steps, charts.triedAgain, charts.failed].map(sum)).toEqual([42, 5, 0]);
     expect(charts.steps).toHaveLength(24);
   });
 
-  it("calls stuck what no event, timer or call will move, and what a call gave up on", () => {
+  it("reports an instance as stuck if nothing can advance it or its call was dead-lettered", () => {
     expect(overview.stuck.count).toBe(2);
     expect(overview.stuckGroups.map(({ states, gaveUp }) => [states, gaveUp]).sort()).toEqual([
       [["charge"], false],
@@ -164,12 +164,12 @@ describe("getOverview", () => {
     ]);
   });
 
-  it("calls overdue what was due before now, and says by how much", () => {
+  it("reports overdue instances and how late they are", () => {
     expect(overview.overdue.count).toBe(1);
     expect(overview.overdue.byMs).toBeGreaterThan(39_000);
   });
 
-  it("groups open letters by cause, the largest first", () => {
+  it("groups open dead letters by cause, largest first", () => {
     expect(overview.letters.count).toBe(3);
     expect(overview.causes.map(({ title, letters, lately }) => [title, letters, lately])).toEqual([
       ["Card gateway answered 503", 2, 2],
@@ -178,7 +178,7 @@ describe("getOverview", () => {
   });
 
   it.each(["1h", "24h", "7d"] as const)(
-    "charts the letters of every cause over %s, not only of those it lists",
+    "charts the dead letters of all causes over %s, including unlisted ones",
     async (range) => {
       const { prisma } = database;
       for (const no of Array.from({ length: 8 }, (_cause, at) => at)) {
@@ -206,11 +206,11 @@ describe("getOverview", () => {
     expect(line?.medianMs).toBeCloseTo(10_000, -2);
   });
 
-  it("takes only workers for alive that said so lately", () => {
+  it("counts only workers with a recent heartbeat as alive", () => {
     expect(overview.workersAlive).toBe(1);
   });
 
-  it("says how long the oldest envelope waits", () => {
+  it("reports the age of the oldest pending envelope", () => {
     expect(overview.queue).toMatchObject({ waiting: 1, retrying: 1, callsUnderWay: 1 });
     expect(overview.queue.oldestMs).toBeGreaterThan(11_000);
   });

@@ -20,7 +20,7 @@ import { bucketsOf, letterBucketsOf, type OverviewRange } from "./overview-range
 
 const CAUSES_SHOWN = 6;
 
-/** Everything the overview shows, read at about one moment: it is looked at, not counted on. */
+/** Read the overview. It is for display only, so its queries do not share a snapshot. */
 export async function getOverview(
   prisma: PrismaClient,
   range: OverviewRange,

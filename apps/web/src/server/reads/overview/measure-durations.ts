@@ -7,10 +7,13 @@ export interface Durations {
   readonly p95Ms: number;
 }
 
-/** Percentiles of so many are as good as of all, and cost the same however long a span is. */
+/** A sample of this size gives accurate percentiles, at a fixed cost for any time range. */
 const MEASURED_MAX = 20_000;
 
-/** Median and 95th percentile of the instances that finished last within a span. Prisma has no percentiles. */
+/**
+ * The median and p95 duration of the most recently finished instances in a range. Raw SQL, because Prisma has no
+ * percentiles.
+ */
 export async function measureDurations(prisma: PrismaClient, since: Date): Promise<Durations[]> {
   return prisma.$queryRaw<Durations[]>`
     SELECT machine_id AS "machineId", quantiles[1] AS "medianMs", quantiles[2] AS "p95Ms"

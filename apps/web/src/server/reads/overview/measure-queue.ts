@@ -1,17 +1,17 @@
 import type { PrismaClient } from "@sagascope/database";
 
-/** How the pipes stand at this moment. */
+/** The current backlog. */
 export interface QueueState {
   readonly waiting: number;
-  /** How long the oldest envelope waits to be handled; absent when none does. */
+  /** The age of the oldest pending envelope; null if there is none. */
   readonly oldestMs: number | null;
-  /** Deliveries that failed at least once and wait for another try. */
+  /** Deliveries that failed at least once and are waiting for a retry. */
   readonly retrying: number;
   readonly timersDueSoon: number;
   readonly callsUnderWay: number;
 }
 
-/** Measure the pipes by the database's clock; the tables hold only what is still to be done, so they are small. */
+/** Measure the backlog by the database's clock. The tables hold only pending work, so they are small. */
 export async function measureQueue(prisma: PrismaClient): Promise<QueueState> {
   const rows = await prisma.$queryRaw<QueueState[]>`
     SELECT d.waiting, d."oldestMs", d.retrying,

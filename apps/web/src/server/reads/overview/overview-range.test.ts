@@ -7,7 +7,7 @@ describe("letterBucketsOf", () => {
     ["24h", 24, "2026-08-20T13:00:00Z"],
     ["7d", 7, "2026-08-15T00:00:00Z"],
   ] as const)(
-    "looks at %s in %i spans, whole hours or days as letters are tallied",
+    "covers %s with %i buckets of whole hours or days, matching the tallies",
     (range, count, since) => {
       const spans = letterBucketsOf(range, new Date("2026-08-21T12:00:30Z"));
       expect([spans.count, new Date(spans.sinceMs)]).toEqual([count, new Date(since)]);
@@ -20,7 +20,7 @@ describe("bucketsOf", () => {
     ["1h", 60],
     ["24h", 24],
     ["7d", 42],
-  ] as const)("cuts %s into %i buckets, the last of which holds the present", (range, count) => {
+  ] as const)("splits %s into %i buckets, the last of which contains now", (range, count) => {
     const now = new Date("2026-08-21T12:00:30Z");
     const buckets = bucketsOf(range, now);
     const endsMs = buckets.sinceMs + buckets.count * buckets.bucketMs;
@@ -29,7 +29,7 @@ describe("bucketsOf", () => {
     expect(endsMs - buckets.bucketMs).toBeLessThanOrEqual(now.getTime());
   });
 
-  it("begins them at whole minutes and hours, as the engine counts", () => {
+  it("aligns buckets to whole minutes and hours, like the engine's counts", () => {
     const now = new Date("2026-08-21T12:34:56.789Z");
     expect(bucketsOf("1h", now).sinceMs % 60_000).toBe(0);
     expect(bucketsOf("7d", now).sinceMs % 3_600_000).toBe(0);
@@ -37,7 +37,7 @@ describe("bucketsOf", () => {
 });
 
 describe("spreadOverBuckets", () => {
-  it("keeps silent buckets and adds up what falls into one", () => {
+  it("fills empty buckets with 0 and sums rows in the same bucket", () => {
     const buckets = { sinceMs: 0, bucketMs: 10, count: 4 };
     const rows = [
       { bucket: 1, count: 2 },

@@ -3,7 +3,7 @@ import { z } from "zod";
 const MINUTE_MS = 60_000;
 const HOUR_MS = 3_600_000;
 
-/** How far back charts look, and the spans of the engine's counts that they add up. */
+/** Each chart range's length, bucket size, and the granularity of the engine's counts that it sums. */
 const RANGES = {
   "15m": { spanMs: 15 * MINUTE_MS, bucketMs: MINUTE_MS, grain: "minute", grainMs: MINUTE_MS },
   "1h": { spanMs: HOUR_MS, bucketMs: MINUTE_MS, grain: "minute", grainMs: MINUTE_MS },
@@ -11,11 +11,10 @@ const RANGES = {
   "7d": { spanMs: 7 * 24 * HOUR_MS, bucketMs: 4 * HOUR_MS, grain: "hour", grainMs: HOUR_MS },
 } as const;
 
-/** See `RANGES`. */
 export const overviewRangeSchema = z.enum(["15m", "1h", "24h", "7d"]);
 export type OverviewRange = z.infer<typeof overviewRangeSchema>;
 
-/** A span of time cut into buckets of one length, at whole minutes or hours in UTC. */
+/** A time range split into equal buckets, aligned to whole minutes or hours in UTC. */
 export interface Buckets {
   readonly sinceMs: number;
   readonly bucketMs: number;
@@ -23,7 +22,7 @@ export interface Buckets {
   readonly grain: "minute" | "hour";
 }
 
-/** The buckets of a range; the last one ends with the minute or hour that now is, and so is not over yet. */
+/** A range's buckets. The last one ends with the current minute or hour, so it is still in progress. */
 export function bucketsOf(range: OverviewRange, now: Date): Buckets {
   const { spanMs, bucketMs, grain, grainMs } = RANGES[range];
   const endsMs = Math.floor(now.getTime() / grainMs) * grainMs + grainMs;
@@ -33,8 +32,8 @@ export function bucketsOf(range: OverviewRange, now: Date): Buckets {
 const DAY_MS = 24 * HOUR_MS;
 
 /**
- * The buckets of a range in which letters are counted. Letters are tallied by the hour, and by the day once that is some days ago: an
- * hour is looked at within its day, and a week is cut into days, in UTC.
+ * A range's buckets for dead-letter counts. Dead letters are tallied per hour, and per day after a few days. Ranges up
+ * to a day therefore use 24 hourly buckets, and a week uses 7 UTC days.
  */
 export function letterBucketsOf(
   range: OverviewRange,
@@ -45,7 +44,7 @@ export function letterBucketsOf(
   return { sinceMs: endsMs - count * bucketMs, bucketMs, count };
 }
 
-/** Counts by bucket as one row of numbers, silent buckets included; what lies outside goes to the nearest end. */
+/** Convert sparse counts to one value per bucket, with 0 for empty buckets. Out-of-range rows go to the nearest end. */
 export function spreadOverBuckets(
   { count }: Pick<Buckets, "count">,
   rows: readonly { readonly bucket: number; readonly count: number }[],

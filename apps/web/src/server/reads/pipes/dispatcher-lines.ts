@@ -1,17 +1,20 @@
 import type { CountedSpan } from "@sagascope/core/internal";
 
-/** What became of what one machine or relay was given. */
+/** The delivery outcomes of one machine or relay. */
 export interface DispatcherLine {
   readonly project: string;
   readonly name: string;
-  /** Deliveries that are over without a letter. */
+  /** Deliveries that finished without a dead letter. */
   readonly handled: number;
-  /** Tries that failed and were followed by another: of deliveries, and of service calls. */
+  /** Failed delivery and service call attempts that were retried. */
   readonly triedAgain: number;
   readonly deadLettered: number;
 }
 
-/** Counts as lines, the busiest first; letters of service calls end no delivery, so that the parts are tries, not deliveries. */
+/**
+ * Sum the counts per consumer, busiest first. The parts count attempts rather than deliveries, since a service call's
+ * dead letter does not end a delivery.
+ */
 export function dispatcherLines(counted: readonly CountedSpan[]): readonly DispatcherLine[] {
   const lines = new Map<string, DispatcherLine>();
   for (const { project, machineId, consumed, retried, callsRetried, deadLettered } of counted) {

@@ -38,7 +38,7 @@ beforeAll(async () => {
 afterAll(() => database.drop());
 
 describe("getPipes", () => {
-  it("says how everything stands: backlog by relay, feeds, holders, workers, timers and scheduled events", async () => {
+  it("returns the backlog per relay, feeds, blocking transactions, workers, timers and scheduled events", async () => {
     const sql = fromPg(database.pool);
     const feeds = postgresFeedStores(fromPgPool(database.pool), {
       project: "shop",
@@ -79,7 +79,7 @@ describe("getPipes", () => {
       { project: "shop", owner: "till:7:x", shards: 2, lowestToken: "41", highestToken: "43" },
     ]);
     expect(pipes.trend.all.waiting.at(-1)).toBe(2);
-    expect(pipes.trend.all.waiting.slice(0, 30)).toEqual(Array.from({ length: 30 }, () => null)); // nobody looked
+    expect(pipes.trend.all.waiting.slice(0, 30)).toEqual(Array.from({ length: 30 }, () => null)); // no samples recorded
     expect(pipes.trend.lines).toMatchObject([
       { kind: "feed", project: "shop", name: "search" },
       { kind: "relay", project: "shop", name: "kafka" },
@@ -94,7 +94,7 @@ describe("getPipes", () => {
     expect(pipes.holders.filter((holder) => holder.database === own)).toEqual([]);
   });
 
-  it("looks back a day or a week by the hour, with as many statements as for an hour", async () => {
+  it("covers a day or a week from hourly samples, with as many queries as for an hour", async () => {
     await database.pool.query(
       `INSERT INTO sagascope.pipe_sample (grain, at, kind, project, name, waiting, age_ms)
        SELECT 'hour', date_trunc('hour', clock_timestamp() - make_interval(hours => h), 'UTC'), kind, project, name, h, 1
@@ -118,7 +118,7 @@ describe("getPipes", () => {
 
     expect(day.statements).toEqual(hour.statements);
     expect(week.statements).toEqual(hour.statements);
-    expect(new Set(hour.statements).size).toBe(hour.statements.length); // each once
+    expect(new Set(hour.statements).size).toBe(hour.statements.length); // no query is repeated
     expect(day.trend.all.waiting).toHaveLength(24);
     expect([day.trend.all.waiting[0], day.trend.all.waiting[20]]).toEqual([23, null]);
     expect(week.trend.all.waiting).toHaveLength(42);
@@ -127,7 +127,7 @@ describe("getPipes", () => {
     expect(Math.max(...(mail?.waiting ?? []).map((waiting) => waiting ?? 0))).toBe(160);
   });
 
-  it("names a transaction that somebody left open, and that feeds wait for", async () => {
+  it("reports an open transaction that blocks feeds", async () => {
     const client = await database.pool.connect();
     try {
       await client.query("SET application_name = 'billing-import'");
@@ -140,7 +140,7 @@ describe("getPipes", () => {
 
       const { holders } = await getPipes(fromPg(database.pool), "1h");
 
-      // Transactions of other databases of the server hold it as well, for as long as their tests take.
+      // Other tests' transactions, in other databases on this server, also block the feed.
       const own = holders.filter(({ application }) => application === "billing-import");
       expect(own).toMatchObject([{ topic: "events", openSince: expect.any(Date) }]);
     } finally {

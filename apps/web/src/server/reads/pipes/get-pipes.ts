@@ -25,39 +25,40 @@ import { type DispatcherLine, dispatcherLines } from "./dispatcher-lines.ts";
 import { type OutboxLine, outboxLines } from "./outbox-lines.ts";
 import { type PipeTrend, pipeTrend } from "./pipe-trend.ts";
 
-/** Everything the page about pipes shows. */
+/** The data for the Queues and workers page. */
 export interface Pipes {
-  /** The database's time, which ages are measured by. */
+  /** The database's time, against which ages are measured. */
   readonly now: Date;
   /** Dead-letter sources and intakes. */
   readonly inputs: readonly InputStatus[];
   readonly outbox: readonly OutboxLine[];
-  /** More wait than were counted. */
+  /** The backlog is larger than the counting limit. */
   readonly isCut: boolean;
   readonly scheduled: {
     readonly waiting: number;
     readonly due: number;
-    /** More wait than were counted. */
+    /** There are more scheduled events than the counting limit. */
     readonly isCut: boolean;
     readonly nextDueAt: Date | null;
   };
   readonly schedules: readonly ScheduleView[];
   readonly feeds: readonly FeedView[];
-  /** Transactions that feeds wait for. */
+  /** Open transactions that block feeds. */
   readonly holders: readonly FeedHolder[];
   readonly workers: readonly WorkerView[];
-  /** Who holds the lanes in which relays and machines work. */
+  /** The workers that lease the shards. */
   readonly leases: readonly LeaseHolder[];
   readonly trend: PipeTrend;
   readonly timers: DueTimers;
-  /** What dispatchers did in the range, by machine and relay, the busiest first. */
+  /** Delivery outcomes in the range per machine and relay, busiest first. */
   readonly dispatchers: readonly DispatcherLine[];
 }
 
 /**
- * Read how the pipes stand: as many statements for a week as for an hour, whose cost does not grow with what was ever handed on.
+ * Read the state of queues and workers. The number of queries does not depend on the range, and their cost does not
+ * grow with history.
  *
- * @param range - how far back the trend and the outcomes look
+ * @param range - the period of the trend and the outcomes
  */
 export async function getPipes(sql: Sql, range: OverviewRange): Promise<Pipes> {
   const [backlog, relays, feeds, holders, workers, leases, timers, inputs, schedules] =
@@ -74,7 +75,7 @@ export async function getPipes(sql: Sql, range: OverviewRange): Promise<Pipes> {
     ]);
   const { now, isCut, scheduled } = backlog;
   const outbox = outboxLines(backlog, relays);
-  const buckets = bucketsOf(range, now); // by the database's time
+  const buckets = bucketsOf(range, now); // by the database's clock
   const { grain, bucketMs } = buckets;
   const since = new Date(buckets.sinceMs);
   const shown = [...outbox, ...feeds.map((feed) => ({ ...feed, kind: "feed" as const }))];

@@ -1,6 +1,6 @@
 import type { Backlog, RelayView } from "@sagascope/core/internal";
 
-/** What one machine or relay has to do of one topic. */
+/** The backlog of one machine or relay on one topic. */
 export interface OutboxLine {
   readonly kind: "relay" | "queue";
   readonly project: string;
@@ -9,11 +9,11 @@ export interface OutboxLine {
   readonly waiting: number;
   readonly retrying: number;
   readonly oldestAt: Date | null;
-  /** Open letters. */
+  /** Open dead letters. */
   readonly dead: number;
 }
 
-/** Relays always, since they are to be seen at work; machines where something waits for them. Relays first. */
+/** Lists every relay, even when idle, followed by the machines that have a backlog. */
 export function outboxLines(
   { rows, letters }: Pick<Backlog, "rows" | "letters">,
   relays: readonly RelayView[],

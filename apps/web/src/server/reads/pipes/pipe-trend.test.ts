@@ -24,8 +24,8 @@ const current = (fields: Partial<PipeSample>): PipeSample => ({
 });
 const FEED = { kind: "feed", project: "shop", name: "search" } as const;
 
-describe("the trend of the pipes", () => {
-  it("puts each record in its minute, and what is there now in the last", () => {
+describe("the backlog trend", () => {
+  it("puts each sample in its minute, and the current backlog in the last", () => {
     const trend = pipeTrend(
       HOUR,
       [recorded(0, { waiting: 3, ageMs: 100 }), recorded(57, { waiting: 7 })],
@@ -40,7 +40,7 @@ describe("the trend of the pipes", () => {
     expect(trend.now).toEqual({ waiting: 1, ageMs: 250 });
   });
 
-  it("knows nothing of minutes in which nobody looked, and says how many they are", () => {
+  it("reports null for minutes without a sample, and counts them", () => {
     const all = Array.from({ length: 59 }, (_minute, at) => recorded(at));
 
     expect(pipeTrend(HOUR, all, [], NOW).missing).toBe(0);
@@ -49,10 +49,10 @@ describe("the trend of the pipes", () => {
     const { waiting, ageMs } = pipeTrend(HOUR, [recorded(1, { waiting: 4 })], [], NOW).all;
     expect(waiting.slice(0, 3)).toEqual([null, 4, null]);
     expect(ageMs.slice(0, 3)).toEqual([null, 0, null]);
-    expect(waiting.at(-1)).toBe(0); // now, which was looked at
+    expect(waiting.at(-1)).toBe(0); // the current bucket always has a sample
   });
 
-  it("takes it that nothing waited where somebody looked and recorded nothing of it", () => {
+  it("reports 0 for a consumer that is absent from a sampled bucket", () => {
     const trend = pipeTrend(
       HOUR,
       [recorded(56), recorded(56, { ...FEED, waiting: 5, ageMs: 900 }), recorded(58)],
@@ -65,7 +65,7 @@ describe("the trend of the pipes", () => {
     expect(trend.lines[0]?.ageMs.slice(-4)).toEqual([900, null, 0, 0]);
   });
 
-  it("keeps the most that was seen of the bucket that is not over", () => {
+  it("keeps the maximum for the bucket in progress", () => {
     const day = bucketsOf("24h", NOW);
     const sample = recorded(23, { waiting: 9, ageMs: 5 });
 
@@ -76,7 +76,7 @@ describe("the trend of the pipes", () => {
     expect(trend.now.waiting).toBe(2);
   });
 
-  it("leaves out what lies outside", () => {
+  it("ignores samples outside the range", () => {
     const trend = pipeTrend(HOUR, [recorded(-1, { waiting: 9 }), recorded(60)], [], NOW);
 
     expect(trend.all.waiting.filter((value) => value !== null)).toEqual([0]);

@@ -1,10 +1,10 @@
 import type { PipeKind, PipeSample, SampledBucket } from "@sagascope/core/internal";
 import type { Buckets } from "../overview/overview-range.ts";
 
-/** How much waited, bucket by bucket; null: nobody looked, so nobody knows. */
+/** The backlog per bucket; null if no sample was recorded. */
 export interface TrendValues {
   readonly waiting: readonly (number | null)[];
-  /** Age of the oldest. */
+  /** The age of the oldest pending item. */
   readonly ageMs: readonly (number | null)[];
 }
 
@@ -15,18 +15,18 @@ export interface TrendLine extends TrendValues {
   readonly name: string;
 }
 
-/** What waited, as far as the chart looks back. In a bucket of several looks it is the most that one of them saw. */
+/** The backlog over the chart's range. A bucket with several samples shows their maximum. */
 export interface PipeTrend {
-  /** When the first bucket began. */
+  /** The start of the first bucket. */
   readonly sinceMs: number;
   readonly bucketMs: number;
-  /** What waits at this moment, of relays and machines together. */
+  /** The current backlog of all relays and machines. */
   readonly now: { readonly waiting: number; readonly ageMs: number };
   /** Relays and machines together. */
   readonly all: TrendValues;
-  /** Those that something waited for; for all others nothing did. */
+  /** Only consumers that had a backlog. */
   readonly lines: readonly TrendLine[];
-  /** Buckets, before the running one, in which no worker was there to look. */
+  /** Completed buckets in which no worker recorded a sample. */
   readonly missing: number;
 }
 
@@ -37,8 +37,8 @@ interface Line {
 }
 
 /**
- * What was recorded, with what is there now in the last bucket. In a bucket in which somebody looked, nothing waited for whatever has no
- * record of it; in all others it is not known.
+ * Combine the recorded samples with the current backlog, which goes into the last bucket. A consumer that is absent
+ * from a sampled bucket had no backlog. In an unsampled bucket the backlog is unknown.
  */
 export function pipeTrend(
   { sinceMs, bucketMs, count }: Buckets,
@@ -48,8 +48,8 @@ export function pipeTrend(
 ): PipeTrend {
   const last = count - 1;
   const lines = new Map<string, Line>();
-  const looked = new Set<number>([last]);
-  const see = (of: Line["of"], bucket: number, waiting: number, ageMs: number): void => {
+  const sampled = new Set<number>([last]);
+  const addSample = (of: Line["of"], bucket: number, waiting: number, ageMs: number): void => {
     const key = `${of.kind} ${of.project} ${of.name}`;
     const line = lines.get(key) ?? { of, seen: new Map() };
     lines.set(key, line);
@@ -62,13 +62,13 @@ export function pipeTrend(
   for (const sample of recorded) {
     const { bucket, waiting, ageMs } = sample;
     if (bucket < 0 || bucket > last) continue;
-    looked.add(bucket);
-    see(sample, bucket, waiting, ageMs);
+    sampled.add(bucket);
+    addSample(sample, bucket, waiting, ageMs);
   }
-  for (const sample of current) see(sample, last, sample.waiting, ageOf(sample, now));
+  for (const sample of current) addSample(sample, last, sample.waiting, ageOf(sample, now));
   const valuesOf = (line: Line | undefined): TrendValues => {
     const at = (bucket: number) =>
-      looked.has(bucket) ? (line?.seen.get(bucket) ?? NOTHING) : UNKNOWN;
+      sampled.has(bucket) ? (line?.seen.get(bucket) ?? NOTHING) : UNKNOWN;
     const buckets = Array.from({ length: count }, (_bucket, bucket) => at(bucket));
     return {
       waiting: buckets.map(({ waiting }) => waiting),
@@ -86,7 +86,7 @@ export function pipeTrend(
     lines: named,
     now: all === undefined ? NOTHING : { waiting: all.waiting, ageMs: ageOf(all, now) },
     all: valuesOf([...lines.values()].find(({ of }) => of.kind === "all")),
-    missing: count - looked.size,
+    missing: count - sampled.size,
   };
 }
 

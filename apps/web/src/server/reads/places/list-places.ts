@@ -8,22 +8,24 @@ import type { Actor } from "../../access/actor.ts";
 import { letterTitle } from "../dead-letters/letter-errors.ts";
 import { readRedaction } from "../redacted.ts";
 
-/** A place that can be remembered: `<machine>/<subject>`, a correlation id, a letter's id. */
+/**
+ * A page that can be pinned or listed as recent. `place` is `<machine>/<subject>`, a correlation id or a dead letter's
+ * id.
+ */
 export const placeSchema = z.object({
   kind: z.enum(["instance", "conversation", "letter"]),
   place: z.string().min(1).max(1_300),
 });
 
-/** See `placeSchema`. */
 export type PlaceKey = z.infer<typeof placeSchema>;
 
-/** A place that a person keeps at hand, or was at. */
+/** A pinned or recently visited page. */
 export interface RememberedPlace extends PlaceKey {
   readonly pinned: boolean;
   readonly title: string;
   readonly subtitle: string;
   readonly href: string;
-  /** Of an instance, as it stands now. */
+  /** An instance's current status. */
   readonly displayStatus?: DisplayStatus;
   readonly phase?: string;
 }
@@ -31,7 +33,7 @@ export interface RememberedPlace extends PlaceKey {
 const PINNED_MAX = 20;
 const RECENT_MAX = 8;
 
-/** What a person pinned, then where they were last; what is no longer there is left out. */
+/** A user's pinned places, then the recent ones. Deleted targets are omitted. */
 export async function listPlaces(
   prisma: PrismaClient,
   actor: Pick<Actor, "id">,
@@ -61,7 +63,7 @@ export async function listPlaces(
   });
 }
 
-/** `<machine>/<subject>` in its two parts; a machine's name has no slash. */
+/** Split `<machine>/<subject>` at the first slash, since a machine's name has none. */
 export function splitInstance(place: string): readonly [machineId: string, subject: string] {
   const at = place.indexOf("/");
   return [place.slice(0, at), place.slice(at + 1)];

@@ -1,11 +1,11 @@
 import { caseVariants } from "./search-key.ts";
 
-/** What `sagascope.error_words` splits at. */
+/** The separators that `sagascope.error_words` splits on. */
 // biome-ignore lint/suspicious/noControlCharactersInRegex: control characters separate words too
 const BETWEEN_WORDS = /[\u0000-/:-@[-`{-\u00BF\u2000-\u206F\u3000-\u303F]+/;
 const WORD_CHARACTERS_MAX = 60;
 const WORDS_MAX = 12;
-/** A shorter text matches too many errors to be useful, and a shorter last word is not taken as a beginning. */
+/** A shorter text matches too many errors to be useful, and a shorter last word is not matched as a prefix. */
 const CHARACTERS_MIN = 3;
 
 function wordsOf(text: string): string[] {
@@ -16,7 +16,10 @@ function wordsOf(text: string): string[] {
     .map((word) => [...word].slice(0, WORD_CHARACTERS_MAX).join(""));
 }
 
-/** A `tsquery` for errors with every word of a text, the last one perhaps unfinished; undefined if the text is too short. */
+/**
+ * A `tsquery` for errors that contain every word of a text, with the last word as a prefix. Undefined if the text is
+ * too short.
+ */
 export function errorQueryOf(text: string): string | undefined {
   const words = wordsOf(text);
   if (words.join("").length < CHARACTERS_MIN) return undefined;

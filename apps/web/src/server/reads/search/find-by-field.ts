@@ -2,7 +2,7 @@ import { fieldKeyOf } from "@sagascope/core/internal";
 import type { PrismaClient } from "@sagascope/database";
 import type { SearchableField } from "../instances/searchable-fields.ts";
 
-/** Index entries read per field and reading. Ranking considers these. */
+/** Index entries read per field and interpretation of the text. Only these are ranked. */
 const ENTRIES_MAX = 200;
 /** A shorter text matches only whole words. */
 const PREFIX_MIN = 3;
@@ -14,7 +14,7 @@ export interface FieldMatch {
   readonly subject: string;
   readonly field: string;
   readonly value: string;
-  /** The text is the value or its last words, not only a beginning. */
+  /** The text is the whole value or its last words, not only a prefix. */
   readonly exact: boolean;
 }
 

@@ -3,9 +3,9 @@ import { paths } from "@/lib/paths.ts";
 import type { SearchHit } from "./search-hit.ts";
 import type { SubjectPatterns } from "./subject-patterns.ts";
 
-const LOOKED_AT = 200; // envelopes of the subjects meant; most share one correlation id
+const ENVELOPES_SCANNED = 200; // envelopes of the matching subjects; most share one correlation id
 
-/** Conversations by their correlation id, then those about the subject that was typed. */
+/** Conversations by correlation id, then by subject. */
 export async function findConversations(
   prisma: PrismaClient,
   text: string,
@@ -19,7 +19,7 @@ export async function findConversations(
       where: { subject: { in: [...patterns.exact] } },
       select,
       orderBy: { seq: "asc" },
-      take: LOOKED_AT,
+      take: ENVELOPES_SCANNED,
     }),
   ]);
   const found = new Map(

@@ -8,11 +8,15 @@ import type { SubjectPatterns } from "./subject-patterns.ts";
 
 /** Matches of an error text that are read: one outage gives a million dead letters the same text. */
 const BY_ERROR_MAX = 50;
-/** The index lists all matches before it returns one, so an outage's text is first looked for in this many of the newest dead letters. */
+/**
+ * The index collects all matches before it returns any, so search this many of the newest dead letters first. An
+ * outage's text is found there.
+ */
 const NEWEST_MAX = 32;
 /**
- * The last word may be unfinished, so the index collects the rows of all words that begin with it. Beyond `work_mem` it keeps only
- * their pages, and the server then parses the errors of other rows on them. This is enough for about 8 GB of dead letters.
+ * The last word is a prefix, so the index collects the rows of all words that begin with it. Beyond `work_mem` it keeps
+ * only their pages, and the server then parses the errors of other rows on them. This is enough for about 8 GB of dead
+ * letters.
  */
 const INDEX_MEMORY = "64MB";
 
@@ -90,7 +94,7 @@ async function findByError(
   return readShown(prisma, indexed, text, await masking);
 }
 
-/** Those of the dead letters whose errors still hold the words when they are masked, most recently seen first. */
+/** Keep the dead letters whose errors still contain the words after masking, most recently seen first. */
 async function readShown(
   prisma: PrismaClient,
   found: readonly { readonly id: string }[],

@@ -3,7 +3,7 @@ import { paths } from "@/lib/paths.ts";
 import type { SearchHit } from "./search-hit.ts";
 import { escapeLike } from "./subject-patterns.ts";
 
-/** Machines whose name holds the text; there are few, so they may be scanned. */
+/** Machines whose name contains the text. There are few, so a scan is fine. */
 export async function findMachines(
   prisma: PrismaClient,
   text: string,

@@ -12,15 +12,15 @@ const INSTANCES_MAX = 200;
 /** How well a subject matches; lower is better. */
 const MATCH = { whole: 0, words: 1, beginning: 2 } as const;
 
-/** A subject that a text may mean. */
+/** A subject that matches a search. */
 export interface FoundSubject {
   readonly subject: string;
   readonly exact: boolean;
   /** The searchable field that it was found by. */
   readonly field: FieldMatch | undefined;
-  /** Those that need attention first. */
+  /** Instances that need attention come first. */
   readonly instances: readonly InstanceRow[];
-  /** Including those of no machine. */
+  /** Includes dead letters that belong to no machine. */
   readonly openLetters: number;
 }
 
@@ -30,7 +30,7 @@ interface Candidate {
   readonly field?: FieldMatch;
 }
 
-/** The subjects that a text may mean: the best match first, and among equal matches what needs attention, then the newest. */
+/** The subjects that match a text, best match first. Ties go to those that need attention, then to the newest. */
 export async function findSubjects(
   prisma: PrismaClient,
   text: string,
@@ -114,7 +114,7 @@ function narrow(prisma: PrismaClient, candidates: readonly Candidate[]) {
     LIMIT ${DESCRIBED_MAX}`;
 }
 
-/** In the order of the index, so that a beginning that a million subjects share reads no more than one that few do. */
+/** Uses index order, so that a prefix shared by a million subjects costs no more than a rare one. */
 function findByBeginning(prisma: PrismaClient, { prefixes }: SubjectPatterns, limit: number) {
   const each = prefixes.map(
     (prefix) => Prisma.sql`(

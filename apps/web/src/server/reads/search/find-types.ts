@@ -6,12 +6,12 @@ import { listDocumentedServices } from "../observers/list-documented-services.ts
 import type { SearchHit } from "./search-hit.ts";
 import { escapeLike } from "./subject-patterns.ts";
 
-/** Charts that are looked into at once: as many as the map draws. */
+/** The maximum number of charts to search, the same as the map draws. */
 const MACHINES_MAX = 200;
 
 /**
- * Envelope types: those that some machine takes, that a machine or a service outside says it publishes, and that dead letters are
- * of, so that a mistyped one is found, too. Of all these there are few, so they may be scanned.
+ * Find event types that a machine consumes, that a machine or external service declares it publishes, or that have dead
+ * letters. The last case also finds mistyped types. There are few of each, so a scan is fine.
  */
 export async function findTypes(
   prisma: PrismaClient,
@@ -19,7 +19,7 @@ export async function findTypes(
   limit: number,
 ): Promise<SearchHit[]> {
   const found = await Promise.all([
-    findTaken(prisma, text, limit),
+    findConsumed(prisma, text, limit),
     findPublished(prisma, text),
     findDocumented(prisma, text),
     findOfLetters(prisma, text, limit),
@@ -30,7 +30,11 @@ export async function findTypes(
     .slice(0, limit);
 }
 
-async function findTaken(prisma: PrismaClient, text: string, limit: number): Promise<SearchHit[]> {
+async function findConsumed(
+  prisma: PrismaClient,
+  text: string,
+  limit: number,
+): Promise<SearchHit[]> {
   const subscriptions = await prisma.subscription.findMany({
     where: { kind: "queue", type: { contains: escapeLike(text), mode: "insensitive", not: "*" } },
     select: { type: true, topic: true, sink: true },
@@ -57,7 +61,7 @@ async function findPublished(prisma: PrismaClient, text: string): Promise<Search
     machines.map(({ chartId }) => chartId),
   );
   return machines.flatMap(({ machineId, chartId }) =>
-    (published.get(chartId) ?? []).filter(holds(text)).map((type) =>
+    (published.get(chartId) ?? []).filter(contains(text)).map((type) =>
       toHit(text, type, {
         id: `${type} by ${machineId}`,
         subtitle: `${machineId} publishes it`,
@@ -67,7 +71,7 @@ async function findPublished(prisma: PrismaClient, text: string): Promise<Search
   );
 }
 
-/** By chart, which never changes: read and looked into once, however many letters somebody types. */
+/** Cached per chart version, which is immutable, so that each keystroke does not parse the charts again. */
 const publishedBy = createChartCache(typesOf);
 
 function typesOf(chart: Chart): readonly string[] {
@@ -77,7 +81,7 @@ function typesOf(chart: Chart): readonly string[] {
 async function findDocumented(prisma: PrismaClient, text: string): Promise<SearchHit[]> {
   const services = await listDocumentedServices(prisma);
   return services.flatMap(({ name, topic, types }) =>
-    types.filter(holds(text)).map((type) =>
+    types.filter(contains(text)).map((type) =>
       toHit(text, type, {
         id: `${topic} ${type} ${name}`,
         subtitle: `${name} publishes it on ${topic}, according to its AsyncAPI document`,
@@ -111,7 +115,7 @@ async function findOfLetters(
   );
 }
 
-function holds(text: string): (type: string) => boolean {
+function contains(text: string): (type: string) => boolean {
   const wanted = text.toLowerCase();
   return (type) => type.toLowerCase().includes(wanted);
 }

@@ -1,4 +1,3 @@
-/** Kinds of things that are searched for. */
 export type SearchKind =
   | "subject"
   | "instance"
@@ -9,7 +8,7 @@ export type SearchKind =
   | "type"
   | "machine";
 
-/** What was typed, and the kind it was narrowed to. */
+/** The search text, and the kind that a prefix restricts it to. */
 export interface SearchQuery {
   readonly text: string;
   readonly only: SearchKind | undefined;
@@ -23,7 +22,7 @@ const KIND_BY_PREFIX = {
   "machine:": "machine",
 } as const satisfies Record<string, SearchKind>;
 
-/** Read a query: `type: order.placed` asks for types only, anything without such a prefix for everything. */
+/** Parse a query. `type: order.placed` searches only types; a query without such a prefix searches everything. */
 export function parseQuery(typed: string): SearchQuery {
   const text = typed.trim();
   for (const [prefix, only] of Object.entries(KIND_BY_PREFIX)) {

@@ -4,10 +4,10 @@ import { seedChart, seedEvent, seedInstance, seedLetter } from "../../testing/se
 import { search } from "./search.ts";
 
 let database: WebTestDatabase;
-/** Says something that nobody takes. */
+/** Publishes an event that has no consumer. */
 const PUBLISHES = { target: "idle", meta: { publish: { type: "fulfil.looked" } } };
 
-/** A document of somebody else's, imported. */
+/** An imported document. */
 const PARCELS = {
   kind: "import",
   name: "parcels",
@@ -56,7 +56,7 @@ async function found(text: string) {
 }
 
 describe("search", () => {
-  it("puts the order that is meant first, on every machine, then those whose number begins alike", async () => {
+  it("ranks the exact order first, on every machine, then orders with that number as a prefix", async () => {
     const { groups } = await search(database.prisma, "42");
     expect(groups[0]?.hits.map(({ href }) => href)).toEqual([
       "/subjects/order-42",
@@ -77,7 +77,7 @@ describe("search", () => {
     });
   });
 
-  it("says of an envelope what it is before which one it is", async () => {
+  it("titles an envelope by its type, with its id in the subtitle", async () => {
     const { groups } = await search(database.prisma, "ev-1");
     expect(groups.flatMap(({ hits }) => hits)).toMatchObject([
       { title: "order.placed", subtitle: "ev-1, order-42" },
@@ -102,7 +102,7 @@ describe("search", () => {
     expect(await found(text)).toEqual(expected);
   });
 
-  it("says where each thing stands", async () => {
+  it("links each hit to its page", async () => {
     const { groups } = await search(database.prisma, "ev-1");
     expect(groups[0]?.hits[0]?.href).toBe("/conversations/c-7f31e0?event=ev-1");
   });

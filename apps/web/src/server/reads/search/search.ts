@@ -14,25 +14,25 @@ import { searchKeyOf, unquoted } from "./search-key.ts";
 import { instanceHits, subjectHit } from "./subject-hits.ts";
 import { findSubjectPatterns, type SubjectPatterns } from "./subject-patterns.ts";
 
-/** Hits of one kind, the best first. */
+/** Hits of one kind, best first. */
 export interface SearchGroup {
   readonly kind: SearchKind;
   readonly hits: readonly SearchHit[];
-  /** There are more than these. */
+  /** `hits` is truncated. */
   readonly more: boolean;
 }
 
-/** What a search gives: the business key first. */
+/** Search results grouped by kind. */
 export interface SearchAnswer {
   readonly groups: readonly SearchGroup[];
   /** Searchable fields whose backfill has not finished, so that matches may be missing. */
   readonly indexing?: readonly string[];
 }
 
-/** How many hits of one kind are given. */
+/** The maximum hits per kind. */
 const HITS_MAX = 8;
 
-/** Search everything for what was typed. Each kind is found by an index; none is scanned. */
+/** Search all kinds for a text. Every large table is searched through an index. */
 export async function search(prisma: PrismaClient, typed: string): Promise<SearchAnswer> {
   const { text: literal, only } = parseQuery(typed);
   if (literal === "") return { groups: [] };

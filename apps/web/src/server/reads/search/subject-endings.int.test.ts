@@ -12,8 +12,8 @@ import {
 
 const TENANTS = 3_000;
 const ORDERS = 30_000;
-const PAGES_MAX = 120; // seven ranges of twenty rows, each in a page of its own, would be more
-const NOBODYS = "987654321";
+const PAGES_MAX = 120; // seven ranges of twenty rows, each row on its own page, would exceed this
+const UNKNOWN_NUMBER = "987654321";
 
 let database: WebTestDatabase;
 
@@ -23,7 +23,7 @@ beforeAll(async () => {
     machineId: "order",
     chart: { id: "order", initial: "idle", states: { idle: {} } },
   });
-  // The newest 500 are of one tenant; each of the others has ten that are older.
+  // The newest 500 belong to one tenant; every other tenant has ten older ones.
   const insert = (first: number, last: number, subject: string) =>
     database.pool.query(
       `INSERT INTO sagascope.instance (machine_id, subject, project, chart_id, revision, status, phase, states, snapshot,
@@ -67,11 +67,11 @@ describe("search among subjects of thousands of tenants", () => {
     ["27654", "t654:order-27654"],
     ["order-27654", "t654:order-27654"],
     ["t654:order-27654", "t654:order-27654"],
-  ])("finds order %s whoever's it is", async (typed, subject) => {
+  ])("finds order %s in any tenant", async (typed, subject) => {
     expect(await subjectsOf(typed)).toEqual([subject]);
   });
 
-  it("finds the letters and conversations of whoever's order it is", async () => {
+  it("finds an order's instances, conversations and envelopes in any tenant", async () => {
     await database.prisma.event.create({
       data: {
         id: "ev-old",
@@ -93,25 +93,25 @@ describe("search among subjects of thousands of tenants", () => {
     ]);
   });
 
-  it("finds nothing for a number that nobody has", async () => {
-    expect(await subjectsOf(NOBODYS)).toEqual([]);
+  it("finds nothing for an unknown number", async () => {
+    expect(await subjectsOf(UNKNOWN_NUMBER)).toEqual([]);
   });
 
-  it("goes on with some subjects where thousands end alike, and says that there are more", async () => {
+  it("returns some subjects and reports more when thousands share a suffix", async () => {
     const ranges = endingRanges("77");
     expect(await findSubjectsByEnding(database.prisma, ranges)).toHaveLength(ENDINGS_MAX);
     const { groups } = await search(database.prisma, "return-77");
     expect(groups.find(({ kind }) => kind === "instance")).toMatchObject({ more: true });
   });
 
-  it.each(["27654", "order-27654", "77", "7", "return-77", NOBODYS])(
+  it.each(["27654", "order-27654", "77", "7", "return-77", UNKNOWN_NUMBER])(
     "reads a bounded number of pages for %s",
     async (typed) => {
       expect(await pagesOf(typed)).toBeLessThan(PAGES_MAX);
     },
   );
 
-  it("lists all instances of an ending", async () => {
+  it("lists all instances with a suffix", async () => {
     const page = { cursor: undefined, limit: 5 };
     const { rows, count } = await listInstances(database.prisma, { q: "27654" }, page);
     expect(rows.map(({ subject }) => subject)).toEqual(["t654:order-27654"]);

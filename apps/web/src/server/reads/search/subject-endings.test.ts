@@ -3,7 +3,7 @@ import { describe, expect, it } from "vitest";
 import { endingRanges } from "./subject-endings.ts";
 
 /** Compared by bytes, as the index does. */
-function endsSo(subject: string, text: string): boolean {
+function matchesSuffix(subject: string, text: string): boolean {
   const backward = Buffer.from([...subject].reverse().join(""));
   return endingRanges(text).some(
     ({ from, before }) =>
@@ -29,8 +29,8 @@ describe("endingRanges", () => {
     ["acme:größe-7", "größe-7"],
     ["acme:order-42", "-42"],
     ["order-42%", "%"],
-  ])("takes %s for one that ends with %s", (subject, text) => {
-    expect(endsSo(subject, text)).toBe(true);
+  ])("matches %s by the suffix %s", (subject, text) => {
+    expect(matchesSuffix(subject, text)).toBe(true);
   });
 
   it.each([
@@ -41,11 +41,11 @@ describe("endingRanges", () => {
     ["Xorder-42", "order-42"],
     ["éorder-42", "order-42"],
     ["order-42", "%"],
-  ])("does not take %s for one that ends with %s", (subject, text) => {
-    expect(endsSo(subject, text)).toBe(false);
+  ])("does not match %s by the suffix %s", (subject, text) => {
+    expect(matchesSuffix(subject, text)).toBe(false);
   });
 
-  it("overlaps nowhere, so that each subject is met once", () => {
+  it("returns disjoint ranges, so that each subject is found once", () => {
     const ranges = endingRanges("42").map(({ from, before }) => [
       Buffer.from(from),
       Buffer.from(before),
