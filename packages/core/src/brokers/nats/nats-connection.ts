@@ -113,6 +113,7 @@ async function connect(options: Settings): Promise<NatsParts> {
       reconnectTimeWait: 250,
       pingInterval: 5_000,
       maxPingOut: 2,
+      noAsyncTraces: true, // otherwise every publish and ack captures a stack trace in advance
       ...options.connection,
     });
   const [user, pass] = [url.username, url.password].map(decodeURIComponent);
