@@ -8,6 +8,7 @@ import { listHistory } from "../stores/postgres/instances/list-history.ts";
 import { publishEvents } from "../stores/postgres/outbox/publish-events.ts";
 import { registerProject } from "../stores/postgres/projects/register-project.ts";
 import { fromPg, fromPgPool } from "../stores/postgres/sql.ts";
+import { startCuttingProxy } from "../testing/fixtures/cutting-proxy.ts";
 import { createTestDatabase, type TestDatabase } from "../testing/fixtures/test-database.ts";
 import { eventually, startTestEngine } from "../testing/fixtures/test-engine.ts";
 
@@ -87,7 +88,7 @@ interface Sent {
 }
 
 /** Store the events, then start a worker and wait until it has handled them. */
-async function drain(subject: string, events: readonly Sent[]): Promise<void> {
+async function drain(subject: string, events: readonly Sent[], url = database.url): Promise<void> {
   const envelopes = events.map(({ type = "ENTRY", ...data }) =>
     createEnvelope({ id: `${subject}-${data.n}`, type, subject, source: "/test", data }),
   );
@@ -95,7 +96,7 @@ async function drain(subject: string, events: readonly Sent[]): Promise<void> {
     const publication = { topic: "commands", envelopes: [envelope] };
     await publishEvents(fromPg(database.pool), { ...publication, direction: "received" });
   }
-  const engine = await startTestEngine(database, project);
+  const engine = await startTestEngine({ pool: database.pool, url }, project);
   onTestFinished(() => engine.stop(0));
   await eventually(
     "the deliveries",
@@ -173,5 +174,55 @@ describe("consecutive steps of a large instance", () => {
     expect(await count("effect WHERE status = 'done'", "fan")).toBe(CHILDREN - 1);
     expect(await count("dead_letter WHERE true", "fan")).toBe(1);
     expect(await count("history WHERE true", "fan", "DISTINCT xmin::text")).toBeLessThan(CHILDREN);
+  });
+
+  it("apply each event once if the connection dies in the middle of a shared commit", async () => {
+    await database.pool.query(`
+      CREATE SEQUENCE writes;
+      CREATE FUNCTION die_once() RETURNS trigger LANGUAGE plpgsql AS $$ BEGIN
+        IF nextval('public.writes') = 1 THEN PERFORM pg_terminate_backend(pg_backend_pid()), pg_sleep(10); END IF;
+        RETURN NEW;
+      END $$;
+      CREATE TRIGGER die_once AFTER INSERT ON sagascope.history FOR EACH ROW
+        WHEN (NEW.cause_id = 'killed-3') EXECUTE FUNCTION die_once()`);
+    await drain("killed", entries);
+    expect((await database.pool.query("SELECT last_value FROM writes")).rows).toEqual([
+      { last_value: "2" },
+    ]);
+    expect(await entriesByStep("ledger", "killed")).toEqual(prefixesOf(upTo(ENTRIES)));
+    expect(await count("dead_letter WHERE true", "killed")).toBe(0);
+  });
+
+  it("apply each event once if the response to a shared commit is lost", async () => {
+    const proxy = await startCuttingProxy(database.url);
+    onTestFinished(() => proxy.close());
+    await drain("lost", entries.slice(0, 1), proxy.url);
+    proxy.cutAtCommit(1);
+    const envelopes = entries
+      .slice(1)
+      .map((data) => createEnvelope({ type: "ENTRY", subject: "lost", source: "/test", data }));
+    await publishEvents(fromPg(database.pool), {
+      topic: "commands",
+      envelopes,
+      direction: "received",
+    });
+    await eventually("the cut", async () => proxy.cuts() === 1);
+    const last = createEnvelope({
+      type: "ENTRY",
+      subject: "lost",
+      source: "/test",
+      data: { n: ENTRIES + 1 },
+    });
+    await publishEvents(fromPg(database.pool), {
+      topic: "commands",
+      envelopes: [last],
+      direction: "received",
+    });
+    await eventually(
+      "the deliveries",
+      async () => (await count("delivery WHERE true", "lost")) === 0,
+    );
+    expect(await entriesByStep("ledger", "lost")).toEqual(prefixesOf(upTo(ENTRIES + 1)));
+    expect(await count("dead_letter WHERE true", "lost")).toBe(0);
   });
 });
