@@ -20,7 +20,7 @@ export class StateLeftError extends SagascopeError {
   }
 }
 
-/** The call crashed its worker in isolation until its attempts were used up, so it is not made again. */
+/** The call has no attempts left, and the last one crashed its worker in isolation, so it is not made again. */
 export class CallKillsWorkerError extends SagascopeError {
   readonly code = "CALL_KILLS_WORKER";
   readonly fault = "message";

@@ -66,7 +66,7 @@ export function startInstance(
  * unchanged.
  *
  * @throws {StepFailedError} if a guard, assigner or delay throws, if the chart does not handle a service's failure, or
- *   if the chart does not stabilize within 1,000 microsteps
+ *   if the chart does not stabilize within its limit of microsteps
  */
 export function stepInstance(
   machine: CompiledMachine,

@@ -11,7 +11,7 @@ const DOUBLINGS_MAX = 20;
 const UNHANDLED_ATTEMPTS_MAX = 5;
 
 /**
- * Minimum isolated attempts that must crash a worker before a call is failed, even if its policy allows fewer attempts.
+ * Minimum attempts before a call that crashes its worker in isolation is failed, even if its policy allows fewer.
  * A chart that handles the first error says nothing about crashes, and some crashes may have had another cause.
  */
 export const KILLS_MIN = 5;

@@ -44,7 +44,7 @@ export async function sendEmail(
     });
   } catch (error) {
     const code = isError(error) && "code" in error ? String(error.code) : "error";
-    throw new Error(`'${channel.host}' rejected the email: ${code}`);
+    throw new Error(`the email was not sent through '${channel.host}': ${code}`);
   } finally {
     transport.close();
   }

@@ -135,7 +135,9 @@ describe("an email", () => {
   it("fails when the server rejects it, without quoting the server's reply", async () => {
     const { port } = await startMailServer(true);
     const sending = createAlertSender(["127.0.0.1"])(channelTo(port), MESSAGE, "7");
-    await expect(sending).rejects.toThrow(/^'127\.0\.0\.1' rejected the email: EENVELOPE$/);
+    await expect(sending).rejects.toThrow(
+      /^the email was not sent through '127\.0\.0\.1': EENVELOPE$/,
+    );
   });
 });
 

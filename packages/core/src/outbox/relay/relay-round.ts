@@ -221,7 +221,8 @@ function logFailure(outcome: Outcome, logger: Logger): void {
     line("a message failed", { ...facts, attempts: row.attempts + 1, error: outcome.error });
   }
   if (outcome.kind === "dead" || outcome.kind === "dropped") {
-    logger.error("a message was dead-lettered", { ...facts, error: outcome.error });
+    const fate = outcome.kind === "dead" ? "dead-lettered" : "dropped";
+    logger.error(`a message was ${fate}`, { ...facts, error: outcome.error });
   }
 }
 

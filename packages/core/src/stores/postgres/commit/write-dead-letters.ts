@@ -7,7 +7,7 @@ import { type Statement, type StatementValue, toArrayLiteral } from "../statemen
 
 /**
  * Only recent failures are redelivered, so the list is capped. One failure takes up to three entries: its id, and two
- * that pair it with its duplicate.
+ * that pair it with its `Twin`.
  */
 const DELIVERY_IDS_MAX = 300;
 

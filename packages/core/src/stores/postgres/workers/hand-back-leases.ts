@@ -4,7 +4,7 @@ import type { Sql, SqlPool } from "../sql.ts";
 import { WORKERS_CHANNEL } from "./channels.ts";
 import { freeLeases } from "./free-gone-workers.ts";
 
-/** The length of a lease. A worker with a more recent heartbeat may still hold one. */
+/** The default length of a lease. A worker with a more recent heartbeat may still hold one. */
 const SILENT_MIN_MS = 10_000;
 const REASON_CHARACTERS_MAX = 1_000;
 
@@ -46,7 +46,7 @@ export interface HandBack {
  * Release a dead worker's leases so that other workers take over immediately. If it was only slow, it finds its leases gone and
  * commits nothing; a service call in flight may run again. Audited in the same transaction.
  *
- * @throws {LeasesNotHandedBackError} if there is no such worker, its last heartbeat is within the lease duration, or no reason is given
+ * @throws {LeasesNotHandedBackError} if there is no such worker, its last heartbeat is less than 10 s old, or no reason is given
  */
 export function handBackLeases(pool: SqlPool, request: HandBack): Promise<HeldLeases> {
   const { workerId, actor, dryRun } = request;
