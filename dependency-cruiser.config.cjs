@@ -1,6 +1,6 @@
-// What may import what. `npm run check` proves it.
+// The import rules, which `npm run check` enforces.
 
-// The slices of packages/core/src, lowest first, as in ARCHITECTURE.md: each may import those above it in this list.
+// The slices of packages/core/src, lowest layer first, as in ARCHITECTURE.md. Each may import those listed before it.
 const SLICES = [
   "kernel",
   "envelope",
@@ -28,20 +28,20 @@ const SLICES = [
   "runtime",
 ];
 
-// The slices that stand outside that order, and what each may import.
+// The slices outside that order, and what each may import.
 const MAY_IMPORT = {
-  // Rows and SQL for what the slices decide; never how a worker goes about it.
+  // Stores persist what the other slices decide, and must not depend on how a worker runs.
   stores: SLICES.filter((slice) => !["intake", "dispatcher", "effects", "runtime"].includes(slice)),
-  // Makers and fakes for every slice; only tests import it.
+  // Builders and fakes for every slice. Only tests import them.
   testing: [...SLICES, "stores"],
-  // Nothing but tests: the rows of the acceptance table on whole engines.
+  // Tests only: the rows of the acceptance table, run on complete engines.
   acceptance: [...SLICES, "stores", "testing"],
 };
 for (const [at, slice] of SLICES.entries()) MAY_IMPORT[slice] = SLICES.slice(0, at);
 
 const PACKAGES = "(?:apps|packages|examples)/[^/]+|prisma";
 const CORE = "^packages/core/src";
-/** What tests of the console share; `no-test-code-in-production` keeps it out of pages. */
+/** Shared helpers of the console's tests. `no-test-code-in-production` keeps them out of pages. */
 const WEB_TESTING = "^apps/web/src/.*testing/";
 const TESTS = "\\.(test|contract)\\.(tsx?|mjs)$";
 

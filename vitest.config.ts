@@ -15,8 +15,8 @@ const INT = "**/*.int.test.ts";
 const SETUP = "scripts/vitest/file-setup.ts";
 
 /**
- * Test files share a process and its loaded modules: loading them again for each file takes longer than the tests. Timeouts only
- * catch tests that hang; a busy machine must not fail them.
+ * Test files share a process and its loaded modules, because reloading them for each file takes longer than the tests.
+ * Timeouts are only there to catch hanging tests, so they are long enough for a busy machine.
  */
 function project({
   include = [],

@@ -6,8 +6,9 @@ import { BROKER_SERVERS, type BrokerServer } from "./brokering/broker-servers.ts
 import { describeProcessors, writeResults } from "./comparison/write-results.ts";
 
 /**
- * `brokers.ts` over every broker that the integration tests use, each once as it is and once as a soak in which consumers end all the
- * time. Writes `bench/results/<date>-brokers.json`; ends with 1 if a run lost an envelope or its order.
+ * Runs `brokers.ts` on every broker that the integration tests use: once steadily, and once as a soak test in which
+ * consumers are constantly replaced. Writes `bench/results/<date>-brokers.json`, and exits with 1 if a run lost or
+ * reordered an envelope.
  *
  *   node --import tsx bench/all-brokers.ts [--envelopes 100000] [--only redis,nats]
  */
@@ -35,7 +36,7 @@ for (const server of BROKER_SERVERS) {
 const machine = { processors: describeProcessors(), node: process.version, loadBefore };
 writeResults(new Date(), "brokers", { machine, measured });
 
-/** The figures of a run, in a server of its own where it is a stand-in. A run that failed has its complaint in their place. */
+/** Run one measurement, starting a new server for a stand-in. A failed run returns its error instead of figures. */
 async function measure(server: BrokerServer, options: readonly string[]): Promise<object> {
   const { url, close } = await server.open();
   const size = ["--envelopes", values.envelopes];

@@ -4,14 +4,14 @@ import { type OpenedBroker, openBroker } from "./brokering/open-broker.ts";
 import { removeBrokerTopic } from "./brokering/remove-broker-topic.ts";
 
 /**
- * Throughput of a broker, and a soak: publish so many envelopes over so many subjects, consume them with several consumers, and
- * check on the way that nothing is lost and each subject stays in order. Ends with 1 if not.
+ * Broker throughput and soak test. Publishes envelopes across many subjects, consumes them with several consumers, and
+ * checks that none is lost and that each subject stays in order. Exits with 1 otherwise.
  *
  *   node --import tsx bench/brokers.ts URL [--envelopes 10000] [--subjects 1000] [--consumers 4] [--publishers 64]
  *     [--at-once N] [--replace MS] [--patience 30]
  *
- * `--at-once 20000` publishes so many, has them consumed, and goes on: for a server that keeps no more.
- * `--replace 500` ends a consumer each 500 ms, with what it has in hand, and puts a new one in its place.
+ * `--at-once 20000` publishes and consumes in rounds of that size, for a server that cannot retain more. `--replace
+ * 500` replaces one consumer every 500 ms, while it has messages in flight.
  */
 const { positionals, values } = parseArgs({
   allowPositionals: true,
@@ -20,36 +20,36 @@ const { positionals, values } = parseArgs({
     subjects: { type: "string", default: "1000" },
     consumers: { type: "string", default: "4" },
     publishers: { type: "string", default: "64" },
-    /** Published before they are consumed; default: all. */
+    /** Envelopes to publish before consuming them; default all. */
     "at-once": { type: "string" },
-    /** Milliseconds; 0: never. */
+    /** In milliseconds; 0 disables replacement. */
     replace: { type: "string", default: "0" },
-    /** Seconds without a new envelope, after which what is missing is lost. */
+    /** Seconds without a new envelope, after which the missing ones count as lost. */
     patience: { type: "string", default: "30" },
   },
 });
 const [url] = positionals;
 if (url === undefined) throw new Error("which broker? node --import tsx bench/brokers.ts URL");
-const envelopes = wholeOf("envelopes");
-const subjects = wholeOf("subjects");
-const atOnce = values["at-once"] === undefined ? envelopes : wholeOf("at-once");
+const envelopes = positiveIntegerOption("envelopes");
+const subjects = positiveIntegerOption("subjects");
+const atOnce = values["at-once"] === undefined ? envelopes : positiveIntegerOption("at-once");
 const replaceMs = Number(values.replace);
 const patienceMs = Number(values.patience) * 1_000;
 const topic = `bench-${Date.now()}`;
 const POLL_MS = 20;
 const TAKE = 256;
-/** In memory all consumers have to be one broker: there is no server that they could share. */
+/** The in-memory broker has no server to share, so all consumers use one broker instance. */
 const shared = new URL(url).protocol === "memory:" ? openBroker(url) : undefined;
 const open = (): OpenedBroker => shared ?? openBroker(url);
 
-/** Numbers of each subject that have come. */
+/** The sequence numbers received for each subject. */
 const seen = new Map<string, Set<number>>();
 let arrived = 0;
 let repeated = 0;
 let outOfOrder = 0;
 let replaced = 0;
 let arrivedAtMs = 0;
-/** Envelopes published so far, once this round's are. */
+/** The total number of envelopes published by the end of this round. */
 let goal = 0;
 
 const { broker: sender, close: closeSender } = open();
@@ -59,10 +59,12 @@ let consumingMs = 0;
 for (let from = 0; from < envelopes && arrived >= from; from = goal) {
   goal = Math.min(envelopes, from + atOnce);
   publishingMs += await timed(() =>
-    inParallel(wholeOf("publishers"), (lane, lanes) => publishFrom(from, lane, lanes)),
+    inParallel(positiveIntegerOption("publishers"), (lane, lanes) =>
+      publishFrom(from, lane, lanes),
+    ),
   );
   arrivedAtMs = performance.now();
-  consumingMs += await timed(() => inParallel(wholeOf("consumers"), consumeInTurn));
+  consumingMs += await timed(() => inParallel(positiveIntegerOption("consumers"), consumeInTurn));
 }
 await closeSender();
 await removeBrokerTopic(url, topic);
@@ -84,7 +86,7 @@ console.log(
 );
 if (arrived !== envelopes || outOfOrder > 0) process.exitCode = 1;
 
-/** Those of a lane's subjects among the ones up to the goal; numbered by subject, in order. */
+/** Publish this lane's share of the round. Each subject's envelopes are numbered and published in order. */
 async function publishFrom(from: number, lane: number, lanes: number): Promise<void> {
   for (let at = from; at < goal; at += 1) {
     const s = at % subjects;
@@ -104,7 +106,10 @@ function isOver(): boolean {
   return arrived >= goal || performance.now() - arrivedAtMs > patienceMs;
 }
 
-/** One consumer after the other, until all has come. The first turn is shorter the later its lane, so that they end one by one. */
+/**
+ * Run one consumer after another until everything has arrived. The length of the first turn depends on the lane, so
+ * that consumers are replaced one at a time.
+ */
 async function consumeInTurn(lane: number, lanes: number): Promise<void> {
   for (let turn = 0; !isOver(); turn += 1) {
     const turnMs = replaceMs * (turn === 0 ? lane + 1 : lanes);
@@ -120,20 +125,20 @@ async function consume(opened: OpenedBroker, isDone: () => boolean): Promise<voi
   const ended = (async () => {
     while (!isDone()) await new Promise((resolve) => setTimeout(resolve, POLL_MS));
     if (isOver()) await subscription.close();
-    else await broker.close({ drainMs: 0 }); // with whatever is in hand
+    else await broker.close({ drainMs: 0 }); // abandons its in-flight messages
   })();
   for (;;) {
     const deliveries = await subscription.take(TAKE);
     if (deliveries.length === 0) break;
-    for (const { envelope } of deliveries) note(envelope.subject ?? "", envelope.data);
-    // Of a consumer that is ended some are not taken note of: they come again.
+    for (const { envelope } of deliveries) recordArrival(envelope.subject ?? "", envelope.data);
+    // Some acknowledgements fail when a consumer is closed; those messages are redelivered.
     await Promise.allSettled(deliveries.map((delivery) => delivery.ack()));
   }
   await ended;
   if (opened !== shared) await opened.close();
 }
 
-function note(subject: string, data: unknown): void {
+function recordArrival(subject: string, data: unknown): void {
   const { n } = data as { readonly n: number };
   const numbers = seen.get(subject) ?? new Set();
   seen.set(subject, numbers);
@@ -141,7 +146,7 @@ function note(subject: string, data: unknown): void {
     repeated += 1;
     return;
   }
-  if (n !== numbers.size) outOfOrder += 1; // first occurrences come as 0, 1, 2 …
+  if (n !== numbers.size) outOfOrder += 1; // first deliveries must arrive as 0, 1, 2, …
   numbers.add(n);
   arrived += 1;
   arrivedAtMs = performance.now();
@@ -154,7 +159,7 @@ async function inParallel(
   await Promise.all(Array.from({ length: lanes }, (_, lane) => work(lane, lanes)));
 }
 
-function wholeOf(name: keyof typeof values): number {
+function positiveIntegerOption(name: keyof typeof values): number {
   const number = Number(values[name]);
   if (Number.isSafeInteger(number) && number > 0) return number;
   throw new Error(`--${name} must be a whole number of at least 1, got '${values[name]}'`);

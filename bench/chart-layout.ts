@@ -1,6 +1,7 @@
 /**
- * How long the console takes to lay out charts of many shapes and sizes, and to draw one of 200 states in a Chromium (CHROMIUM_PATH):
- * `npx tsx bench/chart-layout.ts`. Starts its own local stack with an empty database, which holds one instance.
+ * Measures how long the console takes to lay out charts of various shapes and sizes, and to draw one with 200 states in
+ * Chromium (CHROMIUM_PATH): `npx tsx bench/chart-layout.ts`. Starts its own local stack with an empty database, and
+ * seeds one instance per shape.
  */
 import { readFileSync } from "node:fs";
 import { loadavg } from "node:os";
@@ -26,7 +27,7 @@ const ROUNDS = 5;
 const DRAWN = 200;
 const OPENINGS = 7;
 
-/** The first layout, as a page that is opened sees it, and the median of some more. */
+/** Time the first layout, which a newly opened page pays, and the median of several. */
 async function measure(shape: string, states: number, chart: object) {
   const graph = chartGraph(parseChart(chart));
   const times: number[] = [];
@@ -41,7 +42,7 @@ async function measure(shape: string, states: number, chart: object) {
   return { shape, states, firstMs: rounded(first), p50Ms: quantile(times, 0.5), ...size };
 }
 
-/** CPU time of both engines for one chart: the reason why large charts are not laid out by ELK. */
+/** CPU time of both layout engines for one chart. It shows why large charts are not laid out by ELK. */
 async function compareEngines(shape: string, chart: object) {
   const drawing = buildDrawing(chartGraph(parseChart(chart)));
   const cpuMs = async (run: () => unknown) => {
@@ -54,7 +55,7 @@ async function compareEngines(shape: string, chart: object) {
   return { shape, tracksMs, elkMs: await cpuMs(() => runElk(elkGraph(drawing))) };
 }
 
-/** One instance a shape, in the first state of its chart. */
+/** One instance per shape, in its chart's initial state. */
 const SEED = `
   WITH version AS (
     INSERT INTO sagascope.machine_version (project, machine_id, version, structure_hash, content_hash, chart)
@@ -76,7 +77,10 @@ async function seed(dataDir: string, charts: Readonly<Record<string, object>>): 
   await pool.end();
 }
 
-/** In the page: when the first frame with states came, and when the chart had been read before it, since the page's beginning. */
+/**
+ * Runs in the page. Returns the times, since navigation started, of the chart's response and of the first frame that
+ * shows states.
+ */
 const UNTIL_DRAWN = `new Promise((resolve) => {
   const look = () => requestAnimationFrame(() =>
     document.querySelector("[data-state]") ? requestAnimationFrame(() => resolve({
@@ -105,19 +109,19 @@ async function draw(page: Page, shape: string) {
     await page.goto(address, { waitUntil: "commit" });
     openings.push(await page.evaluate<Opening>(UNTIL_DRAWN));
   }
-  openings.shift(); // the scripts of the page are known from then on, as they are to whoever uses the console
+  openings.shift(); // discard the cold load; a console user has the scripts cached
   await page
     .locator("[data-state]")
     .nth(DRAWN - 1)
-    .waitFor({ state: "attached" }); // those out of view follow the first frame
+    .waitFor({ state: "attached" }); // off-screen states are rendered after the first frame
   const drawn = openings.map(({ pageMs, readMs }) => pageMs - readMs);
   const pages = openings.map(({ pageMs }) => pageMs);
   return {
     shape,
     states: await page.locator("[data-state]").count(),
-    /** From the chart's arrival to the first frame with it. */
+    /** From the chart's response to the first frame that shows it. */
     drawn: { p50Ms: quantile(drawn, 0.5), p95Ms: quantile(drawn, 0.95) },
-    /** From the page's address to that frame. */
+    /** From the start of navigation to that frame. */
     page: { p50Ms: quantile(pages, 0.5), p95Ms: quantile(pages, 0.95) },
     longestTaskMs: quantile(
       openings.map(({ longestTaskMs }) => longestTaskMs),
@@ -150,19 +154,19 @@ for (const shape of ["tree", "nested"]) {
 }
 const tearDown = await setUp();
 try {
-  const house = currentHouse();
+  const stack = currentHouse();
   const charts = largeCharts(DRAWN);
-  await seed(house.dataDir, charts);
+  await seed(stack.dataDir, charts);
   const browser = await chromium.launch({
     executablePath: process.env.CHROMIUM_PATH ?? "/usr/bin/chromium",
     args: ["--no-sandbox", "--disable-gpu"],
   });
   const page = await browser.newPage({
     viewport: { width: 1440, height: 900 },
-    baseURL: house.url,
+    baseURL: stack.url,
   });
   await page.addInitScript(WATCH_TASKS);
-  await page.goto(house.welcomeUrl);
+  await page.goto(stack.welcomeUrl);
   await accountPages(page).createAdmin(ADMIN);
   await page.waitForURL((url) => !url.pathname.startsWith("/welcome"));
   const drawings = [];
@@ -173,7 +177,7 @@ try {
   const result = {
     what: `charts laid out in Node, and ${DRAWN} states drawn in a browser`,
     machine: describeProcessors(),
-    /** Of the last minute: above the number of processors others were working too. */
+    /** The one-minute load average. A value above the CPU count means that other work was running. */
     load: loadavg()[0],
     browser: browser.version(),
     layouts,

@@ -1,6 +1,6 @@
 /**
- * Sagascope and what a user would pick instead, measured in one run; see bench/README.md.
- * `DATABASE_URL=… REDIS_URL=… npx tsx bench/compare.ts --rounds 4`
+ * Measures Sagascope and its alternatives in one run; see bench/README.md. `DATABASE_URL=… REDIS_URL=… npx tsx
+ * bench/compare.ts --rounds 4`
  */
 import { openDatabases } from "./comparison/databases.ts";
 import { formatSummary } from "./comparison/format-summary.ts";
@@ -48,7 +48,7 @@ function progressOf({ round, contender, task, outcome }: Trial): string {
   return `${what}: ${readings.join(", ")}`;
 }
 
-/** Without the times of each single piece of work. */
+/** Omits the per-operation timings. */
 function toRecord({ outcome, ...trial }: Trial) {
   if (outcome.kind === "failed") return { ...trial, outcome };
   const { timesMs, afterCommitMs, ...measured } = outcome.measurement;

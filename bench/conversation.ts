@@ -1,6 +1,7 @@
 /**
- * How long a conversation of ten thousand envelopes takes to a useful picture, and how smoothly it pans: `npx tsx bench/conversation.ts [envelopes]`.
- * Starts its own local stack with an empty database, fills it, and looks at it with a Chromium (CHROMIUM_PATH).
+ * Measures how long a conversation of 10,000 envelopes takes to render, and how smoothly it pans: `npx tsx
+ * bench/conversation.ts [envelopes]`. Starts its own local stack with an empty database, seeds it, and opens it in
+ * Chromium (CHROMIUM_PATH).
  */
 import { readFileSync } from "node:fs";
 import { loadavg } from "node:os";
@@ -24,7 +25,7 @@ const ADDRESSES = {
   time: `/conversations/${CORRELATION}?view=time&group=none`,
 } as const;
 
-/** An order of many lines: each is reserved, packed and weighed, now and then looked at again, and what weighs it says so four times. */
+/** One order with many lines: a branching causation tree across four sources, with an occasional missing cause. */
 const SEED = `
   INSERT INTO sagascope.event (id, source, type, subject, topic, correlation_id, causation_id, direction, envelope, recorded_at)
   SELECT 'bench-' || n, CASE n % 4 WHEN 0 THEN '/order' WHEN 1 THEN '/warehouse' WHEN 2 THEN '/scales' ELSE '/mail' END,
@@ -49,14 +50,14 @@ async function seed(dataDir: string): Promise<void> {
   await pool.end();
 }
 
-/** In the page: milliseconds from the start of its loading to the first frame with boxes. */
+/** Runs in the page. Returns the milliseconds from the start of navigation to the first frame with boxes. */
 const UNTIL_PICTURE = `new Promise((resolve) => {
   const look = () => requestAnimationFrame(() =>
     document.querySelector("[data-box]") ? requestAnimationFrame(() => resolve(performance.now())) : look());
   look();
 })`;
 
-/** In the page: milliseconds between frames while the drawing is pushed to and fro. */
+/** Runs in the page. Returns the milliseconds between frames while the drawing is panned back and forth. */
 const PAN = `new Promise((resolve) => {
   let place = document.querySelector("[data-box]").parentElement;
   while (!/auto|scroll/.test(getComputedStyle(place).overflowY)) place = place.parentElement;
@@ -99,7 +100,7 @@ function quantile(values: readonly number[], share: number): number {
 }
 
 async function measure(page: Page, url: string) {
-  await open(page, url); // the scripts of the page are known from then on, as they are to whoever uses the console
+  await open(page, url); // warm-up; a console user has the scripts cached
   const openings: Opening[] = [];
   for (let at = 0; at < OPENINGS; at++) openings.push(await open(page, url));
   const frames = await page.evaluate<readonly number[]>(PAN);
@@ -122,28 +123,28 @@ async function measure(page: Page, url: string) {
 
 const tearDown = await setUp();
 try {
-  const house = currentHouse();
-  await seed(house.dataDir);
+  const stack = currentHouse();
+  await seed(stack.dataDir);
   const browser = await chromium.launch({
     executablePath: process.env.CHROMIUM_PATH ?? "/usr/bin/chromium",
     args: ["--no-sandbox", "--disable-gpu"],
   });
   const page = await browser.newPage({
     viewport: { width: 1440, height: 900 },
-    baseURL: house.url,
+    baseURL: stack.url,
   });
-  await page.goto(house.welcomeUrl);
+  await page.goto(stack.welcomeUrl);
   await accountPages(page).createAdmin(ADMIN);
   await page.waitForURL((url) => !url.pathname.startsWith("/welcome"));
   const views: Record<string, object> = {};
   for (const [view, address] of Object.entries(ADDRESSES)) {
-    views[view] = await measure(page, `${house.url}${address}`);
+    views[view] = await measure(page, `${stack.url}${address}`);
     console.info(view, JSON.stringify(views[view]));
   }
   const result = {
     what: `a conversation of ${ENVELOPES} envelopes, from its address to the first frame with boxes, and panned for ${PAN_MS} ms`,
     machine: describeProcessors(),
-    /** Of the last minute: above the number of processors others were working too. */
+    /** The one-minute load average. A value above the CPU count means that other work was running. */
     load: loadavg()[0],
     browser: browser.version(),
     views,

@@ -1,4 +1,7 @@
-/** What the engine makes over a PostgreSQL of your own; see bench/README.md. `DATABASE_URL=… npx tsx bench/engine.ts` */
+/**
+ * Engine throughput and latency on a PostgreSQL server that you provide; see bench/README.md. `DATABASE_URL=… npx tsx
+ * bench/engine.ts`
+ */
 import { randomUUID } from "node:crypto";
 import { percentile } from "./comparison/statistics.ts";
 import { openBenchEngine } from "./contenders/bench-engine.ts";
@@ -33,7 +36,7 @@ const serverCpu = await openServerCpu(engine.pool);
 let cpu = process.cpuUsage();
 let serverAt = serverCpu();
 
-/** With the processor time this process took since the last line: on a busy machine the truer figure. */
+/** Also prints the CPU time used since the previous line, which is the more reliable figure on a busy machine. */
 function report(what: string, figure: string): void {
   const { user, system } = process.cpuUsage(cpu);
   const server = (serverCpu() ?? 0) - (serverAt ?? 0);
@@ -59,7 +62,7 @@ const publish = (type: string, to: readonly string[], topic = COMMANDS) =>
 const spread = (times: readonly number[]) =>
   `p50 ${percentile(times, 0.5).toFixed(1)} ms, p95 ${percentile(times, 0.95).toFixed(1)} ms`;
 
-/** How many a second, of so many since then. */
+/** Format the rate per second of `count` operations since `startedAt`. */
 const rate = (count: number, startedAt: number) =>
   `${Math.round((count * 1_000) / (performance.now() - startedAt))} /s`;
 
@@ -69,7 +72,7 @@ async function runSaga(subject: string): Promise<void> {
   await ended;
 }
 
-/** One measured piece of work: its name on the command line, and how it is done. */
+/** The benchmark's phases, keyed by their name on the command line. */
 const phases: Record<string, () => Promise<void>> = {
   async idle() {
     const names = subjects("idle", IDLE_EVENTS);
@@ -113,7 +116,7 @@ const phases: Record<string, () => Promise<void>> = {
   },
 };
 
-/** Work off what is already published, by a worker that just starts. */
+/** Time a newly started worker as it drains the existing backlog. */
 async function drain(count: number, what: string): Promise<void> {
   restartCpu();
   const startedAt = performance.now();

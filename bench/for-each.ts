@@ -74,7 +74,7 @@ async function measure(count: number) {
   const client = new pg.Client(url);
   try {
     const timing = await runPayroll(url, count);
-    // The engine's sessions reported their statistics when they ended.
+    // The engine's sessions flushed their statistics when they closed.
     await client.connect();
     const pages: number = (await client.query(PAGES)).rows[0].pages;
     console.log(count, "items:", { ...timing, pages });
@@ -87,7 +87,7 @@ async function measure(count: number) {
 
 const rounds: Record<"short" | "long", Awaited<ReturnType<typeof measure>>>[] = [];
 try {
-  await measure(short); // a cold start would flatter the ratio
+  await measure(short); // warm-up; a cold start would make the ratio look better than it is
   while (rounds.length < roundCount)
     rounds.push({ short: await measure(short), long: await measure(long) });
 } finally {

@@ -1,6 +1,6 @@
 /**
- * What ten times the size costs in time, worker memory and bytes stored; see bench/README.md.
- * `DATABASE_URL=… npx tsx bench/growth.ts [CASE…]`, where a case's name may be cut short.
+ * Measures how time, worker memory and storage grow at ten times the size; see bench/README.md. `DATABASE_URL=… npx tsx
+ * bench/growth.ts [CASE…]`, where a case's name may be abbreviated.
  */
 import { openDatabases } from "./comparison/databases.ts";
 import { describeMachine, writeResults } from "./comparison/write-results.ts";

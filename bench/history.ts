@@ -70,7 +70,7 @@ async function record(url: string, workload: keyof typeof WORKLOADS): Promise<Ti
   }
 }
 
-/** With the CLI's pool. A figure for steps that were not reproduced would be worthless. */
+/** Uses the CLI's pool. Checks that the steps were reproduced, because the figure would otherwise be meaningless. */
 async function preview(url: string): Promise<Timing> {
   const pool = openPool(url, { max: 2 });
   try {
@@ -107,7 +107,7 @@ async function measure(workload: keyof typeof WORKLOADS) {
 
 const rounds: Record<keyof typeof WORKLOADS, Awaited<ReturnType<typeof measure>>>[] = [];
 try {
-  await measure("transitions"); // a cold baseline would flatter the first round
+  await measure("transitions"); // warm-up; a cold baseline would make the first round look better than it is
   while (rounds.length < roundCount)
     rounds.push({ transitions: await measure("transitions"), sagas: await measure("sagas") });
 } finally {

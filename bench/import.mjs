@@ -20,7 +20,7 @@ const { values } = parseArgs({
   },
 });
 
-/** What the import defers is paid by the first use, so that is shown too. */
+/** Deferred imports are paid for on first use, so that is measured too. */
 const FIRST_USE = `
   const saga = loaded.sagaBuilder("order").step("pay", { invoke: async () => 1 }).machine();
   loaded.defineProject({ name: "shop", machines: [saga] });

@@ -152,7 +152,7 @@ async function runPlain({ url, openPlain }: Target): Promise<Run> {
   }
 }
 
-/** From the first commit to the last, so that neither side's connecting is timed. */
+/** Time from the first commit to the last, which excludes both sides' connection setup. */
 async function time(first: Promise<void>, last: Promise<void>): Promise<Run> {
   await first;
   const before = { database: databaseCpu() ?? 0, own: process.cpuUsage(), ms: performance.now() };

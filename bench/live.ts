@@ -1,6 +1,7 @@
 /**
- * What open pages cost the database: statements a second with one browser and with many, while instances move and while
- * nothing does; see bench/README.md. `DATABASE_URL=… npx tsx bench/live.ts [--browsers 200] [--seconds 20] [--moves 20] [--apart]`
+ * Measures the database statements per second caused by open console pages, with one browser and with many, both while
+ * instances change and while idle; see bench/README.md. `DATABASE_URL=… npx tsx bench/live.ts [--browsers 200]
+ * [--seconds 20] [--moves 20] [--apart]`
  */
 import { createHmac, randomUUID } from "node:crypto";
 import { setTimeout as pause } from "node:timers/promises";
@@ -24,9 +25,9 @@ const [BROWSERS, SECONDS, MOVES] = [
   Number(values.moves),
 ];
 const INSTANCES = 500;
-const LOOK_MS = 100;
+const POLL_INTERVAL_MS = 100;
 const OPENED_AT_ONCE = 5;
-const WARM_UP_MS = 2_000; // what opening cost has ended by then
+const WARM_UP_MS = 2_000; // long enough for the initial page loads to finish
 const SECRET = "a secret of the benchmark, which opens nothing else";
 
 const databaseUrl = process.env.DATABASE_URL;
@@ -39,7 +40,7 @@ await writer.connect();
 const { database } = await import("../apps/web/src/server/database/database.ts");
 const { serveTRPC } = await import("../apps/web/src/server/trpc/serve-trpc.ts");
 
-/** Every statement of the console's connections, whoever asked for it. */
+/** Counts every statement on the console's connections. */
 let statements = 0;
 database().pool.on("connect", (client) => {
   const query = client.query.bind(client) as (...args: unknown[]) => unknown;
@@ -55,7 +56,7 @@ const FRAME: PageRead = {
   filter: { ...watched, workers: true },
   intervalMs: 1_000,
 };
-/** The page of instances inside its frame. */
+/** The reads of the instance list page, including the app shell. */
 const PAGE: readonly PageRead[] = [
   {
     path: "instances.list",
@@ -67,7 +68,7 @@ const PAGE: readonly PageRead[] = [
   FRAME,
 ];
 
-/** The page of one instance, another for each browser: no two of them ask the same but for the frame. */
+/** The reads of an instance page, with a different instance for each browser. Only the app shell's read is shared. */
 function pageOfInstance(at: number): readonly PageRead[] {
   const subject = `s-${1 + (at % INSTANCES)}`;
   const live = { filter: { instances: [`m/${subject}`] }, intervalMs: 250 };
@@ -96,7 +97,7 @@ async function seed(): Promise<void> {
   );
 }
 
-/** A session of a person of their own, as if they had signed in. */
+/** Create a new user with a session, and return its cookie. */
 async function signIn(at: number): Promise<string> {
   const token = randomUUID();
   await writer.query(
@@ -110,7 +111,7 @@ async function signIn(at: number): Promise<string> {
   return `better-auth.session_token=${encodeURIComponent(`${token}.${signature}`)}`;
 }
 
-/** Moves instances as workers do, each with its hint, until it is stopped. */
+/** Update instances and send change notifications as workers do, until stopped. */
 function move(): () => Promise<void> {
   let stopped = false;
   const moving = (async () => {
@@ -135,11 +136,12 @@ function move(): () => Promise<void> {
 async function measure(count: number, moving: boolean) {
   const browsers: BenchBrowser[] = [];
   const areShown = async () => {
-    while (browsers.some((browser) => browser.answers() < pageOf(0).length)) await pause(LOOK_MS);
+    while (browsers.some((browser) => browser.answers() < pageOf(0).length))
+      await pause(POLL_INTERVAL_MS);
   };
   for (let at = 0; at < count; at += 1) {
     browsers.push(openBrowser(serveTRPC, await signIn(at), pageOf(at)));
-    if (at % OPENED_AT_ONCE === 0) await areShown(); // people do not open their pages in one second
+    if (at % OPENED_AT_ONCE === 0) await areShown(); // stagger the page loads, as real users would
   }
   const stop = moving ? move() : async () => {};
   await areShown();
@@ -180,4 +182,4 @@ const at = new Date();
 const machine = await describeMachine(databaseUrl);
 const result = { at, machine, seconds: SECONDS, movesASecond: MOVES, figures };
 writeResults(at, values.apart ? "live-apart" : "live", result);
-process.exit(0); // the hub of the process would listen on
+process.exit(0); // the live-update hub would keep the process running

@@ -1,6 +1,7 @@
 /**
- * What a claim over a table of messages costs, by how many messages wait: `DATABASE_URL=… npx tsx bench/outbox-claim.ts [rows …]`.
- * Buffers do not depend on what else the machine does; times do. Needs a database of its own. Default 10,000 to 1,000,000 rows; 10,000,000 take some minutes and 4 GB.
+ * Measures the cost of an outbox claim by backlog size: `DATABASE_URL=… npx tsx bench/outbox-claim.ts [rows …]`. Buffer
+ * counts are independent of machine load; times are not. Needs its own database. The default is 10,000 to 1,000,000
+ * rows; 10,000,000 take several minutes and 4 GB.
  */
 import pg from "pg";
 import type { ClaimRequest } from "../packages/core/src/outbox/outbox-storage.ts";
@@ -35,7 +36,7 @@ async function fill(rows: number): Promise<void> {
   await pool.query("VACUUM ANALYZE bench_outbox");
 }
 
-/** Milliseconds of claims one after the other; what they get is completed in between. */
+/** Time consecutive claims in milliseconds, completing the claimed rows in between. */
 async function time(request: ClaimRequest): Promise<readonly number[]> {
   const storage = postgresOutbox(fromPgPool(pool), table);
   const times: number[] = [];
@@ -48,7 +49,7 @@ async function time(request: ClaimRequest): Promise<readonly number[]> {
   return times.sort((a, b) => a - b);
 }
 
-/** The plans of all looks of one claim; what it gets is handed back. */
+/** The query plans of all scans of one claim. The claimed rows are released again. */
 async function explain(request: ClaimRequest): Promise<readonly string[]> {
   const { sql, take } = explainingSql(pool);
   const rows = await postgresOutbox(sql, table).claim(request);

@@ -1,6 +1,7 @@
 /**
- * What a transition of examples/partitioned costs its databases, with one and with two; see bench/README.md.
- * It starts its own NATS and PostgreSQL servers. `npx tsx bench/partitions.ts [--transitions 20000] [--rounds 3]`
+ * Measures the database cost of a transition in examples/partitioned, with one database and with two; see
+ * bench/README.md. It starts its own NATS and PostgreSQL servers. `npx tsx bench/partitions.ts [--transitions 20000]
+ * [--rounds 3]`
  */
 import { setTimeout as sleep } from "node:timers/promises";
 import { parseArgs } from "node:util";
@@ -11,7 +12,7 @@ import { openServerCpu } from "./server-cpu.ts";
 
 const ACCOUNTS = 1_000;
 const DRAIN_MAX_MS = 600_000;
-/** PostgreSQL's defaults, in place of those for tests. */
+/** PostgreSQL's defaults, instead of the test settings. */
 const POSTGRES = ["fsync = on", "shared_buffers = 128MB", "wal_level = replica"];
 const SETTINGS = { SAGASCOPE_HEARTBEAT_MS: "", SAGASCOPE_SESSION_GRACE_MS: "" };
 const FACTS = `

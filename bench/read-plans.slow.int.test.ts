@@ -23,7 +23,7 @@ import {
 } from "./seeding/seed-statements.ts";
 
 const SIZES = { subjects: 10_000, instances: 40_000, envelopes: 20_000, letters: 30_000, steps: 0 };
-/** What a list looks at before it decides, and how far it counts: more than this is a walk over a table. */
+/** The most rows that a list may probe or count. Reading more counts as a table scan. */
 const ROWS_MAX = 20_001;
 const BIG = ["instance", "instance_field", "event", "dead_letter"];
 
@@ -45,7 +45,7 @@ beforeAll(async () => {
   await fill(insertInstances(SIZES), SIZES.subjects);
   await fill(INSERT_FIELDS, SIZES.subjects);
   await fill(INSERT_COMPLAINTS, COMPLAINTS);
-  await fill(INSERT_TENANTS, TENANT_ORDERS / 6); // few beside the others, as where there are a million
+  await fill(INSERT_TENANTS, TENANT_ORDERS / 6); // a small share, as in a database with a million instances
   await fill(insertEffects(SIZES), SIZES.subjects);
   await fill(insertTimers(SIZES), SIZES.subjects);
   await fill(insertEvents(SIZES), SIZES.envelopes);
@@ -65,7 +65,7 @@ interface Node {
   readonly Plans?: readonly Node[];
 }
 
-/** Every scan of a table in the plans of these statements, as they really ran. */
+/** Every table scan in the actual execution plans of these statements. */
 async function scansOf(pool: pg.Pool, statements: readonly CapturedStatement[]): Promise<Node[]> {
   const scans: Node[] = [];
   const collect = (node: Node) => {
@@ -79,8 +79,8 @@ async function scansOf(pool: pg.Pool, statements: readonly CapturedStatement[]):
   return scans;
 }
 
-/** Tables that a scan read more of than a list may. Partitions count as their table. */
-function walksOf(scans: readonly Node[]): readonly string[] {
+/** The scans that read more rows of a large table than a list may. A partition counts as its parent table. */
+function oversizedScans(scans: readonly Node[]): readonly string[] {
   return scans
     .filter((node) =>
       BIG.some((table) => node["Relation Name"]?.replace(/_(p\d+|default)$/, "") === table),
@@ -96,16 +96,16 @@ function walksOf(scans: readonly Node[]): readonly string[] {
 const lists = measuredReads("nobody's").filter(({ kind }) => kind === "search" || kind === "list");
 
 describe("the plans of lists and searches", () => {
-  it.each(lists)("of $kind $what read no table from end to end", async (read) => {
+  it.each(lists)("for $kind $what contain no full table scan", async (read) => {
     capture.begin();
     await read.run({ prisma, pool: database.pool });
     const statements = capture.end();
     expect(statements.length).toBeGreaterThan(0);
-    expect(walksOf(await scansOf(database.pool, statements))).toEqual([]);
+    expect(oversizedScans(await scansOf(database.pool, statements))).toEqual([]);
   });
 
-  it("are told apart from those that do", async () => {
+  it("are checked in a way that detects a full table scan", async () => {
     const text = "SELECT count(*) FROM sagascope.instance WHERE revision > 2";
-    expect(walksOf(await scansOf(database.pool, [{ text, values: [] }]))).toHaveLength(1);
+    expect(oversizedScans(await scansOf(database.pool, [{ text, values: [] }]))).toHaveLength(1);
   });
 });

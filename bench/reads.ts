@@ -1,6 +1,6 @@
 /**
- * What the console's reads cost over a database that `bench/seed.ts` filled; see bench/README.md.
- * `DATABASE_URL=… npx tsx bench/reads.ts [--runs 20] [--only search,list] [--matching 503,order-4242]`
+ * Measures the console's reads on a database filled by `bench/seed.ts`; see bench/README.md. `DATABASE_URL=… npx tsx
+ * bench/reads.ts [--runs 20] [--only search,list] [--matching 503,order-4242]`
  */
 import { loadavg } from "node:os";
 import { parseArgs } from "node:util";
@@ -27,7 +27,7 @@ interface Figure {
   readonly what: string;
   readonly medianMs: number;
   readonly p95Ms: number;
-  /** Processor time in the server and here, of one read. */
+  /** CPU time per read, in the server and in this process. */
   readonly serverMs: number | undefined;
   readonly hereMs: number;
 }
@@ -35,21 +35,21 @@ interface Figure {
 const pool = new pg.Pool({
   connectionString: process.env.DATABASE_URL,
   max: CONNECTIONS,
-  idleTimeoutMillis: 0, // what a session used is known while it lives
+  idleTimeoutMillis: 0, // a session's CPU time can be read only while it is open
 });
 const usedByServer = watchBackends(pool);
 const capture = captureStatements(pool);
-const doors = { prisma: makePrisma(pool), pool };
+const handles = { prisma: makePrisma(pool), pool };
 const plans: string[] = [];
 
 async function measure(read: MeasuredRead): Promise<Figure> {
-  await read.run(doors); // what is read for the first time comes from the disk
+  await read.run(handles); // warm-up, because the first read comes from disk
   const times: number[] = [];
   const server = usedByServer();
   const here = process.cpuUsage();
   for (let run = 0; run < RUNS; run += 1) {
     const startedAt = performance.now();
-    await read.run(doors);
+    await read.run(handles);
     times.push(performance.now() - startedAt);
   }
   const used = process.cpuUsage(here);
@@ -70,7 +70,7 @@ async function measure(read: MeasuredRead): Promise<Figure> {
 
 async function explain(read: MeasuredRead): Promise<void> {
   capture.begin();
-  await read.run(doors);
+  await read.run(handles);
   for (const { text, values: given } of capture.end()) {
     if (!/^\s*(SELECT|WITH)/i.test(text)) continue;
     const { rows } = await pool.query(`EXPLAIN (ANALYZE, BUFFERS, COSTS OFF, TIMING OFF) ${text}`, [
@@ -102,7 +102,7 @@ for (const read of reads) {
     `median ${figure.medianMs} ms, p95 ${figure.p95Ms} ms (${server}${figure.hereMs} ms here)`,
   );
 }
-// The counts beside all lists are the same statements; one of them shows their plans.
+// Every list's facet counts use the same statements, so explain only one of them.
 const explained = reads.filter(({ kind, what }) => kind !== "facets" || what.endsWith("a filter"));
 for (const read of explained) await explain(read);
 await pool.end();

@@ -33,7 +33,7 @@ const concurrencies = values.parallel.split(",").map((name) => ({
 
 interface Round {
   readonly transitions: Timing;
-  /** By the name of the concurrency. */
+  /** Keyed by the label of the concurrency setting. */
   readonly replays: Readonly<Record<string, ReplayTimings>>;
 }
 
@@ -93,7 +93,7 @@ async function runRound(): Promise<Round> {
 
 const rounds: Round[] = [];
 try {
-  await inNewDatabase(measureTransitions); // a cold baseline would flatter the first round
+  await inNewDatabase(measureTransitions); // warm-up; a cold baseline would make the first round look better than it is
   while (rounds.length < roundCount) rounds.push(await runRound());
 } finally {
   await databases.close();

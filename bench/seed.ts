@@ -1,5 +1,5 @@
 /**
- * Fill a database of its own with a shop of any size, for measuring what the console reads; see bench/README.md.
+ * Fill a dedicated database with a shop of any size, for measuring the console's reads; see bench/README.md.
  * `DATABASE_URL=… npx tsx bench/seed.ts --instances 1000000 --envelopes 10000000 --letters 1000000`
  */
 import { parseArgs } from "node:util";
@@ -28,11 +28,11 @@ const { values } = parseArgs({
     instances: { type: "string", default: "1000000" },
     envelopes: { type: "string", default: "10000000" },
     letters: { type: "string", default: "20000" },
-    steps: { type: "string", default: "1" }, // kept of each instance's history
+    steps: { type: "string", default: "1" }, // history steps per instance
   },
 });
 
-const MACHINES = 4; // one instance each a subject
+const MACHINES = 4; // each has one instance per subject
 const ROWS_AT_ONCE = 500_000;
 const WEEKS_BACK = 5; // older than anything that is seeded
 const FILLED = ["instance", "history", "event", "effect", "timer", "dead_letter"];
@@ -57,7 +57,7 @@ await client.query(
   "SET synchronous_commit = off; SET maintenance_work_mem = '512MB'; SET jit = off",
 );
 
-/** Tables are filled without their indexes, which are built once at the end: many times faster. */
+/** Filling the tables without indexes and building those at the end is many times faster. */
 async function dropIndexes(): Promise<readonly string[]> {
   const { rows } = await client.query<{ name: string; definition: string }>(
     `SELECT c.relname AS name, replace(pg_get_indexdef(c.oid), ' ON ONLY ', ' ON ') AS definition
@@ -69,7 +69,7 @@ async function dropIndexes(): Promise<readonly string[]> {
   return rows.map(({ definition }) => definition);
 }
 
-/** Weeks that are over have partitions in a database that has lived; a new one has none. */
+/** A long-running database has partitions for past weeks, but a new one does not. */
 async function addPastWeeks(parent: "event" | "history"): Promise<void> {
   const { rows } = await client.query<{ first: Date }>(
     "SELECT min(starts_at) AS first FROM sagascope.partitions_of($1)",

@@ -1,21 +1,21 @@
-/** Processor time of a PostgreSQL server on this machine, as far as the machine tells (Linux). */
+/** Reads the CPU time of a PostgreSQL server on this machine (Linux only). */
 import { readdirSync, readFileSync } from "node:fs";
 import type pg from "pg";
 
-const TICKS_PER_SECOND = 100; // USER_HZ, the same on every Linux a server runs on
+const TICKS_PER_SECOND = 100; // USER_HZ, which is the same on all common Linux platforms
 
-/** Seconds that all processes of the server have computed so far; undefined if it runs elsewhere. */
+/** The CPU seconds of all the server's processes so far; undefined if the server is remote. */
 export type ServerCpu = () => number | undefined;
 
 export async function openServerCpu(pool: pg.Pool): Promise<ServerCpu> {
   const { rows } = await pool.query<{ pid: number }>("SELECT pg_backend_pid() AS pid");
   const backend = readStat(rows[0]?.pid ?? 0);
-  // A remote backend's pid may belong to another program here.
+  // A remote backend's pid may belong to an unrelated local process.
   const postmaster = backend?.isPostgres ? backend.parent : undefined;
   return () => (postmaster === undefined ? undefined : secondsOf(postmaster));
 }
 
-/** Seconds that a process and its children have computed so far. */
+/** The CPU seconds of a process and its children so far. */
 export function secondsOf(root: number): number {
   const running = readdirSync("/proc").flatMap((name) => readStat(Number(name)) ?? []);
   const ticks = running.map(({ pid, parent, own, ended }) => {
@@ -25,7 +25,10 @@ export function secondsOf(root: number): number {
   return ticks.reduce((sum, one) => sum + one, 0) / TICKS_PER_SECOND;
 }
 
-/** See proc(5): fields behind the name, which may hold spaces. `ended`: children that were waited for. */
+/**
+ * See proc(5). Fields are counted after the process name, which may contain spaces. `ended` is the CPU time of reaped
+ * children.
+ */
 function readStat(pid: number) {
   try {
     const text = readFileSync(`/proc/${pid}/stat`, "utf8");

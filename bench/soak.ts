@@ -42,7 +42,10 @@ const interrupt = new AbortController();
 const { signal } = interrupt;
 for (const name of ["SIGINT", "SIGTERM"]) process.once(name, () => interrupt.abort());
 
-/** Start sagas on schedule, however far the worker is. Every second one is an XState machine with timeouts. */
+/**
+ * Start sagas at a fixed rate, regardless of the worker's progress. Every second one is an XState machine with
+ * timeouts.
+ */
 async function startSagas(application: BenchEngine, from: number, to: number): Promise<void> {
   const messages = Array.from({ length: to - from }, (_, at) => ({
     type: (from + at) % 2 === 0 ? "quick" : "timed",

@@ -1,4 +1,7 @@
-/** How many pure steps a second one core makes: a saga of three steps, from START to its end. `npx tsx bench/step.ts` */
+/**
+ * Measures pure steps per second on one core, running a three-step saga from START to completion. `npx tsx
+ * bench/step.ts`
+ */
 import { compileChart } from "../packages/core/src/charts/compile-chart.ts";
 import { parseChart } from "../packages/core/src/charts/parse-chart.ts";
 import { serviceDone } from "../packages/core/src/instances/machine-events.ts";

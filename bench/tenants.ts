@@ -1,6 +1,7 @@
 /**
- * How long one tenant's sagas take beside another tenant's backlog: `DATABASE_URL=… npx tsx bench/tenants.ts [calls]`. Each round
- * measures a database where the busy tenant has 1,000 waiting calls, and then one where it has 100,000. It uses its limit in both.
+ * Measures one tenant's saga latency while another tenant has a backlog: `DATABASE_URL=… npx tsx bench/tenants.ts
+ * [calls]`. Each round measures a database in which the busy tenant has 1,000 queued calls, and then one in which it
+ * has 100,000. It saturates its limit in both.
  */
 import { setTimeout as sleep } from "node:timers/promises";
 import { defineProject, sagaBuilder } from "@sagascope/core";

@@ -1,6 +1,6 @@
 /**
- * What a transition costs the database with 1, 4 and 16 worker processes; see bench/README.md.
- * `DATABASE_URL=… npx tsx bench/workers.ts [--workers 1,4,16] [--transitions 100000]`
+ * Measures the database cost of a transition with 1, 4 and 16 worker processes; see bench/README.md. `DATABASE_URL=…
+ * npx tsx bench/workers.ts [--workers 1,4,16] [--transitions 100000]`
  */
 import { fork } from "node:child_process";
 import { once } from "node:events";
@@ -88,7 +88,7 @@ async function awaitBalance(pool: pg.Pool, workers: number): Promise<void> {
   }
 }
 
-/** Commit a backlog all at once, and measure from then until it is gone. Figures are per transition. */
+/** Commit a backlog all at once, and measure until it is drained. Figures are per transition. */
 async function drain(pool: pg.Pool, size: number) {
   const databaseCpu = await openServerCpu(pool);
   const readFacts = async () => (await pool.query<Record<string, string>>(FACTS)).rows[0] ?? {};

@@ -1,5 +1,5 @@
-// `npm run traffic -- --rate 200 --orders 10000`: the example's customers against the console that is up in this
-// folder, or the one that SAGASCOPE_URL and SAGASCOPE_INGEST_TOKEN name.
+// `npm run traffic -- --rate 200 --orders 10000`: sends the example's orders to the console running in this folder, or
+// to the one given by SAGASCOPE_URL and SAGASCOPE_INGEST_TOKEN.
 const { requireNode } = await import("./steps/node-version.mjs");
 requireNode(process.versions.node);
 const { ensureInstalled } = await import("./steps/install.mjs");

@@ -10,19 +10,19 @@ import {
 import { openDatabases } from "../comparison/databases.ts";
 import { createBrokerTable } from "./open-broker.ts";
 
-/** A broker to measure: its server is there already, or is opened for the run. */
+/** A broker to measure. Its server is either already running or started for the run. */
 export interface BrokerServer {
   readonly name: string;
-  /** What stands behind the name, where it is not the real thing. */
+  /** The substitute that is used, if this is not the real broker. */
   readonly standIn?: string;
-  /** How many small envelopes it keeps, where that is few. */
+  /** How many small envelopes it can retain, if that is limited. */
   readonly keeps?: number;
   open(): Promise<{ readonly url: string; close(): Promise<void> }>;
 }
 
 const running = (url: string) => async () => ({ url, close: async () => undefined });
 
-/** Servers of the integration tests: those of the environment or of this machine, and stand-ins for Kafka and SQS. */
+/** The integration tests' servers: those from the environment or on localhost, and stand-ins for Kafka and SQS. */
 export const BROKER_SERVERS: readonly BrokerServer[] = [
   { name: "memory", open: running("memory://here") },
   {
@@ -46,7 +46,7 @@ export const BROKER_SERVERS: readonly BrokerServer[] = [
   {
     name: "kafka",
     standIn: "librdkafka's server in memory",
-    keeps: 50_000, // 5 MiB a partition, and then it drops the oldest
+    keeps: 50_000, // it retains 5 MiB per partition, then drops the oldest
     async open() {
       if (isKafkaMissing()) throw new Error("`npm run kafka` builds the server and the client");
       const server = await startMockKafka();

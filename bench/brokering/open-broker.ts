@@ -13,15 +13,15 @@ import {
   loadTestKafka,
 } from "../../packages/core/src/testing/fixtures/mock-kafka.ts";
 
-/** A broker and whatever was opened for it. */
+/** A broker, and a function that closes it with its resources. */
 export interface OpenedBroker {
   readonly broker: Broker;
   close(): Promise<void>;
 }
 
 /**
- * The broker of a URL, as a user's setting opens it. Of Kafka with the client that `npm run kafka` has built here, if there is one; a
- * PostgreSQL is a table of messages.
+ * Open a broker from its URL, as a user's setting would. Kafka uses the client built by `npm run kafka`, if present. A
+ * PostgreSQL URL opens an outbox table.
  */
 export function openBroker(url: string): OpenedBroker {
   const { protocol } = new URL(url);
@@ -35,7 +35,7 @@ export function openBroker(url: string): OpenedBroker {
 
 const TABLE = defineOutboxTable({ table: "bench_messages" });
 
-/** Make the table of messages in a database that is empty. */
+/** Create the outbox table in an empty database. */
 export async function createBrokerTable(url: string): Promise<void> {
   const pool = new pg.Pool({ connectionString: url, max: 1 });
   await pool.query(outboxTableSql(TABLE));

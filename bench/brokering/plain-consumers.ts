@@ -1,6 +1,6 @@
 /**
- * The baselines of `intake.ts`: each broker's own client on one durable queue or stream, set up for throughput. They keep no order
- * and recognise no duplicates.
+ * The baselines of `intake.ts`: each broker's own client on one durable queue or stream, configured for throughput.
+ * They neither preserve order nor deduplicate.
  */
 import { AckPolicy, jetstream, jetstreamManager } from "@nats-io/jetstream";
 import { connect as connectNats } from "@nats-io/transport-node";
@@ -18,7 +18,6 @@ export interface PlainQueue {
   close(): Promise<void>;
 }
 
-/** Create a queue of this name. */
 export type OpenPlainQueue = (url: string, name: string) => Promise<PlainQueue>;
 
 /** Run a task for each item, a few hundred at a time. */
@@ -31,7 +30,7 @@ export async function inChunks<Item>(
   }
 }
 
-/** A quorum queue, as Sagascope's are. */
+/** A quorum queue, like Sagascope's. */
 export const openRabbitQueue: OpenPlainQueue = async (url, name) => {
   const connection = await connectRabbit(url, { noDelay: true });
   const channel = await connection.createConfirmChannel();
@@ -56,7 +55,7 @@ export const openRabbitQueue: OpenPlainQueue = async (url, name) => {
   };
 };
 
-/** A work-queue stream in files, as Sagascope's is. Acknowledgements are not confirmed. */
+/** A file-backed work-queue stream, like Sagascope's. Acknowledgements are not confirmed. */
 export const openNatsQueue: OpenPlainQueue = async (url, name) => {
   const connection = await connectNats({ servers: new URL(url).host });
   const { streams, consumers } = await jetstreamManager(connection);

@@ -1,4 +1,4 @@
-/** Remove what a run made at the broker; of a kind that cannot be told here, say what is left. */
+/** Remove a run's topic from the broker. For unsupported broker types, print what is left behind. */
 export async function removeBrokerTopic(
   url: string,
   topic: string,
@@ -8,7 +8,7 @@ export async function removeBrokerTopic(
   if (protocol.startsWith("redis")) return removeRedisKeys(url, `sagascope:${topic}*`);
   if (protocol === "nats:" || protocol === "tls:") return removeStream(url, `sagascope_${topic}`);
   if (protocol.startsWith("amqp")) return removeQueues(url, `sagascope.${topic}`, shards);
-  if (protocol.startsWith("postgres")) return; // goes with its database
+  if (protocol.startsWith("postgres")) return; // dropped with its database
   if (protocol !== "memory:") console.error(`left at the broker: topic '${topic}'`);
 }
 
@@ -43,5 +43,5 @@ async function removeQueues(url: string, name: string, shards: number): Promise<
   await client.close();
 }
 
-/** What `rabbitMqBroker` makes unless told otherwise. */
+/** The default of `rabbitMqBroker`. */
 const SHARDS = 16;

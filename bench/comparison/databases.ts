@@ -1,16 +1,18 @@
 import { randomUUID } from "node:crypto";
 import pg from "pg";
 
-/** Makes databases on a server and drops them. */
+/** Creates and drops databases on a server. */
 export interface Databases {
-  /** A new database's name, under which it is dropped, and its URL. */
+  /** Create a database, and return its name and URL. */
   create(): Promise<{ readonly name: string; readonly url: string }>;
-  /** Whoever is still connected is disconnected. Dropping also writes a checkpoint, so that the next starts without one due. */
+  /**
+   * Disconnects any remaining sessions. Dropping also forces a checkpoint, so the next trial starts without one due.
+   */
   drop(name: string): Promise<void>;
   close(): Promise<void>;
 }
 
-/** @param serverUrl - of any database on the server, as a role that may create databases */
+/** @param serverUrl - the URL of any database on the server, for a role that can create databases */
 export function openDatabases(serverUrl: string): Databases {
   const pool = new pg.Pool({ connectionString: serverUrl, max: 1 });
   return {
@@ -22,7 +24,7 @@ export function openDatabases(serverUrl: string): Databases {
       return { name, url: url.href };
     },
     async drop(name) {
-      // Without FORCE first: it waits for connections that are closing, which would otherwise report an error.
+      // Try without FORCE first, which waits for closing connections. With FORCE they would report an error.
       const drop = `DROP DATABASE IF EXISTS ${name}`;
       await pool.query(drop).catch(() => pool.query(`${drop} WITH (FORCE)`));
     },

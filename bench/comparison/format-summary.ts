@@ -15,7 +15,10 @@ const GAP = "  ";
 /** Below this, a number is shown with a decimal. */
 const EXACT_BELOW = 100;
 
-/** A task's readings as a table: median (least – most), and below it ours against the best peer, whose name is in the last row. */
+/**
+ * Format a task's readings as a table of median (min – max), followed by our ratio to the best peer and that peer's
+ * name.
+ */
 export function formatSummary({ task, contenders, ratios }: TaskSummary): string {
   const readings = [...COMPARED[task.figure], ...PROCESSOR];
   const ratioOf = (reading: Reading) => ratios.find((one) => one.reading === reading);
@@ -31,7 +34,7 @@ export function formatSummary({ task, contenders, ratios }: TaskSummary): string
   return [titleOf(task), ...alignColumns(rows), ...notesOf(contenders)].join("\n");
 }
 
-/** What a task asks for, in words. */
+/** A one-line description of a task. */
 export function titleOf({ figure, count, atOnce }: Task): string {
   const many = count.toLocaleString("en");
   switch (figure) {

@@ -27,6 +27,6 @@ it("compares libraries with libraries, servers with servers, and XState with the
   ]);
 });
 
-it("leaves out a match that has no trials", () => {
+it("omits a match that has no trials", () => {
   expect(sidesOf("ours", "dbos")).toEqual([["[ours]", "dbos"]]);
 });

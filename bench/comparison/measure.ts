@@ -4,7 +4,7 @@ import { openServerCpu } from "../server-cpu.ts";
 import type { Measurement, Task } from "./measurement.ts";
 import { prepareWork } from "./prepare-work.ts";
 
-/** Open a contender, have it prepare a task, measure its work, and close it. */
+/** Open a contender, prepare a task, measure the work, and close the contender. */
 export async function measure(
   openContender: OpenContender,
   arena: Arena,
@@ -14,7 +14,7 @@ export async function measure(
   const contender = await openContender(arena);
   try {
     const work = await prepareWork(contender, task);
-    // Every table as after some time of use, whatever was just stored.
+    // Give every table the statistics that it would have in steady use, despite the bulk insert just before.
     await pool.query("VACUUM (ANALYZE)");
     const stop = await startMeter(contender, pool);
     const timesMs = await work();

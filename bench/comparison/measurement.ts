@@ -1,25 +1,24 @@
 import type { Figure } from "../contenders/contender.ts";
 
-/** What is to be measured. */
 export interface Task {
   readonly figure: Figure;
-  /** Messages, workflows or repetitions. */
+  /** The number of messages, workflows or repetitions. */
   readonly count: number;
-  /** Workflows side by side. */
+  /** The number of concurrent workflows. */
   readonly atOnce: number;
 }
 
-/** What one contender made of one task, once. */
+/** The result of one contender running one task once. */
 export interface Measurement {
   readonly seconds: number;
-  /** Processor seconds of the contender's own process. */
+  /** CPU seconds of the contender's own process. */
   readonly clientCpuSeconds: number;
-  /** Processor seconds of the server's processes; absent where they cannot be seen. */
+  /** CPU seconds of the server's processes; absent if they cannot be measured. */
   readonly serverCpuSeconds?: number;
-  /** Milliseconds of each single piece of work, where each was timed. */
+  /** The duration of each operation in milliseconds, for tasks that time them individually. */
   readonly timesMs: readonly number[];
-  /** Of each message on an idle worker: from its commit to its handler. */
+  /** For each message sent to an idle worker, the time from its commit to its handler. */
   readonly afterCommitMs?: readonly number[];
-  /** Why its marks are not durable. */
+  /** Why its completions are not durable, if they are not. */
   readonly notDurable?: string;
 }

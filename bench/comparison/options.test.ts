@@ -2,7 +2,7 @@ import { describe, expect, it } from "vitest";
 import { parseOptions, requireKnown } from "./options.ts";
 
 describe("parseOptions", () => {
-  it("measures every figure once in four rounds when nothing is asked", () => {
+  it("defaults to every figure and four rounds", () => {
     const { rounds, tasks, only, what } = parseOptions([]);
     expect({ rounds, only, what }).toEqual({ rounds: 4, only: [], what: "peers" });
     expect(tasks.map(({ figure, count }) => `${figure} ${count}`)).toEqual([
@@ -14,27 +14,27 @@ describe("parseOptions", () => {
     ]);
   });
 
-  it("makes a task of each count in a list", () => {
+  it("creates a task for each count in a list", () => {
     const { tasks } = parseOptions(["--figures", "drain", "--messages", "20000,100000"]);
     expect(tasks.map(({ count }) => count)).toEqual([20_000, 100_000]);
   });
 
-  it("refuses a figure it does not know", () => {
+  it("rejects an unknown figure", () => {
     expect(() => parseOptions(["--figures", "drain,speed"])).toThrow("got 'speed'");
   });
 
-  it.each(["0", "1.5", "many"])("refuses %s as a count", (count) => {
+  it.each(["0", "1.5", "many"])("rejects %s as a count", (count) => {
     expect(() => parseOptions(["--rounds", count])).toThrow(
       `--rounds must be an integer of at least 1, got '${count}'`,
     );
   });
 
-  it("refuses an option it does not know", () => {
+  it("rejects an unknown option", () => {
     expect(() => parseOptions(["--speed", "9"])).toThrow("--speed");
   });
 });
 
-it("refuses a prefix that matches no contender, and lists them", () => {
+it("rejects a prefix that matches no contender, and lists the contenders", () => {
   const names = ["sagascope 0.1.0", "pg-boss 12"];
   expect(() => requireKnown(["saga", "pg-boss"], names)).not.toThrow();
   expect(() => requireKnown(["saga", "pgboss"], names)).toThrow(

@@ -2,13 +2,12 @@ import { parseArgs } from "node:util";
 import { FIGURES, type Figure } from "../contenders/contender.ts";
 import type { Task } from "./measurement.ts";
 
-/** What the command line asks for. */
 export interface ComparisonOptions {
   readonly rounds: number;
   readonly tasks: readonly Task[];
-  /** Full names of contenders, or else prefixes of names; everyone when there is none. */
+  /** Full names or name prefixes of contenders; empty selects all. */
   readonly only: readonly string[];
-  /** Names the file of results. */
+  /** The name of the results file. */
   readonly what: string;
 }
 
@@ -34,9 +33,9 @@ const COUNTS = {
 } as const satisfies Record<Figure, keyof typeof OPTIONS>;
 
 /**
- * Read the command line. A count may be a list, each a task of its own: `--messages 20000,100000`.
+ * Parse the command line. A count may be a list, which creates one task per value: `--messages 20000,100000`.
  *
- * @throws {Error} naming the option, if it is unknown or not a count
+ * @throws {Error} naming the option, if it is unknown or not a valid count
  */
 export function parseOptions(args: readonly string[]): ComparisonOptions {
   const { values } = parseArgs({ args: [...args], options: OPTIONS });

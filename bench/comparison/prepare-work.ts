@@ -2,15 +2,17 @@ import { setTimeout as sleep } from "node:timers/promises";
 import type { Contender } from "../contenders/contender.ts";
 import type { Task } from "./measurement.ts";
 
-/** Between two single messages: idle means that nothing is left of the one before, and polls are met at any moment. */
+/**
+ * A random gap between single messages, so that the previous one has finished and each arrives at a random point in any
+ * poll interval.
+ */
 const IDLE_GAP_MS = { least: 30, most: 90 } as const;
-/** Between two single workflows: longer, since those who poll for them do so less often. */
+/** A random gap between single workflows. It is longer because peers poll for workflows less often. */
 const ALONE_GAP_MS = { least: 100, most: 300 } as const;
 
-/** What is measured; the milliseconds of each piece, where each is timed. */
+/** The work to measure. Resolves to each operation's duration in milliseconds, if they are timed individually. */
 export type Work = () => Promise<readonly number[]>;
 
-/** Have a contender prepare a task. */
 export async function prepareWork(contender: Contender, task: Task): Promise<Work> {
   const { count, atOnce } = task;
   switch (task.figure) {

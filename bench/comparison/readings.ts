@@ -2,7 +2,7 @@ import type { Figure } from "../contenders/contender.ts";
 import type { Measurement, Task } from "./measurement.ts";
 import { percentile } from "./statistics.ts";
 
-/** One number of a measurement. The two of the processor are microseconds a piece of work. */
+/** One metric of a measurement. The two CPU readings are in microseconds per operation. */
 export type Reading =
   | "perSecond"
   | "p50Ms"
@@ -11,7 +11,7 @@ export type Reading =
   | "cpuHereUs"
   | "cpuServerUs";
 
-/** By which readings contenders are compared. */
+/** The readings by which contenders are compared, for each figure. */
 export const COMPARED: Readonly<Record<Figure, readonly Reading[]>> = {
   drain: ["perSecond"],
   idle: ["p50Ms", "p95Ms", "afterCommitP50Ms"],
@@ -20,15 +20,14 @@ export const COMPARED: Readonly<Record<Figure, readonly Reading[]>> = {
   transitions: ["perSecond"],
 };
 
-/** What is shown besides. */
+/** Readings that are shown but not compared. */
 export const PROCESSOR: readonly Reading[] = ["cpuHereUs", "cpuServerUs"];
 
-/** Whether a higher value is the better one. */
 export function isMoreBetter(reading: Reading): boolean {
   return reading === "perSecond";
 }
 
-/** A reading of a measurement; undefined where the machine does not tell. */
+/** Compute a reading from a measurement; undefined if the underlying data is unavailable. */
 export function read(
   reading: Reading,
   { count }: Task,

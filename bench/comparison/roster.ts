@@ -1,20 +1,20 @@
 import { existsSync, readFileSync } from "node:fs";
 import { FIGURES, type Figure } from "../contenders/contender.ts";
 
-/** What a contender cannot do without, besides the PostgreSQL. */
+/** The environment variable that a contender requires, in addition to PostgreSQL. */
 export type Need = "REDIS_URL" | "ABSURD_SQL" | "RESTATE_SERVER" | "TEMPORAL_CLI";
 
-/** How an application reaches a contender, which decides whom it is compared with; see `matchesOf`. */
+/** How an application reaches a contender. This determines which others it is compared with; see `matchesOf`. */
 export type Kind = "library" | "server" | "xstate";
 
-/** Who takes part, and in what. */
+/** A contender and the figures that it takes part in. */
 export interface Entrant {
   readonly name: string;
   readonly isOurs: boolean;
   readonly kind: Kind;
   readonly figures: readonly Figure[];
   readonly need?: Need;
-  /** Exports `openContender`. */
+  /** The URL of a module that exports `openContender`. */
   readonly module: string;
 }
 
@@ -28,7 +28,7 @@ const OURS = [
 ] as const;
 const PEERS: readonly {
   readonly package: string;
-  /** Where a package is run in more than one way. */
+  /** Set if a package is run in more than one configuration. */
   readonly variant?: string;
   readonly file: string;
   /** Default `library`. */
@@ -64,7 +64,7 @@ const BENCH = new URL("../", import.meta.url);
 const inBench = (path: string) => new URL(path, BENCH);
 
 /**
- * Everyone who may take part, each under its package's name and version.
+ * All available contenders, each named after its package and version.
  *
  * @throws {Error} if the peers are not installed
  */

@@ -7,19 +7,19 @@ import type { Entrant } from "./roster.ts";
 import { runTrial } from "./run-trial.ts";
 import type { Trial } from "./summary.ts";
 
-/** Of a task, done once before it is measured. */
+/** The fraction of a task that is run as a warm-up. */
 const WARM_UP_SHARE = 0.1;
 
-/** What all trials of a run share. */
+/** Settings shared by all trials of a run. */
 export interface Course extends Omit<Arena, "databaseUrl" | "name"> {
   readonly databases: Databases;
-  /** Ends the run; what was measured until then is kept. */
+  /** Aborts the run. Measurements taken so far are kept. */
   readonly signal: AbortSignal;
 }
 
 /**
- * Measure every task by everyone who offers it, round after round: in odd rounds in the order given, in even ones backward, so
- * that a machine that becomes slower or faster favours nobody.
+ * In each round, measure every task with every contender that supports it. Even rounds reverse the order, so that drift
+ * in the machine's speed favours no contender.
  */
 export async function* runRounds(
   course: Course,

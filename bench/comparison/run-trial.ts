@@ -4,15 +4,15 @@ import type { Measurement } from "./measurement.ts";
 import type { TrialAnswer, TrialOrder } from "./trial.ts";
 
 const TRIAL = fileURLToPath(new URL("trial.ts", import.meta.url));
-/** Loads our sources as the worker does, and all others as tsx does. */
+/** A loader that handles our sources as the worker does, and all others as tsx does. */
 export const AS_WORKER = new URL("../../apps/worker/bin/typescript.mjs", import.meta.url).href;
 /** Ten times what the slowest contender needs for the largest usual task. */
 const TRIAL_MAX_MS = 600_000;
 
 /**
- * Measure in a process of its own.
+ * Run a trial in its own process.
  *
- * @throws {Error} if it fails, ends without an answer or takes too long
+ * @throws {Error} if it fails, exits without a result or times out
  */
 export async function runTrial(order: TrialOrder, signal: AbortSignal): Promise<Measurement> {
   const child = fork(TRIAL, [JSON.stringify(order)], {

@@ -1,17 +1,17 @@
-/** What several runs of one thing gave. */
+/** Summary statistics over several runs. */
 export interface Spread {
   readonly median: number;
   readonly min: number;
   readonly max: number;
 }
 
-/** The value that this share of the values does not exceed, without interpolation; 0 of none. */
+/** The percentile for a fraction from 0 to 1, without interpolation; 0 for no values. */
 export function percentile(values: readonly number[], share: number): number {
   const sorted = [...values].sort((a, b) => a - b);
   return sorted[Math.floor(share * (sorted.length - 1))] ?? 0;
 }
 
-/** The middle value, or the mean of the two in the middle; 0 of none. */
+/** The median; 0 for no values. */
 export function medianOf(values: readonly number[]): number {
   const sorted = [...values].sort((a, b) => a - b);
   const upper = sorted[Math.floor(sorted.length / 2)] ?? 0;

@@ -23,14 +23,14 @@ function failure(contender: string, round: number, problem: string): Trial {
 }
 
 describe("summarize", () => {
-  it("tells the median and the ends of what the rounds gave", () => {
+  it("reports the median, minimum and maximum over the rounds", () => {
     const trials = [1, 4, 2].map((seconds, index) => trial("ours", index + 1, { seconds }));
     const [ours] = summarize(DRAIN, trials).contenders;
     expect(ours?.readings.perSecond).toEqual({ median: 500, min: 250, max: 1_000 });
     expect(ours?.readings.cpuHereUs?.median).toBe(500);
   });
 
-  it("compares ours with the peer of the highest rate, round by round", () => {
+  it("compares ours with the highest-throughput peer, round by round", () => {
     const trials = [
       trial("ours", 1, { seconds: 1 }),
       trial("slow", 1, { seconds: 4 }),
@@ -45,7 +45,7 @@ describe("summarize", () => {
     ]);
   });
 
-  it("compares ours with the peer of the shortest times", () => {
+  it("compares ours with the lowest-latency peer", () => {
     const trials = [
       trial("ours", 1, { timesMs: [1, 2, 3] }, IDLE),
       trial("quick", 1, { timesMs: [2, 4, 6] }, IDLE),
@@ -55,7 +55,7 @@ describe("summarize", () => {
     expect(p50).toMatchObject({ reading: "p50Ms", peer: "quick", spread: { median: 0.5 } });
   });
 
-  it("does not compare with a peer whose marks are not durable", () => {
+  it("does not compare with a peer whose completions are not durable", () => {
     const trials = [
       trial("ours", 1, {}),
       trial("forgetful", 1, { seconds: 0.1, notDurable: "it writes nothing" }),
@@ -64,7 +64,7 @@ describe("summarize", () => {
     expect(summarize(DRAIN, trials).ratios.map(({ peer }) => peer)).toEqual(["peer"]);
   });
 
-  it("leaves a failed round out of the figures and of the ratios, and keeps why", () => {
+  it("excludes a failed round from the figures and ratios, and keeps its error", () => {
     const trials = [
       trial("ours", 1, {}),
       trial("peer", 1, { seconds: 2 }),
@@ -77,18 +77,18 @@ describe("summarize", () => {
     expect(ratios[0]?.spread).toEqual({ median: 2, min: 2, max: 2 });
   });
 
-  it("has no ratio where no peer offers the figure", () => {
+  it("has no ratio if no peer supports the figure", () => {
     expect(summarize(DRAIN, [trial("ours", 1, {})]).ratios).toEqual([]);
   });
 
-  it("has no reading of a server that cannot be seen", () => {
+  it("has no server CPU reading if it could not be measured", () => {
     const [ours] = summarize(DRAIN, [trial("ours", 1, {})]).contenders;
     expect(ours?.readings.cpuServerUs).toBeUndefined();
   });
 });
 
 describe("formatSummary", () => {
-  it("is a table with ours against the best peer below, and then what has to be known", () => {
+  it("prints a table, the ratio to the best peer, and then the notes", () => {
     const trials = [
       trial("ours", 1, { serverCpuSeconds: 0.25 }),
       trial("peer", 1, { seconds: 2 }),

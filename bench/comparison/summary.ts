@@ -2,13 +2,13 @@ import type { Measurement, Task } from "./measurement.ts";
 import { COMPARED, isMoreBetter, PROCESSOR, type Reading, read } from "./readings.ts";
 import { type Spread, spreadOf } from "./statistics.ts";
 
-/** What became of one contender's turn in one round. */
+/** The result of one contender's turn in one round. */
 export interface Trial {
   readonly contender: string;
   readonly isOurs: boolean;
   readonly task: Task;
   readonly round: number;
-  /** Load of the machine when the turn began, as an average of one minute. */
+  /** The one-minute load average when the turn began. */
   readonly loadBefore: number;
   readonly outcome:
     | { readonly kind: "measured"; readonly measurement: Measurement }
@@ -20,12 +20,12 @@ export interface ContenderSummary {
   readonly contender: string;
   readonly isOurs: boolean;
   readonly readings: Readonly<Partial<Record<Reading, Spread>>>;
-  /** Why its marks are not durable; empty if they are. */
+  /** Why its completions are not durable; empty if they are. */
   readonly notDurable: readonly string[];
   readonly problems: readonly string[];
 }
 
-/** Ours divided by the best peer's, in each round in which both were measured. */
+/** Our reading divided by the best peer's, for each round in which both were measured. */
 export interface Ratio {
   readonly reading: Reading;
   readonly peer: string;
@@ -38,7 +38,6 @@ export interface TaskSummary {
   readonly ratios: readonly Ratio[];
 }
 
-/** Bring the trials of one task together. */
 export function summarize(task: Task, trials: readonly Trial[]): TaskSummary {
   const names = [...new Set(trials.map(({ contender }) => contender))];
   const contenders = names.map((name) =>
@@ -52,7 +51,7 @@ export function summarize(task: Task, trials: readonly Trial[]): TaskSummary {
   return { task, contenders, ratios };
 }
 
-/** @param trials - of one contender, at least one */
+/** @param trials - at least one, all from the same contender */
 function summarizeContender(trials: readonly Trial[]): ContenderSummary {
   const [first] = trials;
   const measurements = trials.flatMap(({ outcome }) =>
@@ -80,7 +79,7 @@ function spreadsOf(task: Task, measurements: readonly Measurement[]): ContenderS
   );
 }
 
-/** By the median, among those who do all of the task. */
+/** The peer with the best median, excluding those that are not durable. */
 function bestPeer(reading: Reading, contenders: readonly ContenderSummary[]): string | undefined {
   const peers = contenders.flatMap(({ contender, isOurs, notDurable, readings }) => {
     const median = readings[reading]?.median;
@@ -93,7 +92,7 @@ function bestPeer(reading: Reading, contenders: readonly ContenderSummary[]): st
   return best?.contender;
 }
 
-/** A machine's speed drifts between rounds: within one round it drifts least. */
+/** Ratios are computed within each round, because a machine's speed drifts between rounds. */
 function ratioOf(
   reading: Reading,
   trials: readonly Trial[],

@@ -1,9 +1,11 @@
-/** A process of its own for one contender and one task, so that none inherits another's heap or compiled code. */
+/**
+ * Runs one contender on one task in its own process, so that it inherits no other contender's heap or compiled code.
+ */
 import type { Arena, OpenContender } from "../contenders/contender.ts";
 import { measure } from "./measure.ts";
 import type { Measurement, Task } from "./measurement.ts";
 
-/** What the process is told, as JSON in its first argument. */
+/** The process's input, passed as JSON in its first argument. */
 export interface TrialOrder {
   /** URL of the contender's file. */
   readonly module: string;
@@ -12,7 +14,7 @@ export interface TrialOrder {
   readonly arena: Arena;
 }
 
-/** What it answers. */
+/** The process's result. */
 export type TrialAnswer =
   | { readonly kind: "measured"; readonly measurement: Measurement }
   | { readonly kind: "failed"; readonly problem: string };
@@ -20,7 +22,7 @@ export type TrialAnswer =
 async function run(order: TrialOrder): Promise<TrialAnswer> {
   try {
     const { openContender } = (await import(order.module)) as { openContender: OpenContender };
-    // As a worker that has run for a while; in a database that is thrown away.
+    // Warm up in a throwaway database, to measure a worker that has been running for a while.
     await measure(openContender, order.warmUp.arena, order.warmUp.task);
     return { kind: "measured", measurement: await measure(openContender, order.arena, order.task) };
   } catch (error) {
@@ -30,5 +32,5 @@ async function run(order: TrialOrder): Promise<TrialAnswer> {
 
 process.once("disconnect", () => process.exit());
 const answer = await run(JSON.parse(process.argv[2] ?? ""));
-// What a library still keeps open must not keep the process.
+// Exit explicitly, because a library may still have open handles.
 process.send?.(answer, () => process.exit());

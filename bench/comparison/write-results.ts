@@ -5,7 +5,7 @@ import pg from "pg";
 
 const RESULTS = new URL("../results/", import.meta.url);
 
-/** What figures depend on besides the contenders. */
+/** The environment that the figures depend on. */
 export interface Machine {
   readonly processors: string;
   readonly memoryBytes: number;
@@ -14,7 +14,7 @@ export interface Machine {
   readonly postgres: Readonly<Record<string, string>>;
 }
 
-/** Settings of the server that change what durability costs. */
+/** Server settings that affect the cost of durability. */
 const SETTINGS = [
   "server_version",
   "fsync",
@@ -48,12 +48,12 @@ export async function describeMachine(databaseUrl: string | undefined): Promise<
   }
 }
 
-/** Write results as `<date>-<what>.json`, in place of that benchmark's earlier results; the file's path. */
+/** Write results to `<date>-<what>.json`, replacing that benchmark's earlier results. Returns the file's path. */
 export function writeResults(startedAt: Date, what: string, results: object): string {
   return replaceFile(startedAt, `-${what}.json`, JSON.stringify(results, null, 2));
 }
 
-/** Write query plans as `<date>-<what>-plans.txt`, in place of that benchmark's earlier plans. */
+/** Write query plans to `<date>-<what>-plans.txt`, replacing that benchmark's earlier plans. */
 export function writePlans(startedAt: Date, what: string, lines: readonly string[]): void {
   replaceFile(startedAt, `-${what}-plans.txt`, lines.join("\n"));
 }

@@ -1,6 +1,6 @@
-/** Lets one side wait for what the other side reports by name. */
+/** Lets one side wait for a named signal from the other. */
 export interface Arrivals {
-  /** Settles when this name arrives the next time. */
+  /** Resolves the next time that this name arrives. */
   of(name: string): Promise<void>;
   arrived(name: string): void;
 }
@@ -16,7 +16,7 @@ export function createArrivals(): Arrivals {
   };
 }
 
-/** A promise that settles at the n-th `count()`. */
+/** A promise that resolves on the n-th call of `count()`. */
 export interface Countdown {
   readonly reached: Promise<void>;
   count(): void;

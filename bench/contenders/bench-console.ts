@@ -12,17 +12,20 @@ import { secondsOf } from "../server-cpu.ts";
 import { stopperOf } from "./child-servers.ts";
 
 const START_MS = 60_000;
-/** The largest value allowed. The default, 1,000 requests per second and token, would be all that a benchmark measures. */
+/**
+ * The largest allowed value. With the default of 1,000 requests per second per token, a benchmark would measure only
+ * the rate limit.
+ */
 const INGEST_PER_MINUTE = "100000000";
 
-/** An HTTP server in a process of its own, on the loopback. */
+/** An HTTP server in its own process, on the loopback interface. */
 export interface BenchServer {
   readonly port: number;
   cpuSeconds(): number;
   stop(): Promise<void>;
 }
 
-/** The production console on a migrated database; it is built first if its sources have changed. */
+/** Start the production console on a migrated database, rebuilding it first if its sources have changed. */
 export async function startConsole(databaseUrl: string): Promise<BenchServer> {
   const env = {
     ...process.env,

@@ -23,18 +23,17 @@ import { createArrivals, createCountdown } from "./arrivals.ts";
 
 const PUBLISH_AT_ONCE = 1_000;
 const PUBLISHER_CONNECTIONS_MAX = 4;
-// As the worker's own defaults.
+// The same as the worker's defaults.
 const EFFECT_LEASE_MS = 15_000;
 const SHARD_LEASE_MS = 10_000;
 
-/** A message to be published. */
 export interface Outgoing {
   readonly type: string;
   readonly subject: string;
   readonly data: JsonObject;
 }
 
-/** One worker's engine on a database of its own, an application that publishes to it, and what it committed. */
+/** One worker's engine on its own database, with an application that publishes to it and counters for its commits. */
 export interface BenchEngine {
   /** The application's connections. */
   readonly pool: pg.Pool;
@@ -42,19 +41,19 @@ export interface BenchEngine {
   publish(topic: string, messages: readonly Outgoing[]): Promise<void>;
   /** The number of commits so far. */
   commits(): number;
-  /** Settles after so many further commits. */
+  /** Resolves after `count` more commits. */
   committed(count: number): Promise<void>;
-  /** Settles when the instance of this subject has ended. */
+  /** Resolves when this subject's instance has finished. */
   ended(subject: string): Promise<void>;
   close(): Promise<void>;
 }
 
-/** Housekeeping that differs from the engine's defaults. */
+/** Maintenance settings that override the engine's defaults. */
 interface Housekeeping extends Pick<EngineOptions, "timings"> {
   readonly retentionOf?: (pool: pg.Pool) => EngineOptions["retention"];
 }
 
-/** Migrate the database and register the project; nothing works before `start`. */
+/** Migrate the database and register the project. No work is done until `start`. */
 export async function openBenchEngine(
   databaseUrl: string,
   project: Project,

@@ -7,21 +7,21 @@ import {
   sagaBuilder,
 } from "@sagascope/core";
 
-/** Topic of what machines take. */
+/** The topic that machines consume. */
 export const COMMANDS = "commands";
-/** Topic of what the relay takes. */
+/** The topic that the relay consumes. */
 export const MESSAGES = "messages";
 
-/** What the relay hands on. */
+/** The event type that the relay delivers. */
 export const MESSAGE = "message";
 /** Starts a saga of three steps. */
 export const START_SAGA = "xsm.fulfil.START";
-/** One step of a machine that counts. */
+/** Triggers one step of a counter machine. */
 export const COUNT = "add";
-/** One step of a machine that counts and publishes what it counted. */
+/** Triggers one step of a counter machine that also publishes its count. */
 export const COUNT_AND_PUBLISH = "enter";
 
-/** A far side that answers at once takes as much as a read brings. */
+/** The destination responds instantly, so it can accept a whole read batch at once. */
 const RELAY_CONCURRENCY = 1_000;
 
 const saga = sagaBuilder("fulfil", { startEvent: "START" })
@@ -35,7 +35,7 @@ const logic = {
   actions: { add: assign({ total: ({ context }) => context.total + 1 }) },
 };
 
-/** A machine of one state that counts what it is told. */
+/** A single-state machine that counts its events. */
 const counter = (id: string, meta?: object) => ({
   chart: {
     id,
@@ -49,9 +49,9 @@ const counter = (id: string, meta?: object) => ({
 });
 
 /**
- * What the benchmarks run: services answer at once, so that what is left is ours.
+ * The benchmarks' project. Its services return immediately, so that only engine overhead is measured.
  *
- * @param publish - the far side of the relay
+ * @param publish - the relay's destination
  */
 export function benchProject(
   publish: RelayPublish,

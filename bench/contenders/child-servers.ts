@@ -6,7 +6,7 @@ process.once("exit", () => {
   for (const child of children) child.kill("SIGKILL");
 });
 
-/** Kills a child process, at the latest when this process exits. */
+/** Return a function that kills a child process. The child is also killed when this process exits. */
 export function stopperOf(child: ChildProcess): () => Promise<void> {
   const ended = once(child, "exit");
   children.add(child);

@@ -9,7 +9,9 @@ export const FULFIL = "fulfil";
 /** Starts the instance of a subject, and resolves with its result. */
 export type RunWorkflow = (subject: string) => Promise<unknown>;
 
-/** Workflows as an application runs them: `client.start`, then `client.result`, which learns of the end from the database. */
+/**
+ * Run workflows as an application does: `client.start`, then `client.result`, which gets the outcome from the database.
+ */
 export function clientWorkflows(engine: BenchEngine, databaseUrl: string): Contender {
   const client = createClient({ databaseUrl });
   return {

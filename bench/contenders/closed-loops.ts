@@ -1,4 +1,4 @@
-/** Run so many one after the other in so many loops side by side; the milliseconds of each. */
+/** Run `count` operations in `atOnce` concurrent loops. Returns each operation's duration in milliseconds. */
 export async function runInLoops(
   count: number,
   atOnce: number,

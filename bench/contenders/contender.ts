@@ -1,44 +1,53 @@
-/** What a comparison measures; bench/README.md says what each means. */
+/** The figures that a comparison measures; bench/README.md defines them. */
 export const FIGURES = ["drain", "idle", "workflows", "alone", "transitions"] as const;
 export type Figure = (typeof FIGURES)[number];
 
-/** Where a contender works, with nothing left there by another. */
+/** A contender's isolated environment. */
 export interface Arena {
-  /** A database of its own, empty. */
+  /** Its own empty database. */
   readonly databaseUrl: string;
-  /** Unlike any other of the run, for what no database keeps apart. */
+  /** Unique within the run, to namespace resources outside the database. */
   readonly name: string;
   readonly redisUrl: string | undefined;
-  /** The file that makes absurd's tables; its package does not hold them. */
+  /** The SQL file that creates absurd's tables, which its package does not include. */
   readonly absurdSql: string | undefined;
-  /** The program `restate-server`, which has a licence of its own. */
+  /** The path of `restate-server`, which has its own licence. */
   readonly restateServer: string | undefined;
-  /** The program `temporal`, which contains the development server. */
+  /** The path of the `temporal` CLI, which contains the development server. */
   readonly temporalCli?: string | undefined;
 }
 
 /**
- * A system under measurement. Each figure is a method that prepares, unmeasured; what it returns is the work that is
- * measured. One contender is opened for one figure. A figure it does not offer has no method.
+ * A system under measurement. Each figure has a method that does the unmeasured setup and returns the work to measure.
+ * A contender is opened for one figure only, and has no method for figures that it does not support.
  */
 export interface Contender {
-  /** Store waiting messages. Then: start a worker; settle when each was handled and durably marked. */
+  /**
+   * Setup: store pending messages. Measured: start a worker, and wait until each message is handled and durably
+   * completed.
+   */
   readonly drain?: (count: number) => Promise<() => Promise<void>>;
-  /** Start a worker. Then, again and again: hand in one message; settle when its handler is called. */
+  /** Setup: start a worker. Measured repeatedly: send one message, and wait until its handler is called. */
   readonly idle?: () => Promise<() => Promise<void>>;
-  /** Then: run workflows of three steps; the milliseconds of each, from its start to its durable end. */
+  /** Measured: run three-step workflows. Returns the milliseconds from each one's start to its durable completion. */
   readonly workflows?: (count: number, atOnce: number) => Promise<() => Promise<readonly number[]>>;
-  /** Start a worker. Then, again and again: run one workflow of three steps; settle at its durable end. */
+  /** Setup: start a worker. Measured repeatedly: run one three-step workflow to its durable completion. */
   readonly alone?: () => Promise<() => Promise<void>>;
-  /** Store waiting messages. Then: start a worker; settle when each has led to a step that publishes one envelope. */
+  /**
+   * Setup: store pending messages. Measured: start a worker, and wait until each message has caused a step that
+   * publishes one envelope.
+   */
   readonly transitions?: (count: number) => Promise<() => Promise<void>>;
-  /** Of each message of `idle` so far: milliseconds from when its sender heard of the commit to the call of its handler. */
+  /** For each `idle` message so far, the milliseconds from the sender's commit acknowledgement to the handler call. */
   readonly afterCommitMs?: readonly number[];
-  /** Seconds its server has computed so far, where that is not the PostgreSQL. */
+  /** Its server's CPU seconds so far, if that server is not PostgreSQL. */
   readonly serverCpuSeconds?: () => Promise<number>;
-  /** Why what it marks may be gone after a crash, as its server is set; it is then measured, but not compared with. */
+  /**
+   * Why its completions could be lost in a crash, given its server's configuration. If set, it is measured but not
+   * compared.
+   */
   readonly notDurable?: string;
-  /** Leave nothing running, and nothing behind outside the database. */
+  /** Stop everything, and remove any resources outside the database. */
   close(): Promise<void>;
 }
 

@@ -1,14 +1,14 @@
 import { once } from "node:events";
 import { Agent, type IncomingMessage, request } from "node:http";
 
-/** JSON requests over connections that are kept. */
+/** JSON requests over keep-alive connections. */
 export interface HttpCalls {
-  /** A POST if there is a body, else a GET; the response's text. Throws unless the status is 2xx. */
+  /** POST if there is a body, otherwise GET. Returns the response's text, and throws unless the status is 2xx. */
   call(url: string, body?: unknown): Promise<string>;
   close(): void;
 }
 
-/** Uses `node:http`: `fetch` would cost this process more than a workflow does. */
+/** Uses `node:http`, because `fetch` would use more CPU in this process than a workflow does. */
 export function openHttpCalls(extraHeaders: Readonly<Record<string, string>> = {}): HttpCalls {
   const agent = new Agent({ keepAlive: true });
   const headers = { "content-type": "application/json", ...extraHeaders };

@@ -2,33 +2,32 @@ import { setTimeout as sleep } from "node:timers/promises";
 import { createArrivals, createCountdown } from "./arrivals.ts";
 import type { Contender } from "./contender.ts";
 
-/** Of each message's JSON. */
+/** The size of each message's JSON. */
 export const MESSAGE_BYTES = 200;
 const FILL_AT_ONCE = 1_000;
-/** Between looks for messages without a mark, once every handler was called. */
-const LOOK_MS = 5;
+/** How often to poll for uncompleted messages after every handler has been called. */
+const POLL_INTERVAL_MS = 5;
 
-/** The body of a message. */
 export interface Message {
   readonly key: string;
   readonly padding: string;
 }
 
-/** A system that calls a handler for each message, as its file under bench/ drives it. */
+/** Adapter for a system that calls a handler for each message. */
 export interface MessageQueue {
-  /** Store messages; nothing works on them yet. */
+  /** Store messages without processing them. */
   fill(messages: readonly Message[]): Promise<void>;
   send(message: Message): Promise<void>;
   /** Start a worker. */
   work(handler: (message: Pick<Message, "key">) => void): Promise<void>;
-  /** Whether no message is left that is not durably marked as handled. */
+  /** Whether every message has been durably marked as handled. */
   isEmpty(): Promise<boolean>;
   close(): Promise<void>;
   readonly serverCpuSeconds?: () => Promise<number>;
   readonly notDurable?: string;
 }
 
-/** A queue as a contender: the same work, whatever the queue. */
+/** Wrap a queue as a contender, so that every queue runs the same workload. */
 export function contenderOfQueue(queue: MessageQueue): Contender {
   const afterCommitMs: number[] = [];
   return {
@@ -70,7 +69,7 @@ async function drain(queue: MessageQueue, count: number): Promise<void> {
   const handled = createCountdown(count);
   await queue.work(() => handled.count());
   await handled.reached;
-  while (!(await queue.isEmpty())) await sleep(LOOK_MS);
+  while (!(await queue.isEmpty())) await sleep(POLL_INTERVAL_MS);
 }
 
 function messageOf(index: number): Message {

@@ -13,7 +13,7 @@ import { FULFIL, workflowsBy } from "./client-workflows.ts";
 import type { OpenContender } from "./contender.ts";
 import { openHttpCalls } from "./http-calls.ts";
 
-/** The console is a new process; Restate and Temporal get as many. */
+/** Warm-up runs for the newly started console. Restate and Temporal get the same number. */
 const FIRST_RUNS = 200;
 
 export const openContender: OpenContender = async ({ databaseUrl }) => {

@@ -1,15 +1,15 @@
 /**
- * Sagascope as its worker runs it, with its defaults but for the relay, which offers up to 1,000 messages at once.
+ * Sagascope as its worker runs it, with default settings except for a relay concurrency of 1,000.
  *
- * Messages (`drain`, `idle`) go to a relay whose far side is a function: what the engine offers as a plain consumer. Each
- * message is an event row that is kept and a delivery; the mark is the end of the delivery, in order per subject, under the
- * lease of the subject's shard. A relay writes no inbox receipt.
+ * Messages (`drain`, `idle`) go to a relay whose destination is a function, which is the engine's form of a plain
+ * consumer. Each message is a retained event row plus a delivery. It is complete when the delivery is removed, which
+ * happens in order per subject, under the lease of the subject's shard. A relay writes no inbox receipt.
  *
- * Workflows are sagas of the builder: a step is receipt, snapshot, history and the next call in one transaction, and each call's
- * result is a step of its own. Their time runs from `client.start` until `client.result` returns.
+ * Workflows are builder sagas. A step writes the receipt, snapshot, history and next call in one transaction, and each
+ * call's result is a separate step. They are timed from `client.start` until `client.result` returns.
  *
- * A transition is an envelope taken by a machine: inbox receipt, snapshot, history and one published envelope, in one
- * transaction.
+ * A transition is one envelope handled by a machine: an inbox receipt, snapshot, history and one published envelope, in
+ * one transaction.
  */
 import type pg from "pg";
 import { type BenchEngine, openBenchEngine } from "./bench-engine.ts";
@@ -18,7 +18,7 @@ import { clientWorkflows } from "./client-workflows.ts";
 import type { Contender, OpenContender } from "./contender.ts";
 import { contenderOfQueue, type Message, type MessageQueue } from "./message-queue.ts";
 
-/** Messages of one subject are handled one after the other: ten of each when 20,000 wait. */
+/** A subject's messages are handled sequentially. With 20,000 pending, each subject has ten. */
 const MESSAGE_SUBJECTS = 2_000;
 const TRANSITION_SUBJECTS = 500;
 
@@ -84,7 +84,7 @@ function transitionsOf(engine: BenchEngine): Pick<Contender, "transitions"> {
   };
 }
 
-/** A figure for work that was not done would be worse than none. */
+/** Verify that the work was done, because the figure would otherwise be misleading. */
 async function requirePublished(pool: pg.Pool, count: number): Promise<void> {
   const { rows } = await pool.query<{ published: number }>(
     "SELECT count(*)::int AS published FROM sagascope.event WHERE direction = 'published'",

@@ -8,7 +8,7 @@ import { seedTimers } from "./seed-timers.ts";
 /** One measurement, by a new worker process. */
 export interface Run {
   readonly name: string;
-  /** Not measured: what is pending when the worker starts. */
+  /** Creates the backlog before the worker starts. Not measured. */
   readonly prepare?: (engine: BenchEngine, size: number) => Promise<void>;
   /** Starts the worker, and resolves when the work is committed. */
   readonly work: (engine: BenchEngine, size: number) => Promise<unknown>;
@@ -19,7 +19,7 @@ export interface Case {
   readonly name: string;
   readonly size: number;
   readonly unit: string;
-  /** By how much the work grows with ten times the size. */
+  /** The factor by which the work grows at ten times the size. */
   readonly workRatio: 1 | 10;
   /** The size is the delay of each round trip to the database. */
   readonly isDelayed?: true;

@@ -7,7 +7,10 @@ export interface DelayProxy {
   close(): void;
 }
 
-/** Listen on loopback, and add `delayMs` to each round trip by holding back the server's answers. Bandwidth is not limited. */
+/**
+ * Listen on loopback, and add `delayMs` to each round trip by delaying the server's responses. Bandwidth is not
+ * limited.
+ */
 export async function openDelayProxy(databaseUrl: string, delayMs: number): Promise<DelayProxy> {
   const url = new URL(databaseUrl);
   const target = { host: url.hostname, port: Number(url.port || 5432), noDelay: true };
@@ -15,7 +18,7 @@ export async function openDelayProxy(databaseUrl: string, delayMs: number): Prom
   const proxy = createServer({ noDelay: true }, (client) => {
     const server = connect(target);
     client.pipe(server);
-    // Timers of one duration fire in the order in which they were set.
+    // Timers with the same duration fire in the order in which they were set, so chunks stay in order.
     server.on("data", (chunk) => setTimeout(() => client.write(chunk), delayMs));
     server.on("close", () => setTimeout(() => client.end(), delayMs));
     client.on("close", () => server.destroy());

@@ -110,7 +110,7 @@ const fanOut = setup({ actors }).createMachine({
   },
 });
 
-/** The machines of all cases. Each takes the event type that is its id. */
+/** The machines of all cases. Each consumes the event type that equals its id. */
 export function growthProject(receiptTtlMs?: number): Project {
   const machines = [
     counter("counter", { total: 0 }, ["count"]),

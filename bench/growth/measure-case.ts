@@ -40,7 +40,7 @@ export async function measureCase(
   signal: AbortSignal,
 ): Promise<readonly Readings[]> {
   const read = async (text: string) => Number((await query(databaseUrl, text))[0]?.value);
-  /** Sessions report their statistics when they end. */
+  /** Sessions flush their statistics when they close. */
   const readRows = async () => {
     while ((await read(OTHER_SESSIONS)) > 0) await setTimeout(POLL_MS, undefined, { signal });
     return read(ROWS_READ);

@@ -1,4 +1,7 @@
-/** Retention in minutes. The product refuses less than a day and partitions by week, so a short run would delete nothing. */
+/**
+ * Retention of a few minutes. The product requires at least a day and partitions by week, so a short run would delete
+ * nothing.
+ */
 import type { EngineOptions } from "@sagascope/core";
 import { postgresRetentionStore, type SqlPool } from "@sagascope/core/postgres";
 import { purgeBefore } from "../../packages/core/src/stores/postgres/retention/purge.ts";

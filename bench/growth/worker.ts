@@ -1,4 +1,7 @@
-/** The worker of one run, in a process of its own so that its memory is its own. Arguments: database URL, case, run, size. */
+/**
+ * The worker of one run, in its own process so that its memory can be measured in isolation. Arguments: database URL,
+ * case, run, size.
+ */
 import { openBenchEngine } from "../contenders/bench-engine.ts";
 import { CASES } from "./cases.ts";
 import { growthProject } from "./growth-project.ts";

@@ -6,7 +6,6 @@ const SUBJECTS = 2_000;
 /** Both servers answer with a flat JSON object. */
 const RESPONSE_END = /\}$/;
 
-/** Where to send, and for how long. */
 export interface Load {
   readonly port: number;
   readonly token: string;

@@ -8,7 +8,7 @@ import { readAgain } from "../../apps/web/src/trpc/read-again.ts";
 import { createThrottle } from "../../apps/web/src/trpc/throttle.ts";
 import { readServerSentEvents } from "./server-sent-events.ts";
 
-/** A read of a page, and when it is made again: as `useLiveQuery` has it. */
+/** One of a page's queries and its refetch conditions, as in `useLiveQuery`. */
 export interface PageRead {
   readonly path: string;
   readonly input?: object;
@@ -16,17 +16,16 @@ export interface PageRead {
   readonly intervalMs: number;
 }
 
-/** Answers a request as the console's server does. */
+/** Handles a request as the console's server does. */
 export type Serve = (request: Request) => Promise<Response>;
 
-/** One person's open page: its stream and its reads go through the server's own door, with a cookie of its own. */
+/** One user's open page. Its stream and queries go through the server's real request handler, with its own cookie. */
 export interface BenchBrowser {
-  /** Answers that it got. */
+  /** The number of responses received. */
   readonly answers: () => number;
   close(): void;
 }
 
-/** Open a page. */
 export function openBrowser(
   serve: Serve,
   cookie: string,

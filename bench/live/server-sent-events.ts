@@ -1,4 +1,3 @@
-/** One event of a stream. */
 interface ServerSentEvent {
   readonly id: string;
   readonly data: string;

@@ -10,7 +10,7 @@ describe.skipIf(isMissing)(`examples/partitioned${skipReason(isMissing, "nats-se
   let bank: Partitions;
   let one: Deployment;
   let two: Deployment;
-  /** An account of each database. */
+  /** One account in each database. */
   let ada: string;
   let bob: string;
 
@@ -69,7 +69,7 @@ describe.skipIf(isMissing)(`examples/partitioned${skipReason(isMissing, "nats-se
     expect([await inBoth(CENTS, ada), await inBoth(CENTS, bob)]).toEqual([["70"], ["131"]]);
   });
 
-  it("runs an occurrence that both databases publish once overall", async () => {
+  it("runs a scheduled occurrence once, although both databases publish it", async () => {
     const handledTwice = `
       SELECT subject FROM sagascope.event e WHERE type = 'day.ended' AND topic = 'commands'
       GROUP BY subject HAVING count(*) >= 2 AND NOT EXISTS (SELECT FROM sagascope.delivery d WHERE d.subject = e.subject)`;

@@ -41,8 +41,8 @@ export interface Partitions {
 /**
  * Start NATS with the example's configuration, and `count` PostgreSQL servers. No worker is started.
  *
- * @param options.settings - more of the workers' environment
- * @param options.postgres - more lines of `postgresql.conf`
+ * @param options.settings - additional environment variables for the workers
+ * @param options.postgres - additional lines for `postgresql.conf`
  */
 export async function startPartitions(
   count: number,

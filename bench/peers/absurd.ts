@@ -1,11 +1,12 @@
 /**
- * absurd on its own tables: one worker with as many tasks at a time as are asked for, polling at its default of four times a
- * second; it has no notification, so a workflow alone waits for the poll.
+ * absurd on its own tables: one worker with the requested concurrency, polling at its default of four times per second.
+ * It has no notifications, so a single workflow waits for the next poll.
  *
- * Workflows wait in its queue before the clock starts, which spares it their insertion; the time of each is the server's, from
- * its claim to its end.
+ * Workflows are enqueued before the clock starts, so their insertion is not timed. Each is timed by the server, from
+ * its claim to its completion.
  *
- * Not promised here: order per key, a history of states, published events; compensation is the workflow's own code.
+ * Not provided in this setup: ordering per key, state history, published events. Compensation is left to the workflow's
+ * code.
  */
 import { readFile } from "node:fs/promises";
 import { setTimeout as sleep } from "node:timers/promises";
@@ -19,13 +20,13 @@ const TASK = "fulfil";
 const POLL_SECONDS = 0.25;
 const CONNECTIONS_MAX = 10;
 const SPAWN_AT_ONCE = 50;
-const LOOK_MS = 25;
-/** A worker does not know that only one will come. */
+const POLL_INTERVAL_MS = 25;
+/** The usual concurrency, because a real worker would not know that only one workflow is coming. */
 const AT_ONCE_ALONE = 50;
-/** Shorter: a look is part of the time of a workflow alone. */
-const LOOK_ALONE_MS = 2;
+/** Shorter, because the polling delay counts towards a single workflow's time. */
+const POLL_INTERVAL_ALONE_MS = 2;
 
-// A queue's runs are in a table of its name.
+// A queue's runs are stored in a table named after it.
 const RUNS = `absurd.r_${QUEUE}`;
 const COUNT_ENDED = `SELECT count(*)::int AS ended FROM ${RUNS} WHERE state = 'completed'`;
 const READ_TIMES = `
@@ -48,7 +49,7 @@ export const openContender: OpenContender = async ({ databaseUrl, absurdSql }) =
       await runInLoops(count, SPAWN_AT_ONCE, async (order) => void (await spawn(order)));
       return async () => {
         await startWorker(atOnce);
-        while ((await countEnded(pool)) < count) await sleep(LOOK_MS);
+        while ((await countEnded(pool)) < count) await sleep(POLL_INTERVAL_MS);
         const { rows } = await pool.query<{ ms: number }>(READ_TIMES);
         return rows.map(({ ms }) => ms);
       };
@@ -58,7 +59,7 @@ export const openContender: OpenContender = async ({ databaseUrl, absurdSql }) =
       return async () => {
         const { runID } = await spawn(0);
         const isEnded = async () => (await pool.query(FIND_ENDED, [runID])).rowCount === 1;
-        while (!(await isEnded())) await sleep(LOOK_ALONE_MS);
+        while (!(await isEnded())) await sleep(POLL_INTERVAL_ALONE_MS);
       };
     },
     async close() {

@@ -1,7 +1,7 @@
 /**
- * BullMQ on its backend for PostgreSQL, with a connection for each job at a time.
+ * BullMQ on its PostgreSQL backend, with one connection per concurrent job.
  *
- * Not promised here: order per key, kept messages.
+ * Not provided in this setup: ordering per key, message retention.
  */
 import { createPostgresBackend, Queue, runMigrations, Worker } from "bullmq";
 import pg from "pg";

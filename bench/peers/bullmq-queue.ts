@@ -8,7 +8,7 @@ export const WORKER_OPTIONS = { concurrency: 16, removeOnComplete: { count: 0 } 
 type AnyQueue = Pick<Queue<Message>, "add" | "addBulk" | "getJobCounts" | "obliterate" | "close">;
 type AnyWorker = Pick<Worker, "close" | "waitUntilReady">;
 
-/** BullMQ as it is driven on either backend. */
+/** The BullMQ adapter that both backends share. */
 export function bullmqQueue(
   queue: AnyQueue,
   startWorker: (take: Processor<Message>) => AnyWorker,

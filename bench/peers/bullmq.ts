@@ -1,10 +1,10 @@
 /**
- * BullMQ on Redis: 16 jobs at a time in one worker, completed jobs removed. Its limit is the Node process, or the disk where
- * Redis writes each command through.
+ * BullMQ on Redis: 16 concurrent jobs in one worker, with completed jobs removed. Its bottleneck is the Node process,
+ * or the disk if Redis syncs every command.
  *
- * Not promised here: order per key (its groups are not part of the open package), kept messages, one transaction with the
- * application's own tables, and, as Redis is usually set, durability: only with `appendfsync always` is what it answered on disk,
- * as after a commit.
+ * Not provided in this setup: ordering per key (groups are not in the open-source package), message retention, a shared
+ * transaction with the application's tables, and, with the usual Redis settings, durability. Only `appendfsync always`
+ * puts acknowledged writes on disk, as a commit does.
  */
 import { Queue, Worker } from "bullmq";
 import { Redis } from "ioredis";
@@ -41,7 +41,7 @@ async function whyNotDurable(redis: Redis): Promise<string | undefined> {
   return appendfsync === "always" ? undefined : `Redis is set to 'appendfsync ${appendfsync}'`;
 }
 
-/** Processor time of the Redis server, as it counts it itself. */
+/** The Redis server's self-reported CPU time. */
 async function readCpuSeconds(redis: Redis): Promise<number> {
   const facts = await redis.info("cpu");
   const secondsOf = (name: string) =>

@@ -1,9 +1,9 @@
 /**
- * DBOS with its workflows called directly, side by side in one process, and a pool of 10 connections: faster than through its
- * queue, which polls. The time of each is from its call to its durable end.
+ * DBOS with its workflows called directly and concurrently in one process, with a pool of 10 connections. This is
+ * faster than its queue, which polls. Each workflow is timed from its call to its durable completion.
  *
- * Not promised here: order per key, flow control (who calls directly has no queue), a history of states, published events;
- * compensation is the workflow's own code.
+ * Not provided in this setup: ordering per key, flow control (direct calls bypass the queue), state history, published
+ * events. Compensation is left to the workflow's code.
  */
 import { DBOS } from "@dbos-inc/dbos-sdk";
 import { runInLoops } from "../contenders/closed-loops.ts";

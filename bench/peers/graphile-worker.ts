@@ -1,9 +1,11 @@
 /**
- * graphile-worker as fast as we know to set it: jobs fetched 500 at a time into its local queue and completed in batches, each
- * closed at the next turn of the event loop. Its defaults take one fetch and one completion a job and are a tenth as fast.
+ * graphile-worker in the fastest configuration that we know: it fetches 500 jobs at a time into its local queue, and
+ * completes them in batches that are flushed on the next turn of the event loop. Its defaults use one fetch and one
+ * completion per job, and are a tenth as fast.
  *
- * Not promised here: order per key (jobs of one `queue_name` keep it, but a fetch then brings one job of each queue), kept messages
- * (a completed job's row is deleted), quick recovery (the jobs that a crashed worker had fetched stay locked for four hours).
+ * Not provided in this setup: ordering per key (jobs with one `queue_name` are ordered, but a fetch then returns one
+ * job per queue), message retention (a completed job's row is deleted), fast recovery (a crashed worker's fetched jobs
+ * stay locked for four hours).
  */
 import { Logger, run, runMigrations } from "graphile-worker";
 import pg from "pg";
@@ -13,9 +15,9 @@ import { contenderOfQueue, type Message } from "../contenders/message-queue.ts";
 const TASK = "take";
 const CONCURRENCY = 16;
 const LOCAL_QUEUE_SIZE = 500;
-/** Before it asks again after a fetch that brought too little; short, since a drain ends with such a fetch. */
+/** The delay before refetching after a partial batch. It is short because every drain ends with one. */
 const REFETCH_MS = 10;
-/** Completions of one turn of the event loop go together. */
+/** Batches the completions of one turn of the event loop. */
 const NEXT_TURN_MS = 0;
 
 const ADD_JOBS = `

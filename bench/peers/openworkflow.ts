@@ -1,11 +1,12 @@
 /**
- * openworkflow on Postgres: one worker with as many workflows at a time as are asked for, and its own pool of 10 connections.
- * It polls, less often the longer it finds nothing, so a workflow alone waits for the poll.
+ * openworkflow on Postgres: one worker with the requested concurrency, and its own pool of 10 connections. It polls
+ * with backoff while idle, so a single workflow waits for the next poll.
  *
- * Workflows wait in its table before the clock starts, which spares it their insertion; the time of each is the server's, from
- * its claim to its end.
+ * Workflows are enqueued before the clock starts, so their insertion is not timed. Each is timed by the server, from
+ * its claim to its completion.
  *
- * Not promised here: order per key, a history of states, published events; compensation is the workflow's own code.
+ * Not provided in this setup: ordering per key, state history, published events. Compensation is left to the workflow's
+ * code.
  */
 import { setTimeout as sleep } from "node:timers/promises";
 import { OpenWorkflow } from "openworkflow";
@@ -15,11 +16,11 @@ import { runInLoops } from "../contenders/closed-loops.ts";
 import type { OpenContender } from "../contenders/contender.ts";
 
 const START_AT_ONCE = 50;
-const LOOK_MS = 25;
-/** A worker does not know that only one will come. */
+const POLL_INTERVAL_MS = 25;
+/** The usual concurrency, because a real worker would not know that only one workflow is coming. */
 const AT_ONCE_ALONE = 50;
-/** Shorter: a look is part of the time of a workflow alone. */
-const LOOK_ALONE_MS = 2;
+/** Shorter, because the polling delay counts towards a single workflow's time. */
+const POLL_INTERVAL_ALONE_MS = 2;
 
 const RUNS = "openworkflow.workflow_runs";
 const COUNT_ENDED = `SELECT count(*)::int AS ended FROM ${RUNS} WHERE status = 'completed'`;
@@ -44,7 +45,7 @@ export const openContender: OpenContender = async ({ databaseUrl }) => {
       await runInLoops(count, START_AT_ONCE, async (order) => void (await workflow.run({ order })));
       return async () => {
         await startWorker(atOnce);
-        while ((await countEnded(client)) < count) await sleep(LOOK_MS);
+        while ((await countEnded(client)) < count) await sleep(POLL_INTERVAL_MS);
         const { rows } = await client.query<{ ms: number }>(READ_TIMES);
         return rows.map(({ ms }) => ms);
       };
@@ -55,7 +56,7 @@ export const openContender: OpenContender = async ({ databaseUrl }) => {
         const { workflowRun } = await workflow.run({ order: 0 });
         const isEnded = async () =>
           (await client.query(FIND_ENDED, [workflowRun.id])).rowCount === 1;
-        while (!(await isEnded())) await sleep(LOOK_ALONE_MS);
+        while (!(await isEnded())) await sleep(POLL_INTERVAL_ALONE_MS);
       };
     },
     async close() {

@@ -1,9 +1,11 @@
 /**
- * pg-boss as fast as we know to set it: two fetchers of 500 jobs each, which fetch again at once after a full batch, and
- * LISTEN/NOTIFY instead of its poll, so that an idle queue answers in milliseconds instead of half a second.
+ * pg-boss in the fastest configuration that we know: two fetchers of 500 jobs each, which refetch immediately after a
+ * full batch, and LISTEN/NOTIFY instead of polling, so that an idle queue responds in milliseconds instead of half a
+ * second.
  *
- * Not promised here: order per key (a queue of policy `key_strict_fifo` keeps it, with one job of a key in hand at a time); an
- * outcome of each job's own (the handler takes a batch, which succeeds or fails as one). Completed jobs are kept for some days.
+ * Not provided in this setup: ordering per key (the `key_strict_fifo` policy provides it, with one job per key in
+ * flight), per-job outcomes (the handler takes a batch, which succeeds or fails as a whole). Completed jobs are
+ * retained for several days.
  */
 import pg from "pg";
 import { PgBoss } from "pg-boss";
@@ -13,9 +15,9 @@ import { contenderOfQueue, type Message } from "../contenders/message-queue.ts";
 const QUEUE = "take";
 const BATCH_SIZE = 500;
 const FETCHERS = 2;
-/** One for each fetcher, two for its own upkeep. */
+/** One for each fetcher, and two for its maintenance. */
 const CONNECTIONS_MAX = 4;
-/** The least it allows; it only matters when a notification is lost. */
+/** The minimum that it allows. It matters only when a notification is lost. */
 const POLL_SECONDS = 0.5;
 
 const FIND_OPEN = "SELECT 1 FROM pgboss.job WHERE name = $1 AND state < 'completed' LIMIT 1";

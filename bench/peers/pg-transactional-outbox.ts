@@ -1,8 +1,8 @@
 /**
- * pg-transactional-outbox with its polling listener: a hundred messages at a time, a poll every 50 ms, and its protections against
- * poison, which cost a statement a message, switched off. Messages are kept.
+ * pg-transactional-outbox with its polling listener: 100 messages at a time, polling every 50 ms. Its poison message
+ * protections, which cost one statement per message, are disabled. Messages are retained.
  *
- * Not promised here: order per key (messages are marked `parallel`).
+ * Not provided in this setup: ordering per key (messages are marked `parallel`).
  */
 import pg from "pg";
 import outbox from "pg-transactional-outbox";

@@ -5,12 +5,15 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { secondsOf } from "../server-cpu.ts";
 
-/** Not its usual ports, so that a Restate that runs here is left alone. */
+/** Non-default ports, to avoid any Restate that is already running on this machine. */
 export const INGRESS = "127.0.0.1:28080";
 export const ADMIN = "127.0.0.1:29070";
 const NODES = "127.0.0.1:25122";
 
-/** Start a Restate on the loopback, with an empty folder and its default durability. It answers some seconds later. */
+/**
+ * Start Restate on the loopback interface, with an empty folder and its default durability. It becomes ready a few
+ * seconds later.
+ */
 export async function startRestate(program: string) {
   const folder = await mkdtemp(join(tmpdir(), "restate-"));
   const child = spawn(program, ["--base-dir", folder, "--node-name", "bench"], {

@@ -1,8 +1,9 @@
 /**
- * Restate: a server of its own with its own log, which calls a handler in this process. The time of each workflow is from its request
- * to the answer, over connections that are kept.
+ * Restate: a separate server with its own log, which calls a handler in this process. Each workflow is timed from its
+ * request to the response, over keep-alive connections.
  *
- * Not promised here: order per key (a plain service), one transaction with the application's own tables, published events.
+ * Not provided in this setup: ordering per key (this is a plain service), a shared transaction with the application's
+ * tables, published events.
  */
 import { once } from "node:events";
 import { createServer } from "node:http2";
@@ -16,10 +17,10 @@ import { ADMIN, INGRESS, startRestate } from "./restate-server.ts";
 
 const START_TRIES_MAX = 120;
 const START_WAIT_MS = 250;
-/** Enough to meet each partition, so that all have a leader before the clock starts. */
+/** Enough to reach every partition, so that each has a leader before the clock starts. */
 const FIRST_RUNS = 200;
 
-// The SDK reads the one as it loads, and needs the other, which Node 20 lacks.
+// The SDK reads RESTATE_LOGGING when it loads, and needs `Promise.withResolvers`, which Node 20 lacks.
 process.env.RESTATE_LOGGING = "ERROR";
 if (!("withResolvers" in Promise)) Object.assign(Promise, { withResolvers });
 const restate = await import("@restatedev/restate-sdk");

@@ -1,9 +1,9 @@
 /**
- * Temporal's development server with its SQLite file, which is not its production set-up (a cluster on PostgreSQL or Cassandra), and a
- * worker in this process. Each step is an activity, as its documentation recommends. The time of each workflow is from
- * `workflow.execute` to its result, over gRPC.
+ * Temporal's development server with its SQLite file, and a worker in this process. This is not its production setup,
+ * which is a cluster on PostgreSQL or Cassandra. Each step is an activity, as its documentation recommends. Each
+ * workflow is timed from `workflow.execute` to its result, over gRPC.
  *
- * Not promised here: order per key, one transaction with the application's own tables, published events.
+ * Not provided in this setup: ordering per key, a shared transaction with the application's tables, published events.
  */
 import { spawn } from "node:child_process";
 import { randomUUID } from "node:crypto";

@@ -1,11 +1,11 @@
 import { readFileSync } from "node:fs";
 import type pg from "pg";
 
-const TICK_MS = 10; // of Linux, whatever the machine
+const TICK_MS = 10; // Linux's USER_HZ is the same on all hardware
 
 /**
- * The processor time, in milliseconds, that a pool's sessions used in the server so far: what a read costs, however busy the machine
- * is. Nothing where the server runs elsewhere or the system has no `/proc`.
+ * Return a function that reports the server CPU time of a pool's sessions so far, in milliseconds. Unlike elapsed time,
+ * it is independent of machine load. It reports undefined if the server is remote or the system has no `/proc`.
  */
 export function watchBackends(pool: pg.Pool): () => number | undefined {
   const pids = new Set<number>();

@@ -1,18 +1,17 @@
 import type pg from "pg";
 
-/** A statement as it went to the server. */
 export interface CapturedStatement {
   readonly text: string;
   readonly values: readonly unknown[];
 }
 
-/** Keeps what a pool is asked between `begin` and `end`. */
+/** Records a pool's statements between `begin` and `end`. */
 export interface StatementCapture {
   begin(): void;
   end(): readonly CapturedStatement[];
 }
 
-/** Listen to a pool's queries; those of transactions, which reads have none of, are not heard. */
+/** Intercept `pool.query`. Statements in transactions are not captured, but the measured reads use none. */
 export function captureStatements(pool: pg.Pool): StatementCapture {
   let kept: CapturedStatement[] | undefined;
   const query = pool.query.bind(pool) as (...args: unknown[]) => unknown;

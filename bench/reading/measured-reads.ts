@@ -15,20 +15,20 @@ import { search } from "../../apps/web/src/server/reads/search/search.ts";
 import { listTimeline } from "../../apps/web/src/server/reads/subjects/list-timeline.ts";
 import { TENANT_ORDERS_FROM } from "../seeding/seed-statements.ts";
 
-/** One read of the console, as its pages ask for it. */
+/** One of the console's reads, as its pages request it. */
 export interface MeasuredRead {
   readonly kind: "search" | "list" | "facets" | "conversation" | "letters" | "overview" | "pipes";
   readonly what: string;
   run(doors: Doors): Promise<unknown>;
 }
 
-/** Two ways to one database, as the console's server has them. */
+/** The two database handles that the console's server uses. */
 export interface Doors {
   readonly prisma: PrismaClient;
   readonly pool: pg.Pool;
 }
 
-/** Filters of the list of instances, each with something common and something rare of its kind. */
+/** Instance list filters, with a common and a rare value of each kind. */
 export const INSTANCE_FILTERS: readonly InstanceFilter[] = [
   {},
   { machine: "order" },
@@ -66,7 +66,11 @@ export const INSTANCE_FILTERS: readonly InstanceFilter[] = [
 
 const PAGE = { cursor: undefined, limit: 50 };
 
-/** What is measured. @param envelope - the id of some envelope */
+/**
+ * The reads to measure.
+ *
+ * @param envelope - an envelope id to search for
+ */
 export function measuredReads(envelope: string): readonly MeasuredRead[] {
   const texts = [
     "42",
@@ -74,9 +78,9 @@ export function measuredReads(envelope: string): readonly MeasuredRead[] {
     "order-",
     "Order #4242",
     "customer 4242",
-    "cust", // the beginning of every value of a searchable field
+    "cust", // a prefix of every value of a searchable field
     "answered 503", // half of all dead letters
-    "shelf 503", // two common words that no error has together
+    "shelf 503", // two common words that never occur in the same error
     envelope,
     "c-4242",
     "letter-42",
@@ -84,7 +88,7 @@ export function measuredReads(envelope: string): readonly MeasuredRead[] {
     "complaint",
     "nothing-like-this",
     String(TENANT_ORDERS_FROM + 4_242), // an order of one tenant among thousands
-    String(TENANT_ORDERS_FROM - 1), // nobody's
+    String(TENANT_ORDERS_FROM - 1), // matches no order
   ];
   return [
     ...texts.map(

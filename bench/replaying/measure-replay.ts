@@ -38,7 +38,7 @@ export interface ReplayTask {
   readonly parallel: number | undefined;
 }
 
-/** The steps of one bulk replay. */
+/** The timing of each phase of one bulk replay. */
 export interface ReplayTimings {
   readonly freeze: Timing;
   readonly start: Timing;

@@ -4,7 +4,7 @@ import type { ServerCpu } from "../server-cpu.ts";
 export interface Timing {
   readonly seconds: number;
   readonly cpuSeconds: number;
-  /** Of the whole PostgreSQL server; absent if it runs elsewhere. */
+  /** For the whole PostgreSQL server; absent if it is remote. */
   readonly serverCpuSeconds?: number;
 }
 

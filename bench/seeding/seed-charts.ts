@@ -21,7 +21,10 @@ const order = (version: string) => ({
   },
 });
 
-/** The charts that seeded instances run on: a machine of three versions, one that compensates, and one that hardly anybody uses. */
+/**
+ * The seeded instances' charts, including a machine with three versions, one that compensates, and one that is rarely
+ * used.
+ */
 export const SEED_CHARTS: readonly SeedChart[] = [
   order("1"),
   order("2"),

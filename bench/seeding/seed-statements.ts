@@ -1,9 +1,8 @@
 /**
- * Each statement fills one table from numbers; `$1` is the first number and `$2` the last. A subject is `order-<n>` of `S` subjects, and what
- * becomes of it is told from `n` alone: the newest 3 % are in flight, and one of 500 of the rest.
+ * Each statement fills one table from a range of numbers, `$1` to `$2`. A subject is `order-<n>`, and its state is
+ * derived from `n` alone: the newest 3% are in flight, as is 1 in 500 of the rest.
  */
 
-/** How many of everything. */
 export interface SeedSizes {
   readonly subjects: number;
   readonly instances: number;
@@ -13,19 +12,19 @@ export interface SeedSizes {
 }
 
 const DAYS = 30;
-/** Envelopes of the one conversation that is far larger than the others. */
+/** The number of envelopes in the one conversation that is far larger than the others. */
 export const BIG_CONVERSATION = 10_000;
-/** Instances of the machine that hardly anybody uses. */
+/** The number of instances of the rarely used machine. */
 export const COMPLAINTS = 25;
-/** Orders of tenants, each in a shop of its own. */
+/** The number of orders whose subjects have a tenant prefix. */
 export const TENANT_ORDERS = 30_000;
-/** Beyond all numbers of the shop's own orders. */
+/** Higher than all of the shop's own order numbers. */
 export const TENANT_ORDERS_FROM = 700_000_000;
 
 const at = (n: string, of: number) =>
   `clock_timestamp() - interval '${DAYS} days' + (${n})::float8 / ${of} * interval '${DAYS} days'`;
 
-/** One row a subject and machine, as every table needs it. */
+/** One row per subject and machine, from which the other tables are derived. */
 const instances = ({ subjects }: SeedSizes) => `
   SELECT n, m.machine_id, 'order-' || n AS subject, m.chart_id, a.active,
     CASE WHEN a.active THEN CASE WHEN m.machine_id = 'fulfil' AND n % 40 = 3 THEN 'compensating' ELSE 'running' END
@@ -57,7 +56,7 @@ export const insertInstances = (sizes: SeedSizes): string => `
     'c-' || n, started_at, started_at + interval '2 seconds', CASE WHEN NOT active THEN started_at + interval '9 seconds' END
   FROM (${instances(sizes)}) i`;
 
-/** Old ones of a machine that is no longer used: what a walk from the newest on would never meet. */
+/** Old instances of a machine that is no longer used, which a newest-first scan would reach last. */
 export const INSERT_COMPLAINTS = `
   INSERT INTO sagascope.instance (machine_id, subject, project, chart_id, revision, status, phase, states, snapshot, correlation_id,
     started_at, updated_at, finished_at)
@@ -66,7 +65,7 @@ export const INSERT_COMPLAINTS = `
   FROM generate_series($1::int, $2::int) n
   CROSS JOIN LATERAL (SELECT clock_timestamp() - interval '29 days' + n * interval '1 minute' AS started_at) t`;
 
-/** Orders of very many tenants, all of them old: what a guess from the newest subjects would never meet. */
+/** Old orders of many tenants, which a sample of the newest subjects would miss. */
 export const INSERT_TENANTS = `
   INSERT INTO sagascope.instance (machine_id, subject, project, chart_id, revision, status, phase, states, snapshot, correlation_id,
     started_at, updated_at, finished_at)
@@ -83,7 +82,7 @@ export const insertHistory = (sizes: SeedSizes): string => `
     ARRAY[state], ARRAY[state], phase, '{"context":{}}', 'seed'
   FROM (${instances(sizes)}) i CROSS JOIN generate_series(1, ${sizes.steps}) r`;
 
-/** A call for each instance; of those in flight, some are under way and some were given up. */
+/** One call per instance. Among active instances, some calls are in flight and some are dead-lettered. */
 export const insertEffects = (sizes: SeedSizes): string => `
   INSERT INTO sagascope.effect (project, shard, machine_id, subject, revision, ref, kind, src, call, idempotency_key, cause_event_id,
     cause_depth, status, attempts, due_at, leased_until, created_at)
@@ -98,7 +97,7 @@ export const insertTimers = (sizes: SeedSizes): string => `
     CASE WHEN n % 500 = 7 THEN started_at + interval '10 minutes' ELSE clock_timestamp() + interval '1 day' END
   FROM (${instances(sizes)}) i WHERE active AND machine_id = 'warehouse'`;
 
-/** Forty envelopes a subject, each caused by the one before. */
+/** An equal number of envelopes per subject (40 at the default sizes), each caused by the previous one. */
 export const insertEvents = ({ subjects, envelopes }: SeedSizes): string => {
   const each = Math.max(1, Math.floor(envelopes / subjects));
   return `
@@ -114,7 +113,7 @@ export const insertEvents = ({ subjects, envelopes }: SeedSizes): string => {
            'parcel.sent', 'mail.asked', 'mail.sent'])[1 + s.i % 10] AS type) e`;
 };
 
-/** The id of the k-th envelope: as scattered as real ones are, and still known. */
+/** The id of the k-th envelope: as randomly distributed as real ids, but deterministic. */
 export function envelopeId(k: string): string {
   return `md5('e' || (${k}))::uuid::text`;
 }
@@ -128,7 +127,7 @@ export const INSERT_BIG_CONVERSATION = `
       'subject', 'campaign-1', 'correlationid', 'c-big')
   FROM generate_series($1::int, $2::int) k`;
 
-/** Letters of six causes, each a tenth of the one before but for the last; one of ten is resolved. */
+/** Dead letters with six causes of decreasing frequency. One in ten is resolved. */
 export const insertLetters = ({ subjects, letters }: SeedSizes): string => `
   INSERT INTO sagascope.dead_letter (id, project, consumer, work_key, source, reason, machine_id, subject, topic, event_type, envelope_id,
     correlation_id, attempts, errors, fingerprint, cause_title, envelope, captured_at, last_seen_at, resolved_at, resolution)

@@ -8,7 +8,7 @@ const SAMPLE = `
               ELSE wait_event_type || ':' || wait_event END AS activity, count(*)::int AS sessions
   FROM pg_stat_activity WHERE datname = current_database() AND application_name LIKE 'sagascope%' GROUP BY 1`;
 
-/** What the workers' database sessions did. */
+/** How the workers' database sessions spent their time. */
 export interface SessionTimes {
   /** Summed over the sessions, by `running` or PostgreSQL's wait event. `running` includes waiting for a CPU. */
   readonly msByActivity: Readonly<Record<string, number>>;

@@ -1,4 +1,4 @@
-/** One worker of `workers.ts` or `ingest.ts`. It reports once it runs, and exits with its parent. */
+/** One worker of `workers.ts` or `ingest.ts`. It notifies its parent once it is running, and exits with it. */
 import { openBenchEngine } from "../contenders/bench-engine.ts";
 import { benchProject } from "../contenders/bench-project.ts";
 

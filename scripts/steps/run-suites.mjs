@@ -46,16 +46,16 @@ const TIERS = ["quick", "slow"];
 /**
  * Run the named suites, or the default ones, and count the results.
  *
- * @param options.tiers - run one after the other; see `scripts/vitest/test-tier.ts`
- * @param options.suffix - added to the names of the report files
- * @param options.noSkips - whether a skipped test counts as a failed one
+ * @param options.tiers - run sequentially; see `scripts/vitest/test-tier.ts`
+ * @param options.suffix - appended to the names of the report files
+ * @param options.noSkips - whether a skipped test counts as a failure
  */
 export async function runSuites(names, { tiers, suffix, noSkips }) {
   requireKnown("suite", names, Object.keys(SUITES));
   requireKnown("tier", tiers, TIERS);
   mkdirSync(fromRoot(".reports"), { recursive: true });
   const suites = names.length > 0 ? names : DEFAULT_SUITES;
-  // The browser tests run one at a time and often wait, so the other suites run beside them.
+  // The browser tests run one at a time and often wait, so the other suites run concurrently with them.
   const queues = [suites.filter((name) => name === "e2e"), suites.filter((name) => name !== "e2e")];
   let totals = NOTHING;
   for (const tier of tiers) {
@@ -77,7 +77,7 @@ async function runInTurn(names, tier, suffix) {
   let totals = NOTHING;
   for (const name of names) {
     const report = fromRoot(`.reports/${name}-${tier}${suffix}.json`);
-    rmSync(report, { force: true }); // an old one must not count for a run that wrote none
+    rmSync(report, { force: true }); // a stale report must not be counted if this run writes none
     totals = addTotals(totals, await SUITES[name]({ report, env: { SAGASCOPE_TEST_TIER: tier } }));
   }
   return totals;
@@ -113,7 +113,10 @@ async function runPlaywright({ report, env }) {
   return conclude(code, report, countPlaywright, listPlaywrightFailures, listPlaywrightSkips);
 }
 
-/** Count a suite's report and name once more, in one line each, what failed or was skipped: a long run's output is cut where it is kept. */
+/**
+ * Count a suite's report, and print each failed or skipped test again on one line, because a long run's saved output
+ * may be truncated.
+ */
 function conclude(code, path, count, listFailures, listSkips) {
   if (!existsSync(path)) return withExitCode(code, NOTHING);
   const report = readReport(path);
@@ -122,7 +125,7 @@ function conclude(code, path, count, listFailures, listSkips) {
   return withExitCode(code, count(report));
 }
 
-/** A run that failed although no test did (a crash, an error between tests) must not pass for a good one. */
+/** Count one failure for a run that failed without a failing test, such as after a crash or an error between tests. */
 function withExitCode(code, totals) {
   return code !== 0 && totals.failed === 0 ? { ...totals, failed: 1 } : totals;
 }

@@ -4,8 +4,8 @@ import { dropLeftovers, ensureTemplate } from "./template-database.ts";
 import { startThrowawayServer } from "./throwaway-server.ts";
 
 /**
- * Global setup of the integration tests: the server of SAGASCOPE_TEST_DATABASE_URL (a superuser's URL), or else an
- * embedded one of this run's own, with a migrated template for `createTestDatabase` to clone.
+ * Global setup for the integration tests. Uses the server at SAGASCOPE_TEST_DATABASE_URL (a superuser URL), or else
+ * starts an embedded one for this run. Provides a migrated template for `createTestDatabase` to clone.
  */
 export default async function setup(project: TestProject): Promise<() => Promise<void>> {
   const given = process.env.SAGASCOPE_TEST_DATABASE_URL;

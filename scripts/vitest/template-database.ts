@@ -2,20 +2,20 @@ import { createHash } from "node:crypto";
 import pg from "pg";
 import { MIGRATIONS_DIR, migrate, readMigrations } from "../../prisma/src/migrate.ts";
 
-const LOCK_KEY = 5_462_001; // one run at a time builds a template
+const LOCK_KEY = 5_462_001; // advisory lock, so that only one run at a time builds a template
 const DAY_MS = 24 * 60 * 60 * 1000;
-const OURS = /^sagascope_(?:test|template)_(\d{8})_/;
+const TEST_DATABASE_NAME = /^sagascope_(?:test|template)_(\d{8})_/;
 
 /**
- * The name of a database migrated to the present folder of migrations, made if this server has none of today.
- * Runs that share a server share it.
+ * Return the name of a template database with the current migrations, creating it if the server has none from today.
+ * Runs on the same server share it.
  */
 export async function ensureTemplate(adminUrl: string): Promise<string> {
   const name = `sagascope_template_${dayOf(new Date())}_${await fingerprint()}`;
   await asAdmin(adminUrl, async (client) => {
     await client.query("SELECT pg_advisory_lock($1)", [LOCK_KEY]);
     if ((await listDatabases(client)).includes(name)) return;
-    const draft = `${name}_draft`; // renamed when complete: a killed run leaves no half template
+    const draft = `${name}_draft`; // renamed when complete, so that a killed run leaves no partial template
     await client.query(`DROP DATABASE IF EXISTS ${draft}`);
     await client.query(`CREATE DATABASE ${draft} TEMPLATE template0`);
     await migrate(urlOf(adminUrl, draft));
@@ -24,12 +24,12 @@ export async function ensureTemplate(adminUrl: string): Promise<string> {
   return name;
 }
 
-/** Drop what runs left on a shared server more than a day ago. */
+/** Drop test databases that were left on a shared server more than a day ago. */
 export async function dropLeftovers(adminUrl: string): Promise<void> {
   const oldest = dayOf(new Date(Date.now() - DAY_MS));
   await asAdmin(adminUrl, async (client) => {
     for (const name of await listDatabases(client)) {
-      const day = OURS.exec(name)?.[1];
+      const day = TEST_DATABASE_NAME.exec(name)?.[1];
       if (day === undefined || day >= oldest) continue;
       await client.query(`DROP DATABASE IF EXISTS ${name} WITH (FORCE)`);
     }

@@ -18,11 +18,11 @@ export interface ThrowawayServer {
   remove(): Promise<void>;
 }
 
-/** Start a server in a folder and on a port of its own, so that runs side by side do not meet. */
+/** Start a server with its own folder and port, so that concurrent runs do not collide. */
 export async function startThrowawayServer(): Promise<ThrowawayServer> {
   await removeOrphans();
   const dir = mkdtempSync(path.join(os.tmpdir(), PREFIX));
-  chmodSync(dir, 0o711); // as root, the server runs as somebody else who has to pass through
+  chmodSync(dir, 0o711); // under root, the server runs as another user, who must be able to traverse this folder
   writeFileSync(path.join(dir, "owner"), String(process.pid));
   const server = await startEmbeddedPostgres({
     home: path.join(dir, "postgres"),
@@ -38,7 +38,7 @@ export async function startThrowawayServer(): Promise<ThrowawayServer> {
   };
 }
 
-/** Servers and folders of runs that were killed. */
+/** Remove the servers and folders of runs that were killed. */
 async function removeOrphans(): Promise<void> {
   for (const name of readdirSync(os.tmpdir()).filter((entry) => entry.startsWith(PREFIX))) {
     const dir = path.join(os.tmpdir(), name);
@@ -53,7 +53,7 @@ async function removeOrphans(): Promise<void> {
   }
 }
 
-/** The process that made a folder; absent if the folder is half made, or another user's. */
+/** The id of the process that created a folder; undefined if the folder is incomplete or belongs to another user. */
 function findOwner(dir: string): number | undefined {
   try {
     return Number(readFileSync(path.join(dir, "owner"), "utf8"));

@@ -16,10 +16,10 @@ export const bookingSchema = {
 
 const compensateRetry = new RetryPolicy({ maxAttempts: 5 });
 
-// Each function runs at least once. Pass `idempotencyKey` to the system that it calls.
+// Each function runs at least once, so pass `idempotencyKey` to the system that it calls.
 export const booking = sagaBuilder<Booking>("booking", {
   startEvent: "booking.requested",
-  // After a TypeError or a similar bug, wait for the fix with a dead letter instead of compensating.
+  // After a TypeError or a similar bug, pause with a dead letter until the code is fixed, instead of compensating.
   pauseOn: "programming-error",
 })
   .step("reserve", {
@@ -36,7 +36,7 @@ export const booking = sagaBuilder<Booking>("booking", {
       if (amount > 1000) throw new Error("card declined");
       return { charged: `${amount} ${currency}` };
     },
-    // Also undoes a charge whose answer was lost, so it goes by the charge's key and not by its result.
+    // Refunds by the charge's idempotency key, not by its result, so it also works if the charge's response was lost.
     compensate: async ({ stepIdempotencyKey }) => console.log(`refunded ${stepIdempotencyKey}`),
     compensateRetry,
   })
