@@ -31,7 +31,7 @@ afterAll(async () => {
 
 const admin = (parts = {}) => callerAs("admin", { ...database, ...parts });
 
-/** Ask every procedure that shows something of what happened, as somebody who may see all. */
+/** As an admin, call every procedure that displays processed data, and serialize the responses. */
 async function seeEverything(): Promise<string> {
   const caller = admin();
   const letters = await database.prisma.deadLetter.findMany({
@@ -80,11 +80,11 @@ async function seeEverything(): Promise<string> {
   return superjson.stringify(answers);
 }
 
-describe("sixty secrets of every kind and in every place", () => {
-  it("never appear in what the console answers or tells its subscribers [RED-06]", async () => {
+describe("sixty secrets of various kinds and locations", () => {
+  it("never appear in the console's responses or live notifications [RED-06]", async () => {
     const hub = createLiveHub();
-    const told: unknown[] = [];
-    hub.subscribe((change) => void told.push(change));
+    const notifications: unknown[] = [];
+    hub.subscribe((change) => void notifications.push(change));
     const listening = listenForChanges(database.url, (change) => hub.publish(change));
     await eventually("the console to listen", async () => listening.isConnected());
     await publish(database.pool, "commands", "tell", "hero-1", SECRET_DATA);
@@ -96,8 +96,8 @@ describe("sixty secrets of every kind and in every place", () => {
     expect(seen).toContain("'***' was refused, sent Bearer ***");
     expect(seen).toContain('"password":"***"');
     expect(leaksIn(seen)).toEqual([]);
-    await eventually("the subscribers to be told", async () => told.length > 3);
-    expect(leaksIn(JSON.stringify(told))).toEqual([]);
+    await eventually("the subscribers to be told", async () => notifications.length > 3);
+    expect(leaksIn(JSON.stringify(notifications))).toEqual([]);
     await listening.stop();
   });
 });

@@ -299,9 +299,9 @@ describe("a role that is limited to one machine", () => {
         };
       },
     });
-    const doors = { pool: counted, prisma: makePrisma(counted) };
+    const db = { pool: counted, prisma: makePrisma(counted) };
     const input = { cause: "cause-large", note: "n" };
-    expect(await isWithinMachines(doors, "deadLetters.note", input, ["parcel"])).toBe(true);
+    expect(await isWithinMachines(db, "deadLetters.note", input, ["parcel"])).toBe(true);
     expect(rows).toEqual([1]);
     await prisma.deadLetter.deleteMany({ where: { fingerprint: "cause-large" } });
   });

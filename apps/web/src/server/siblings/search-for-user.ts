@@ -13,24 +13,25 @@ export interface UserSearch {
 }
 
 /**
- * Search this console's database within three limits: the token's, the user's role here, and their role on the other console.
- * Naming a user can therefore only narrow what the token could read anyway. It never asks this console's own siblings.
+ * Search this console's database within three limits: the token's, the user's role here, and their role on the other
+ * console. Naming a user can therefore only narrow what the token could read anyway. It never queries this console's
+ * own siblings.
  *
- * @param doors - not narrowed yet
- * @returns null if the user has no account here or may not view anything, without saying which
+ * @param db - not yet limited to any machines
+ * @returns null if the user has no account here or may not view anything, without revealing which
  */
 export async function searchForUser(
-  doors: Doors,
+  db: Doors,
   token: Actor,
   { text, email, machines }: UserSearch,
 ): Promise<SearchAnswer | null> {
-  const account = await doors.prisma.user.findUnique({ where: { email: email.toLowerCase() } });
-  const user = account === null ? undefined : await findUserActor(doors.prisma, account);
+  const account = await db.prisma.user.findUnique({ where: { email: email.toLowerCase() } });
+  const user = account === null ? undefined : await findUserActor(db.prisma, account);
   if (!mayDo(user, "view")) return null;
   const [first, ...others] = [token.machines, user?.machines, machines].filter(
     (limit) => limit !== undefined,
   );
-  if (first === undefined) return search(doors.prisma, text);
+  if (first === undefined) return search(db.prisma, text);
   const common = first.filter((machine) => others.every((limit) => limit.includes(machine)));
-  return common.length === 0 ? null : search(narrowDoors(doors.pool, common).prisma, text);
+  return common.length === 0 ? null : search(narrowDoors(db.pool, common).prisma, text);
 }

@@ -10,7 +10,8 @@ import { serveTRPC } from "../trpc/serve-trpc.ts";
 import { actorAs, callerAs } from "../trpc/testing/caller-as.ts";
 import { askSibling, type SiblingAnswer } from "./ask-sibling.ts";
 
-// One process plays both consoles. The caller's actor is the user on the asking one; the stored user is their account on the sibling.
+// One process acts as both consoles. The caller's actor is the user on the requesting console; the stored user is their
+// account on the sibling.
 const MACHINES = ["credit", "parcel", "refund"];
 const SEARCH = { text: "order-42", email: "ada@example.com" };
 
@@ -132,7 +133,7 @@ describe("searching a sibling console", () => {
     expect(await askSibling({ name: "eu", origin, token }, stranger)).toEqual(denied);
   });
 
-  it("does not ask for an unverified address, an API token or an unlisted name", async () => {
+  it("sends no request for an unverified address, an API token or an unlisted name", async () => {
     expect(await searchAs({ tokenId: "t" })).toEqual({
       failed: expect.stringContaining("API tokens"),
     });
@@ -142,13 +143,13 @@ describe("searching a sibling console", () => {
     expect(requests).toEqual([]);
   });
 
-  it("lets no signed-in user search as another", async () => {
+  it("does not let a signed-in user search as another user", async () => {
     await expect(callerAs("admin").search.forUser(SEARCH)).rejects.toMatchObject({
       code: "FORBIDDEN",
     });
   });
 
-  it("says that the token was rejected", async () => {
+  it("reports a rejected token", async () => {
     expect(await searchAs({}, "old")).toEqual({
       failed: expect.stringContaining("rejected the token"),
     });
@@ -181,7 +182,7 @@ describe("searching a sibling console", () => {
     expect(requests).toHaveLength(1);
   });
 
-  it("reports a sibling that is silent or down", async () => {
+  it("reports a sibling that times out or is down", async () => {
     respond = () => undefined;
     expect(await askSibling({ name: "eu", origin, token }, SEARCH, 50)).toEqual({
       failed: "it did not answer within 0.05 s",

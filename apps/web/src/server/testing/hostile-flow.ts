@@ -6,19 +6,19 @@ import { sized } from "../../../../../packages/core/src/testing/fixtures/soak.ts
 import { ingestEvents } from "../ingest/ingest-events.ts";
 import { HOSTILE_NAMES, hostileProject } from "./hostile-project.ts";
 
-/** The hundred thousand that the tests of ingest, dispatcher and console share. */
+/** The number of hostile requests shared by the ingest, dispatcher and console tests. */
 export const HOSTILE_COUNT: number = sized(1_000, 100_000);
 const SEED = 20_261_130;
-const CHUNK = 500; // a store in memory reads all it holds, so that small ones are quicker
+const CHUNK = 500; // the in-memory store scans all of its data, so small chunks are faster
 
-/** A request, and what the console's door said to it. */
+/** A request, and the event endpoint's result for it. */
 export interface HostileAnswer {
   readonly request: HostileRequest;
   readonly taken: readonly Envelope[];
   readonly error?: unknown;
 }
 
-/** The hundred thousand, by chunks, as the console's door takes or refuses them. */
+/** Send the hostile requests through `ingestEvents`, yielding the results in chunks. */
 export async function* takeHostile(): AsyncGenerator<readonly HostileAnswer[]> {
   for (let from = 0; from < HOSTILE_COUNT; from += CHUNK) {
     const answers: HostileAnswer[] = [];
@@ -38,7 +38,6 @@ async function answerTo(request: HostileRequest): Promise<HostileAnswer> {
   }
 }
 
-/** The request as a client would send it. */
 export function requestWith({ headers, body }: HostileRequest, token: string): Request {
   return new Request("http://x/api/events/commands", {
     method: "POST",
@@ -47,7 +46,7 @@ export function requestWith({ headers, body }: HostileRequest, token: string): R
   });
 }
 
-/** In place of the database: knows the token and the topic, and stores whatever reaches it. */
+/** A fake database that knows the token and the topic, and accepts every event. */
 const acceptingStore: Sql = {
   async query<Row extends object>(operation: string): Promise<Row[]> {
     const rows: Readonly<Record<string, object>> = {
@@ -68,7 +67,10 @@ const acceptingStore: Sql = {
   },
 };
 
-/** Hand what was taken to the engine and run it until nothing is left to do: planned by the code that runs in production. */
+/**
+ * Publish the accepted envelopes to an in-memory engine, which uses the production planner, and run it until it is
+ * idle.
+ */
 export async function dispatchHostile(taken: readonly Envelope[]) {
   const engine = createMemoryEngine(hostileProject);
   await engine.publish("commands", ...taken);

@@ -1,16 +1,16 @@
 import { assign, defineProject } from "@sagascope/core";
 import { sized } from "../../../../../packages/core/src/testing/fixtures/soak.ts";
 
-/** How many of the latest numbers a basket remembers. */
+/** How many of the latest numbers a basket keeps in its context. */
 export const NUMBERS_KEPT: number = sized(3, 60);
 
-/** What well-meant parts of hostile envelopes say; each type but the last has a route. */
+/** Values for the valid parts of hostile envelopes. Every type except the last has a route. */
 export const HOSTILE_NAMES = {
   types: ["shop.add", "shop.add", "shop.throw", "shop.nobody"],
   subjects: ["h-1", "h-2", "h-3", "<b>h</b>", "'; --"],
 };
 
-/** A basket that counts what it is told, whatever that is, and one event that always throws. */
+/** A basket machine that records any payload, with one event that always throws. */
 export const hostileProject = defineProject({
   name: "hostile",
   topics: ["commands", { name: "events", onUnknown: "ignore" }],

@@ -13,7 +13,7 @@ const none = async () => null;
 const nothing = async () => [];
 const zero = async () => 0;
 
-/** A letter as the console's own reading function shows it, from a row with what the engine captured. */
+/** Run `getLetter` on a fake row built from the engine's dead letter. */
 export async function readLetter(letter: LetterState): Promise<LetterView> {
   const row = {
     ...letter,
@@ -46,7 +46,7 @@ export async function readLetter(letter: LetterState): Promise<LetterView> {
   return travelled(await getLetter({ prisma, pool }, letter.id));
 }
 
-/** An envelope as the console's own reading function shows it, from a row with what the door would have stored. */
+/** Run `getEnvelope` on a fake row built as the event endpoint would store it. */
 export async function readEnvelope(envelope: Envelope, seq: number): Promise<EnvelopeView> {
   const {
     id,
@@ -72,7 +72,7 @@ export async function readEnvelope(envelope: Envelope, seq: number): Promise<Env
     direction: "received",
     recordedAt: NOW,
   };
-  // The cause of an envelope is looked for by its own id: there is none.
+  // Only the lookup of the envelope itself, which has an `orderBy`, finds a row.
   const findFirst = async ({ orderBy }: { readonly orderBy?: unknown }) => (orderBy ? row : null);
   const prisma = {
     $queryRawUnsafe: async () => [],
@@ -88,7 +88,7 @@ export async function readEnvelope(envelope: Envelope, seq: number): Promise<Env
   return travelled(await getEnvelope(prisma, id));
 }
 
-/** What is asked for of a row: all else, such as a sealed original, never leaves the store. */
+/** The selected columns. Other columns, such as the sealed original, are never returned. */
 interface Query {
   readonly select: Readonly<Record<string, true>>;
 }
@@ -97,7 +97,7 @@ function selected(row: Readonly<Record<string, unknown>>, { select }: Query) {
   return Object.fromEntries(Object.keys(select).map((column) => [column, row[column] ?? null]));
 }
 
-/** As it comes to a browser. */
+/** Round-trip a value through the tRPC wire format, as a browser receives it. */
 export function travelled<View>(view: View): View {
   return wire.deserialize(JSON.parse(JSON.stringify(wire.serialize(view))));
 }

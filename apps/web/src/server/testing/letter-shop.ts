@@ -1,6 +1,6 @@
 import { assign, defineProject } from "@sagascope/core";
 
-/** Whether the card service of the test's shop answers; a test switches it. */
+/** Lets a test turn the shop's card service off. */
 export interface LetterShop {
   cardIsDown: boolean;
 }

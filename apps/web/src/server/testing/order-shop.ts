@@ -1,6 +1,6 @@
 import { assign, defineProject, type MachineDefinition } from "@sagascope/core";
 
-/** What a test switches in {@link orderShop}. */
+/** Test switches for {@link orderShop}. */
 export interface OrderShop {
   cardIsDown: boolean;
 }

@@ -1,12 +1,12 @@
 import { randomUUID } from "node:crypto";
 import type { Prisma, PrismaClient } from "@sagascope/database";
 
-/** The least that a test has to say about a row; the rest is made up, and plain. */
+/** The columns that a test must provide. The rest get simple defaults. */
 type Row<Input, Required extends keyof Input> = Partial<Input> & Pick<Input, Required>;
 
 const PROJECT = "shop";
 
-/** Register a chart version and make it the machine's present one. @returns the chart's id */
+/** Register a chart version and make it the machine's current one. @returns the chart's id */
 export async function seedChart(
   prisma: PrismaClient,
   row: {
@@ -166,7 +166,7 @@ export async function seedLetter(
   });
 }
 
-/** A delivery knows when its event was recorded, more finely than a `Date` can tell. */
+/** Copies `event_at` in SQL, because a `Date` would lose the event's microseconds. */
 export async function seedDelivery(
   prisma: PrismaClient,
   row: Row<Prisma.DeliveryUncheckedCreateInput, "sink" | "subject" | "eventSeq">,

@@ -18,7 +18,7 @@ import { createCallerFactory, guardedProcedure, router } from "./init.ts";
 import { appRouter } from "./router.ts";
 import { contextAs } from "./testing/caller-as.ts";
 
-/** Which permission each procedure asks for. A new procedure fails this test until it stands here. */
+/** The permission that each procedure requires. A new procedure fails this test until it is listed here. */
 const ACCESS: Readonly<Record<string, Permission | "self" | "anyone">> = {
   "account.endOtherSessions": "self",
   "account.endSession": "self",
@@ -196,7 +196,7 @@ interface Declared {
 }
 
 describe("access to procedures", () => {
-  it("is declared for every procedure as this table has it", () => {
+  it("is declared for every procedure as listed in ACCESS", () => {
     const procedures = appRouter._def.procedures as unknown as Record<string, Declared>;
     const declared = Object.entries(procedures).map(([path, { _def }]) => [
       path,
@@ -209,12 +209,12 @@ describe("access to procedures", () => {
     (entry): entry is [string, Permission | "self"] => entry[1] !== "anyone",
   );
 
-  it.each(guarded)("refuses strangers at %s", async (path) => {
+  it.each(guarded)("refuses anonymous callers at %s", async (path) => {
     expect(await codeOf(path, undefined)).toBe("UNAUTHORIZED");
   });
 
   it.each(guarded.flatMap(([path, access]) => ROLES.map((role) => ({ path, access, role }))))(
-    "lets $role through to $path only with $access",
+    "admits $role to $path only with $access",
     async ({ path, access, role }) => {
       const may = access === "self" || isAllowed(role, access);
       expect((await codeOf(path, role)) !== "FORBIDDEN").toBe(may);
@@ -222,7 +222,7 @@ describe("access to procedures", () => {
   );
 
   it.each(PERMISSIONS)(
-    "lets a role of an admin's own with nothing but %s do that alone",
+    "limits a custom role with only %s to that permission's procedures",
     async (only) => {
       const actor: Actor = { ...ADA, role: "own", permissions: [only] };
       for (const [path, access] of guarded) {
@@ -232,19 +232,19 @@ describe("access to procedures", () => {
     },
   );
 
-  it("lets a person who still owes a second factor do nothing but set it up", async () => {
+  it("limits a user who must enrol a second factor to their own account", async () => {
     const actor: Actor = { ...actorInRole(ADA, "admin"), mustEnrol: true };
     for (const [path, access] of guarded) {
       expect((await codeAs(path, actor)) !== "FORBIDDEN", path).toBe(access === "self");
     }
   });
 
-  it("is what the reference says; vitest -u writes it anew", async () => {
+  it("matches the reference page, which vitest -u regenerates", async () => {
     const page = path.join(import.meta.dirname, "../../../../../docs/reference/permissions.md");
     await expect(referencePage()).toMatchFileSnapshot(page);
   });
 
-  it("is refused to everybody where a procedure forgot to declare it", async () => {
+  it("is refused to everyone if a procedure does not declare it", async () => {
     const forgetful = router({ oops: guardedProcedure.query(() => "secret") });
     const caller = createCallerFactory(forgetful)(contextAs("admin"));
     await expect(caller.oops()).rejects.toMatchObject({ code: "FORBIDDEN" });
@@ -257,7 +257,7 @@ function codeOf(path: string, role: Role | undefined): Promise<string> {
   return codeAs(path, role && actorInRole(ADA, role));
 }
 
-/** The code with which a call ends; bodies get no database here, so that a call that is let through fails otherwise. */
+/** A call's error code. There is no database here, so an authorized call fails with another code. */
 async function codeAs(path: string, actor: Actor | undefined): Promise<string> {
   const [area = "", name = ""] = path.split(".");
   const caller = createCallerFactory(appRouter)({
@@ -272,7 +272,7 @@ async function codeAs(path: string, actor: Actor | undefined): Promise<string> {
   }
 }
 
-/** `docs/reference/permissions.md`, from the same tables that the tests walk. */
+/** Generate `docs/reference/permissions.md` from the tables that the tests use. */
 function referencePage(): string {
   const tick = (yes: boolean) => (yes ? "yes" : "");
   const named = (names: readonly string[]) => names.map((name) => `\`${name}\``).join(", ");

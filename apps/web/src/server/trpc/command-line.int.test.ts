@@ -98,7 +98,7 @@ describe("the command line with a token", () => {
     expect(await database.prisma.deadLetter.count({ where: { subject } })).toBe(0);
   });
 
-  it("lists, shows, foretells, replays and resolves through the console, under the token's name", async () => {
+  it("lists, shows, dry-runs, replays and resolves through the console, under the token's name", async () => {
     const token = await tokenFor("operate");
     const id = await letterOf("api-1");
     const list = JSON.parse((await cli(token, "dlq", "list", "--json")).stdout);
@@ -178,7 +178,7 @@ describe("the command line with a token", () => {
     expect(JSON.parse(run.stdout)).toMatchObject({ state: "done", succeeded: 3 });
   });
 
-  it("looks after letters and causes, dry unless told otherwise", async () => {
+  it("archives dead letters and assigns causes, as a dry run by default", async () => {
     const token = await tokenFor("operate");
     const id = await letterOf("care-1");
     const resolved = await letterOf("care-2");
@@ -201,7 +201,7 @@ describe("the command line with a token", () => {
     });
   });
 
-  it("lists, shows and moves instances, and lists feeds, as it does on the database", async () => {
+  it("lists, shows and acts on instances, and lists feeds, as it does on the database", async () => {
     const token = await tokenFor("operate");
     await publish(database.pool, "commands", "pay", "inst-1", { n: 7 });
     await eventually("the instance", async () => {
@@ -238,7 +238,7 @@ describe("the command line with a token", () => {
     });
   });
 
-  it("may do what the token's scope says, and no more: exit code 2, one line", async () => {
+  it("refuses actions outside the token's scope with exit code 2 and a one-line error", async () => {
     const id = await letterOf("scope-1");
     const read = await tokenFor("read");
     expect((await cli(read, "dlq", "list")).code).toBe(0);
@@ -278,7 +278,7 @@ describe("the command line with a token", () => {
     }
   });
 
-  it("says in one line that there is no token, or no console", async () => {
+  it("prints a one-line error for a missing token or an unreachable console", async () => {
     expect(await cli("", "dlq", "list")).toMatchObject({
       code: 2,
       stderr: "sagascope: --console needs a token in SAGASCOPE_TOKEN",

@@ -15,7 +15,7 @@ import type { LiveHub } from "../live/live-hub.ts";
 import { liveHub } from "../live/process-hub.ts";
 import type { ReadCache } from "../live/read-cache.ts";
 
-/** Kept on the global object, as the pool is. */
+/** Stored on the global object to survive hot reloads, like the pool. */
 const holder = globalThis as typeof globalThis & { sagascopeActors?: KnownActors };
 
 function knownActors(): KnownActors {
@@ -23,16 +23,15 @@ function knownActors(): KnownActors {
   return holder.sagascopeActors;
 }
 
-/** What procedures get besides their input. */
 export interface Context {
-  /** Names this request in answers and in the log. */
+  /** Identifies this request in responses and in the log. */
   readonly requestId: string;
-  /** Where the request came from, for counting; `unknown` where nothing says so. */
+  /** The client's address for rate limiting, or `unknown`. */
   readonly address: string;
   readonly actor: Actor | undefined;
-  /** Whose request it is, asked anew: for what outlives it. */
+  /** Look up the actor again, for streams that outlive the request. */
   readonly findActor: () => Promise<Actor | undefined>;
-  /** The same without what is remembered of the last second: for what a page goes by as long as it is open. */
+  /** Like `findActor`, but bypassing the one-second cache. For results that a page keeps while it is open. */
   readonly findActorNow: () => Promise<Actor | undefined>;
   /** The API token of the request, even if its scopes give it no role here. */
   readonly findToken?: () => Promise<TokenGrant | undefined>;
@@ -44,25 +43,25 @@ export interface Context {
   readonly reads: ReadCache;
 }
 
-/** The context of one HTTP request. */
 export async function createContext({ headers }: { readonly headers: Headers }): Promise<Context> {
   const { hub, instanceWatch, reads } = liveHub();
-  const doors = database();
+  const db = database();
   const token = bearerOf(headers);
-  // Who shows a token is that token alone: a session beside it counts for nothing.
-  const whoseNow = () =>
-    token === undefined ? findActor(headers) : findTokenActor(fromPg(doors.pool), token);
-  const whose = () => (token === undefined ? knownActors().of(headers, whoseNow) : whoseNow());
+  // A bearer token takes precedence: any session cookie is ignored.
+  const findActorUncached = () =>
+    token === undefined ? findActor(headers) : findTokenActor(fromPg(db.pool), token);
+  const findActorCached = () =>
+    token === undefined ? knownActors().of(headers, findActorUncached) : findActorUncached();
   return {
     requestId: crypto.randomUUID().slice(0, 8),
     address: countedAddress(clientAddress(headers, env().SAGASCOPE_PROXIES)),
-    actor: await whose(),
-    findActor: whose,
-    findActorNow: whoseNow,
+    actor: await findActorCached(),
+    findActor: findActorCached,
+    findActorNow: findActorUncached,
     findToken: async () =>
-      token === undefined ? undefined : findTokenGrant(fromPg(doors.pool), token),
+      token === undefined ? undefined : findTokenGrant(fromPg(db.pool), token),
     consoleUrl: consoleUrl(),
-    ...doors,
+    ...db,
     hub,
     instanceWatch,
     reads,

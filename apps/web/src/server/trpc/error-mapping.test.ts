@@ -13,14 +13,14 @@ const thrown = (cause: unknown) =>
   toTRPCError(new TRPCError({ code: "INTERNAL_SERVER_ERROR", cause }));
 
 describe("toTRPCError", () => {
-  it("shows the message of an error that core throws on purpose", () => {
+  it("shows the message of an expected core error", () => {
     expect(thrown(new RefusedError("a reason is required"))).toMatchObject({
       code: "PRECONDITION_FAILED",
       message: "a reason is required",
     });
   });
 
-  it("says that a store is unavailable", () => {
+  it("reports an unavailable store", () => {
     expect(thrown(new StoreUnavailableError("list"))).toMatchObject({
       code: "SERVICE_UNAVAILABLE",
     });

@@ -5,7 +5,7 @@ import { isDatabaseUnavailable } from "../database/is-database-unavailable.ts";
 
 type Code = TRPCError["code"];
 
-/** Core's codes that deserve another answer than their fault alone gives. */
+/** Core error codes that need a more specific tRPC code than their `fault` implies. */
 const CODE_BY_REASON: Readonly<Record<string, Code>> = {
   DEAD_LETTER_NOT_FOUND: "NOT_FOUND",
   INSTANCE_NOT_FOUND: "NOT_FOUND",
@@ -34,8 +34,8 @@ const CODE_BY_FAULT = {
 } as const satisfies Record<SagascopeError["fault"], Code>;
 
 /**
- * Turn whatever a procedure threw into what the browser may see. An error nobody expected keeps its details in
- * `cause`, for the log, and shows none.
+ * Convert a procedure's error to one that is safe to send to the browser. An unexpected error gets a generic message,
+ * and keeps its details in `cause` for the log.
  */
 export function toTRPCError(error: TRPCError): TRPCError {
   const { cause } = error;
@@ -59,7 +59,7 @@ function fromSagascopeError(cause: SagascopeError): TRPCError {
   return new TRPCError({ code, message: cause.message, cause });
 }
 
-/** A read that was refused by machine. Prisma makes an error of its own of it, which keeps code and message. */
+/** Recover a `NotByMachineError`. Prisma wraps it in its own error, which keeps the code and message. */
 function notByMachineOf(error: unknown): NotByMachineError | undefined {
   if (error instanceof NotByMachineError) return error;
   if (error instanceof StoreUnavailableError) return notByMachineOf(error.cause);
@@ -68,7 +68,7 @@ function notByMachineOf(error: unknown): NotByMachineError | undefined {
   return new NotByMachineError(error.message.split(": ").at(-1) ?? "this");
 }
 
-/** Core's stable code behind an error, for the page that shows it. */
+/** Core's stable error code, if any, for the page that displays the error. */
 export function reasonOf(error: TRPCError): string | undefined {
   return error.cause instanceof SagascopeError ? error.cause.code : undefined;
 }

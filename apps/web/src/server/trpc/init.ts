@@ -12,15 +12,15 @@ import { reasonOf, toTRPCError } from "./error-mapping.ts";
 import { findNul } from "./nul-in-input.ts";
 import { readEveryMs } from "./read-pace.ts";
 
-/** Who may call a procedure. One that does not say is refused to everybody. */
+/** Who may call a procedure. A procedure without `access` is refused to everyone. */
 interface Meta {
-  /** `self` is for everybody who is signed in, about nobody else than this person. */
+  /** `self` allows any signed-in user, for their own data only. */
   readonly access?: Permission | "self" | "anyone";
 }
 
-const PING_MS = 15_000; // proxies drop a silent stream after 30 s or more
-const STREAM_MAX_MS = 300_000; // then the browser connects again, which asks anew whether it may
-const SILENCE_MS = 35_000; // two pings missed: the browser connects again
+const PING_MS = 15_000; // proxies drop an idle stream after 30 s or more
+const STREAM_MAX_MS = 300_000; // the browser then reconnects, which rechecks its permissions
+const SILENCE_MS = 35_000; // the browser reconnects after two missed pings
 
 const t = initTRPC
   .context<Context>()
@@ -43,8 +43,9 @@ export const router = t.router;
 export const createCallerFactory = t.createCallerFactory;
 
 /**
- * The base of every procedure: maps core's errors once, here, so that no procedure needs a try block, and is the one
- * gate, for permissions and for machines. Used bare it refuses everybody; build on `protectedProcedure`, `readProcedure` or `openProcedure`.
+ * The base of every procedure. It maps core's errors, so that procedures need no try blocks, and it is the single place
+ * that enforces permissions and machine limits. On its own it refuses everyone; build on `protectedProcedure`,
+ * `readProcedure` or `openProcedure`.
  */
 export const guardedProcedure = t.procedure
   .use(async ({ ctx, meta, getRawInput, next }) => {
@@ -71,7 +72,7 @@ export const guardedProcedure = t.procedure
       if (await isWithinMachines(ctx, path, await getRawInput(), machines)) return next();
       throw forbidden(`the role '${actor.role}' may do this to ${machines.join(", ")} only`);
     }
-    // A chain with rows left out does not check, and so says less than nothing.
+    // A filtered audit chain cannot be verified, so showing it would mislead.
     if (access === "readAudit") throw toTRPCError(asCause(new NotByMachineError("the audit")));
     const hub = narrowHub(ctx.hub, machines);
     return next({ ctx: { ...narrowDoors(ctx.pool, machines), hub } });
@@ -93,13 +94,13 @@ function asCause(cause: Error): TRPCError {
   return new TRPCError({ code: "FORBIDDEN", cause });
 }
 
-/** A procedure for people who are not signed in; the table of access in a test lists every one. */
+/** A procedure that needs no sign-in. `access.test.ts` lists them all. */
 export const openProcedure = guardedProcedure.meta({ access: "anyone" });
 
-/** A procedure for everybody who is signed in, about themselves. */
+/** A procedure for any signed-in user, about their own account. */
 export const selfProcedure = protectedProcedure("self");
 
-/** A procedure for people whose role has the permission; `ctx.actor` is there. */
+/** A procedure that requires a permission. `ctx.actor` is always defined. */
 export function protectedProcedure(permission: Permission | "self") {
   return guardedProcedure.meta({ access: permission }).use(({ ctx, next }) => {
     if (!ctx.actor) throw new TRPCError({ code: "UNAUTHORIZED", message: "sign in first" });
@@ -108,15 +109,17 @@ export function protectedProcedure(permission: Permission | "self") {
 }
 
 /**
- * A query whose answer is the same for everyone who may ask it: callers who ask the same at once share one answer, and it is
- * read at the pace of `readEveryMs`, so that the database's load does not grow with the number of browsers. Whoever asks
- * right after a change may have to wait for that. Its body must not look at `ctx.actor`; for a person who may only see some
- * machines `ctx.prisma` and `ctx.pool` show no other rows.
+ * A query whose result is the same for all authorized callers. Identical concurrent calls share one result, read at
+ * most once per `readEveryMs`, so that database load does not grow with the number of browsers. A call right after a
+ * change may wait for that interval.
+ *
+ * The body must not depend on `ctx.actor`. For a machine-limited role, `ctx.prisma` and `ctx.pool` already hide other
+ * machines' rows.
  */
 export function readProcedure(permission: Permission = "view") {
   return protectedProcedure(permission).use(async ({ ctx, path, getRawInput, next }) => {
     const input = wire.stringify(await getRawInput());
-    const scope = JSON.stringify(ctx.actor.machines ?? "all"); // who sees less than others shares with their like
+    const scope = JSON.stringify(ctx.actor.machines ?? "all"); // results are shared only among callers with the same machines
     return ctx.reads.share(`${scope} ${path} ${input}`, next, {
       everyMs: readEveryMs(path),
       isKept: (result) => result.ok,

@@ -1,8 +1,8 @@
 const NUL = "\u0000";
 
 /**
- * Where an input holds the character NUL, which no text of Postgres can (error 22021): `ids.3`, or `input` for the input itself.
- * Undefined if nowhere.
+ * The path of a NUL character in an input, such as `ids.3`, or `input` for the input itself. Undefined if there is
+ * none. PostgreSQL text cannot contain NUL (error 22021).
  */
 export function findNul(input: unknown): string | undefined {
   const waiting: { readonly value: unknown; readonly path: string }[] = [

@@ -1,8 +1,8 @@
-const USUAL_MS = 250;
+const DEFAULT_INTERVAL_MS = 250;
 
 /**
- * Reads that are begun less often than others, in milliseconds: the pace at which the pages that show them read again.
- * A page whose pace is another than the usual one stands here too.
+ * The minimum interval between reads, in ms, for procedures that do not use the default. Each matches the refetch
+ * interval of the pages that show it; keep them in sync.
  */
 const PACE_MS: Readonly<Record<string, number>> = {
   "asyncapi.changes": 2_000,
@@ -28,7 +28,7 @@ const PACE_MS: Readonly<Record<string, number>> = {
   "shell.counts": 1_000,
 };
 
-/** How often one question to this procedure is read at most, however many ask it. */
+/** The minimum interval between reads of a procedure with the same input, for any number of callers. */
 export function readEveryMs(path: string): number {
-  return PACE_MS[path] ?? USUAL_MS;
+  return PACE_MS[path] ?? DEFAULT_INTERVAL_MS;
 }

@@ -31,7 +31,6 @@ import { usersRouter } from "./routers/users.ts";
 import { viewsRouter } from "./routers/views.ts";
 import { welcomeRouter } from "./routers/welcome.ts";
 
-/** Every procedure of the console, one router a file. */
 export const appRouter = router({
   alerts: alertsRouter,
   account: accountRouter,
@@ -66,5 +65,5 @@ export const appRouter = router({
   welcome: welcomeRouter,
 });
 
-/** The type that browsers import; nothing else of `server/` reaches them. */
+/** The only export of `server/` that browser code imports, and only as a type. */
 export type AppRouter = typeof appRouter;

@@ -15,7 +15,7 @@ beforeAll(async () => {
 const URL_OF = "http://localhost:3000/api/trpc";
 
 describe("serveTRPC", () => {
-  it("says no more of a database that cannot be reached to a token than to a procedure", async () => {
+  it("hides connection details when the database is unreachable during a token lookup", async () => {
     const headers = { authorization: "Bearer sgs_whatever" };
     const answer = await serveTRPC(new Request(`${URL_OF}/session.me`, { headers }));
     const text = await answer.text();
@@ -24,7 +24,7 @@ describe("serveTRPC", () => {
     expect(text).not.toContain("ECONNREFUSED");
   });
 
-  it("reads no large body of somebody who is not signed in", async () => {
+  it("refuses a large body from an anonymous caller", async () => {
     const send = (bytes: number) =>
       serveTRPC(
         new Request(`${URL_OF}/asyncapi.import`, {
@@ -37,7 +37,7 @@ describe("serveTRPC", () => {
     expect((await send(1_000)).status).toBe(401);
   });
 
-  it("refuses a batch of more calls than pages send", async () => {
+  it("refuses a batch of more than 50 calls", async () => {
     const send = (calls: number) => {
       const paths = new Array(calls).fill("session.me").join(",");
       return serveTRPC(new Request(`${URL_OF}/${paths}?batch=1`));

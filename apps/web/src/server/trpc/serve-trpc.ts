@@ -10,16 +10,19 @@ import { type Context, createContext } from "./context.ts";
 import { toTRPCError } from "./error-mapping.ts";
 import { appRouter } from "./router.ts";
 
-/** Calls in one request. Nobody needs to be signed in for some, and each may ask the database. The browser's link splits there too. */
+/**
+ * Calls per request. Limited because some procedures need no sign-in and each can query the database. The browser's
+ * batch link splits at the same size.
+ */
 const BATCH_MAX = 50;
-/** An AsyncAPI document of the largest size, as JSON in JSON, with room for a batch. */
+/** Fits the largest AsyncAPI document, escaped inside JSON, with room for a batch. */
 const BODY_BYTES_MAX = 2 * DOCUMENT_BYTES_MAX + 1_048_576;
-/** Of who is not signed in, whose largest request is a link's secret with a name and a password. */
-const STRANGER_BYTES_MAX = 65_536;
+/** The largest anonymous request holds only a link's secret, a name and a password. */
+const ANONYMOUS_BYTES_MAX = 65_536;
 
 /**
- * Answer one tRPC request; one that changes something is refused unless it comes from a page of ours, or with a token, which no
- * browser sends by itself.
+ * Serve one tRPC request. As CSRF protection, a mutation must be same-origin or carry a bearer token, which browsers
+ * never send automatically.
  */
 export async function serveTRPC(request: Request): Promise<Response> {
   const isFromPage = bearerOf(request.headers) === undefined;
@@ -29,11 +32,11 @@ export async function serveTRPC(request: Request): Promise<Response> {
   }
   const context = contextOf(request);
   const isSignedIn = (await context.catch(() => undefined))?.actor !== undefined;
-  const whole = await readWhole(request, isSignedIn ? BODY_BYTES_MAX : STRANGER_BYTES_MAX);
-  if (whole instanceof Response) return whole;
+  const buffered = await bufferBody(request, isSignedIn ? BODY_BYTES_MAX : ANONYMOUS_BYTES_MAX);
+  if (buffered instanceof Response) return buffered;
   return fetchRequestHandler({
     endpoint: "/api/trpc",
-    req: whole,
+    req: buffered,
     router: appRouter,
     maxBatchSize: BATCH_MAX,
     createContext: () => context,
@@ -49,7 +52,7 @@ export async function serveTRPC(request: Request): Promise<Response> {
   });
 }
 
-/** Who asks has to be known before anything is read; a failure of that tells no more than one of a procedure. */
+/** The caller must be identified before the body is read. Errors are sanitized like those of a procedure. */
 async function contextOf(request: Request): Promise<Context> {
   try {
     return await createContext(request);
@@ -58,8 +61,11 @@ async function contextOf(request: Request): Promise<Context> {
   }
 }
 
-/** The request with its body read, of a size that is known before anything parses it, or the refusal. */
-async function readWhole(request: Request, bytesMax: number): Promise<Request | Response> {
+/**
+ * Buffer the body, so that its size is checked before parsing. Returns an error response if it is too large or too
+ * slow.
+ */
+async function bufferBody(request: Request, bytesMax: number): Promise<Request | Response> {
   if (request.method === "GET") return request;
   try {
     const body = await readBody(request, bytesMax);

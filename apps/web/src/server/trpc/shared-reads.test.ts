@@ -16,14 +16,14 @@ function counting() {
 }
 
 describe("readProcedure", () => {
-  it("makes one query of many browsers that ask the same at once", async () => {
+  it("shares one query among concurrent identical calls", async () => {
     const { findMany, caller } = counting();
     const browsers = Array.from({ length: 50 }, (_, at) => caller(at % 2 ? "viewer" : "admin"));
     await Promise.all(browsers.map((browser) => browser.instances.machines()));
     expect(findMany).toHaveBeenCalledTimes(1);
   });
 
-  it("asks the database again after a change", async () => {
+  it("queries the database again after a change", async () => {
     const { findMany, reads, caller } = counting();
     await caller("viewer").instances.machines();
     reads.clear();
@@ -31,7 +31,7 @@ describe("readProcedure", () => {
     expect(findMany).toHaveBeenCalledTimes(2);
   });
 
-  it("gives nobody an answer whose role may not ask", async () => {
+  it("does not return a cached result to an unauthorized caller", async () => {
     const { caller, reads, findMany } = counting();
     await caller("viewer").instances.machines();
     await expect(callerAs(undefined, { reads }).instances.machines()).rejects.toMatchObject({
@@ -40,7 +40,7 @@ describe("readProcedure", () => {
     expect(findMany).toHaveBeenCalledTimes(1);
   });
 
-  it("does not keep a failure", async () => {
+  it("does not cache a failure", async () => {
     const { findMany, caller } = counting();
     findMany.mockRejectedValueOnce(Object.assign(new Error("down"), { code: "ECONNREFUSED" }));
     await expect(caller("viewer").instances.machines()).rejects.toMatchObject({

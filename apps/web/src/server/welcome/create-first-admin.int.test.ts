@@ -28,7 +28,7 @@ async function addUser(email: string, role: string): Promise<void> {
 }
 
 describe("createFirstAdmin", () => {
-  it("creates an admin who can sign in, and uses the invitation up", async () => {
+  it("creates an admin who can sign in, and consumes the invitation", async () => {
     await invite();
     expect(await isInviteOpen(database.prisma)).toBe(true);
     const id = await createFirstAdmin(database.prisma, admin);
@@ -66,7 +66,7 @@ describe("createFirstAdmin", () => {
     expect(await database.prisma.user.count()).toBe(0);
   });
 
-  it("refuses a right secret once an admin can sign in", async () => {
+  it("refuses a correct secret once an admin can sign in", async () => {
     await invite();
     await addUser("a@example.com", "admin");
     await expect(createFirstAdmin(database.prisma, admin)).rejects.toThrow(
@@ -82,7 +82,7 @@ describe("createFirstAdmin", () => {
     expect(users).toMatchObject([{ role: "admin", accounts: [] }]);
   });
 
-  it("refuses everybody while there is no invitation", async () => {
+  it("refuses if there is no invitation", async () => {
     await expect(createFirstAdmin(database.prisma, admin)).rejects.toThrow("no open invitation");
   });
 });

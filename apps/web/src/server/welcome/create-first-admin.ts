@@ -7,12 +7,12 @@ import { setPassword } from "../people/invitations.ts";
 import { removeUnverifiedAccess } from "../people/unverified-access.ts";
 import { InviteRefusedError } from "./errors.ts";
 
-/** The setting that holds the one-time secret's SHA-256, in hex; whoever starts the system writes it. */
+/** The setting that holds the one-time secret's SHA-256, in hex. The process that starts the system writes it. */
 export const FIRST_ADMIN_INVITE = "first_admin_invite";
 
 const inviteSchema = z.object({ hash: z.string().regex(/^[0-9a-f]{64}$/) });
 
-/** Who is to be the first admin, and the secret that proves it was meant. */
+/** The first admin's details, and the one-time secret that authorizes the request. */
 export interface FirstAdmin {
   readonly token: string;
   readonly name: string;
@@ -22,10 +22,10 @@ export interface FirstAdmin {
 }
 
 /**
- * Create the first admin and use up the invitation, both or neither. The row of the invitation is locked first, so that
- * of two callers with the same secret one finds it gone. Users who signed up earlier do not close the invitation.
+ * Create the first admin and consume the invitation in one transaction. The invitation's row is locked first, so the
+ * second of two concurrent callers finds it gone. Users who signed up earlier do not close the invitation.
  *
- * @throws {InviteRefusedError} if the secret does not fit, or an admin can already sign in
+ * @throws {InviteRefusedError} if the secret is wrong, or an admin can already sign in
  */
 export async function createFirstAdmin(prisma: PrismaClient, admin: FirstAdmin): Promise<string> {
   return prisma.$transaction(async (tx) => {
@@ -35,7 +35,7 @@ export async function createFirstAdmin(prisma: PrismaClient, admin: FirstAdmin):
     await lockUsers(tx);
     if (await hasAdmin(tx)) throw new InviteRefusedError("an admin exists already");
     await tx.setting.delete({ where: { key: FIRST_ADMIN_INVITE } });
-    const email = admin.email.toLowerCase(); // as better-auth looks it up
+    const email = admin.email.toLowerCase(); // better-auth looks up addresses in lower case
     const earlier = await tx.user.findUnique({ where: { email } });
     const removed = earlier ? await removeUnverifiedAccess(tx, earlier) : [];
     const data = { name: admin.name, emailVerified: true, role: "admin", banned: false };
@@ -51,7 +51,7 @@ export async function createFirstAdmin(prisma: PrismaClient, admin: FirstAdmin):
   });
 }
 
-/** Whether somebody may still become the first admin by an invitation. */
+/** Whether an invitation for the first admin can still be used. */
 export async function isInviteOpen(prisma: PrismaClient): Promise<boolean> {
   const [invite, isTaken] = await Promise.all([
     prisma.setting.findUnique({ where: { key: FIRST_ADMIN_INVITE } }),

@@ -1,6 +1,6 @@
 import { SagascopeError } from "@sagascope/core/errors";
 
-/** The one-time secret is wrong, used up, or no longer wanted because somebody can already sign in. */
+/** The one-time secret is wrong, already used, or obsolete because an admin can already sign in. */
 export class InviteRefusedError extends SagascopeError {
   readonly code = "INVITE_REFUSED";
   readonly fault = "caller";

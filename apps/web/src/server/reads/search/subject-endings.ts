@@ -1,25 +1,25 @@
 import { Prisma, type PrismaClient } from "@sagascope/database";
 import { caseVariants, SEPARATORS, searchKeyOf } from "./search-key.ts";
 
-/** How many subjects one search goes on with; more of them are told by their instances. */
+/** The maximum subjects that one search considers. The instance results still report that there are more. */
 export const ENDINGS_MAX = 20;
 
-const LAST = "\u{10ffff}"; // no text has more after a beginning
+const LAST = "\u{10ffff}"; // the highest code point, as the upper bound of a prefix range
 
-/** A stretch of subjects read backwards, by their bytes: from `from` on, and before `before`. */
+/** A byte-order range of reversed subjects: `from` is inclusive and `before` exclusive. */
 export interface BackwardRange {
   readonly from: string;
   readonly before: string;
-  /** The range is of search keys, not of subjects as written. */
+  /** The range is over search keys instead of raw subjects. */
   readonly isOfKeys?: true;
   /** A regular expression that the subject has to match as well, because a key has no word boundaries. */
   readonly boundary?: string;
 }
 
 /**
- * Where subjects stand whose last word, or last words, are a text: `42` is the end of `acme:order-42` and of `order42`,
- * but not of `order-142`. A number ends at what is no digit, everything else at what is neither letter nor digit.
- * What is set off by a mark comes first, since that is the usual spelling.
+ * Index ranges for subjects whose last words are `text`: `42` matches `acme:order-42` and `order42`, but not
+ * `order-142`. A number is delimited by any non-digit, and other text by any non-alphanumeric character. Ranges with a
+ * punctuation delimiter come first, since that is the usual spelling.
  */
 export function endingRanges(text: string): readonly BackwardRange[] {
   const backward = [...text].reverse().join("");
@@ -44,7 +44,7 @@ export function keyRanges(text: string): readonly BackwardRange[] {
   return keys.flatMap((key): BackwardRange[] => {
     const backward = [...key].reverse().join("");
     const whole = { from: backward, before: `${backward}\u0001`, isOfKeys: true } as const;
-    // A bare number is found by `endingRanges`. A bare word ends too many keys to check each one's boundary.
+    // A bare number is found by `endingRanges`. A bare word is a suffix of too many keys to check each one's boundary.
     if (!/\d/.test(key) || /^\d+$/.test(text)) return [whole];
     const length = [...key].length;
     const first = /^\d/.test(key) ? "0-9" : "A-Za-z";
@@ -60,7 +60,7 @@ function backwardOf({ isOfKeys }: BackwardRange): Prisma.Sql {
     : Prisma.sql`reverse(i.subject)`;
 }
 
-/** Whether the subject of a row `i` ends so, by `instance_ending_idx` or an index of search keys. */
+/** Whether the subject of row `i` is in the range. Uses `instance_ending_idx` or an index of search keys. */
 export function endsIn(range: BackwardRange): Prisma.Sql {
   const { from, before, boundary } = range;
   const atBoundary =
@@ -68,7 +68,7 @@ export function endsIn(range: BackwardRange): Prisma.Sql {
   return Prisma.sql`(${backwardOf(range)} ~>=~ ${from} AND ${backwardOf(range)} ~<~ ${before} ${atBoundary})`;
 }
 
-/** Subjects that end with a text, each once; of very many some. */
+/** Up to `ENDINGS_MAX` distinct subjects in these suffix ranges. */
 export async function findSubjectsByEnding(
   prisma: PrismaClient,
   ranges: readonly BackwardRange[],
@@ -100,7 +100,7 @@ async function firstSubjects(prisma: PrismaClient, found: Prisma.Sql): Promise<s
   return rows.map(({ subject }) => subject);
 }
 
-/** At most `limit` rows of each range, in the order of the index, so that what many subjects share reads no more. */
+/** At most `limit` rows per range, in index order, so that a common suffix costs no more than a rare one. */
 export function rowsEndingIn(
   ranges: readonly BackwardRange[],
   limit: number,

@@ -33,7 +33,6 @@ export function subjectHit({
   };
 }
 
-/** The instances of a subject as search results. */
 export function instanceHits({ instances, exact }: FoundSubject): SearchHit[] {
   return instances.map((row: InstanceRow) => ({
     kind: "instance",

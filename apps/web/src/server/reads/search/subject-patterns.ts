@@ -8,11 +8,14 @@ import {
   keyRanges,
 } from "./subject-endings.ts";
 
-const RECENT = 500; // subjects are made by few programs, which all show among the newest
+const RECENT = 500; // few programs generate subjects, so the newest instances show every prefix
 const PREFIXES_MAX = 20;
 const NUMBER = /\d/;
 
-/** Ways a person may mean a subject with what was typed: as it is, as its end, or with a prefix that subjects here have. */
+/**
+ * The subjects that a search text may mean: the text itself, subjects that end with it, or the text after a known
+ * prefix.
+ */
 export interface SubjectPatterns {
   readonly exact: readonly string[];
   /** For `startsWith`, already escaped. */
@@ -20,7 +23,7 @@ export interface SubjectPatterns {
   readonly endings: readonly BackwardRange[];
 }
 
-/** The patterns of a text, with the subjects that end with it. */
+/** A text's patterns, with the subjects that end with it added to `exact`. */
 export async function findSubjectPatterns(
   prisma: PrismaClient,
   text: string,
@@ -34,8 +37,8 @@ export async function findSubjectPatterns(
 }
 
 /**
- * So that "42" finds "order-42" and, after it, "order-420": what stands before the first digit of recent subjects is
- * tried before the text. It finds events and letters, too, whose subject has no instance.
+ * Build patterns from the prefixes of recent subjects (the part before the first digit), so that "42" finds "order-42"
+ * and then "order-420". This also finds events and dead letters whose subject has no instance.
  */
 export async function readSubjectPatterns(
   prisma: PrismaClient,
@@ -52,7 +55,7 @@ export async function readSubjectPatterns(
   );
 }
 
-/** The patterns of a text among these subjects. */
+/** A text's patterns, given the prefixes of these subjects. */
 export function patternsOf(text: string, subjects: readonly string[]): SubjectPatterns {
   const known = subjects.flatMap((subject) =>
     subject.split(NUMBER, 1).filter((prefix) => prefix !== ""),
@@ -82,7 +85,7 @@ function endingsOf(text: string): BackwardRange[] {
   return [...keyRanges(plain), ...[...spellings].flatMap(endingRanges)];
 }
 
-/** Prisma hands a `startsWith` on as it is, and these three mean something there. */
+/** Prisma passes `startsWith` to LIKE unescaped, where these three characters are special. */
 export function escapeLike(text: string): string {
   return text.replaceAll(/[\\%_]/g, "\\$&");
 }

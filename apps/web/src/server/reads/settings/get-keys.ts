@@ -3,14 +3,14 @@ import { countAllSealed, listUnusableSealKeys } from "@sagascope/core/internal";
 import { fromPrismaClient } from "@sagascope/core/postgres";
 import type { PrismaClient } from "@sagascope/database";
 
-/** One key that seals or has sealed something; never the key itself. */
+/** The state of a current or former seal key, without the key itself. */
 export interface SealKeyState {
   readonly keyId: string;
-  /** `wrong`: the console has a key of this id, which does not decrypt what is stored under it. */
+  /** `wrong`: the console has a key with this id, but it does not decrypt the data stored under that id. */
   readonly state: "current" | "opens" | "missing" | "wrong";
-  /** Originals of dead letters. */
+  /** The number of dead-letter originals sealed with it. */
   readonly letters: number;
-  /** Alert channels. */
+  /** The number of alert channels sealed with it. */
   readonly channels: number;
 }
 
@@ -18,11 +18,11 @@ export interface SealKeysState {
   /** Whether this process has keys at all. */
   readonly hasKeys: boolean;
   readonly keys: readonly SealKeyState[];
-  /** Letters whose original was not kept, since no key was there. */
+  /** Open dead letters whose original was not stored because no key was configured. */
   readonly unsealedLetters: number;
 }
 
-/** How the keys stand as this process sees them. Workers have an environment of their own. */
+/** The seal keys as this process sees them. Workers have their own environment, which may differ. */
 export async function getSealKeys(
   prisma: PrismaClient,
   setting: string | undefined,

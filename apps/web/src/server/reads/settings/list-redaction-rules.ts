@@ -1,7 +1,7 @@
 import type { RedactionSettings } from "@sagascope/core";
 import type { PrismaClient } from "@sagascope/database";
 
-/** What a project masks: of a machine's data or, without a machine, of what belongs to none. */
+/** A project's redaction rules for one machine or, without `machineId`, for data that belongs to no machine. */
 export interface RedactionRuleView {
   readonly project: string;
   readonly machineId: string | undefined;
@@ -9,7 +9,7 @@ export interface RedactionRuleView {
   readonly registeredAt: Date;
 }
 
-/** The rules that projects have registered, the project's own before those of its machines. */
+/** The registered rules. Each project's own rules precede those of its machines. */
 export async function listRedactionRules(prisma: PrismaClient): Promise<RedactionRuleView[]> {
   const rows = await prisma.redactionRule.findMany({
     orderBy: [{ project: "asc" }, { machineId: "asc" }],
@@ -17,6 +17,6 @@ export async function listRedactionRules(prisma: PrismaClient): Promise<Redactio
   return rows.map(({ machineId, settings, ...row }) => ({
     ...row,
     machineId: machineId || undefined,
-    settings: settings as RedactionSettings, // was checked when its project was defined
+    settings: settings as RedactionSettings, // validated when the project was defined
   }));
 }

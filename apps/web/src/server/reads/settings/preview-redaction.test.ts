@@ -14,7 +14,7 @@ const preview = async (payload: string, rules: TriedRules = TYPED) =>
   previewRedaction(payload, await findTried(prisma, rules));
 
 describe("previewRedaction", () => {
-  it("tells what is masked for its key from what is masked for its look", async () => {
+  it("distinguishes masking by key name from masking by value pattern", async () => {
     const payload = JSON.stringify({
       password: "x",
       note: "card 4111 1111 1111 1111",
@@ -30,14 +30,14 @@ describe("previewRedaction", () => {
     expect(text).not.toMatch(/4111|"x"/);
   });
 
-  it("tries out a project's own names", async () => {
+  it("applies user-entered key lists", async () => {
     const payload = JSON.stringify({ nickname: "m", tokenCount: 7, mail: "a@b.org" });
     const rules = { extraKeys: ["nickname"], allowedKeys: ["tokenCount"], emails: true };
     const { masked } = await preview(payload, { kind: "typed", ...rules });
     expect(masked.map(({ path }) => path)).toEqual(["/nickname", "/mail"]);
   });
 
-  it("tries a machine's rules, or those of everybody, as they were registered", async () => {
+  it("applies a machine's or the shared registered rules", async () => {
     const payload = JSON.stringify({ lot: "L-1", mail: "a@b.org" });
     expect((await preview(payload, { kind: "machine", machineId: "order" })).masked).toEqual([
       { path: "/lot", by: "key" },
@@ -48,7 +48,7 @@ describe("previewRedaction", () => {
     expect(masked).toContainEqual({ path: "/mail", by: "value" });
   });
 
-  it("repeats nothing of what is no JSON", async () => {
+  it("does not echo invalid JSON in its error", async () => {
     await expect(preview("{geheim")).rejects.toThrow(/^payload must be JSON$/);
   });
 });

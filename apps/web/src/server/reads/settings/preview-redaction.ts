@@ -8,17 +8,17 @@ import { listRedactionRules } from "./list-redaction-rules.ts";
 export interface MaskedPart {
   /** JSON Pointer. */
   readonly path: string;
-  /** By the name of its key, or by what it looks like whatever its key. */
+  /** `key`: matched by the key's name. `value`: matched by a pattern, under any key. */
   readonly by: "key" | "value";
 }
 
 export interface RedactionPreview {
-  /** What people would see, as JSON. */
+  /** The masked payload, as JSON. */
   readonly text: string;
   readonly masked: readonly MaskedPart[];
 }
 
-/** The rules that a payload is tried by: some that are typed, those of a machine, or those for what belongs to no machine. */
+/** The rules to preview: entered by the user, a machine's, or the shared ones for data that belongs to no machine. */
 export type TriedRules =
   | {
       readonly kind: "typed";
@@ -29,13 +29,12 @@ export type TriedRules =
   | { readonly kind: "machine"; readonly machineId: string }
   | { readonly kind: "shared" };
 
-/** A redactor, and the same without its looking into values. */
+/** A redactor, and a copy of it with value patterns turned off. */
 export interface TriedRedactor {
   readonly whole: Redactor;
   readonly byKey: Redactor;
 }
 
-/** Make what a payload is tried by. */
 export async function findTried(prisma: PrismaClient, rules: TriedRules): Promise<TriedRedactor> {
   if (rules.kind === "typed") {
     const { kind: _typed, ...typed } = rules;
@@ -45,26 +44,26 @@ export async function findTried(prisma: PrismaClient, rules: TriedRules): Promis
     };
   }
   const stored = await listRedactionRules(prisma);
-  const blind = stored.map(({ machineId, settings }) => ({
+  const keyOnlyRules = stored.map(({ machineId, settings }) => ({
     machineId,
     settings: { ...settings, values: false },
   }));
   const machineId = rules.kind === "machine" ? rules.machineId : undefined;
   return {
     whole: createDisplayRedaction(stored).of(machineId),
-    byKey: createDisplayRedaction(blind).of(machineId),
+    byKey: createDisplayRedaction(keyOnlyRules).of(machineId),
   };
 }
 
 /**
- * Say what would be masked of a payload. Nothing of it is stored or logged.
+ * Report what would be masked in a payload. The payload is never stored or logged.
  *
- * @throws {InvalidConfigError} if it is no JSON; the message repeats nothing of it
+ * @throws {InvalidConfigError} if it is not JSON; the message does not quote it
  */
-export function previewRedaction(payload: string, tried: TriedRedactor): RedactionPreview {
+export function previewRedaction(payload: string, redactors: TriedRedactor): RedactionPreview {
   const value = parse(payload);
-  const redacted = tried.whole.redact(value);
-  const byKey = new Set(tried.byKey.redact(value).paths);
+  const redacted = redactors.whole.redact(value);
+  const byKey = new Set(redactors.byKey.redact(value).paths);
   return {
     text: JSON.stringify(redacted.value, undefined, 2),
     masked: redacted.paths.map((path) => ({ path, by: byKey.has(path) ? "key" : "value" })),

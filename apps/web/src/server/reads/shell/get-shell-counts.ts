@@ -11,7 +11,7 @@ const PROJECTS = `
 /** A limited role may not read this table. */
 const OF_FEEDS = "UNION SELECT project FROM sagascope.feed";
 
-/** What the frame around every page shows. */
+/** The data for the navigation shell around every page. */
 export interface ShellCounts {
   readonly projects: readonly string[];
   readonly instancesActive: number;
@@ -20,7 +20,6 @@ export interface ShellCounts {
   readonly hasOnlySources: boolean;
 }
 
-/** Read what the frame around every page shows. */
 export async function getShellCounts(
   {
     prisma,

@@ -9,7 +9,7 @@ import { readRedaction, shownErrors } from "../redacted.ts";
 const ENTRIES_MAX = 200;
 const OCCURRENCES_MAX = 20;
 const MACHINES_MAX = 200;
-/** One more than is shown, to know whether there are more. */
+/** One extra row, to detect truncation. */
 const take = ENTRIES_MAX + 1;
 
 /** One thing that happened to a subject. */

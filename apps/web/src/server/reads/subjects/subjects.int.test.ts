@@ -34,7 +34,7 @@ afterAll(async () => {
 const viewer = () => callerAs("viewer", database);
 const subject = "order-42";
 
-describe("a subject that a running engine got stuck on", () => {
+describe("a subject that is stuck in a running engine", () => {
   it("is diagnosed across machines, with secrets masked", async () => {
     const { diagnosis, letters } = await viewer().subjects.diagnosis({ subject });
     expect(diagnosis?.summary).toBe(
@@ -55,7 +55,7 @@ describe("a subject that a running engine got stuck on", () => {
     expect((await cli("diagnose", "order-0")).stderr).toContain("has no instance");
   });
 
-  it("shows a role that is limited to one machine nothing of the other", async () => {
+  it("hides the other machine from a role that is limited to one", async () => {
     const actor = { ...actorAs("viewer"), machines: ["order"] };
     const { subjects } = createCallerFactory(appRouter)({
       ...contextAs(undefined, database),

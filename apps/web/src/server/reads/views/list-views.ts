@@ -2,34 +2,33 @@ import type { PrismaClient } from "@sagascope/database";
 import { z } from "zod";
 import type { Actor } from "../../access/actor.ts";
 
-/** The pages whose filters can be kept under a name. */
+/** The pages whose filters can be saved as views. */
 export const viewPageSchema = z.enum(["instances", "dead-letters"]);
 
-/** See `viewPageSchema`. */
 export type ViewPage = z.infer<typeof viewPageSchema>;
 
-/** A filter that was kept under a name. */
+/** A named, saved filter. */
 export interface SavedView {
   readonly id: string;
   readonly name: string;
-  /** As the page's URL has it, without the question mark. */
+  /** The page's query string, without the question mark. */
   readonly query: string;
-  /** For everyone, not only for who made it. */
+  /** Visible to all users. */
   readonly shared: boolean;
-  /** Made by who asks. */
+  /** Owned by the current user. */
   readonly own: boolean;
   readonly ownerName: string;
 }
 
 const VIEWS_MAX = 200;
 
-/** What a person finds kept, and how much there is in all. */
+/** The views that a user can see, and their total count. */
 export interface SavedViews {
   readonly views: readonly SavedView[];
   readonly count: number;
 }
 
-/** A person's own views of a page and the shared ones, by name; the first of them where there are very many. */
+/** A user's private and shared views of a page, by name, capped at `VIEWS_MAX`. */
 export async function listViews(
   prisma: PrismaClient,
   actor: Pick<Actor, "id">,

@@ -1,9 +1,9 @@
 import type { PrismaClient } from "@sagascope/database";
 
-/** A worker says that it lives every few seconds; one that was silent for so long is taken for dead. */
+/** Workers send a heartbeat every few seconds. One that is silent for this long is considered dead. */
 export const WORKER_SILENCE_SECONDS = 15;
 
-/** How many workers live, by the database's clock, which no column filter of Prisma can name. */
+/** Raw SQL, because Prisma's filters cannot refer to the database's clock. */
 export async function countWorkersAlive(prisma: PrismaClient): Promise<number> {
   const rows = await prisma.$queryRaw<{ alive: number }[]>`
     SELECT count(*)::int AS alive

@@ -16,7 +16,7 @@ import { protectedProcedure, readProcedure, router } from "../init.ts";
 
 const id = z.string().min(1).max(100);
 const name = z.string().trim().min(1).max(100);
-/** A secret that is left out or empty stays as it is. */
+/** An omitted or empty secret keeps its stored value. */
 const text = z.string().trim().max(2_000).optional();
 const address = z.string().trim().min(3).max(320);
 
@@ -36,7 +36,7 @@ const channelSchema = z.discriminatedUnion("kind", [
 ]);
 
 const ruleSchema = z.object({
-  /** Empty: a new one. */
+  /** Empty for a new rule. */
   id: z.string().max(100),
   name,
   signal: z.enum(ALERT_SIGNALS),
@@ -50,17 +50,17 @@ const ruleSchema = z.object({
 });
 
 export const alertsRouter = router({
-  /** Alerts that stand and the last that recovered, whom they were told, and who watches. */
+  /** Open and recently recovered alerts, their notifications, and the process that evaluates them. */
   list: readProcedure().query(({ ctx }) => listAlerts(ctx.prisma, new Date())),
 
   rules: readProcedure().query(({ ctx }) => listRules(ctx.prisma, env().SAGASCOPE_SEAL_KEYS)),
 
-  /** Where alerts go; never a secret. */
+  /** The channels, without their secrets. */
   channels: readProcedure("administer").query(({ ctx }) =>
     listChannels(ctx.prisma, env().SAGASCOPE_SEAL_KEYS),
   ),
 
-  /** How telling a channel went. */
+  /** The delivery status of a notification. */
   notice: protectedProcedure("administer")
     .input(z.object({ id: z.string().regex(/^\d{1,18}$/) }))
     .query(async ({ ctx, input }) => (await findNotice(ctx.prisma, input.id)) ?? null),
@@ -83,7 +83,7 @@ export const alertsRouter = router({
       ctx.reads.clear();
     }),
 
-  /** Have a channel told that this is a test; see `notice` for how it went. */
+  /** Send a test notification to a channel; `notice` reports the result. */
   testChannel: protectedProcedure("administer")
     .input(z.object({ id }))
     .mutation(async ({ ctx, input }) => ({

@@ -21,10 +21,9 @@ const subject = z.object({
 const key = subject.extend({ documentId: z.int32().optional() });
 
 export const asyncapiRouter = router({
-  /** Every document that is kept. */
   list: readProcedure().query(({ ctx }) => listDocuments(ctx)),
 
-  /** The present document of something, or another version of it. */
+  /** A document's current version, or a given one. */
   get: readProcedure()
     .input(key)
     .query(({ ctx, input }) => getDocument(ctx, input)),
@@ -34,22 +33,25 @@ export const asyncapiRouter = router({
     .input(key.extend({ message: z.string().min(1).max(2_000) }))
     .query(({ ctx, input }) => getMessageExample(ctx, input)),
 
-  /** Whether that document is AsyncAPI. Apart from it, since the first check of a process takes a second or two. */
+  /**
+   * Whether the document is valid AsyncAPI. Separate from `get`, since a process's first validation takes a second or
+   * two.
+   */
   validity: readProcedure()
     .input(key)
     .query(async ({ ctx, input }) => validateDocument((await getDocument(ctx, input)).json)),
 
-  /** What changed since the version before, or since another. */
+  /** Changes since the previous version, or since a given one. */
   changes: readProcedure()
     .input(key.extend({ sinceId: z.int32().optional() }))
     .query(({ ctx, input }) => getChanges(ctx.pool, input)),
 
-  /** How often the messages came and went, with examples. */
+  /** Received and sent message counts, with examples. */
   traffic: readProcedure()
     .input(subject)
     .query(({ ctx, input }) => listTraffic(ctx, input.kind, input.name)),
 
-  /** Keep the document of somebody else's service. */
+  /** Import an external service's document. */
   import: protectedProcedure("administer")
     .input(
       z.object({
@@ -63,7 +65,7 @@ export const asyncapiRouter = router({
       return answer;
     }),
 
-  /** Forget the imported document of a service, every version of it. */
+  /** Delete all versions of a service's imported document. */
   forget: protectedProcedure("administer")
     .input(z.object({ name: z.string().min(1).max(200) }))
     .mutation(async ({ ctx, input }) => {
@@ -72,10 +74,9 @@ export const asyncapiRouter = router({
       return { versions };
     }),
 
-  /** Whether anybody may read the documents without signing in. */
+  /** Whether the documents can be read without signing in. */
   isPublic: readProcedure().query(({ ctx }) => arePagesPublic(fromPg(ctx.pool))),
 
-  /** Open the documents to anybody, or close them again. */
   setPublic: protectedProcedure("administer")
     .input(z.object({ isPublic: z.boolean() }))
     .mutation(async ({ ctx, input }) => {

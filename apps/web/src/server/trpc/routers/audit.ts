@@ -27,7 +27,7 @@ const listInput = z.object({
   limit: z.int().min(1).max(PAGE_MAX).default(50),
 });
 
-/** Every page is recorded, since a client may ask for any page alone. */
+/** Every page is audited, since a client can request any page on its own. */
 function recordPage(
   { pool, actor }: { readonly pool: pg.Pool; readonly actor: Actor },
   detail: object,
@@ -42,7 +42,7 @@ export const auditRouter = router({
       listAudit(ctx.prisma, filter, { cursor, limit }),
     ),
 
-  /** Rows as they stand in the chain, for an export and for checking it elsewhere; secrets in them are masked. */
+  /** Raw chain rows, for export and external verification. Secrets are masked. */
   rows: protectedProcedure("readAudit")
     .input(
       z.object({
@@ -61,7 +61,7 @@ export const auditRouter = router({
       return rows;
     }),
 
-  /** Rows as lines of a file, CSV or JSON, the newest first; `nextSeq` goes on where it stopped. Secrets are masked. */
+  /** Rows as CSV or JSON lines, newest first, with secrets masked. `nextSeq` is the cursor for the next page. */
   export: protectedProcedure("readAudit")
     .input(
       z.object({
@@ -82,16 +82,16 @@ export const auditRouter = router({
       };
     }),
 
-  /** Who did something, and what was done: what the list can be filtered by. */
+  /** The actors and actions that the list can be filtered by. */
   facets: readProcedure("readAudit").query(({ ctx }) => listAuditFacets(ctx.prisma)),
 
-  /** Whether the newest rows fit their hashes. */
+  /** Whether the newest rows match their hashes. */
   verification: readProcedure("readAudit").query(({ ctx }) => verifyAudit(ctx.prisma)),
 
-  /** Who had the chain checked last, and what came out. */
+  /** Who last checked the chain, and the result. */
   lastCheck: readProcedure("readAudit").query(({ ctx }) => findLastCheck(ctx.prisma)),
 
-  /** Check the chain as far back as can be waited for, and note in the audit who did. */
+  /** Verify as much of the chain as takes a few seconds, and audit the check. */
   check: protectedProcedure("readAudit").mutation(async ({ ctx }) => {
     const verification = await checkAudit(ctx.prisma, ctx.actor);
     ctx.reads.clear();

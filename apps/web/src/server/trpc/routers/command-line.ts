@@ -32,7 +32,10 @@ const feedAct = z.object({
   reason: z.string().trim().min(1, "a reason is required").max(REASON_MAX),
 });
 
-/** What `sagascope instances` and `sagascope feeds` ask a console for: the rows that they would read from the database. */
+/**
+ * Backs `sagascope instances` and `sagascope feeds` when they use a console. Returns the rows that they would otherwise
+ * read from the database.
+ */
 export const commandLineRouter = router({
   instances: readProcedure()
     .input(
@@ -70,7 +73,6 @@ export const commandLineRouter = router({
 
   feedHolders: readProcedure().query(({ ctx }) => listFeedHolders(fromPg(ctx.pool))),
 
-  /** Put a feed's cursors somewhere else. */
   moveFeed: protectedProcedure("operate")
     .input(
       feedAct.extend({
@@ -85,7 +87,7 @@ export const commandLineRouter = router({
       moveFeedCursor(fromPgPool(ctx.pool), { ...input, actor: ctx.actor.email }),
     ),
 
-  /** Forget a feed that is no longer declared. */
+  /** Delete a feed that is no longer declared. */
   forgetFeed: protectedProcedure("operate")
     .input(feedAct)
     .mutation(({ ctx, input }) =>

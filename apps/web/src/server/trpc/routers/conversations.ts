@@ -6,23 +6,23 @@ import { DEEDS_MAX, listDeeds } from "../../reads/conversations/list-deeds.ts";
 import { readProcedure, router } from "../init.ts";
 
 const correlationId = z.string().min(1).max(1_024);
-/** A position among the envelopes; the database counts to 2^63. */
+/** An envelope's position. At most 18 digits, so that it fits a bigint. */
 const seq = z.string().regex(/^\d{1,18}$/, "must be a position: digits, at most 18");
 
 export const conversationsRouter = router({
   list: readProcedure().query(({ ctx }) => listConversations(ctx.prisma)),
 
-  /** What it is, and what is wrong with it; not its envelopes. */
+  /** A conversation's summary, pending deliveries and dead letters, without its envelopes. */
   get: readProcedure()
     .input(z.object({ correlationId }))
     .query(({ ctx, input }) => getConversation(ctx.prisma, input.correlationId)),
 
-  /** Where its envelopes stand, a page after a position. */
+  /** A page of its envelopes' metadata, after a position. */
   skeleton: readProcedure()
     .input(z.object({ correlationId, after: seq }))
     .query(({ ctx, input }) => getSkeleton(ctx, input)),
 
-  /** What was done with a few of its envelopes: those that are drawn. */
+  /** The steps, calls and timers caused by the few envelopes that are drawn. */
   deeds: readProcedure()
     .input(z.object({ correlationId, seqs: z.array(seq).min(1).max(DEEDS_MAX) }))
     .query(({ ctx, input }) => listDeeds(ctx.prisma, input)),

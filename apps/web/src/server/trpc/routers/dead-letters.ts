@@ -36,21 +36,21 @@ const reason = z
   .min(1, "a reason is required")
   .max(REASON_MAX, `a reason has at most ${REASON_MAX} characters`);
 
-/** These letters, or those of a frozen selection. */
-const meantInput = z.union([
+/** Dead letters given by id or by a frozen selection. */
+const targetInput = z.union([
   z.object({ ids: z.array(id).min(1).max(IDS_MAX) }),
   z.object({ selectionId: id, hash: z.string().length(64) }),
 ]);
 const archiveInput = z.intersection(
-  meantInput,
+  targetInput,
   z.object({
     dryRun: z.boolean().default(false),
     reason: z.string().trim().max(REASON_MAX).optional(),
   }),
 );
 
-/** Caring for a cause needs no reason in the console; one that is given is kept. */
-const careInput = z.object({ cause: id, reason: z.string().trim().max(REASON_MAX).optional() });
+/** Assigning or annotating a cause needs no reason in the console, but a given reason is stored. */
+const triageInput = z.object({ cause: id, reason: z.string().trim().max(REASON_MAX).optional() });
 
 const listInput = z.object({
   filter: letterFilterSchema,
@@ -65,12 +65,12 @@ export const deadLettersRouter = router({
       listLetters(ctx.pool, filter, { cursor, limit }),
     ),
 
-  /** Letters of a filter, grouped by cause. */
+  /** The matching dead letters, grouped by cause. */
   causes: readProcedure()
     .input(z.object({ filter: letterFilterSchema }))
     .query(({ ctx, input }) => listCauses(ctx.pool, input.filter)),
 
-  /** How many letters a filter finds, and what else they can be filtered by. */
+  /** The number of matching dead letters, and the counts for other filter values. */
   facets: readProcedure()
     .input(z.object({ filter: letterFilterSchema }))
     .query(({ ctx, input }) => listFacets(ctx, input.filter, new Date())),
@@ -83,12 +83,12 @@ export const deadLettersRouter = router({
     .input(idInput)
     .query(({ ctx, input }) => listLetterHistory(ctx.prisma, input.id)),
 
-  /** How far a request has come, and what came of it. */
+  /** A command's status and result. */
   command: readProcedure()
     .input(idInput)
     .query(({ ctx, input }) => getLetterCommand(ctx.pool, input.id)),
 
-  /** What a replay would do now; changes nothing. */
+  /** Report what a replay would do now, without changing anything. */
   dryRun: protectedProcedure("dryRun")
     .input(idInput.extend({ force: z.boolean().default(false) }))
     .mutation(({ ctx, input }) =>
@@ -100,7 +100,7 @@ export const deadLettersRouter = router({
       }),
     ),
 
-  /** Hand the letter's original to the pipeline again, once. */
+  /** Process the dead letter's original again, once. */
   replay: protectedProcedure("replay")
     .input(idInput.extend({ reason, force: z.boolean().default(false) }))
     .mutation(({ ctx, input }) =>
@@ -126,7 +126,7 @@ export const deadLettersRouter = router({
       runLetterCommand(ctx, ctx.actor, { kind: "put-back", letterId, ...request }),
     ),
 
-  /** Causes with who looks after them, the one that was seen last first. */
+  /** Causes with their assignees, most recently seen first. */
   groups: readProcedure()
     .input(
       z.object({
@@ -142,12 +142,12 @@ export const deadLettersRouter = router({
   /** The names of the declared dead-letter sources. */
   sources: readProcedure().query(({ ctx }) => listLetterSources(fromPg(ctx.pool))),
 
-  /** Who looks after a cause, and what was noted about it. */
+  /** A cause's assignee and notes. */
   care: readProcedure()
     .input(z.object({ cause: id }))
     .query(({ ctx, input }) => getCause(ctx.pool, input.cause)),
 
-  /** Say who looks after every cause of a frozen selection. */
+  /** Assign every cause in a frozen selection. */
   assignSelection: protectedProcedure("resolve")
     .input(
       z.object({
@@ -161,35 +161,38 @@ export const deadLettersRouter = router({
       assignSelection(fromPgPool(ctx.pool), { ...input, actor: ctx.actor.email }),
     ),
 
-  /** Say who looks after a cause; nobody without an assignee. */
+  /** Assign a cause, or unassign it if `assignee` is omitted. */
   assign: protectedProcedure("resolve")
-    .input(careInput.extend({ assignee: z.string().max(NAME_MAX).optional() }))
-    .mutation(({ ctx, input: { cause: fingerprint, ...care } }) =>
-      assignLetterGroup(fromPgPool(ctx.pool), { fingerprint, ...care, actor: ctx.actor.email }),
+    .input(triageInput.extend({ assignee: z.string().max(NAME_MAX).optional() }))
+    .mutation(({ ctx, input: { cause: fingerprint, ...triage } }) =>
+      assignLetterGroup(fromPgPool(ctx.pool), { fingerprint, ...triage, actor: ctx.actor.email }),
     ),
 
-  /** Note something about a cause. */
+  /** Add a note to a cause. */
   note: protectedProcedure("resolve")
-    .input(careInput.extend({ note: z.string().max(NOTE_MAX) }))
-    .mutation(({ ctx, input: { cause: fingerprint, ...care } }) =>
-      noteLetterGroup(fromPgPool(ctx.pool), { fingerprint, ...care, actor: ctx.actor.email }),
+    .input(triageInput.extend({ note: z.string().max(NOTE_MAX) }))
+    .mutation(({ ctx, input: { cause: fingerprint, ...triage } }) =>
+      noteLetterGroup(fromPgPool(ctx.pool), { fingerprint, ...triage, actor: ctx.actor.email }),
     ),
 
-  /** Put resolved letters out of sight; with `dryRun` only say which. */
+  /** Archive resolved dead letters. With `dryRun`, only list them. */
   archive: protectedProcedure("resolve")
     .input(archiveInput)
     .mutation(({ ctx, input }) =>
       archiveLetters(fromPgPool(ctx.pool), { ...input, kind: "archive", actor: ctx.actor.email }),
     ),
 
-  /** Bring archived letters back. */
+  /** Restore archived dead letters. */
   restore: protectedProcedure("resolve")
     .input(archiveInput)
     .mutation(({ ctx, input }) =>
       archiveLetters(fromPgPool(ctx.pool), { ...input, kind: "restore", actor: ctx.actor.email }),
     ),
 
-  /** Delete letters for good: one, or the resolved ones of an age; open ones only when asked. */
+  /**
+   * Permanently delete one dead letter, or the resolved ones older than an age. Open ones are deleted only with
+   * `unresolved`.
+   */
   purge: protectedProcedure("administer")
     .input(
       z.object({
@@ -204,12 +207,12 @@ export const deadLettersRouter = router({
       purgeLetters(fromPgPool(ctx.pool), { ...input, actor: ctx.actor.email }),
     ),
 
-  /** Masked fields as they were sent. Who, why and which fields stand in the audit, before anything is shown. */
+  /** Return masked fields' original values. The user, reason and fields are audited before anything is returned. */
   unseal: protectedProcedure("unseal")
     .input(idInput.extend({ reason, paths: z.array(z.string().max(1_024)).max(100).optional() }))
     .mutation(({ ctx, input }) => unsealOriginal(ctx.pool, ctx.actor, input)),
 
-  /** Replay other data than was sent: a new envelope, caused by the old one. A dry run unless told otherwise. */
+  /** Replay with edited data, as a new envelope caused by the original. A dry run by default. */
   editAndReplay: protectedProcedure("replayEdited")
     .input(
       idInput.extend({
@@ -228,12 +231,12 @@ export const deadLettersRouter = router({
       }),
     ),
 
-  /** What the data of a letter's envelope has to look like, as its machine declares it. */
+  /** The schema that the machine declares for a dead letter's event data. */
   schema: readProcedure()
     .input(idInput)
     .query(({ ctx, input }) => getLetterSchema(ctx, input.id)),
 
-  /** Close the letter without a replay: somebody dealt with it another way. */
+  /** Close a dead letter without a replay, because it was handled another way. */
   resolve: protectedProcedure("resolve")
     .input(idInput.extend({ reason }))
     .mutation(({ ctx, input }) =>

@@ -29,7 +29,7 @@ export const erasureRouter = router({
       planErasure(fromPgPool(ctx.pool), { ...input, actor: ctx.actor.email }),
     ),
 
-  /** A dry run or a finished erasure; null if the id names none. */
+  /** A dry run or a finished erasure; null for an unknown id. */
   get: protectedProcedure("erase")
     .input(z.object({ id }))
     .query(async ({ ctx, input }) => (await findErasure(fromPgPool(ctx.pool), input.id)) ?? null),

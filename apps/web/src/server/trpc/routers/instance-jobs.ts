@@ -32,7 +32,7 @@ const action = z.discriminatedUnion("kind", [
   }),
 ]);
 
-/** Strict: a mistyped filter must not select more than was meant. */
+/** Strict: a mistyped filter must not select more than intended. */
 const previewInput = z.strictObject({
   ...instanceFilterSchema.shape,
   machine: id,
@@ -49,7 +49,7 @@ const startInput = z.object({
 
 /** Sending to, resuming, compensating, terminating, restarting or migrating many instances. `replayJobs.get`, `list` and `items` read these jobs too. */
 export const instanceJobsRouter = router({
-  /** Freeze the instances that a filter finds, with the action. Nothing changes. */
+  /** Freeze the instances that match a filter, with the action. Nothing changes. */
   preview: protectedProcedure("operate")
     .input(previewInput)
     // Core checks the payload.
@@ -64,7 +64,7 @@ export const instanceJobsRouter = router({
       freezeFailedInstances(fromPgPool(ctx.pool), { jobId: input.id, actor: ctx.actor.email }),
     ),
 
-  /** A frozen selection of instances; null if the id names none. */
+  /** A frozen selection of instances; null for an unknown id. */
   selection: readProcedure()
     .input(z.object({ id }))
     .query(

@@ -24,7 +24,7 @@ const keySchema = z.object({
   subject: z.string().min(1).max(1_024),
 });
 
-/** As the database counts: a larger number names nothing. */
+/** Limited to the column's 32-bit range. */
 const rowNumber = z.int32().min(1);
 
 const momentSchema = keySchema.extend({ revision: rowNumber.optional() });
@@ -43,12 +43,12 @@ export const instancesRouter = router({
       listInstances(ctx.prisma, filter, { ...page, cursor: page.cursor }),
     ),
 
-  /** What each choice of each filter would leave under the other filters. */
+  /** For each value of each filter, the number of matches together with the other filters. */
   facets: readProcedure()
     .input(z.object({ filter: instanceFilterSchema }))
     .query(({ ctx, input }) => listFacets(ctx.prisma, input.filter)),
 
-  /** What the filter `preview` stands for; null if it has expired. */
+  /** The saved preview that the `preview` filter refers to; null if it has expired. */
   savedPreview: readProcedure()
     .input(z.object({ id: z.string().min(1).max(200) }))
     .query(async ({ ctx, input }) => (await findSavedPreview(fromPg(ctx.pool), input.id)) ?? null),
@@ -64,14 +64,14 @@ export const instancesRouter = router({
       listHistory(ctx.prisma, input.machineId, input.subject, input.before),
     ),
 
-  /** Service calls before one of them. */
+  /** The service calls before a given call. */
   calls: readProcedure()
     .input(keySchema.extend({ before: z.string().regex(/^\d{1,18}$/) }))
     .query(({ ctx, input }) =>
       listCalls(ctx.prisma, input.machineId, input.subject, BigInt(input.before)),
     ),
 
-  /** The letters of it and of its conversation after the first `skip`. */
+  /** The dead letters of an instance and its conversation, after the first `skip`. */
   letters: readProcedure()
     .input(
       keySchema.extend({
@@ -86,17 +86,16 @@ export const instancesRouter = router({
     .input(keySchema.extend({ revision: rowNumber }))
     .query(({ ctx, input }) => getStep(ctx.prisma, input)),
 
-  /** The chart version an instance runs on; it never changes, so it may be kept. */
+  /** A chart version. It is immutable, so clients may cache it. */
   chart: readProcedure()
     .input(z.object({ chartId: rowNumber }))
     .query(({ ctx, input }) => getChart(ctx.prisma, input.chartId)),
 
-  /** How what one knows differs from what another knows. */
+  /** The differences between two instances' contexts. */
   contextDifference: readProcedure()
     .input(z.object({ first: momentSchema, second: momentSchema }))
     .query(({ ctx, input }) => compareContexts(ctx.prisma, input.first, input.second)),
 
-  /** The versions of a machine's chart. */
   versions: readProcedure()
     .input(z.object({ machineId: keySchema.shape.machineId }))
     .query(({ ctx, input }) => listVersions(ctx.prisma, input.machineId)),
@@ -104,6 +103,6 @@ export const instancesRouter = router({
   /** The context fields that instances can be filtered by. */
   fields: readProcedure().query(({ ctx }) => listSearchableFields(ctx.prisma)),
 
-  /** The machines that instances may be of. */
+  /** The registered machines. */
   machines: readProcedure().query(({ ctx }) => listMachines(ctx.prisma)),
 });

@@ -7,12 +7,15 @@ import { protectedProcedure, router } from "../init.ts";
 
 const changesInput = z.object({
   filter: liveFilterSchema,
-  /** The id of the last hint that arrived; set by the link when it connects again, and by us when the filter changes. */
+  /**
+   * The id of the last notification received. The tRPC link sets it on reconnect, and the client sets it when the
+   * filter changes.
+   */
   lastEventId: z.string().max(50).nullish(),
 });
 
 export const liveRouter = router({
-  /** Hints of what to read again, until the browser leaves or may not hear them any more. */
+  /** Stream refetch notifications until the browser disconnects or its rights change. */
   changes: protectedProcedure("view")
     .input(changesInput)
     .subscription(async function* ({ ctx, input, signal }) {

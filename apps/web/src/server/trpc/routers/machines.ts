@@ -29,12 +29,15 @@ export const machinesRouter = router({
     .input(machineInput.pick({ machineId: true }))
     .query(({ ctx, input }) => listStarts(ctx.prisma, input.machineId)),
 
-  /** The findings of `sagascope verify`, as far as the running workers have answered. */
+  /** The findings of `sagascope verify` that the running workers have reported so far. */
   verification: readProcedure()
     .input(machineInput.pick({ machineId: true }))
     .query(({ ctx, input }) => findVerification(fromPg(ctx.pool), input.machineId)),
 
-  /** Ask a worker for them. It changes no instance, and runs once per machine and set of workers, so every viewer may. */
+  /**
+   * Request the findings from a worker. This changes no instance and runs once per machine and set of workers, so any
+   * viewer may call it.
+   */
   verify: protectedProcedure("view")
     .input(machineInput.pick({ machineId: true }))
     .mutation(({ ctx, input }) =>

@@ -10,24 +10,24 @@ const STEPS_MAX = 1_000;
 const name = z.string().min(1).max(1_024);
 const revision = z.int().min(1);
 
-/** What every action takes. A dry run unless told otherwise; a real one needs a reason, which core checks. */
+/** The input common to all actions. A dry run by default; a real run needs a reason, which core checks. */
 const orderInput = z.object({
   machineId: name,
   subject: name,
   dryRun: z.boolean().default(true),
   reason: z.string().trim().max(REASON_MAX).optional(),
-  /** The revision that was looked at: refused if the instance moved since. */
+  /** The revision that the operator saw. The action is refused if the instance has changed since. */
   ifRevision: revision.optional(),
 });
 
-/** What an operator does to a running instance. JSON of users is checked by core, whose limits hold for every door. */
+/** Operator actions on an instance. Core validates user-supplied JSON, so the same limits apply to every client. */
 export const operationsRouter = router({
-  /** How far a request has come, and what came of it. */
+  /** A command's status and result. */
   command: readProcedure()
     .input(z.object({ id: z.string().min(1).max(200) }))
     .query(({ ctx, input }) => getInstanceCommand(ctx.pool, input.id)),
 
-  /** Create an instance. Invalid data, or a subject that has one, is an answer that names the field. */
+  /** Create an instance. Invalid data or an existing subject is returned as a result that names the field. */
   start: protectedProcedure("operate")
     .input(
       z.object({
@@ -41,7 +41,7 @@ export const operationsRouter = router({
     )
     .mutation(({ ctx, input }) => startInstance(ctx, ctx.actor, input)),
 
-  /** Give the instance an event. */
+  /** Send an event to the instance. */
   send: protectedProcedure("operate")
     .input(orderInput.extend({ event: name, payload: z.unknown().optional() }))
     .mutation(({ ctx, input: { event, payload, ifRevision, ...order } }) =>
@@ -51,7 +51,7 @@ export const operationsRouter = router({
       }),
     ),
 
-  /** Have it do again what it failed at. */
+  /** Retry the work that failed. */
   resume: protectedProcedure("operate")
     .input(
       orderInput.extend({
@@ -67,7 +67,7 @@ export const operationsRouter = router({
       }),
     ),
 
-  /** Answer the call it waits for in the service's place. */
+  /** Complete the pending call with a given output, without calling the service. */
   skip: protectedProcedure("operate")
     .input(orderInput.extend({ call: name.optional(), output: z.unknown().optional() }))
     .mutation(({ ctx, input: { call, output, ifRevision, ...order } }) =>
@@ -91,7 +91,7 @@ export const operationsRouter = router({
       runInstanceCommand(ctx, ctx.actor, { ...order, action: { kind: "cancel", ifRevision } }),
     ),
 
-  /** Put it back to how it was after an earlier step. */
+  /** Restore its state after an earlier step. */
   rewind: protectedProcedure("operate")
     .input(orderInput.extend({ revision }))
     .mutation(({ ctx, input: { revision: to, ifRevision, ...order } }) =>

@@ -15,12 +15,12 @@ const startSchema = z.union([
 ]);
 
 export const pipesRouter = router({
-  /** How everything stands: outbox, relays, feeds, timers, workers, and what holds feeds up. */
+  /** The state of the outbox, relays, feeds, timers and workers, and the transactions that block feeds. */
   get: readProcedure()
     .input(z.object({ range: overviewRangeSchema.default("1h") }).default({ range: "1h" }))
     .query(({ ctx, input }) => getPipes(fromPg(ctx.pool), input.range)),
 
-  /** Take from a dead worker what it holds; a dry run says what that is. */
+  /** Release a dead worker's leases. A dry run lists them. */
   handBack: protectedProcedure("operate")
     .input(z.object({ workerId: name, dryRun: z.boolean().default(true), reason }))
     .mutation(async ({ ctx, input }) => {
@@ -39,7 +39,7 @@ export const pipesRouter = router({
       return done;
     }),
 
-  /** Put a feed's cursors somewhere else; a dry run says from where to where. */
+  /** Move a feed's cursors. A dry run reports the old and new positions. */
   moveFeed: protectedProcedure("operate")
     .input(
       z.object({

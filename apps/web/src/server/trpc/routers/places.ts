@@ -3,7 +3,7 @@ import { pinPlace, visitPlace } from "../../operations/remembered-place.ts";
 import { listPlaces, placeSchema } from "../../reads/places/list-places.ts";
 import { protectedProcedure, router } from "../init.ts";
 
-/** Where a person was, and what they keep at hand; nobody else sees it. */
+/** A user's private recent and pinned pages. */
 export const placesRouter = router({
   list: protectedProcedure("view").query(({ ctx }) => listPlaces(ctx.prisma, ctx.actor)),
 

@@ -30,7 +30,7 @@ const name = z.string().min(1).max(1_024);
 const id = z.string().min(1).max(200);
 const reason = z.string().trim().max(REASON_MAX).optional();
 
-/** Which open letters are meant. Core checks the rest, for every door. */
+/** The filter for a selection of dead letters. Core does the remaining validation, for every client. */
 const selectionInput = z.object({
   purpose: z.enum(SELECTION_PURPOSES).default("replay"),
   /** Captured within this time. */
@@ -45,13 +45,13 @@ const selectionInput = z.object({
   capturedBefore: z.date().optional(),
   ids: z.array(id).max(10_000).optional(),
   exceptIds: z.array(id).max(10_000).optional(),
-  /** A bulk dry run: only those that it predicts to succeed. */
+  /** The id of a bulk dry run; selects only the dead letters that it predicts will succeed. */
   succeededIn: id.optional(),
 });
 
 const startInput = z.object({
   selectionId: id,
-  /** Of the preview: what is replayed is what was seen. */
+  /** The preview's hash, which ensures that the job runs on the selection that the user saw. */
   hash: z.string().length(64),
   force: z.boolean().default(false),
   parallel: z.int().optional(),
@@ -74,7 +74,7 @@ export const replayJobsRouter = router({
     .input(z.object({ id }))
     .query(({ ctx, input }) => getJob(ctx.pool, input.id)),
 
-  /** Its letters: those that did not come through, or all. */
+  /** A job's dead letters; by default only those that did not succeed. */
   items: readProcedure()
     .input(
       z.object({
@@ -88,22 +88,22 @@ export const replayJobsRouter = router({
     )
     .query(({ ctx, input: { id: jobId, ...page } }) => listJobItems(ctx.pool, { jobId, ...page })),
 
-  /** A frozen selection, with what is in it. */
+  /** A frozen selection and a summary of its contents. */
   selection: readProcedure()
     .input(z.object({ id }))
     .query(({ ctx, input }) => getSelection(ctx.pool, input.id)),
 
-  /** Freeze what a filter finds, and say what it is. Nothing moves. */
+  /** Freeze the dead letters that match a filter, and summarize them. Nothing changes. */
   preview: protectedProcedure("dryRun")
     .input(selectionInput)
     .mutation(({ ctx, input }) => previewSelection(ctx.pool, ctx.actor, input)),
 
-  /** Say what would come of each letter of a selection; changes nothing. */
+  /** Start a bulk dry run, which reports the outcome for each dead letter and changes nothing. */
   rehearse: protectedProcedure("dryRun")
     .input(startInput)
     .mutation(({ ctx, input }) => startJob(ctx.pool, ctx.actor, { ...input, dryRun: true })),
 
-  /** How many open dead letters a dry run predicts to succeed. */
+  /** How many open dead letters a dry run predicts will succeed. */
   wouldSucceed: readProcedure()
     .input(z.object({ id }))
     .query(({ ctx, input }) => countWouldSucceed(fromPg(ctx.pool), input.id)),
@@ -139,7 +139,7 @@ export const replayJobsRouter = router({
     )
     .mutation(({ ctx, input }) => startJob(ctx.pool, ctx.actor, { ...input, dryRun: false })),
 
-  /** Close the letters of a selection without a replay. */
+  /** Close a selection's dead letters without a replay. */
   resolve: protectedProcedure("resolve")
     .input(
       startInput.pick({ selectionId: true, hash: true }).extend({
@@ -149,7 +149,7 @@ export const replayJobsRouter = router({
     )
     .mutation(({ ctx, input }) => startResolution(ctx.pool, ctx.actor, input)),
 
-  /** Let it go faster or slower; a rate of null is no limit. */
+  /** Change a job's rate limit or concurrency; a rate of null is no limit. */
   setPace: protectedProcedure("replay")
     .input(
       z.object({
@@ -164,7 +164,7 @@ export const replayJobsRouter = router({
       return setPace(ctx.pool, ctx.actor, input);
     }),
 
-  /** Pause it, let it go on, or end it. */
+  /** Pause, resume or cancel a job. */
   change: protectedProcedure("replay")
     .input(z.object({ id, change: z.enum(JOB_CHANGES), reason }))
     .mutation(async ({ ctx, input }) => {

@@ -11,7 +11,7 @@ import { protectedProcedure, readProcedure, router } from "../init.ts";
 const text = z.string().max(1_024);
 
 export const searchRouter = router({
-  /** One box for everything, the business key first. */
+  /** Search all kinds of data, subjects first. */
   all: readProcedure()
     .input(z.object({ text }))
     .query(({ ctx, input }) => search(ctx.prisma, input.text)),
@@ -19,7 +19,7 @@ export const searchRouter = router({
   /** The names of the other consoles that can be searched. */
   siblings: protectedProcedure("view").query(() => siblingsOf(env()).map(({ name }) => name)),
 
-  /** Search one sibling for the signed-in user. The answer depends on who asks, so it is never shared. */
+  /** Search one sibling for the signed-in user. The result depends on the user, so it is never shared. */
   sibling: protectedProcedure("view")
     .input(z.object({ name: z.string().max(40), text }))
     .query(async ({ ctx: { actor }, input }): Promise<SiblingAnswer> => {

@@ -8,11 +8,11 @@ describe("session.me", () => {
   const callWith = (findActorNow: () => Promise<ReturnType<typeof actorAs> | undefined>) =>
     createCallerFactory(sessionRouter)({ ...contextAs("admin"), findActorNow }).me();
 
-  it("says what somebody may do now, not what was remembered of a moment ago", async () => {
+  it("returns the current role instead of a cached one", async () => {
     expect((await callWith(async () => actorAs("viewer"))).role).toBe("viewer");
   });
 
-  it("refuses who was signed out since", async () => {
+  it("refuses a user who has since signed out", async () => {
     await expect(callWith(async () => undefined)).rejects.toThrow("sign in first");
   });
 });

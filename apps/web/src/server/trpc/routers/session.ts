@@ -3,8 +3,8 @@ import { router, selfProcedure } from "../init.ts";
 
 export const sessionRouter = router({
   /**
-   * Who is signed in, and what this person may do: for showing or leaving out buttons, never for guarding them. Asked anew each time,
-   * since a page goes by the answer as long as it is open.
+   * The signed-in user and their permissions. Use it to show or hide buttons, never for authorization. It bypasses the
+   * actor cache, since a page keeps the result while it is open.
    */
   me: selfProcedure.query(async ({ ctx }) => {
     const actor = await ctx.findActorNow();

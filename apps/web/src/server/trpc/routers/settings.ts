@@ -15,14 +15,14 @@ const names = z.array(z.string().trim().min(1).max(100)).max(100);
 const days = z.number().int().min(1).max(99_999).optional();
 
 export const settingsRouter = router({
-  /** By which policy workers work, and what the tables that are cut by time hold. */
+  /** The workers' retention policies, and the sizes of the time-partitioned tables. */
   retention: readProcedure().query(async ({ ctx }) => {
     const sql = fromPg(ctx.pool);
     const [policies, partitions] = await Promise.all([listRetention(sql), listPartitions(sql)]);
     return { policies, partitions };
   }),
 
-  /** What a policy would take away now, in days; nothing is taken. */
+  /** Preview what a policy, given in days, would delete now. */
   previewPurge: protectedProcedure("administer")
     .input(
       z.object({ events: days, history: days, instances: days, receipts: days, operations: days }),
@@ -36,7 +36,7 @@ export const settingsRouter = router({
       return postgresRetentionStore(fromPgPool(ctx.pool)).preview(policy);
     }),
 
-  /** What people would see of a payload. A mutation, so that it stands in no address; it changes nothing. */
+  /** Preview a payload's masking. It changes nothing, and is a mutation only to keep the payload out of URLs. */
   previewRedaction: protectedProcedure("view")
     .input(
       z.object({
@@ -57,7 +57,7 @@ export const settingsRouter = router({
       previewRedaction(payload, await findTried(ctx.prisma, by)),
     ),
 
-  /** What is masked where people look, as projects registered it; of machines those that the reader may see. */
+  /** The registered redaction rules, limited to the machines that the caller may see. */
   redactionRules: readProcedure().query(async ({ ctx }) => {
     const rules = await listRedactionRules(ctx.prisma);
     const machines = ctx.actor?.machines;
@@ -66,7 +66,7 @@ export const settingsRouter = router({
     );
   }),
 
-  /** Which keys seal and have sealed; never a key. */
+  /** The state of current and former seal keys, without the keys themselves. */
   sealKeys: readProcedure("administer").query(({ ctx }) =>
     getSealKeys(ctx.prisma, env().SAGASCOPE_SEAL_KEYS),
   ),

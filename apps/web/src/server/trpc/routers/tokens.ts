@@ -6,11 +6,10 @@ import { protectedProcedure, router } from "../init.ts";
 const DAYS_MAX = 3_650;
 const names = z.array(z.string().trim().max(200)).max(200);
 
-/** Tokens for the command line, for sending events and for metrics. */
 export const tokensRouter = router({
   list: protectedProcedure("administer").query(({ ctx }) => listTokens(ctx.pool)),
 
-  /** The answer holds the token, this once. */
+  /** The response contains the token, which is shown only this once. */
   create: protectedProcedure("administer")
     .input(
       z.object({

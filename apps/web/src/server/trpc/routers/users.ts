@@ -12,11 +12,13 @@ const id = z.string().min(1).max(200);
 const idInput = z.object({ id });
 const role = z.string().min(1).max(40);
 
-/** Who may sign in, and what they may do. */
 export const usersRouter = router({
   list: protectedProcedure("administer").query(({ ctx }) => listUsers(ctx.prisma)),
 
-  /** Add somebody; the answer holds the secret of their one-time link, this once. It is empty if passwords are turned off. */
+  /**
+   * Invite a user. The response contains the one-time link's secret, which is shown only this once. It is empty if
+   * passwords are turned off.
+   */
   invite: protectedProcedure("administer")
     .input(
       z.object({
@@ -51,7 +53,7 @@ export const usersRouter = router({
       changeUser(ctx.prisma, ctx.actor, input.id, { kind: "role", role: input.role }),
     ),
 
-  /** Shut somebody out, end their sessions or take their second factor away; `enable` lets them in again. */
+  /** Disable or enable a user, end their sessions, or remove their second factor. */
   change: protectedProcedure("administer")
     .input(
       idInput.extend({ kind: z.enum(["disable", "enable", "endSessions", "removeSecondFactor"]) }),

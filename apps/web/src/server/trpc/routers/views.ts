@@ -12,18 +12,18 @@ const viewInput = z.object({
   query: z.string().max(QUERY_MAX),
 });
 
-/** Filters that are kept under a name. */
+/** Named, saved filters. */
 export const viewsRouter = router({
   list: protectedProcedure("view")
     .input(z.object({ page: viewPageSchema }))
     .query(({ ctx, input }) => listViews(ctx.prisma, ctx.actor, input.page)),
 
-  /** For oneself. */
+  /** Save a private view. */
   save: protectedProcedure("view")
     .input(viewInput)
     .mutation(({ ctx, input }) => saveView(ctx.prisma, ctx.actor, { ...input, shared: false })),
 
-  /** For everyone of the project; audited. */
+  /** Save a view for all users; audited. */
   share: protectedProcedure("operate")
     .input(viewInput)
     .mutation(({ ctx, input }) => saveView(ctx.prisma, ctx.actor, { ...input, shared: true })),

@@ -9,7 +9,7 @@ import { acceptLink, findLink } from "../../people/invitations.ts";
 import { createFirstAdmin, isInviteOpen } from "../../welcome/create-first-admin.ts";
 import { openProcedure, router } from "../init.ts";
 
-const LINKS_PER_MINUTE = 20; // of one address; a secret of 256 bits needs no smaller number
+const LINKS_PER_MINUTE = 20; // per IP address; low enough for a 256-bit secret
 
 const token = z.string().min(1).max(200);
 const password = z
@@ -26,10 +26,10 @@ const adminInput = z.object({
 });
 
 export const welcomeRouter = router({
-  /** Whether the first admin is still to be made. */
+  /** Whether the first admin can still be created. */
   isOpen: openProcedure.query(({ ctx }) => isInviteOpen(ctx.prisma)),
 
-  /** Make the first admin with the one-time secret, once. */
+  /** Create the first admin with the one-time secret. */
   createAdmin: openProcedure.input(adminInput).mutation(async ({ ctx, input }) => {
     await takeTry(ctx.pool, { what: "link", who: ctx.address, perMinute: LINKS_PER_MINUTE });
     const { password: chosen, ...who } = input;
@@ -41,7 +41,7 @@ export const welcomeRouter = router({
     return { userId: await createFirstAdmin(ctx.prisma, { ...who, passwordHash }) };
   }),
 
-  /** The ways into this console, for the sign-in page. */
+  /** The available sign-in methods, for the sign-in page. */
   ways: openProcedure.query(() => {
     const { SAGASCOPE_OIDC_ISSUER, SAGASCOPE_OIDC_NAME, SAGASCOPE_SIGN_UP_ROLE } = env();
     return {
@@ -52,14 +52,14 @@ export const welcomeRouter = router({
     };
   }),
 
-  /** Whom a one-time link is for; nothing if it is not good any more. */
+  /** The user that a one-time link is for; null if the link is not valid. */
   link: openProcedure.input(z.object({ token })).mutation(async ({ ctx, input }) => {
     await takeTry(ctx.pool, { what: "link", who: ctx.address, perMinute: LINKS_PER_MINUTE });
     requirePasswords();
     return (await findLink(ctx.prisma, input.token)) ?? null;
   }),
 
-  /** Set a password by a one-time link, once. */
+  /** Set a password through a one-time link. */
   acceptLink: openProcedure
     .input(z.object({ token, password }))
     .mutation(async ({ ctx, input }) => {

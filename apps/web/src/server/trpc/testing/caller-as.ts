@@ -11,12 +11,12 @@ import { appRouter } from "../router.ts";
 
 const createCaller = createCallerFactory(appRouter);
 
-/** Ada, in the role a test needs. */
+/** A test user with the given role. */
 export function actorAs(role: Role): Actor {
   return actorInRole({ id: "user-ada", name: "Ada Test", email: "ada@example.com" }, role);
 }
 
-/** A context without a database, unless a test gives one. */
+/** A context with no database unless the test provides one. */
 export function contextAs(role: Role | undefined, parts: Partial<Context> = {}): Context {
   return {
     requestId: "test",
@@ -33,7 +33,7 @@ export function contextAs(role: Role | undefined, parts: Partial<Context> = {}):
   };
 }
 
-/** The console's procedures, called as a person of this role would. */
+/** A tRPC caller for a user with this role. */
 export function callerAs(role: Role | undefined, parts: Partial<Context> = {}) {
   return createCaller(contextAs(role, parts));
 }
