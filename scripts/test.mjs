@@ -1,10 +1,13 @@
-// `npm test`: unit, component, integration and browser tests, with a JSON report per suite and tier in .reports/. The last line counts.
+// `npm test`: runs unit, component, integration and browser tests, and writes a JSON report per suite and tier to
+// .reports/.
+// The last line of output has the totals.
 //   npm test                     the quick tier: every test file without `.slow` in its name
-//   npm test -- int              one or several of: unit, int, e2e, sql (the part of int that depends on the PostgreSQL version)
-//   … --tier slow                the other files; `npm run test:full` names both tiers
+// npm test -- int              one or more of: unit, int, e2e, sql (the part of int that depends on the PostgreSQL
+// version)
+//   … --tier slow                the other files; `npm run test:full` runs both tiers
 //   … --soak                     full-size soak, hostile-input and property tests: `npm run test:soak`
-//   … --suffix pg15              report files of another name: int-pg15.json
-//   … --no-skips                 a skipped test is a failure; so it is wherever CI is set
+//   … --suffix pg15              add a suffix to the report names: int-quick-pg15.json
+//   … --no-skips                 count a skipped test as a failure; the default when CI is set
 const { requireNode } = await import("./steps/node-version.mjs");
 requireNode(process.versions.node);
 const { ensureInstalled } = await import("./steps/install.mjs");
