@@ -42,10 +42,10 @@ export async function admitIdentity(
 ): Promise<Admission> {
   return prisma.$transaction(async (tx) => {
     await lockUsers(tx);
-    const deeds: Deed[] = [];
-    const admission = await decide(tx, settings, claims, deeds);
-    if (deeds.length > 0) await deleteInvalidLinks(tx);
-    await appendDeeds(tx, "single sign-on", deeds);
+    const changes: Deed[] = [];
+    const admission = await decide(tx, settings, claims, changes);
+    if (changes.length > 0) await deleteInvalidLinks(tx);
+    await appendDeeds(tx, "single sign-on", changes);
     return admission;
   });
 }
@@ -54,7 +54,7 @@ async function decide(
   tx: Prisma.TransactionClient,
   settings: Env,
   claims: Claims,
-  deeds: Deed[],
+  changes: Deed[],
 ): Promise<Admission> {
   const identity = String(claims.sub);
   const email = typeof claims.email === "string" ? claims.email.toLowerCase() : "";
@@ -72,18 +72,18 @@ async function decide(
   if (user.banned) return { ...who, user, refusal: "account_disabled" };
 
   if (account === null) {
-    deeds.push(...(await removeUnverifiedAccess(tx, user)));
+    changes.push(...(await removeUnverifiedAccess(tx, user)));
   } else if (account.addressVerified === false) {
     if (who.isVerified && email === user.email) {
       await tx.account.update({ where: { id: account.id }, data: { addressVerified: true } });
       await tx.user.update({ where: { id: user.id }, data: { needsReview: false } });
     } else if (claim === "unverified" && !(await isIndispensable(tx, user.id))) {
-      deeds.push(await removeIdentity(tx, user, account));
+      changes.push(await removeIdentity(tx, user, account));
       return { ...who, user, refusal: "email_not_verified" };
     }
   }
   const follows = settings.SAGASCOPE_OIDC_GROUP_ROLES !== undefined && role !== user.role;
-  const current = follows ? await changeRole(tx, user, role, deeds) : user.role;
+  const current = follows ? await changeRole(tx, user, role, changes) : user.role;
   return { ...who, user, role: current, refusal: await refusalOf(tx, settings, current) };
 }
 
@@ -108,20 +108,29 @@ async function changeRole(
   tx: Prisma.TransactionClient,
   user: User,
   role: string | null,
-  deeds: Deed[],
+  changes: Deed[],
 ): Promise<string | null> {
   const { id, email } = user;
-  const deed = { action: "user.change_role", target: `user:${id}` };
+  const roleChange = { action: "user.change_role", target: `user:${id}` };
   const detail = { email, from: user.role, to: role };
   const staysAdmin = (await findRole(tx, role))?.permissions.includes("administer") ?? false;
   const isDemoted = !staysAdmin && (await mayAdminister(tx, id));
   if (isDemoted && !(await hasAdmin(tx, { id: { not: id } }))) {
-    deeds.push({ ...deed, outcome: "refused", reason: "the last admin keeps the role", detail });
+    changes.push({
+      ...roleChange,
+      outcome: "refused",
+      reason: "the last admin keeps the role",
+      detail,
+    });
     return user.role;
   }
   await tx.user.update({ where: { id }, data: { role } });
   if (role === null) await signOutEverywhere(tx, id);
   const endedTokens = isDemoted ? await endTokensOf(fromPrisma(tx), email) : [];
-  deeds.push({ ...deed, reason: "the issuer's groups", detail: { ...detail, endedTokens } });
+  changes.push({
+    ...roleChange,
+    reason: "the issuer's groups",
+    detail: { ...detail, endedTokens },
+  });
   return role;
 }

@@ -132,9 +132,12 @@ export function buildChoreographyMap(stored: ChoreographyFacts): ChoreographyMap
       isEndless,
     })),
     unheard: declared.unheard
-      .filter((said) => !isSagaProgress(facts, said))
-      .filter((said) => !facts.takers.some((consumer) => consumes(consumer, said)))
-      .map((said) => ({ ...said, count: seenFrom(facts, machine(said.machine), said).count })),
+      .filter((publication) => !isSagaProgress(facts, publication))
+      .filter((publication) => !facts.takers.some((consumer) => consumes(consumer, publication)))
+      .map((publication) => ({
+        ...publication,
+        count: seenFrom(facts, machine(publication.machine), publication).count,
+      })),
     unsaid: declared.unsaid
       .filter((route) => !needsNoProducer(facts, route))
       .filter(
@@ -205,8 +208,11 @@ function isSame(one: TopicType, other: TopicType): boolean {
   return one.topic === other.topic && one.type === other.type;
 }
 
-function consumes(consumer: TopicType, said: TopicType): boolean {
-  return consumer.topic === said.topic && (consumer.type === "*" || consumer.type === said.type);
+function consumes(consumer: TopicType, publication: TopicType): boolean {
+  return (
+    consumer.topic === publication.topic &&
+    (consumer.type === "*" || consumer.type === publication.type)
+  );
 }
 
 function complete(facts: ChoreographyFacts, declared: Choreography, link: BareLink): MapLink {
@@ -227,8 +233,8 @@ function complete(facts: ChoreographyFacts, declared: Choreography, link: BareLi
   };
 }
 
-function seenFrom({ seen }: ChoreographyFacts, from: string, said: TopicType) {
-  const rows = seen.filter((one) => one.from === from && isSame(one, said));
+function seenFrom({ seen }: ChoreographyFacts, from: string, publication: TopicType) {
+  const rows = seen.filter((one) => one.from === from && isSame(one, publication));
   const latest = Math.max(...rows.map(({ lastAt }) => lastAt.getTime()));
   const count = rows.reduce((sum, row) => sum + row.count, 0);
   return { count, lastAt: rows.length === 0 ? null : new Date(latest) };
