@@ -1,9 +1,7 @@
-// `npm test`: runs unit, component, integration and browser tests, and writes a JSON report per suite and tier to
-// .reports/.
-// The last line of output has the totals.
+// `npm test`: runs unit, component, integration and browser tests. Writes a JSON report per suite and tier to
+// .reports/, and prints the totals on the last line.
 //   npm test                     the quick tier: every test file without `.slow` in its name
-// npm test -- int              one or more of: unit, int, e2e, sql (the part of int that depends on the PostgreSQL
-// version)
+//   npm test -- int              any of: unit, int, e2e, sql (the int tests that depend on the PostgreSQL version)
 //   … --tier slow                the other files; `npm run test:full` runs both tiers
 //   … --soak                     full-size soak, hostile-input and property tests: `npm run test:soak`
 //   … --suffix pg15              add a suffix to the report names: int-quick-pg15.json
