@@ -2,8 +2,8 @@ import { GeistMono } from "geist/font/mono";
 import { GeistSans } from "geist/font/sans";
 import type { Metadata, Viewport } from "next";
 import { headers } from "next/headers";
+import { ThemeProvider } from "next-themes";
 import type { ReactNode } from "react";
-import { ThemeScript } from "@/lib/theme/theme-script.tsx";
 import "./globals.css";
 
 export const metadata: Metadata = {
@@ -28,10 +28,11 @@ export default async function RootLayout({ children }: { readonly children: Reac
       className={`${GeistSans.variable} ${GeistMono.variable}`}
       suppressHydrationWarning
     >
-      <head>
-        <ThemeScript nonce={nonce} />
-      </head>
-      <body>{children}</body>
+      <body>
+        <ThemeProvider storageKey="sagascope.theme" enableColorScheme={false} nonce={nonce}>
+          {children}
+        </ThemeProvider>
+      </body>
     </html>
   );
 }

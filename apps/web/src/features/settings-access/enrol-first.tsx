@@ -1,13 +1,11 @@
 "use client";
 
 import { useQuery } from "@tanstack/react-query";
-import { useThemeSync } from "@/lib/theme/use-theme.ts";
 import { useTRPC } from "@/trpc/react.tsx";
 import { SecondFactor } from "./account/second-factor.tsx";
 
 /** All that somebody sees who must set up a second factor first; then the console. */
 export function EnrolFirst() {
-  useThemeSync();
   const trpc = useTRPC();
   const account = useQuery(trpc.account.get.queryOptions());
   const isOn = account.data?.hasSecondFactor;

@@ -3,7 +3,7 @@
 import { useRouter } from "next/navigation";
 import { type ReactNode, useMemo, useState } from "react";
 import { useKeys } from "../../lib/keys/use-keys.ts";
-import { useTheme, useThemeSync } from "../../lib/theme/use-theme.ts";
+import { useTheme } from "../../lib/use-theme.ts";
 import { KeysDialog } from "./keys-dialog.tsx";
 import type { NavEntry } from "./nav-entry.ts";
 import { Palette, type PaletteProps } from "./palette/palette.tsx";
@@ -42,7 +42,6 @@ export function AppShell(props: AppShellProps) {
   } = props;
   const [open, setOpen] = useState<"palette" | "keys">();
   const close = () => setOpen(undefined);
-  useThemeSync();
   useShellKeys(props.nav, setOpen);
   const shell = useMemo(
     () => ({ live, onToggleLive, waiting, openPalette: () => setOpen("palette") }),

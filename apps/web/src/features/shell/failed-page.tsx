@@ -1,6 +1,5 @@
 "use client";
 import { useEffect, useState } from "react";
-import { useThemeSync } from "@/lib/theme/use-theme.ts";
 import { Button } from "@/ui/button.tsx";
 import { Card } from "@/ui/card.tsx";
 
@@ -41,7 +40,6 @@ export function FailedPage(props: {
 }) {
   const { digest, onReload } = props;
   const [diagnosis, setDiagnosis] = useState<Diagnosis>("checking");
-  useThemeSync();
   useEffect(() => {
     let timer: ReturnType<typeof setTimeout> | undefined;
     let isMounted = true;

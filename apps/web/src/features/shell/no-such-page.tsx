@@ -1,13 +1,11 @@
 "use client";
 
 import { paths } from "@/lib/paths.ts";
-import { useThemeSync } from "@/lib/theme/use-theme.ts";
 import { ButtonLink } from "@/ui/button.tsx";
 import { Card } from "@/ui/card.tsx";
 
 /** Stands where no page is. Nobody may be signed in, so it says nothing of the console. */
 export function NoSuchPage() {
-  useThemeSync();
   return (
     <main className="grid min-h-dvh place-items-center p-5">
       <Card className="w-full max-w-90 p-5">

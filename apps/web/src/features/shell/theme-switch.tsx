@@ -1,6 +1,6 @@
 "use client";
 
-import { useTheme } from "../../lib/theme/use-theme.ts";
+import { useTheme } from "../../lib/use-theme.ts";
 import { IconButton } from "../../ui/button.tsx";
 import { Segmented } from "../../ui/segmented.tsx";
 

@@ -159,7 +159,8 @@ function round(value: number): number {
   return Math.round(value * 1_000) / 1_000;
 }
 
-const KEPT = ["d", "x", "y", "cx", "cy", "r", "rx", "width", "height", "transform", "pathLength"];
+/** The geometry attributes of the SVG shapes that charts and icons use. */
+const KEPT = "d x y x1 y1 x2 y2 cx cy r rx ry points width height transform pathLength".split(" ");
 
 function styled(element: Element): Element[] {
   if (element.tagName === "title") return [element.cloneNode(true) as Element];

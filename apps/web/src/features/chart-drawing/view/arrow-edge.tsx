@@ -4,7 +4,6 @@ import type { EdgeProps } from "@xyflow/react";
 import { cx } from "../../../lib/cx.ts";
 import { type Point, pointAlong } from "../../../lib/geometry.ts";
 import { ArrowLine, arrowHead, arrowLine } from "../../../ui/arrow-line.tsx";
-import { GlyphMark } from "../../../ui/glyph.tsx";
 import { LABEL_LINE } from "../build/node-size.ts";
 import type { ArrowFlowEdge } from "./flow-elements.ts";
 
@@ -60,7 +59,12 @@ function BrokenLine({ points }: { readonly points: readonly Point[] }) {
       <path className="rest" d={line} />
       <path className="rest-head" d={arrowHead(points)} />
       <path className="line" d={line} pathLength={1} style={{ strokeDasharray: `${BREAK_AT} 1` }} />
-      <GlyphMark name="x" x={cut.x - 7} y={cut.y - 7} size={14} className="text-red" />
+      <path
+        d={`M${cut.x - 3.5} ${cut.y - 3.5}l7 7m0-7-7 7`}
+        className="stroke-red"
+        strokeWidth={1.3}
+        strokeLinecap="round"
+      />
     </>
   );
 }

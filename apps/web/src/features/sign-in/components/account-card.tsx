@@ -1,5 +1,4 @@
 import type { FormEvent, ReactNode } from "react";
-import { useThemeSync } from "@/lib/theme/use-theme.ts";
 import { Card } from "@/ui/card.tsx";
 
 /** The one form of a page without the console around it, which would keep the theme in step. */
@@ -9,7 +8,6 @@ export function AccountCard(props: {
   readonly onSubmit: (event: FormEvent<HTMLFormElement>) => void;
   readonly children: ReactNode;
 }) {
-  useThemeSync();
   return (
     <main className="grid min-h-dvh place-items-center p-5">
       <Card className="w-full max-w-90 p-5">
