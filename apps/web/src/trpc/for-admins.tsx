@@ -1,10 +1,9 @@
 "use client";
 
-import { useQuery } from "@tanstack/react-query";
 import type { ReactNode } from "react";
 import { EmptyState } from "@/ui/empty-state.tsx";
 import { QueryView } from "./query-view.tsx";
-import { useTRPC } from "./react.tsx";
+import { useMay, useMe } from "./use-me.ts";
 
 /** Its children for those who may administer, or have `permission`; for others, what it is and whom to ask. The server decides in any case. */
 export function ForAdmins(props: {
@@ -30,20 +29,5 @@ export function ForAdmins(props: {
 
 /** What stands beside a page's title for those who may administer, and for nobody else. */
 export function AdminAction({ children }: { readonly children: ReactNode }) {
-  return useMayAdminister() ? children : null;
-}
-
-/** Whether the person may administer; unknown while it is read. */
-export function useMayAdminister(): boolean | undefined {
-  return useMe().data?.permissions.includes("administer");
-}
-
-/** Whether the user may act on instances; false while that is unknown. */
-export function useMayOperate(): boolean {
-  return useMe().data?.permissions.includes("operate") ?? false;
-}
-
-function useMe() {
-  const trpc = useTRPC();
-  return useQuery(trpc.session.me.queryOptions());
+  return useMay("administer") ? children : null;
 }

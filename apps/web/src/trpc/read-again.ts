@@ -1,4 +1,9 @@
-import type { QueryClient, QueryFilters, QueryKey } from "@tanstack/react-query";
+import {
+  type QueryClient,
+  type QueryFilters,
+  type QueryKey,
+  useQueryClient,
+} from "@tanstack/react-query";
 
 /**
  * Read a query again because it changed. A read in flight may be older than the change, so another follows it. It is not cancelled:
@@ -13,4 +18,12 @@ export async function readAllAgain(queryClient: QueryClient, filter: QueryFilter
   const queries = queryClient.getQueryCache().findAll(filter);
   await Promise.all(queries.map(({ promise }) => promise?.catch(() => {})));
   await queryClient.invalidateQueries(filter, { cancelRefetch: false });
+}
+
+/** A function that reads the matching queries again, for a mutation's `onSuccess`. */
+export function useReadAgain(...filters: readonly QueryFilters[]): () => Promise<void> {
+  const queryClient = useQueryClient();
+  return async () => {
+    await Promise.all(filters.map((filter) => readAllAgain(queryClient, filter)));
+  };
 }

@@ -7,6 +7,7 @@ import { Note } from "@/ui/note.tsx";
 import { NotDone } from "./not-done.tsx";
 import { messageOf } from "./query-view.tsx";
 import { type RouterOutputs, useTRPC } from "./react.tsx";
+import { useMe } from "./use-me.ts";
 
 interface Props {
   readonly job: Pick<
@@ -26,9 +27,7 @@ export function ReplaySucceeded({ job, className }: Props) {
 function Offer({ job: { id, letters }, className }: Props) {
   const trpc = useTRPC();
   const router = useRouter();
-  const me = useQuery(
-    trpc.session.me.queryOptions(undefined, { staleTime: Number.POSITIVE_INFINITY }),
-  );
+  const me = useMe();
   const count = useQuery(trpc.replayJobs.wouldSucceed.queryOptions({ id }));
   const select = useMutation(
     trpc.replayJobs.selectSucceeded.mutationOptions({

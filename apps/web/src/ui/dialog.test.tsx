@@ -1,7 +1,7 @@
 import { cleanup, fireEvent, render, screen } from "@testing-library/react";
 import { type ReactNode, useState } from "react";
 import { afterEach, beforeAll, describe, expect, it, vi } from "vitest";
-import { Dialog, DialogHeader } from "./dialog.tsx";
+import { Dialog } from "./dialog.tsx";
 
 // jsdom has no modal dialogs yet.
 beforeAll(() => {
@@ -15,7 +15,6 @@ afterEach(cleanup);
 const open = (children: ReactNode) =>
   render(
     <Dialog open onClose={() => {}} label="Act">
-      <DialogHeader title="Act" onClose={() => {}} />
       {children}
     </Dialog>,
   );
@@ -83,7 +82,6 @@ function Opener() {
       </button>
       {isOpen && (
         <Dialog open onClose={() => setOpen(false)} label="Act">
-          <DialogHeader title="Act" onClose={() => setOpen(false)} />
           <textarea aria-label="Reason" />
         </Dialog>
       )}

@@ -7,19 +7,21 @@ import { IconButton } from "./button.tsx";
 /** What can be filled in. A field may ask to be the first by `data-first`. */
 const FIELDS = "input:not([type=hidden]):enabled, select:enabled, textarea:enabled";
 
+interface ModalProps {
+  readonly open: boolean;
+  readonly onClose: () => void;
+  readonly label: string;
+  readonly children: ReactNode;
+  /** Position and width; by default centred and 520 px wide. */
+  readonly className?: string;
+}
+
 /**
  * A modal dialog on the browser's own `<dialog>`, which keeps the focus inside. Afterwards the focus is where it was before,
  * also where the whole dialog is taken out of the page. The focus starts on its first field: the browser alone would choose Close, which stands before all of them.
  * Escape and a click outside call `onClose`; what stands in the form stays until the caller unmounts it.
  */
-export function Dialog(props: {
-  readonly open: boolean;
-  readonly onClose: () => void;
-  readonly label: string;
-  readonly children: ReactNode;
-  /** Where it stands and how wide it is; by default in the middle, 520 px. */
-  readonly className?: string;
-}) {
+export function Modal(props: ModalProps) {
   const { open, onClose, label, children, className } = props;
   const ref = useRef<HTMLDialogElement>(null);
   useEffect(() => {
@@ -71,17 +73,31 @@ function firstField(dialog: HTMLDialogElement): HTMLElement | undefined {
   return asked ?? dialog.querySelector<HTMLElement>(FIELDS) ?? undefined;
 }
 
-/** The head of a dialog: what it does, and the way out. */
-export function DialogHeader(props: {
-  readonly title: ReactNode;
-  readonly sub?: ReactNode;
-  readonly onClose: () => void;
-}) {
+/** A {@link Modal} with a heading, which is its label unless it has a `title`, and a Close button. */
+export function Dialog({
+  title,
+  sub,
+  children,
+  ...modal
+}: ModalProps & { readonly title?: string; readonly sub?: ReactNode }) {
   return (
-    <header className="flex h-13 flex-none items-center gap-2 border-b border-line pr-3 pl-5">
-      <h2 className="text-14 font-semibold tracking-[-.01em]">{props.title}</h2>
-      {props.sub && <span className="truncate text-12 text-ink-3">{props.sub}</span>}
-      <IconButton className="ml-auto" glyph="x" label="Close" onClick={props.onClose} />
-    </header>
+    <Modal {...modal}>
+      <header className="flex h-13 flex-none items-center gap-2 border-b border-line pr-3 pl-5">
+        <h2 className="text-14 font-semibold tracking-[-.01em]">{title ?? modal.label}</h2>
+        {sub && <span className="truncate text-12 text-ink-3">{sub}</span>}
+        <IconButton className="ml-auto" glyph="x" label="Close" onClick={modal.onClose} />
+      </header>
+      {children}
+    </Modal>
+  );
+}
+
+/** A dialog's buttons, after a hint such as why they are disabled. */
+export function DialogFooter(props: { readonly hint?: ReactNode; readonly children: ReactNode }) {
+  return (
+    <footer className="flex flex-none items-center justify-end gap-2 border-t border-line px-5 py-3">
+      {props.hint && <span className="min-w-0 flex-1 text-12 text-ink-3">{props.hint}</span>}
+      {props.children}
+    </footer>
   );
 }

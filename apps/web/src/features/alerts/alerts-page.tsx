@@ -3,10 +3,10 @@
 import { useQuery } from "@tanstack/react-query";
 import { useState } from "react";
 import { paths } from "@/lib/paths.ts";
-import { useMayAdminister } from "@/trpc/for-admins.tsx";
 import { QueryView } from "@/trpc/query-view.tsx";
 import { useTRPC } from "@/trpc/react.tsx";
 import { useLiveQuery } from "@/trpc/use-live-query.ts";
+import { useMe } from "@/trpc/use-me.ts";
 import { Button, ButtonLink } from "@/ui/button.tsx";
 import { PageTitle } from "@/ui/page-title.tsx";
 import type { Rule } from "./alert-words.ts";
@@ -23,7 +23,7 @@ const REFRESH_MS = 5_000;
 /** What is wrong now and what was, whom it was told, and by which rules. */
 export function AlertsPage() {
   const trpc = useTRPC();
-  const mayEdit = useMayAdminister();
+  const mayEdit = useMe().data?.permissions.includes("administer");
   const [edited, setEdited] = useState<Rule | "new">();
   const alerts = useQuery(
     trpc.alerts.list.queryOptions(undefined, { refetchInterval: REFRESH_MS }),

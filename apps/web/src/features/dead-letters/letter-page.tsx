@@ -1,6 +1,5 @@
 "use client";
 
-import { useQuery } from "@tanstack/react-query";
 import Link from "next/link";
 import type { ReactNode } from "react";
 import { paths } from "@/lib/paths.ts";
@@ -8,6 +7,7 @@ import { isWatched } from "@/lib/send-looks.ts";
 import { isNotFound, QueryView } from "@/trpc/query-view.tsx";
 import { type RouterOutputs, useTRPC } from "@/trpc/react.tsx";
 import { useLiveQuery } from "@/trpc/use-live-query.ts";
+import { useMe } from "@/trpc/use-me.ts";
 import { ButtonLink } from "@/ui/button.tsx";
 import { Card, CardHeader } from "@/ui/card.tsx";
 import { Chip } from "@/ui/chip.tsx";
@@ -58,10 +58,7 @@ function Shown(props: {
   readonly renderChart: (chart: LetterChart) => ReactNode;
 }) {
   const { letter, renderChart } = props;
-  const trpc = useTRPC();
-  const me = useQuery(
-    trpc.session.me.queryOptions(undefined, { staleTime: Number.POSITIVE_INFINITY }),
-  );
+  const me = useMe();
   const permissions = me.data?.permissions;
   const Act = letter.source === "state" ? ResumeCard : ReplayCard;
   return (

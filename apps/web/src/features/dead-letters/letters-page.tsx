@@ -1,6 +1,6 @@
 "use client";
 
-import { type UseQueryResult, useQuery } from "@tanstack/react-query";
+import type { UseQueryResult } from "@tanstack/react-query";
 import { cx } from "@/lib/cx.ts";
 import { formatCount, formatKnownCount, formatPlural } from "@/lib/format-number.ts";
 import { useKeys } from "@/lib/keys/use-keys.ts";
@@ -12,6 +12,7 @@ import { type UrlParams, useUrlParams } from "@/lib/use-url-params.ts";
 import { answerOf, QueryView } from "@/trpc/query-view.tsx";
 import { type RouterOutputs, useTRPC } from "@/trpc/react.tsx";
 import { useLiveQuery } from "@/trpc/use-live-query.ts";
+import { useMe } from "@/trpc/use-me.ts";
 import { Button } from "@/ui/button.tsx";
 import { Card, CardHeader } from "@/ui/card.tsx";
 import { EmptyState } from "@/ui/empty-state.tsx";
@@ -131,10 +132,7 @@ function LettersPane(props: {
   readonly ticks: Chosen;
 }) {
   const { query, count, cause, filter, url, isFirst, ticks } = props;
-  const trpc = useTRPC();
-  const me = useQuery(
-    trpc.session.me.queryOptions(undefined, { staleTime: Number.POSITIVE_INFINITY }),
-  );
+  const me = useMe();
   const permissions = me.data?.permissions ?? [];
   const mayAct = permissions.includes("dryRun") || permissions.includes("resolve");
   const { rows, hold } = useHeldList(query, {

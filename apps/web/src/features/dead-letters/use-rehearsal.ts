@@ -1,7 +1,7 @@
-import { useMutation, useQueryClient } from "@tanstack/react-query";
+import { useMutation } from "@tanstack/react-query";
 import { useEffect, useRef } from "react";
 import { useTRPC } from "@/trpc/react.tsx";
-import { readAllAgain } from "@/trpc/read-again.ts";
+import { useReadAgain } from "@/trpc/read-again.ts";
 import { useLiveQuery } from "@/trpc/use-live-query.ts";
 import type { Job, Selection } from "./bulk-words.ts";
 
@@ -23,14 +23,11 @@ export function useRehearsal(
   { force, isWanted }: { readonly force: boolean; readonly isWanted: boolean },
 ): SelectionJobs {
   const trpc = useTRPC();
-  const queryClient = useQueryClient();
   const input = { selectionId: selection.id, limit: JOBS_MAX };
   const jobs = useLiveQuery(trpc.replayJobs.list.queryOptions(input), { deadLetters: true });
+  const refresh = useReadAgain(trpc.replayJobs.list.queryFilter(input));
   const { mutate, error } = useMutation(
-    trpc.replayJobs.rehearse.mutationOptions({
-      onSuccess: () =>
-        readAllAgain(queryClient, { queryKey: trpc.replayJobs.list.queryKey(input) }),
-    }),
+    trpc.replayJobs.rehearse.mutationOptions({ onSuccess: refresh }),
   );
   const { id: selectionId, hash, letters } = selection;
   const rehearse = (forced: boolean) => mutate({ selectionId, hash, force: forced });

@@ -1,16 +1,15 @@
-import { useMutation, useQueryClient } from "@tanstack/react-query";
-import { useCallback, useEffect } from "react";
+import { useMutation } from "@tanstack/react-query";
+import { useCallback } from "react";
 import { type RouterOutputs, useTRPC } from "@/trpc/react.tsx";
-import { useLiveQuery } from "@/trpc/use-live-query.ts";
+import { hasEnded, useFollowed } from "@/trpc/use-followed.ts";
 import type { Report } from "./report-words.ts";
+import { useLetterKeys } from "./use-command.ts";
 
 type Letter = Pick<
   RouterOutputs["deadLetters"]["get"],
   "id" | "machineId" | "consumer" | "subject"
 >;
 type Answer = RouterOutputs["operations"]["resume"];
-
-const ENDED: ReadonlySet<Answer["status"]> = new Set(["done", "refused", "failed"]);
 
 /** Having an instance do again what it failed at, or asking what that would come to. */
 export interface Resume {
@@ -26,7 +25,6 @@ export interface Resume {
 /** A dry run of resuming a letter's instance, or the real one. */
 export function useResume(letter: Letter, dryRun: boolean): Resume {
   const trpc = useTRPC();
-  const queryClient = useQueryClient();
   const { mutate, data, variables, isPending, error } = useMutation(
     trpc.operations.resume.mutationOptions(),
   );
@@ -36,21 +34,13 @@ export function useResume(letter: Letter, dryRun: boolean): Resume {
     (options) => mutate({ machineId, subject, letterId, dryRun, ...options }),
     [mutate, machineId, subject, letterId, dryRun],
   );
-  const commandId = data?.commandId ?? "";
-  const isOpen = data !== undefined && !ENDED.has(data.status);
-  const followed = useLiveQuery(
-    trpc.operations.command.queryOptions({ id: commandId }, { enabled: isOpen }),
-    isOpen ? { commands: [commandId] } : {},
+  const letterKeys = useLetterKeys(letterId);
+  const answer = useFollowed(
+    data,
+    (id) => trpc.operations.command.queryOptions({ id }),
+    dryRun ? [] : letterKeys,
   );
-  const answer = isOpen ? (followed.data ?? data) : data;
-  const endedId = answer && ENDED.has(answer.status) && !dryRun ? commandId : undefined;
-  useEffect(() => {
-    if (endedId === undefined) return;
-    for (const read of [trpc.deadLetters.get, trpc.deadLetters.history]) {
-      void queryClient.invalidateQueries({ queryKey: read.queryKey({ id: letterId }) });
-    }
-  }, [endedId, letterId, trpc, queryClient]);
-  const isRunning = isPending || (answer !== undefined && !ENDED.has(answer.status));
+  const isRunning = isPending || (answer !== undefined && !hasEnded(answer));
   return {
     answer,
     report: answer?.report && asReport(answer.report, letterId),

@@ -1,6 +1,5 @@
 "use client";
 
-import { useQuery } from "@tanstack/react-query";
 import { useState } from "react";
 import { formatPlural } from "@/lib/format-number.ts";
 import { useHeldList } from "@/lib/use-held-list.ts";
@@ -8,6 +7,7 @@ import { useUrlParams } from "@/lib/use-url-params.ts";
 import { QueryView } from "@/trpc/query-view.tsx";
 import { useTRPC } from "@/trpc/react.tsx";
 import { useLiveQuery } from "@/trpc/use-live-query.ts";
+import { useMay } from "@/trpc/use-me.ts";
 import { Button } from "@/ui/button.tsx";
 import { Card } from "@/ui/card.tsx";
 import { EmptyState } from "@/ui/empty-state.tsx";
@@ -39,10 +39,7 @@ export function FailedSagasPage() {
     idOf: ({ fingerprint }) => fingerprint,
     hasMore: ({ groups, groupCount }) => groupCount > groups.length,
   });
-  const me = useQuery(
-    trpc.session.me.queryOptions(undefined, { staleTime: Number.POSITIVE_INFINITY }),
-  );
-  const mayOperate = me.data?.permissions.includes("operate") ?? false;
+  const mayOperate = useMay("operate");
   const [chosen, setChosen] = useState<FailureGroup>();
   const { data } = query;
   const scope = machine === undefined ? "" : ` of ${machine}`;

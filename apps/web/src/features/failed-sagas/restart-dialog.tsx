@@ -1,14 +1,11 @@
-import { useMutation } from "@tanstack/react-query";
-import { useRouter } from "next/navigation";
 import { useState } from "react";
 import { failedWhere } from "@/lib/failure-words.ts";
 import { formatPlural } from "@/lib/format-number.ts";
-import { paths } from "@/lib/paths.ts";
 import { NotDone } from "@/trpc/not-done.tsx";
-import { useTRPC } from "@/trpc/react.tsx";
 import { RepeatSteps } from "@/trpc/repeat-steps.tsx";
+import { useInstanceDryRun } from "@/trpc/use-instance-dry-run.ts";
 import { Button } from "@/ui/button.tsx";
-import { Dialog, DialogHeader } from "@/ui/dialog.tsx";
+import { Dialog, DialogFooter } from "@/ui/dialog.tsx";
 import { Note } from "@/ui/note.tsx";
 import { type Ended, type FailureGroup, filterOfGroup, rangeWords } from "./failure-group.ts";
 
@@ -23,7 +20,6 @@ export function RestartDialog(props: {
   const { group, ended, onClose } = props;
   return (
     <Dialog open={group !== undefined} onClose={onClose} label={TITLE}>
-      <DialogHeader title={TITLE} onClose={onClose} />
       {group && <Form key={group.fingerprint} group={group} ended={ended} />}
     </Dialog>
   );
@@ -31,24 +27,10 @@ export function RestartDialog(props: {
 
 function Form(props: { readonly group: FailureGroup; readonly ended: Ended | undefined }) {
   const { group, ended } = props;
-  const trpc = useTRPC();
-  const router = useRouter();
   // The group's latest saga changes during an outage; the choices must not.
   const [subject] = useState(group.subject);
   const [repeat, setRepeat] = useState<readonly string[]>([]);
-  const dryRun = useMutation(
-    trpc.instanceJobs.dryRun.mutationOptions({
-      onSuccess: ({ id }) => router.push(paths.replayJob(id)),
-    }),
-  );
-  const preview = useMutation(
-    trpc.instanceJobs.preview.mutationOptions({
-      onSuccess: ({ id, hash, instances }) => {
-        if (instances > 0) dryRun.mutate({ selectionId: id, hash });
-      },
-    }),
-  );
-  const error = preview.error ?? dryRun.error;
+  const dryRun = useInstanceDryRun();
   const action = { kind: "restart", repeat: repeat.length > 0 ? [...repeat] : undefined } as const;
   return (
     <>
@@ -69,24 +51,19 @@ function Form(props: { readonly group: FailureGroup; readonly ended: Ended | und
           value={repeat}
           onChange={setRepeat}
         />
-        {preview.data?.instances === 0 && (
-          <Note kind="warn" title="No saga is left in this group." />
-        )}
-        {error && <NotDone title="The dry run did not start." error={error} />}
+        {dryRun.isEmpty && <Note kind="warn" title="No saga is left in this group." />}
+        {dryRun.error && <NotDone title="The dry run did not start." error={dryRun.error} />}
       </div>
-      <footer className="flex flex-none items-center gap-2.5 border-t border-line px-5 py-3">
-        <span className="min-w-0 flex-1 text-12 text-ink-3">
-          Nothing changes until you apply the dry run.
-        </span>
+      <DialogFooter hint="Nothing changes until you apply the dry run.">
         <Button
           kind="solid"
           glyph="flask"
-          disabled={preview.isPending || dryRun.isPending || dryRun.isSuccess}
-          onClick={() => preview.mutate({ ...filterOfGroup(group, ended), action })}
+          disabled={dryRun.isBusy}
+          onClick={() => dryRun.start({ ...filterOfGroup(group, ended), action })}
         >
           Start dry run
         </Button>
-      </footer>
+      </DialogFooter>
     </>
   );
 }

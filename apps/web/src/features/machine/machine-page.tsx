@@ -6,11 +6,11 @@ import { formatPlural } from "@/lib/format-number.ts";
 import { paths } from "@/lib/paths.ts";
 import { useUrlParams } from "@/lib/use-url-params.ts";
 import { ChartView } from "@/trpc/chart-view.tsx";
-import { useMayOperate } from "@/trpc/for-admins.tsx";
 import { QueryView } from "@/trpc/query-view.tsx";
 import { useTRPC } from "@/trpc/react.tsx";
 import { type DrawnChart, useCharts } from "@/trpc/use-charts.ts";
 import { useLiveQuery } from "@/trpc/use-live-query.ts";
+import { useMay } from "@/trpc/use-me.ts";
 import { Button, ButtonLink } from "@/ui/button.tsx";
 import { Card, CardHeader } from "@/ui/card.tsx";
 import { EmptyState } from "@/ui/empty-state.tsx";
@@ -225,7 +225,7 @@ function Figures(props: {
 }
 
 function StartLink({ machineId }: { readonly machineId: string }) {
-  if (!useMayOperate()) return null;
+  if (!useMay("operate")) return null;
   return (
     <ButtonLink glyph="plus" href={paths.machines({ start: machineId })}>
       Start an instance

@@ -1,12 +1,12 @@
 "use client";
 
-import { useQuery } from "@tanstack/react-query";
 import { useState } from "react";
 import { chartRangeOf } from "@/lib/chart-range.ts";
 import { useUrlParams } from "@/lib/use-url-params.ts";
 import { QueryView } from "@/trpc/query-view.tsx";
 import { useTRPC } from "@/trpc/react.tsx";
 import { useLiveQuery } from "@/trpc/use-live-query.ts";
+import { useMay } from "@/trpc/use-me.ts";
 import { Note } from "@/ui/note.tsx";
 import { PageTitle } from "@/ui/page-title.tsx";
 import { RangeChoice } from "@/ui/range-choice.tsx";
@@ -36,10 +36,7 @@ export function PipesPage() {
   const trpc = useTRPC();
   const url = useUrlParams();
   const range = chartRangeOf(url.get("range"), "1h");
-  const me = useQuery(
-    trpc.session.me.queryOptions(undefined, { staleTime: Number.POSITIVE_INFINITY }),
-  );
-  const mayOperate = me.data?.permissions.some((permission) => permission === "operate");
+  const mayOperate = useMay("operate");
   const [moved, setMoved] = useState<Feed>();
   const [handedBack, setHandedBack] = useState<Worker>();
   const query = useLiveQuery(

@@ -1,6 +1,5 @@
 "use client";
 
-import { useQuery } from "@tanstack/react-query";
 import { formatDuration } from "@/lib/format-duration.ts";
 import { formatCount } from "@/lib/format-number.ts";
 import { paths } from "@/lib/paths.ts";
@@ -9,6 +8,7 @@ import { isNotFound, QueryView } from "@/trpc/query-view.tsx";
 import { useTRPC } from "@/trpc/react.tsx";
 import { ReplaySucceeded } from "@/trpc/replay-succeeded.tsx";
 import { useLiveQuery } from "@/trpc/use-live-query.ts";
+import { useMay, useMe } from "@/trpc/use-me.ts";
 import { ButtonLink } from "@/ui/button.tsx";
 import { Card } from "@/ui/card.tsx";
 import { Chip, ToneChip } from "@/ui/chip.tsx";
@@ -58,14 +58,10 @@ export function JobPage({ id }: { readonly id: string }) {
 }
 
 function Shown({ job, seenAtMs }: { readonly job: Job; readonly seenAtMs: number }) {
-  const trpc = useTRPC();
-  const me = useQuery(
-    trpc.session.me.queryOptions(undefined, { staleTime: Number.POSITIVE_INFINITY }),
-  );
+  const me = useMe();
   const speed = useSpeed(job, seenAtMs);
   const { tone, glyph, label } = stateLook(job);
-  const mayChange =
-    me.data?.permissions.includes(isOfInstances(job) ? "operate" : "replay") ?? false;
+  const mayChange = useMay(isOfInstances(job) ? "operate" : "replay");
   return (
     <>
       <PageTitle

@@ -1,6 +1,7 @@
-import { useMutation, useQuery, useQueryClient } from "@tanstack/react-query";
+import { useMutation, useQuery } from "@tanstack/react-query";
 import { type RouterInputs, type RouterOutputs, useTRPC } from "@/trpc/react.tsx";
-import { readAllAgain } from "@/trpc/read-again.ts";
+import { useReadAgain } from "@/trpc/read-again.ts";
+import { useMe } from "@/trpc/use-me.ts";
 
 /** A page whose filters can be kept under a name. */
 export type ViewPage = RouterInputs["views"]["list"]["page"];
@@ -10,10 +11,9 @@ export type SavedView = RouterOutputs["views"]["list"]["views"][number];
 /** The views of a page, and what can be done with them. */
 export function useViews(page: ViewPage) {
   const trpc = useTRPC();
-  const queryClient = useQueryClient();
+  const onSuccess = useReadAgain(trpc.views.list.queryFilter({ page }));
   const views = useQuery(trpc.views.list.queryOptions({ page }));
-  const me = useQuery(trpc.session.me.queryOptions());
-  const onSuccess = () => readAllAgain(queryClient, trpc.views.list.queryFilter({ page }));
+  const me = useMe();
   return {
     views,
     mayShare: me.data?.permissions.includes("operate") ?? false,

@@ -1,23 +1,19 @@
-import { useMutation, useQuery, useQueryClient } from "@tanstack/react-query";
+import { useMutation, useQuery } from "@tanstack/react-query";
 import { usePathname } from "next/navigation";
 import { useEffect } from "react";
 import { useTRPC } from "@/trpc/react.tsx";
-import { readAllAgain } from "@/trpc/read-again.ts";
+import { useReadAgain } from "@/trpc/read-again.ts";
 import type { PlaceKey } from "./place-of-path.ts";
 import { placeOfPath } from "./place-of-path.ts";
 
 /** Where a person was and what they pinned, and the way to pin; asked for while `wanted`. */
 export function usePlaces(wanted: boolean) {
   const trpc = useTRPC();
-  const queryClient = useQueryClient();
+  const refresh = useReadAgain(trpc.places.list.queryFilter());
   const places = useQuery(
     trpc.places.list.queryOptions(undefined, { enabled: wanted, staleTime: 0 }),
   );
-  const pin = useMutation(
-    trpc.places.pin.mutationOptions({
-      onSuccess: () => readAllAgain(queryClient, trpc.places.list.queryFilter()),
-    }),
-  );
+  const pin = useMutation(trpc.places.pin.mutationOptions({ onSuccess: refresh }));
   return { places, pin };
 }
 

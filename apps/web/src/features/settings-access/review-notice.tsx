@@ -1,11 +1,11 @@
 "use client";
 
-import { useMutation, useQuery, useQueryClient } from "@tanstack/react-query";
+import { useMutation, useQuery } from "@tanstack/react-query";
 import type { ReactNode } from "react";
 import { formatPlural } from "@/lib/format-number.ts";
 import { messageOf } from "@/trpc/query-view.tsx";
 import { useTRPC } from "@/trpc/react.tsx";
-import { readAgain } from "@/trpc/read-again.ts";
+import { useReadAgain } from "@/trpc/read-again.ts";
 import { Button, ButtonLink } from "@/ui/button.tsx";
 import { Note } from "@/ui/note.tsx";
 import type { UserRow } from "./users/user-row.ts";
@@ -32,12 +32,8 @@ export function ReviewBanner(): ReactNode {
 /** Which accounts need review, and what was done about them. */
 export function ReviewNotice({ users }: { readonly users: readonly UserRow[] }): ReactNode {
   const trpc = useTRPC();
-  const client = useQueryClient();
-  const review = useMutation(
-    trpc.users.markReviewed.mutationOptions({
-      onSuccess: () => readAgain(client, trpc.users.list.queryOptions().queryKey),
-    }),
-  );
+  const refresh = useReadAgain(trpc.users.list.queryFilter());
+  const review = useMutation(trpc.users.markReviewed.mutationOptions({ onSuccess: refresh }));
   const open = users.filter(({ needsReview }) => needsReview);
   if (open.length === 0) return null;
   const emails = (isKept: boolean): string =>

@@ -1,8 +1,7 @@
 "use client";
 
-import { useQuery } from "@tanstack/react-query";
 import Link from "next/link";
-import { useTRPC } from "@/trpc/react.tsx";
+import { useMe } from "@/trpc/use-me.ts";
 import { Card } from "@/ui/card.tsx";
 import { Glyph } from "@/ui/glyph.tsx";
 import { PageTitle } from "@/ui/page-title.tsx";
@@ -10,8 +9,7 @@ import { SETTINGS_ENTRIES } from "./settings-entries.ts";
 
 /** Every page of the settings; those that a role may not open say so. */
 export function SettingsIndex() {
-  const trpc = useTRPC();
-  const me = useQuery(trpc.session.me.queryOptions());
+  const me = useMe();
   const may = (needs: string | undefined) =>
     needs === undefined || me.data?.permissions.some((each) => each === needs) !== false;
   return (

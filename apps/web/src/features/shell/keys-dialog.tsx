@@ -3,7 +3,7 @@
 import type { KeyBinding } from "../../lib/keys/key-sequence.ts";
 import { useRegisteredKeys } from "../../lib/keys/use-keys.ts";
 import { Label } from "../../ui/card.tsx";
-import { Dialog, DialogHeader } from "../../ui/dialog.tsx";
+import { Dialog } from "../../ui/dialog.tsx";
 import { Kbd } from "../../ui/kbd.tsx";
 
 /** All keys that work on the page at hand, by group. */
@@ -15,8 +15,8 @@ export function KeysDialog(props: { readonly open: boolean; readonly onClose: ()
       onClose={props.onClose}
       label="Keyboard shortcuts"
       className="m-auto w-[620px]"
+      sub="on this page"
     >
-      <DialogHeader title="Keyboard shortcuts" sub="on this page" onClose={props.onClose} />
       <div className="columns-1 gap-8 overflow-y-auto px-5 py-4 narrow:columns-2">
         {groups.map(([group, bindings]) => (
           <div key={group} className="mb-4 break-inside-avoid">

@@ -1,10 +1,9 @@
-import { useQueryClient } from "@tanstack/react-query";
 import type { FormEvent, ReactNode } from "react";
 import { messageOf } from "@/trpc/query-view.tsx";
 import { useTRPC } from "@/trpc/react.tsx";
-import { readAllAgain } from "@/trpc/read-again.ts";
+import { useReadAgain } from "@/trpc/read-again.ts";
 import { Button } from "@/ui/button.tsx";
-import { Dialog, DialogHeader } from "@/ui/dialog.tsx";
+import { Dialog, DialogFooter } from "@/ui/dialog.tsx";
 import { TextField } from "@/ui/field.tsx";
 
 /** The dialog a channel or a rule is made or changed in; its form is new with each opening. */
@@ -18,7 +17,6 @@ export function EditDialog<Edited>(props: {
   const title = edited === "new" ? `New ${what}` : `Change ${what}`;
   return (
     <Dialog open={edited !== undefined} onClose={onClose} label={title}>
-      <DialogHeader title={title} onClose={onClose} />
       {edited !== undefined && renderForm(edited === "new" ? undefined : edited)}
     </Dialog>
   );
@@ -65,7 +63,7 @@ export function EditForm(props: {
           </p>
         )}
       </div>
-      <div className="flex justify-end gap-2 border-t border-line px-5 py-3">
+      <DialogFooter>
         {onRemove && (
           <Button className="mr-auto" disabled={remove.isPending} onClick={onRemove}>
             Delete {what}
@@ -75,7 +73,7 @@ export function EditForm(props: {
         <Button kind="solid" type="submit" disabled={name.trim() === "" || save.isPending}>
           Save {what}
         </Button>
-      </div>
+      </DialogFooter>
     </form>
   );
 }
@@ -83,9 +81,6 @@ export function EditForm(props: {
 /** What follows a change: everything about alerts is read again, and the dialog closes. */
 export function useAfterChange(onClose: () => void): () => Promise<void> {
   const trpc = useTRPC();
-  const client = useQueryClient();
-  return async () => {
-    await readAllAgain(client, trpc.alerts.pathFilter());
-    onClose();
-  };
+  const refresh = useReadAgain(trpc.alerts.pathFilter());
+  return () => refresh().then(onClose);
 }

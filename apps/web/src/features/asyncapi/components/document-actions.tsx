@@ -1,8 +1,9 @@
-import { useMutation, useQuery, useQueryClient } from "@tanstack/react-query";
+import { useMutation, useQuery } from "@tanstack/react-query";
 import { useState } from "react";
 import { messageOf } from "@/trpc/query-view.tsx";
 import { useTRPC } from "@/trpc/react.tsx";
-import { readAllAgain } from "@/trpc/read-again.ts";
+import { useReadAgain } from "@/trpc/read-again.ts";
+import { useMay } from "@/trpc/use-me.ts";
 import { Button, ButtonLink } from "@/ui/button.tsx";
 import { ImportDialog } from "./import-dialog.tsx";
 
@@ -12,11 +13,8 @@ const PUBLIC_INDEX = "/public/asyncapi/index.html";
 export function DocumentActions() {
   const trpc = useTRPC();
   const [isImporting, setImporting] = useState(false);
-  const me = useQuery(
-    trpc.session.me.queryOptions(undefined, { staleTime: Number.POSITIVE_INFINITY }),
-  );
   const isPublic = useQuery(trpc.asyncapi.isPublic.queryOptions());
-  const mayChange = me.data?.permissions.includes("administer") === true;
+  const mayChange = useMay("administer");
   return (
     <>
       {isPublic.data === true && (
@@ -37,12 +35,8 @@ export function DocumentActions() {
 
 function PublicButton({ isPublic }: { readonly isPublic: boolean }) {
   const trpc = useTRPC();
-  const client = useQueryClient();
-  const change = useMutation(
-    trpc.asyncapi.setPublic.mutationOptions({
-      onSuccess: () => readAllAgain(client, trpc.asyncapi.isPublic.queryFilter()),
-    }),
-  );
+  const refresh = useReadAgain(trpc.asyncapi.isPublic.queryFilter());
+  const change = useMutation(trpc.asyncapi.setPublic.mutationOptions({ onSuccess: refresh }));
   return (
     <>
       <Button

@@ -1,13 +1,14 @@
-import { useMutation, useQuery, useQueryClient } from "@tanstack/react-query";
+import { useMutation } from "@tanstack/react-query";
 import { useRouter } from "next/navigation";
 import { useState } from "react";
 import { formatPlural } from "@/lib/format-number.ts";
 import { paths } from "@/lib/paths.ts";
 import { messageOf } from "@/trpc/query-view.tsx";
 import { useTRPC } from "@/trpc/react.tsx";
-import { readAllAgain } from "@/trpc/read-again.ts";
+import { useReadAgain } from "@/trpc/read-again.ts";
+import { useMay } from "@/trpc/use-me.ts";
 import { Button } from "@/ui/button.tsx";
-import { Dialog, DialogHeader } from "@/ui/dialog.tsx";
+import { Dialog, DialogFooter } from "@/ui/dialog.tsx";
 import { Note } from "@/ui/note.tsx";
 
 interface ForgetProps {
@@ -18,18 +19,19 @@ interface ForgetProps {
 
 /** Forgets an imported document once it was confirmed. Only an admin sees it. */
 export function ForgetButton(props: ForgetProps) {
-  const trpc = useTRPC();
   const [isAsking, setAsking] = useState(false);
-  const me = useQuery(
-    trpc.session.me.queryOptions(undefined, { staleTime: Number.POSITIVE_INFINITY }),
-  );
-  if (me.data?.permissions.includes("administer") !== true) return null;
+  if (!useMay("administer")) return null;
   return (
     <>
       <Button glyph="x" onClick={() => setAsking(true)}>
         Delete this import…
       </Button>
-      <Dialog open={isAsking} onClose={() => setAsking(false)} label="Delete this import">
+      <Dialog
+        open={isAsking}
+        onClose={() => setAsking(false)}
+        label="Delete this import"
+        title={`Delete ${props.name}`}
+      >
         <ForgetForm {...props} onClose={() => setAsking(false)} />
       </Dialog>
     </>
@@ -38,19 +40,18 @@ export function ForgetButton(props: ForgetProps) {
 
 function ForgetForm({ name, versions, onClose }: ForgetProps & { readonly onClose: () => void }) {
   const trpc = useTRPC();
-  const client = useQueryClient();
+  const refresh = useReadAgain(trpc.asyncapi.list.queryFilter());
   const router = useRouter();
   const forget = useMutation(
     trpc.asyncapi.forget.mutationOptions({
       onSuccess: async () => {
         router.push(paths.asyncapi());
-        await readAllAgain(client, trpc.asyncapi.list.queryFilter());
+        await refresh();
       },
     }),
   );
   return (
     <>
-      <DialogHeader title={`Delete ${name}`} onClose={onClose} />
       <div className="flex flex-col gap-3 px-5 py-4 text-13">
         <p>
           {versions === 1
@@ -66,12 +67,12 @@ function ForgetForm({ name, versions, onClose }: ForgetProps & { readonly onClos
           </Note>
         )}
       </div>
-      <div className="flex justify-end gap-2 border-t border-line px-4 py-3">
+      <DialogFooter>
         <Button onClick={onClose}>Keep it</Button>
         <Button kind="danger" disabled={forget.isPending} onClick={() => forget.mutate({ name })}>
           {forget.isPending ? "Deleting…" : `Delete ${formatPlural(versions, "version")}`}
         </Button>
-      </div>
+      </DialogFooter>
     </>
   );
 }

@@ -1,18 +1,23 @@
-import { useMutation, useQueryClient } from "@tanstack/react-query";
+import { useMutation } from "@tanstack/react-query";
 import { useRouter } from "next/navigation";
 import { type FormEvent, useState } from "react";
 import { paths } from "@/lib/paths.ts";
 import { messageOf } from "@/trpc/query-view.tsx";
 import { useTRPC } from "@/trpc/react.tsx";
-import { readAllAgain } from "@/trpc/read-again.ts";
+import { useReadAgain } from "@/trpc/read-again.ts";
 import { Button } from "@/ui/button.tsx";
-import { Dialog, DialogHeader } from "@/ui/dialog.tsx";
+import { Dialog, DialogFooter } from "@/ui/dialog.tsx";
 import { TextArea, TextField } from "@/ui/field.tsx";
 
 /** Takes the AsyncAPI file of somebody else's service, chosen or pasted. */
 export function ImportDialog(props: { readonly open: boolean; readonly onClose: () => void }) {
   return (
-    <Dialog open={props.open} onClose={props.onClose} label="Import a document">
+    <Dialog
+      open={props.open}
+      onClose={props.onClose}
+      label="Import a document"
+      sub="AsyncAPI 2.x or 3.x. External references are not fetched."
+    >
       <ImportForm onClose={props.onClose} />
     </Dialog>
   );
@@ -20,16 +25,14 @@ export function ImportDialog(props: { readonly open: boolean; readonly onClose: 
 
 function ImportForm({ onClose }: { readonly onClose: () => void }) {
   const trpc = useTRPC();
-  const client = useQueryClient();
+  const refresh = useReadAgain(trpc.asyncapi.pathFilter());
   const router = useRouter();
   const [name, setName] = useState("");
   const [text, setText] = useState("");
   const keep = useMutation(
     trpc.asyncapi.import.mutationOptions({
-      onSuccess: async (answer) => {
-        await readAllAgain(client, trpc.asyncapi.pathFilter());
-        router.push(paths.asyncapiDocument("import", answer.name));
-      },
+      onSuccess: (answer) =>
+        refresh().then(() => router.push(paths.asyncapiDocument("import", answer.name))),
     }),
   );
   const submit = (event: FormEvent) => {
@@ -38,12 +41,7 @@ function ImportForm({ onClose }: { readonly onClose: () => void }) {
   };
   return (
     <form onSubmit={submit} className="flex min-h-0 flex-col">
-      <DialogHeader
-        title="Import a document"
-        sub="AsyncAPI 2.x or 3.x. External references are not fetched."
-        onClose={onClose}
-      />
-      <div className="flex min-h-0 flex-col gap-3 overflow-y-auto px-4 py-3">
+      <div className="flex min-h-0 flex-col gap-3 overflow-y-auto px-5 py-4">
         <TextField
           label="File"
           hint="JSON or YAML"
@@ -67,12 +65,12 @@ function ImportForm({ onClose }: { readonly onClose: () => void }) {
           onChange={(event) => setName(event.target.value)}
         />
       </div>
-      <div className="flex justify-end gap-2 border-t border-line px-4 py-3">
+      <DialogFooter>
         <Button onClick={onClose}>Cancel</Button>
         <Button kind="solid" type="submit" disabled={text.trim() === "" || keep.isPending}>
           {keep.isPending ? "Importing…" : "Import"}
         </Button>
-      </div>
+      </DialogFooter>
     </form>
   );
 }

@@ -1,8 +1,8 @@
-import { useMutation, useQueryClient } from "@tanstack/react-query";
+import { useMutation } from "@tanstack/react-query";
 import { cx } from "@/lib/cx.ts";
 import { messageOf } from "@/trpc/query-view.tsx";
 import { useTRPC } from "@/trpc/react.tsx";
-import { readAllAgain } from "@/trpc/read-again.ts";
+import { useReadAgain } from "@/trpc/read-again.ts";
 import { useLiveQuery } from "@/trpc/use-live-query.ts";
 import { Button } from "@/ui/button.tsx";
 import { Time } from "@/ui/time.tsx";
@@ -13,17 +13,13 @@ const REFRESH_MS = 5_000;
 /** Who had the chain checked last and what came out, and a button that checks it: that is an entry of the audit itself. */
 export function LastCheck() {
   const trpc = useTRPC();
-  const client = useQueryClient();
+  const refresh = useReadAgain(trpc.audit.pathFilter());
   const query = useLiveQuery(
     trpc.audit.lastCheck.queryOptions(),
     { audit: true },
     { intervalMs: REFRESH_MS },
   );
-  const check = useMutation(
-    trpc.audit.check.mutationOptions({
-      onSuccess: () => readAllAgain(client, trpc.audit.pathFilter()),
-    }),
-  );
+  const check = useMutation(trpc.audit.check.mutationOptions({ onSuccess: refresh }));
   const last = query.data;
   return (
     <span className="flex flex-wrap items-center gap-2 text-12 text-ink-3">

@@ -1,7 +1,7 @@
-import { useMutation, useQueryClient } from "@tanstack/react-query";
+import { useMutation } from "@tanstack/react-query";
 import { useState } from "react";
 import { type RouterOutputs, useTRPC } from "@/trpc/react.tsx";
-import { readAllAgain } from "@/trpc/read-again.ts";
+import { useReadAgain } from "@/trpc/read-again.ts";
 import { Button } from "@/ui/button.tsx";
 import { Note } from "@/ui/note.tsx";
 import { ReasonDialog } from "./reason-dialog.tsx";
@@ -11,9 +11,8 @@ type Letter = RouterOutputs["deadLetters"]["get"];
 /** Put a resolved letter out of sight, or bring it back. */
 export function ArchiveButton({ letter }: { readonly letter: Letter }) {
   const trpc = useTRPC();
-  const queryClient = useQueryClient();
+  const onSuccess = useReadAgain(trpc.deadLetters.pathFilter());
   const [isOpen, setIsOpen] = useState(false);
-  const onSuccess = () => readAllAgain(queryClient, { queryKey: trpc.deadLetters.pathKey() });
   const archive = useMutation(trpc.deadLetters.archive.mutationOptions({ onSuccess }));
   const restore = useMutation(trpc.deadLetters.restore.mutationOptions({ onSuccess }));
   const [kind, setKind] = useState<"archive" | "restore">("archive");

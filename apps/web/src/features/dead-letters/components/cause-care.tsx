@@ -1,4 +1,4 @@
-import { useMutation, useQuery, useQueryClient } from "@tanstack/react-query";
+import { useMutation } from "@tanstack/react-query";
 import { type FormEvent, useRef, useState } from "react";
 import { flushSync } from "react-dom";
 import { formatCount, formatPlural } from "@/lib/format-number.ts";
@@ -6,8 +6,9 @@ import { sentence } from "@/lib/sentence.ts";
 import { useHydrated } from "@/lib/use-hydrated.ts";
 import { messageOf, QueryView } from "@/trpc/query-view.tsx";
 import { type RouterOutputs, useTRPC } from "@/trpc/react.tsx";
-import { readAllAgain } from "@/trpc/read-again.ts";
+import { useReadAgain } from "@/trpc/read-again.ts";
 import { useLiveQuery } from "@/trpc/use-live-query.ts";
+import { useMay } from "@/trpc/use-me.ts";
 import { Button } from "@/ui/button.tsx";
 import { Glyph } from "@/ui/glyph.tsx";
 import { Time } from "@/ui/time.tsx";
@@ -36,17 +37,11 @@ export function CauseCare({ cause }: { readonly cause: string }) {
 
 function Care({ cause, care }: { readonly cause: string; readonly care: Care }) {
   const trpc = useTRPC();
-  const queryClient = useQueryClient();
-  const me = useQuery(
-    trpc.session.me.queryOptions(undefined, { staleTime: Number.POSITIVE_INFINITY }),
+  const onSuccess = useReadAgain(
+    trpc.deadLetters.care.queryFilter(),
+    trpc.deadLetters.causes.queryFilter(),
   );
-  const mayCare = me.data?.permissions.includes("resolve") ?? false;
-  const onSuccess = () =>
-    Promise.all(
-      [trpc.deadLetters.care, trpc.deadLetters.causes].map((read) =>
-        readAllAgain(queryClient, { queryKey: read.queryKey() }),
-      ),
-    );
+  const mayCare = useMay("resolve");
   const assign = useMutation(trpc.deadLetters.assign.mutationOptions({ onSuccess }));
   const note = useMutation(trpc.deadLetters.note.mutationOptions({ onSuccess }));
   const error = assign.error ?? note.error;

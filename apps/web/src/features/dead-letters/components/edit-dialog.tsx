@@ -2,13 +2,13 @@ import { stringifyTagged } from "@sagascope/core/internal/json-text";
 import { useEffect, useState } from "react";
 import { NotDone } from "@/trpc/not-done.tsx";
 import type { RouterOutputs } from "@/trpc/react.tsx";
+import { hasEnded } from "@/trpc/use-followed.ts";
 import { Button } from "@/ui/button.tsx";
-import { Dialog, DialogHeader } from "@/ui/dialog.tsx";
+import { Dialog } from "@/ui/dialog.tsx";
 import { Note } from "@/ui/note.tsx";
 import { ReasonField } from "@/ui/reason-field.tsx";
 import { editableOf, headerRemoval, parseData, patchOf } from "../edit-patch.ts";
 import { verdictOf } from "../report-words.ts";
-import { hasEnded } from "../use-command.ts";
 import { useEditedRun } from "../use-edited-run.ts";
 import { EditedDryRun } from "./edited-dry-run.tsx";
 import { HeaderChoice } from "./header-choice.tsx";
@@ -61,16 +61,12 @@ export function EditDialog(props: {
       onClose={onClose}
       label="Edit and replay 1 dead letter"
       className="m-auto w-[1020px]"
+      sub={
+        isImported
+          ? "sends an edited copy; the dead letter keeps the original"
+          : "creates a new envelope with its own id, caused by this one"
+      }
     >
-      <DialogHeader
-        title="Edit and replay 1 dead letter"
-        sub={
-          isImported
-            ? "sends an edited copy; the dead letter keeps the original"
-            : "creates a new envelope with its own id, caused by this one"
-        }
-        onClose={onClose}
-      />
       <div className="grid min-h-0 flex-1 grid-cols-1 overflow-y-auto narrow:grid-cols-2">
         <div className="px-5 py-4">
           {data === undefined ? (

@@ -1,7 +1,7 @@
 import { type ReactNode, useState } from "react";
 import { NotDone } from "@/trpc/not-done.tsx";
 import { Button } from "@/ui/button.tsx";
-import { Dialog, DialogHeader } from "@/ui/dialog.tsx";
+import { Dialog, DialogFooter } from "@/ui/dialog.tsx";
 import { ReasonField } from "@/ui/reason-field.tsx";
 
 /** Something that needs a reason and nothing else; what came of it stands in place of the form. Enter never confirms. */
@@ -20,8 +20,7 @@ export function ReasonDialog(props: {
   const { title, sub, says, button, isPending, error, result, onConfirm, onClose } = props;
   const [reason, setReason] = useState("");
   return (
-    <Dialog open onClose={onClose} label={title}>
-      <DialogHeader title={title} sub={sub} onClose={onClose} />
+    <Dialog open onClose={onClose} label={title} sub={sub}>
       <div className="min-h-0 flex-1 overflow-y-auto px-5 py-4">
         {result ?? (
           <>
@@ -33,7 +32,7 @@ export function ReasonDialog(props: {
           </>
         )}
       </div>
-      <footer className="flex flex-none justify-end gap-2 border-t border-line px-5 py-3">
+      <DialogFooter>
         <Button onClick={onClose}>{result === undefined ? "Cancel" : "Close"}</Button>
         {result === undefined && (
           <Button
@@ -44,7 +43,7 @@ export function ReasonDialog(props: {
             {button}
           </Button>
         )}
-      </footer>
+      </DialogFooter>
     </Dialog>
   );
 }

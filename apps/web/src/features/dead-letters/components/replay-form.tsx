@@ -4,6 +4,7 @@ import { sentence } from "@/lib/sentence.ts";
 import { useFocusPlace } from "@/lib/use-focus-place.ts";
 import { NotDone } from "@/trpc/not-done.tsx";
 import { type RouterOutputs, useTRPC } from "@/trpc/react.tsx";
+import { hasEnded } from "@/trpc/use-followed.ts";
 import { Button } from "@/ui/button.tsx";
 import { Checkbox } from "@/ui/field.tsx";
 import { Note } from "@/ui/note.tsx";
@@ -12,7 +13,7 @@ import { Segmented } from "@/ui/segmented.tsx";
 import { Time } from "@/ui/time.tsx";
 import { replayObstacle } from "../replay-obstacle.ts";
 import { type CommandAnswer, isForcible, verdictOf } from "../report-words.ts";
-import { hasEnded, useCommand } from "../use-command.ts";
+import { useCommand } from "../use-command.ts";
 import type { DryRun } from "../use-dry-run.ts";
 
 type Letter = RouterOutputs["deadLetters"]["get"];

@@ -1,11 +1,10 @@
-import { useQuery } from "@tanstack/react-query";
 import type { ReactNode } from "react";
 import { useKeys } from "@/lib/keys/use-keys.ts";
 import { useUrlParams } from "@/lib/use-url-params.ts";
 import { QueryView } from "@/trpc/query-view.tsx";
-import { useTRPC } from "@/trpc/react.tsx";
+import { useMe } from "@/trpc/use-me.ts";
 import { Button } from "@/ui/button.tsx";
-import { Dialog, DialogHeader } from "@/ui/dialog.tsx";
+import { Dialog } from "@/ui/dialog.tsx";
 import type { ActionPreview } from "../action-preview.ts";
 import type { Moment } from "../instance.ts";
 import { ActionDialog } from "./action-dialog.tsx";
@@ -21,11 +20,8 @@ export function ActButton(props: {
   readonly renderPreview: (preview: ActionPreview) => ReactNode;
 }) {
   const { moment, pastRevision, renderPreview } = props;
-  const trpc = useTRPC();
   const url = useUrlParams();
-  const me = useQuery(
-    trpc.session.me.queryOptions(undefined, { staleTime: Number.POSITIVE_INFINITY }),
-  );
+  const me = useMe();
   const kind = readActionKind(url.get(PARAM));
   const open = () =>
     url.set({ [PARAM]: likelyAction({ ...moment, isLive: pastRevision === undefined }) });
@@ -50,7 +46,6 @@ export function ActButton(props: {
       )}
       {kind !== undefined && mayOperate === undefined && (
         <Dialog open onClose={close} label="Act on the instance">
-          <DialogHeader title="Act on the instance" onClose={close} />
           <div className="px-5 py-4">
             <QueryView
               query={me}
@@ -73,7 +68,6 @@ export function ActButton(props: {
 function NotAllowed(props: { readonly roleName: string; readonly onClose: () => void }) {
   return (
     <Dialog open onClose={props.onClose} label="You may not act on instances">
-      <DialogHeader title="You may not act on instances" onClose={props.onClose} />
       <p className="px-5 py-4">
         Your role, {props.roleName}, is not allowed to. Sending events, resuming, skipping,
         cancelling, terminating, rewinding and migrating require the operate permission. Ask someone

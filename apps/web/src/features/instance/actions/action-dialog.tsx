@@ -3,8 +3,9 @@ import { sentence } from "@/lib/sentence.ts";
 import { useFocusPlace } from "@/lib/use-focus-place.ts";
 import { NotDone } from "@/trpc/not-done.tsx";
 import { messageOf } from "@/trpc/query-view.tsx";
+import { hasEnded } from "@/trpc/use-followed.ts";
 import { Button } from "@/ui/button.tsx";
-import { Dialog, DialogHeader } from "@/ui/dialog.tsx";
+import { Dialog } from "@/ui/dialog.tsx";
 import { ErrorState } from "@/ui/error-state.tsx";
 import { LoadingState } from "@/ui/loading-state.tsx";
 import { Note } from "@/ui/note.tsx";
@@ -19,7 +20,7 @@ import { type ActionForm, EMPTY_FORM, readForm } from "./action-order.ts";
 import { ActionOutcome } from "./action-outcome.tsx";
 import { eventChoices } from "./event-choices.ts";
 import { type ActionAnswer, obstacleOf } from "./report-words.ts";
-import { type ActionDoor, hasEnded, useAction } from "./use-action.ts";
+import { type ActionDoor, useAction } from "./use-action.ts";
 
 const TITLE = "Act on this instance";
 
@@ -48,16 +49,12 @@ export function ActionDialog(props: ActionDialogProps) {
       onClose={onClose}
       label={TITLE}
       className="m-auto h-[680px] w-[1080px] max-h-[calc(100dvh-32px)]!"
+      sub={
+        <>
+          <span className="mono">{subject}</span>, {machineId} v{moment.instance.version}
+        </>
+      }
     >
-      <DialogHeader
-        title={TITLE}
-        sub={
-          <>
-            <span className="mono">{subject}</span>, {machineId} v{moment.instance.version}
-          </>
-        }
-        onClose={onClose}
-      />
       <ActionBody {...props} />
     </Dialog>
   );

@@ -1,7 +1,6 @@
-import { useMutation, useQueryClient } from "@tanstack/react-query";
-import { useEffect } from "react";
+import { useMutation } from "@tanstack/react-query";
 import { useTRPC, useTRPCClient } from "@/trpc/react.tsx";
-import { useLiveQuery } from "@/trpc/use-live-query.ts";
+import { hasEnded, useFollowed } from "@/trpc/use-followed.ts";
 import type { InstanceKey } from "../use-instance.ts";
 import type { ActionOrder } from "./action-order.ts";
 import type { ActionAnswer } from "./report-words.ts";
@@ -25,13 +24,6 @@ export interface ActionDoor {
   readonly isRunning: boolean;
   readonly error: unknown;
   readonly forget: () => void;
-}
-
-const ENDED = new Set<ActionAnswer["status"]>(["done", "refused", "failed"]);
-
-/** Whether nothing more comes of it. */
-export function hasEnded({ status }: Pick<ActionAnswer, "status">): boolean {
-  return ENDED.has(status);
 }
 
 /** Asks for actions on an instance, and follows what comes of them. */
@@ -61,7 +53,15 @@ export function useAction({ machineId, subject }: InstanceKey): ActionDoor {
       }
     },
   });
-  const answer = useFollowed({ machineId, subject }, data);
+  const trpc = useTRPC();
+  const changed = [trpc.instances.get, trpc.instances.history].map((read) =>
+    read.queryKey({ machineId, subject }),
+  );
+  const answer = useFollowed(
+    data,
+    (id) => trpc.operations.command.queryOptions({ id }),
+    data?.dryRun ? [] : changed,
+  );
   const isRunning = isPending || (answer !== undefined && !hasEnded(answer));
   return { ask: mutate, answer, asked: variables, isRunning, error, forget: reset };
 }
@@ -71,26 +71,4 @@ function withoutKind<Order extends ActionOrder>({
   ...rest
 }: Order): Omit<Order, "kind"> {
   return rest;
-}
-
-/** A command as it is now, followed live until it has ended; a real one then has its instance read anew. */
-function useFollowed(key: InstanceKey, answer: ActionAnswer | undefined): ActionAnswer | undefined {
-  const trpc = useTRPC();
-  const queryClient = useQueryClient();
-  const id = answer?.commandId ?? "";
-  const isOpen = answer !== undefined && !hasEnded(answer);
-  const followed = useLiveQuery(
-    trpc.operations.command.queryOptions({ id }, { enabled: isOpen }),
-    isOpen ? { commands: [id] } : {},
-  );
-  const latest = isOpen ? (followed.data ?? answer) : answer;
-  const endedId = latest && !latest.dryRun && hasEnded(latest) ? latest.commandId : undefined;
-  const { machineId, subject } = key;
-  useEffect(() => {
-    if (endedId === undefined) return;
-    for (const read of [trpc.instances.get, trpc.instances.history]) {
-      void queryClient.invalidateQueries({ queryKey: read.queryKey({ machineId, subject }) });
-    }
-  }, [endedId, machineId, subject, trpc, queryClient]);
-  return latest;
 }

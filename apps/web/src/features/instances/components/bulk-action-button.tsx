@@ -1,12 +1,10 @@
-import { useMutation, useQuery } from "@tanstack/react-query";
-import { useRouter } from "next/navigation";
 import { useState } from "react";
 import { formatPlural } from "@/lib/format-number.ts";
-import { paths } from "@/lib/paths.ts";
 import { NotDone } from "@/trpc/not-done.tsx";
-import { useTRPC } from "@/trpc/react.tsx";
+import { useInstanceDryRun } from "@/trpc/use-instance-dry-run.ts";
+import { useMay } from "@/trpc/use-me.ts";
 import { Button } from "@/ui/button.tsx";
-import { Dialog, DialogHeader } from "@/ui/dialog.tsx";
+import { Dialog, DialogFooter } from "@/ui/dialog.tsx";
 import { Note } from "@/ui/note.tsx";
 import { actionOf, type BulkForm, targetOf } from "../bulk-form.ts";
 import type { ChosenInstance } from "../compare-choice.ts";
@@ -29,18 +27,13 @@ const EMPTY: BulkForm = { kind: "resume", event: "", payload: "", version: "", s
 
 /** Freezes the listed or ticked instances with an action, and opens its dry run. Shown to those who may operate. */
 export function BulkActionButton(props: BulkProps) {
-  const trpc = useTRPC();
-  const me = useQuery(
-    trpc.session.me.queryOptions(undefined, { staleTime: Number.POSITIVE_INFINITY }),
-  );
   const [open, setOpen] = useState(false);
-  if (!me.data?.permissions.includes("operate")) return null;
+  if (!useMay("operate")) return null;
   const close = () => setOpen(false);
   return (
     <>
       <Button onClick={() => setOpen(true)}>{TITLE}…</Button>
       <Dialog open={open} onClose={close} label={TITLE}>
-        <DialogHeader title={TITLE} onClose={close} />
         <Form {...props} />
       </Dialog>
     </>
@@ -48,28 +41,14 @@ export function BulkActionButton(props: BulkProps) {
 }
 
 function Form({ filter, count, chosen, hiddenCount }: BulkProps) {
-  const trpc = useTRPC();
-  const router = useRouter();
   const [form, setForm] = useState(EMPTY);
-  const dryRun = useMutation(
-    trpc.instanceJobs.dryRun.mutationOptions({
-      onSuccess: ({ id }) => router.push(paths.replayJob(id)),
-    }),
-  );
-  const preview = useMutation(
-    trpc.instanceJobs.preview.mutationOptions({
-      onSuccess: ({ id, hash, instances }) => {
-        if (instances > 0) dryRun.mutate({ selectionId: id, hash });
-      },
-    }),
-  );
+  const dryRun = useInstanceDryRun();
   const target = targetOf(filter, chosen);
   if (typeof target === "string") return <Note kind="info" className="m-5" title={target} />;
   const action = actionOf(form);
-  const error = preview.error ?? dryRun.error;
-  const isEmpty = preview.data?.instances === 0 || (!target.subjects && count === "0");
+  const isEmpty = dryRun.isEmpty || (!target.subjects && count === "0");
   const change = (next: BulkForm) => {
-    preview.reset();
+    dryRun.reset();
     setForm(next);
   };
   return (
@@ -90,27 +69,20 @@ function Form({ filter, count, chosen, hiddenCount }: BulkProps) {
         </p>
         <BulkActionFields machineId={target.machine} form={form} onChange={change} />
         {isEmpty && <Note kind="warn" title="This action applies to none of these instances." />}
-        {error && <NotDone title="The dry run did not start." error={error} />}
+        {dryRun.error && <NotDone title="The dry run did not start." error={dryRun.error} />}
       </div>
-      <footer className="flex flex-none items-center gap-2.5 border-t border-line px-5 py-3">
-        <span className="min-w-0 flex-1 text-12 text-ink-3">
-          {typeof action === "string" ? action : "Nothing changes until you apply the dry run."}
-        </span>
+      <DialogFooter
+        hint={typeof action === "string" ? action : "Nothing changes until you apply the dry run."}
+      >
         <Button
           kind="solid"
           glyph="flask"
-          disabled={
-            typeof action === "string" ||
-            isEmpty ||
-            preview.isPending ||
-            dryRun.isPending ||
-            dryRun.isSuccess
-          }
-          onClick={() => typeof action !== "string" && preview.mutate({ ...target, action })}
+          disabled={typeof action === "string" || isEmpty || dryRun.isBusy}
+          onClick={() => typeof action !== "string" && dryRun.start({ ...target, action })}
         >
           Start dry run
         </Button>
-      </footer>
+      </DialogFooter>
     </>
   );
 }

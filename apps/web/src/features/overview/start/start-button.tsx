@@ -1,11 +1,11 @@
 import { useQuery } from "@tanstack/react-query";
 import { useState } from "react";
 import { useUrlParams } from "@/lib/use-url-params.ts";
-import { useMayOperate } from "@/trpc/for-admins.tsx";
 import { QueryView } from "@/trpc/query-view.tsx";
 import { useTRPC } from "@/trpc/react.tsx";
+import { useMay } from "@/trpc/use-me.ts";
 import { Button } from "@/ui/button.tsx";
-import { Dialog, DialogHeader } from "@/ui/dialog.tsx";
+import { Dialog } from "@/ui/dialog.tsx";
 import { Select } from "@/ui/field.tsx";
 import { type Start, StartForm } from "./start-form.tsx";
 
@@ -20,7 +20,7 @@ export function StartButton(props: {
 }) {
   const { machineIds, machineId = machineIds[0], kind } = props;
   const url = useUrlParams();
-  const mayOperate = useMayOperate();
+  const mayOperate = useMay("operate");
   if (machineId === undefined || !mayOperate) return null;
   const chosen = machineIds.find((id) => id === url.get("start"));
   const choose = (start: string | undefined) => url.set({ start });
@@ -30,7 +30,6 @@ export function StartButton(props: {
         {TITLE}
       </Button>
       <Dialog open={chosen !== undefined} onClose={() => choose(undefined)} label={TITLE}>
-        <DialogHeader title={TITLE} onClose={() => choose(undefined)} />
         {chosen !== undefined && (
           <StartChoices key={chosen} machineId={chosen} machineIds={machineIds} onChoose={choose} />
         )}

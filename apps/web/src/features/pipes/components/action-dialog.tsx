@@ -1,6 +1,6 @@
 import { type ReactNode, useState } from "react";
 import { Button } from "@/ui/button.tsx";
-import { Dialog, DialogHeader } from "@/ui/dialog.tsx";
+import { Dialog, DialogFooter } from "@/ui/dialog.tsx";
 import { ReasonField } from "@/ui/reason-field.tsx";
 
 /**
@@ -27,7 +27,6 @@ export function ActionDialog(props: {
   const [reason, setReason] = useState("");
   return (
     <Dialog open onClose={onClose} label={title}>
-      <DialogHeader title={title} onClose={onClose} />
       <div className="flex min-h-0 flex-col gap-3 overflow-y-auto px-5 py-4 text-12">
         {props.children}
         <div role="status" className="rounded-2 bg-surface-2 px-3 py-2 leading-[20px]">
@@ -40,7 +39,7 @@ export function ActionDialog(props: {
         <ReasonField value={reason} onChange={setReason} error={error} />
         {props.command && <code className="mono text-ink-3">{props.command}</code>}
       </div>
-      <div className="flex justify-end gap-2 border-t border-line px-5 py-3">
+      <DialogFooter>
         <Button onClick={onClose}>Cancel</Button>
         {props.onDryRun && (
           <Button kind="solid" disabled={isBusy} onClick={props.onDryRun}>
@@ -54,7 +53,7 @@ export function ActionDialog(props: {
         >
           {verb}
         </Button>
-      </div>
+      </DialogFooter>
     </Dialog>
   );
 }

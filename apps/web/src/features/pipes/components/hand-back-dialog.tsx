@@ -1,8 +1,8 @@
-import { useMutation, useQueryClient } from "@tanstack/react-query";
+import { useMutation } from "@tanstack/react-query";
 import { formatPlural } from "@/lib/format-number.ts";
 import { messageOf } from "@/trpc/query-view.tsx";
 import { useTRPC } from "@/trpc/react.tsx";
-import { readAllAgain } from "@/trpc/read-again.ts";
+import { useReadAgain } from "@/trpc/read-again.ts";
 import { type Worker, workerName } from "../pipes.ts";
 import { ActionDialog } from "./action-dialog.tsx";
 
@@ -10,15 +10,10 @@ import { ActionDialog } from "./action-dialog.tsx";
 export function HandBackDialog(props: { readonly worker: Worker; readonly onClose: () => void }) {
   const { worker, onClose } = props;
   const trpc = useTRPC();
-  const client = useQueryClient();
+  const refresh = useReadAgain(trpc.pipes.pathFilter());
   const dryRun = useMutation(trpc.pipes.handBack.mutationOptions());
   const real = useMutation(
-    trpc.pipes.handBack.mutationOptions({
-      onSuccess: async () => {
-        await readAllAgain(client, trpc.pipes.pathFilter());
-        onClose();
-      },
-    }),
+    trpc.pipes.handBack.mutationOptions({ onSuccess: () => refresh().then(onClose) }),
   );
   const held = dryRun.data;
   const isNothing = held && held.shards + held.deliveries + held.calls === 0;

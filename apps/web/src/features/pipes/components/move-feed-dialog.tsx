@@ -1,8 +1,8 @@
-import { useMutation, useQueryClient } from "@tanstack/react-query";
+import { useMutation } from "@tanstack/react-query";
 import { useState } from "react";
 import { messageOf } from "@/trpc/query-view.tsx";
 import { type RouterInputs, useTRPC } from "@/trpc/react.tsx";
-import { readAllAgain } from "@/trpc/read-again.ts";
+import { useReadAgain } from "@/trpc/read-again.ts";
 import { TextField } from "@/ui/field.tsx";
 import { Segmented } from "@/ui/segmented.tsx";
 import { moveLines, nextPositionOf } from "../feed-move.ts";
@@ -23,17 +23,12 @@ type Kind = (typeof KINDS)[number]["value"];
 export function MoveFeedDialog(props: { readonly feed: Feed; readonly onClose: () => void }) {
   const { feed, onClose } = props;
   const trpc = useTRPC();
-  const client = useQueryClient();
+  const refresh = useReadAgain(trpc.pipes.pathFilter());
   const [kind, setKind] = useState<Kind>("position");
   const [text, setText] = useState(nextPositionOf(feed));
   const dryRun = useMutation(trpc.pipes.moveFeed.mutationOptions());
   const real = useMutation(
-    trpc.pipes.moveFeed.mutationOptions({
-      onSuccess: async () => {
-        await readAllAgain(client, trpc.pipes.pathFilter());
-        onClose();
-      },
-    }),
+    trpc.pipes.moveFeed.mutationOptions({ onSuccess: () => refresh().then(onClose) }),
   );
   const choose = (next: Kind, value: string) => {
     setKind(next);

@@ -1,7 +1,7 @@
-import { useMutation, useQueryClient } from "@tanstack/react-query";
+import { useMutation } from "@tanstack/react-query";
 import { messageOf } from "@/trpc/query-view.tsx";
 import { type RouterInputs, useTRPC } from "@/trpc/react.tsx";
-import { readAllAgain } from "@/trpc/read-again.ts";
+import { useReadAgain } from "@/trpc/read-again.ts";
 import { type Schedule, targetWords } from "../schedules.ts";
 import { ActionDialog } from "./action-dialog.tsx";
 
@@ -18,14 +18,9 @@ export function ScheduleDialog(props: ScheduleChoice & { readonly onClose: () =>
   const { schedule, action, onClose } = props;
   const { project, name } = schedule;
   const trpc = useTRPC();
-  const client = useQueryClient();
+  const refresh = useReadAgain(trpc.pipes.pathFilter());
   const act = useMutation(
-    trpc.pipes.actOnSchedule.mutationOptions({
-      onSuccess: async () => {
-        await readAllAgain(client, trpc.pipes.pathFilter());
-        onClose();
-      },
-    }),
+    trpc.pipes.actOnSchedule.mutationOptions({ onSuccess: () => refresh().then(onClose) }),
   );
   const effects = {
     pause: "Occurrences are skipped until the schedule is resumed. Runs in flight continue.",

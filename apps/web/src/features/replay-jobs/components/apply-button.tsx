@@ -9,17 +9,12 @@ import { NotDone } from "@/trpc/not-done.tsx";
 import { useTRPC } from "@/trpc/react.tsx";
 import { useApproval } from "@/trpc/use-approval.ts";
 import { Button } from "@/ui/button.tsx";
-import { Dialog, DialogHeader } from "@/ui/dialog.tsx";
+import { Dialog, DialogFooter } from "@/ui/dialog.tsx";
 import { TextField } from "@/ui/field.tsx";
+import { DEFAULT_PACE, PaceFields } from "@/ui/pace-fields.tsx";
 import { ReasonField } from "@/ui/reason-field.tsx";
 import { actionWords, isNothingToApply } from "../instance-job-words.ts";
 import type { Job } from "../job-words.ts";
-
-const PACE_FIELDS = [
-  { name: "canary", label: "Canary size", hint: undefined },
-  { name: "rate", label: "Rate limit", hint: "per second" },
-  { name: "pauseAt", label: "Pause above", hint: "% failed" },
-] as const;
 
 /** Applies the action of a dry run on instances, with a reason, a canary and a rate limit. */
 export function ApplyButton({ job }: { readonly job: Job }) {
@@ -35,7 +30,6 @@ export function ApplyButton({ job }: { readonly job: Job }) {
         {title}…
       </Button>
       <Dialog open={open} onClose={close} label={title}>
-        <DialogHeader title={title} onClose={close} />
         <Form job={job} title={title} />
       </Dialog>
     </>
@@ -45,7 +39,7 @@ export function ApplyButton({ job }: { readonly job: Job }) {
 function Form({ job, title }: { readonly job: Job; readonly title: string }) {
   const trpc = useTRPC();
   const router = useRouter();
-  const [pace, setPace] = useState({ canary: "5", rate: "", pauseAt: "20" });
+  const [pace, setPace] = useState(DEFAULT_PACE);
   const [reason, setReason] = useState("");
   const [typed, setTyped] = useState("");
   const approval = useApproval();
@@ -77,18 +71,7 @@ function Form({ job, title }: { readonly job: Job; readonly title: string }) {
           selected is skipped.
         </p>
         <div className="grid gap-2.5 narrow:grid-cols-3">
-          {PACE_FIELDS.map(({ name, label, hint }) => (
-            <TextField
-              key={name}
-              label={label}
-              hint={hint}
-              inputMode="decimal"
-              autoComplete="off"
-              placeholder={name === "rate" ? "no limit" : undefined}
-              value={pace[name]}
-              onChange={(event) => setPace({ ...pace, [name]: event.target.value })}
-            />
-          ))}
+          <PaceFields value={pace} onChange={setPace} />
         </div>
         <ReasonField value={reason} onChange={setReason} data-first />
         {count > TYPED_ABOVE && (
@@ -104,8 +87,7 @@ function Form({ job, title }: { readonly job: Job; readonly title: string }) {
           <NotDone title="The job did not start." error={start.error} />
         )}
       </div>
-      <footer className="flex flex-none items-center gap-2.5 border-t border-line px-5 py-3">
-        <span className="min-w-0 flex-1 text-12 text-ink-3">{obstacle}</span>
+      <DialogFooter hint={obstacle}>
         <Button
           kind="danger"
           disabled={obstacle !== undefined || start.isPending || start.isSuccess}
@@ -113,7 +95,7 @@ function Form({ job, title }: { readonly job: Job; readonly title: string }) {
         >
           {approval.label ?? title}
         </Button>
-      </footer>
+      </DialogFooter>
     </>
   );
 }

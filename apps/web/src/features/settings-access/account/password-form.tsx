@@ -1,9 +1,9 @@
 "use client";
 
-import { useMutation, useQueryClient } from "@tanstack/react-query";
+import { useMutation } from "@tanstack/react-query";
 import type { FormEvent } from "react";
 import { useTRPC } from "@/trpc/react.tsx";
-import { readAllAgain } from "@/trpc/read-again.ts";
+import { useReadAgain } from "@/trpc/read-again.ts";
 import { Button } from "@/ui/button.tsx";
 import { Card, CardHeader } from "@/ui/card.tsx";
 import { TextField } from "@/ui/field.tsx";
@@ -14,11 +14,11 @@ import { callAuth } from "./auth-call.ts";
 /** Change one's password, by the old one; every other session ends. */
 export function PasswordForm() {
   const trpc = useTRPC();
-  const client = useQueryClient();
+  const refresh = useReadAgain(trpc.account.sessions.queryFilter());
   const change = useMutation({
     mutationFn: (passwords: { readonly currentPassword: string; readonly newPassword: string }) =>
       callAuth("/change-password", { ...passwords, revokeOtherSessions: true }),
-    onSuccess: () => readAllAgain(client, { queryKey: trpc.account.sessions.queryKey() }),
+    onSuccess: refresh,
   });
   const submit = (event: FormEvent<HTMLFormElement>) => {
     event.preventDefault();

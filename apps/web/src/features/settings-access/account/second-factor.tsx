@@ -1,9 +1,9 @@
 "use client";
 
-import { useMutation, useQueryClient } from "@tanstack/react-query";
+import { useMutation } from "@tanstack/react-query";
 import { type FormEvent, useState } from "react";
 import { useTRPC } from "@/trpc/react.tsx";
-import { readAllAgain } from "@/trpc/read-again.ts";
+import { useReadAgain } from "@/trpc/read-again.ts";
 import { Button } from "@/ui/button.tsx";
 import { Card, CardHeader } from "@/ui/card.tsx";
 import { Chip } from "@/ui/chip.tsx";
@@ -16,10 +16,9 @@ import { RecoveryCodes } from "./recovery-codes.tsx";
 /** A code of an authenticator besides the password: set it up, get new recovery codes, take it away. */
 export function SecondFactor({ isOn }: { readonly isOn: boolean }) {
   const trpc = useTRPC();
-  const client = useQueryClient();
+  const refresh = useReadAgain(trpc.account.get.queryFilter());
   const [key, setKey] = useState<EnrolmentKey>();
   const [codes, setCodes] = useState<readonly string[]>();
-  const refresh = () => readAllAgain(client, { queryKey: trpc.account.get.queryKey() });
   return (
     <Card label="Second factor">
       <CardHeader title="Second factor">

@@ -1,9 +1,9 @@
 "use client";
 
-import { useMutation, useQuery, useQueryClient } from "@tanstack/react-query";
+import { useMutation, useQuery } from "@tanstack/react-query";
 import { messageOf, QueryView } from "@/trpc/query-view.tsx";
 import { type RouterOutputs, useTRPC } from "@/trpc/react.tsx";
-import { readAllAgain } from "@/trpc/read-again.ts";
+import { useReadAgain } from "@/trpc/read-again.ts";
 import { Button } from "@/ui/button.tsx";
 import { Card, CardHeader } from "@/ui/card.tsx";
 import { Chip } from "@/ui/chip.tsx";
@@ -16,9 +16,8 @@ type SessionRow = RouterOutputs["account"]["sessions"][number];
 /** Where a person is signed in, and the way to end it. */
 export function Sessions() {
   const trpc = useTRPC();
-  const client = useQueryClient();
+  const onSuccess = useReadAgain(trpc.account.sessions.queryFilter());
   const query = useQuery(trpc.account.sessions.queryOptions());
-  const onSuccess = () => readAllAgain(client, { queryKey: trpc.account.sessions.queryKey() });
   const end = useMutation(trpc.account.endSession.mutationOptions({ onSuccess }));
   const endOthers = useMutation(trpc.account.endOtherSessions.mutationOptions({ onSuccess }));
   const error = end.error ?? endOthers.error;

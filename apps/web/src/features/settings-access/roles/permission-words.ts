@@ -1,6 +1,4 @@
-import type { RouterOutputs } from "@/trpc/react.tsx";
-
-type Permission = RouterOutputs["session"]["me"]["permissions"][number];
+import type { Permission } from "@/trpc/use-me.ts";
 
 /** What each permission lets people do, in words. */
 export const PERMISSION_WORDS = {

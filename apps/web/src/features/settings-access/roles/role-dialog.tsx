@@ -1,14 +1,14 @@
 "use client";
 
-import { useMutation, useQuery, useQueryClient } from "@tanstack/react-query";
+import { useMutation, useQuery } from "@tanstack/react-query";
 import { type FormEvent, useState } from "react";
 import { cutWords } from "@/lib/cut-words.ts";
 import { sourceEntry, sourcesAmong } from "@/lib/role-scope.ts";
 import { messageOf } from "@/trpc/query-view.tsx";
 import { type RouterInputs, useTRPC } from "@/trpc/react.tsx";
-import { readAgain } from "@/trpc/read-again.ts";
+import { useReadAgain } from "@/trpc/read-again.ts";
 import { Button } from "@/ui/button.tsx";
-import { Dialog, DialogHeader } from "@/ui/dialog.tsx";
+import { Dialog } from "@/ui/dialog.tsx";
 import { Checkbox, TextField } from "@/ui/field.tsx";
 import { Note } from "@/ui/note.tsx";
 import { ALL_PERMISSIONS, PERMISSION_WORDS } from "./permission-words.ts";
@@ -26,7 +26,6 @@ export function RoleDialog(props: {
   const label = role ? `Change the role ${role.name}` : "New role";
   return (
     <Dialog open={open} onClose={onClose} label={label} className="m-auto w-[620px]">
-      <DialogHeader title={label} onClose={onClose} />
       <RoleForm role={role} onClose={onClose} />
     </Dialog>
   );
@@ -174,11 +173,8 @@ function Boxes(props: {
 
 function useRoleChanges(onClose: () => void) {
   const trpc = useTRPC();
-  const client = useQueryClient();
-  const onSuccess = async () => {
-    await readAgain(client, trpc.roles.list.queryOptions().queryKey);
-    onClose();
-  };
+  const refresh = useReadAgain(trpc.roles.list.queryFilter());
+  const onSuccess = () => refresh().then(onClose);
   const save = useMutation(trpc.roles.save.mutationOptions({ onSuccess }));
   const remove = useMutation(trpc.roles.remove.mutationOptions({ onSuccess }));
   return {

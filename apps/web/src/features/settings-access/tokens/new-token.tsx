@@ -1,12 +1,12 @@
 "use client";
 
-import { useMutation, useQueryClient } from "@tanstack/react-query";
+import { useMutation } from "@tanstack/react-query";
 import { type FormEvent, useState } from "react";
 import { messageOf } from "@/trpc/query-view.tsx";
 import { type RouterInputs, useTRPC } from "@/trpc/react.tsx";
-import { readAgain } from "@/trpc/read-again.ts";
+import { useReadAgain } from "@/trpc/read-again.ts";
 import { Button } from "@/ui/button.tsx";
-import { Dialog, DialogHeader } from "@/ui/dialog.tsx";
+import { Dialog } from "@/ui/dialog.tsx";
 import { Checkbox, TextField } from "@/ui/field.tsx";
 import { Note } from "@/ui/note.tsx";
 import { LabelledSelect } from "../components/labelled-select.tsx";
@@ -31,7 +31,6 @@ const DAYS = [7, 30, 90, 365];
 export function NewToken(props: { readonly open: boolean; readonly onClose: () => void }) {
   return (
     <Dialog open={props.open} onClose={props.onClose} label="New token">
-      <DialogHeader title="New token" onClose={props.onClose} />
       <MakeToken onClose={props.onClose} />
     </Dialog>
   );
@@ -58,13 +57,10 @@ function MakeToken({ onClose }: { readonly onClose: () => void }) {
 
 function TokenForm({ onDone }: { readonly onDone: (token: string) => void }) {
   const trpc = useTRPC();
-  const client = useQueryClient();
+  const refresh = useReadAgain(trpc.tokens.list.queryFilter());
   const create = useMutation(
     trpc.tokens.create.mutationOptions({
-      onSuccess: async ({ token }) => {
-        await readAgain(client, trpc.tokens.list.queryOptions().queryKey);
-        onDone(token);
-      },
+      onSuccess: ({ token }) => refresh().then(() => onDone(token)),
     }),
   );
   const [scopes, setScopes] = useState<Scopes>([]);

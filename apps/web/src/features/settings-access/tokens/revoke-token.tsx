@@ -1,11 +1,11 @@
 "use client";
 
-import { useMutation, useQueryClient } from "@tanstack/react-query";
+import { useMutation } from "@tanstack/react-query";
 import { messageOf } from "@/trpc/query-view.tsx";
 import { useTRPC } from "@/trpc/react.tsx";
-import { readAgain } from "@/trpc/read-again.ts";
+import { useReadAgain } from "@/trpc/read-again.ts";
 import { Button } from "@/ui/button.tsx";
-import { Dialog, DialogHeader } from "@/ui/dialog.tsx";
+import { Dialog } from "@/ui/dialog.tsx";
 import { Note } from "@/ui/note.tsx";
 import type { TokenRow } from "./token-row.ts";
 
@@ -16,19 +16,13 @@ export function RevokeToken(props: {
 }) {
   const { token, onClose } = props;
   const trpc = useTRPC();
-  const client = useQueryClient();
+  const refresh = useReadAgain(trpc.tokens.list.queryFilter());
   const revoke = useMutation(
-    trpc.tokens.revoke.mutationOptions({
-      onSuccess: async () => {
-        await readAgain(client, trpc.tokens.list.queryOptions().queryKey);
-        onClose();
-      },
-    }),
+    trpc.tokens.revoke.mutationOptions({ onSuccess: () => refresh().then(onClose) }),
   );
   const label = `Revoke ${token?.name ?? "token"}`;
   return (
     <Dialog open={token !== undefined} onClose={onClose} label={label}>
-      <DialogHeader title={label} onClose={onClose} />
       <div className="flex flex-col gap-3 p-5">
         <p>Requests with this token will be rejected. This cannot be undone.</p>
         {revoke.error && <Note kind="bad">{messageOf(revoke.error)}</Note>}

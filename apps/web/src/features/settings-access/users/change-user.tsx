@@ -1,12 +1,12 @@
 "use client";
 
-import { useMutation, useQuery, useQueryClient } from "@tanstack/react-query";
+import { useMutation, useQuery } from "@tanstack/react-query";
 import { type ReactNode, useState } from "react";
 import { messageOf } from "@/trpc/query-view.tsx";
 import { type RouterInputs, useTRPC } from "@/trpc/react.tsx";
-import { readAgain } from "@/trpc/read-again.ts";
+import { useReadAgain } from "@/trpc/read-again.ts";
 import { Button } from "@/ui/button.tsx";
-import { Dialog, DialogHeader } from "@/ui/dialog.tsx";
+import { Dialog } from "@/ui/dialog.tsx";
 import { Note } from "@/ui/note.tsx";
 import { LabelledSelect } from "../components/labelled-select.tsx";
 import { useSignInWays } from "../use-sign-in-ways.ts";
@@ -24,8 +24,7 @@ export function ChangeUser(props: {
   const { user, onClose } = props;
   const label = user ? `Change ${user.name}` : "Change";
   return (
-    <Dialog open={user !== undefined} onClose={onClose} label={label}>
-      <DialogHeader title={label} sub={user?.email} onClose={onClose} />
+    <Dialog open={user !== undefined} onClose={onClose} label={label} sub={user?.email}>
       {user && <Changes key={user.id} user={user} onClose={onClose} />}
     </Dialog>
   );
@@ -147,24 +146,13 @@ function Row(props: {
 /** The changes; each but a link closes the dialog once it worked. */
 function useChanges(onClose: () => void, onLink: (token: string) => void) {
   const trpc = useTRPC();
-  const client = useQueryClient();
-  const refresh = () =>
-    Promise.all([
-      readAgain(client, trpc.users.list.queryOptions().queryKey),
-      readAgain(client, trpc.roles.list.queryOptions().queryKey),
-    ]);
-  const onSuccess = async () => {
-    await refresh();
-    onClose();
-  };
+  const refresh = useReadAgain(trpc.users.list.queryFilter(), trpc.roles.list.queryFilter());
+  const onSuccess = () => refresh().then(onClose);
   const setRole = useMutation(trpc.users.setRole.mutationOptions({ onSuccess }));
   const change = useMutation(trpc.users.change.mutationOptions({ onSuccess }));
   const reset = useMutation(
     trpc.users.resetPassword.mutationOptions({
-      onSuccess: async ({ token }) => {
-        await refresh();
-        onLink(token);
-      },
+      onSuccess: ({ token }) => refresh().then(() => onLink(token)),
     }),
   );
   return {

@@ -1,12 +1,12 @@
 "use client";
 
-import { useMutation, useQuery, useQueryClient } from "@tanstack/react-query";
+import { useMutation, useQuery } from "@tanstack/react-query";
 import { type FormEvent, useState } from "react";
 import { messageOf } from "@/trpc/query-view.tsx";
 import { useTRPC } from "@/trpc/react.tsx";
-import { readAgain } from "@/trpc/read-again.ts";
+import { useReadAgain } from "@/trpc/read-again.ts";
 import { Button } from "@/ui/button.tsx";
-import { Dialog, DialogHeader } from "@/ui/dialog.tsx";
+import { Dialog } from "@/ui/dialog.tsx";
 import { TextField } from "@/ui/field.tsx";
 import { Note } from "@/ui/note.tsx";
 import { LabelledSelect } from "../components/labelled-select.tsx";
@@ -17,7 +17,6 @@ import { OneTimeLink } from "./one-time-link.tsx";
 export function InviteUser(props: { readonly open: boolean; readonly onClose: () => void }) {
   return (
     <Dialog open={props.open} onClose={props.onClose} label="Invite a user">
-      <DialogHeader title="Invite a user" onClose={props.onClose} />
       <Invitation onClose={props.onClose} />
     </Dialog>
   );
@@ -35,15 +34,12 @@ function Invitation({ onClose }: { readonly onClose: () => void }) {
 
 function InviteForm({ onDone }: { readonly onDone: (token: string) => void }) {
   const trpc = useTRPC();
-  const client = useQueryClient();
+  const refresh = useReadAgain(trpc.users.list.queryFilter());
   const roles = useQuery(trpc.roles.list.queryOptions());
   const ways = useSignInWays();
   const invite = useMutation(
     trpc.users.invite.mutationOptions({
-      onSuccess: async ({ token }) => {
-        await readAgain(client, trpc.users.list.queryOptions().queryKey);
-        onDone(token);
-      },
+      onSuccess: ({ token }) => refresh().then(() => onDone(token)),
     }),
   );
   const submit = (event: FormEvent<HTMLFormElement>) => {

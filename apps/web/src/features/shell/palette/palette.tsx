@@ -3,7 +3,7 @@
 import { useRouter } from "next/navigation";
 import { type KeyboardEvent, type ReactNode, useEffect, useId, useState } from "react";
 import { formatCount } from "../../../lib/format-number.ts";
-import { Dialog } from "../../../ui/dialog.tsx";
+import { Modal } from "../../../ui/dialog.tsx";
 import { Glyph } from "../../../ui/glyph.tsx";
 import { Kbd } from "../../../ui/kbd.tsx";
 import type { NavEntry } from "../nav-entry.ts";
@@ -46,14 +46,14 @@ const useNoSiblings = (): PaletteSiblings => ({ groups: [], notes: [], busy: fal
 /** One box for everything: orders, envelopes, correlations, letters, machines. Opens with ⌘K or `/`. */
 export function Palette(props: PaletteProps) {
   return (
-    <Dialog
+    <Modal
       open={props.open}
       onClose={props.onClose}
       label="Search"
       className="mx-auto mt-4 w-[860px] narrow:mt-[92px]"
     >
       <PaletteBody {...props} />
-    </Dialog>
+    </Modal>
   );
 }
 

@@ -1,13 +1,14 @@
 import { useQuery } from "@tanstack/react-query";
 import { isNotFound, QueryView } from "@/trpc/query-view.tsx";
 import { useTRPC } from "@/trpc/react.tsx";
-import { Dialog, DialogHeader } from "@/ui/dialog.tsx";
+import { Dialog } from "@/ui/dialog.tsx";
 import { EmptyState } from "@/ui/empty-state.tsx";
 import { type Selection, titleWords } from "../../bulk-words.ts";
 import { ArchiveForm } from "./archive-form.tsx";
 import { AssignForm } from "./assign-form.tsx";
 import { ReplayManyForm } from "./replay-many-form.tsx";
 import { ResolveForm } from "./resolve-form.tsx";
+import type { BulkFormProps } from "./selection-form.tsx";
 
 /** A frozen selection, and the one thing it was frozen for. It stands in the URL, so that it survives a reload and can be handed on. */
 export function BulkDialog(props: {
@@ -29,8 +30,8 @@ export function BulkDialog(props: {
       onClose={onClose}
       label={title}
       className={isWide ? "m-auto w-[940px]" : "m-auto w-[560px]"}
+      sub={query.data && createdWords(query.data)}
     >
-      <DialogHeader title={title} sub={query.data && createdWords(query.data)} onClose={onClose} />
       {query.isError && isNotFound(query.error) ? (
         <EmptyState title="Selection not found." because="filtered">
           Select the dead letters again. Nothing was changed.
@@ -48,14 +49,7 @@ function createdWords({ createdBy, project }: Selection): string {
   return `frozen by ${createdBy}, project ${project}`;
 }
 
-function Form({
-  onDone,
-  ...props
-}: {
-  readonly selection: Selection;
-  readonly onClose: () => void;
-  readonly onDone: () => void;
-}) {
+function Form({ onDone, ...props }: BulkFormProps & { readonly onDone: () => void }) {
   switch (props.selection.purpose) {
     case "replay":
       return <ReplayManyForm {...props} />;

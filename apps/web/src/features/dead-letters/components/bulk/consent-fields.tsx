@@ -4,22 +4,23 @@ import { TextField } from "@/ui/field.tsx";
 import { ReasonField } from "@/ui/reason-field.tsx";
 import type { Selection } from "../../bulk-words.ts";
 
+type Consent = Readonly<Record<"reason" | "typed", string>>;
+
 /** Why, and for many letters their number once more. Neither is ever filled in for somebody. */
 export function ConsentFields(props: {
   readonly selection: Selection;
-  readonly reason: string;
-  readonly onReason: (reason: string) => void;
-  readonly typed: string;
-  readonly onTyped: (typed: string) => void;
+  readonly value: Consent;
+  readonly onChange: (value: Consent) => void;
 }) {
-  const { selection, reason, onReason, typed, onTyped } = props;
+  const { selection, onChange } = props;
+  const { reason, typed } = props.value;
   return (
     <div className="mt-3.5 grid gap-3">
       <ReasonField
         value={reason}
         autoFocus // where the form comes after the dialog
         data-first // where both come at once
-        onChange={onReason}
+        onChange={(next) => onChange({ reason: next, typed })}
       />
       {selection.letters > TYPED_ABOVE && (
         <TextField
@@ -29,7 +30,7 @@ export function ConsentFields(props: {
           inputMode="numeric"
           autoComplete="off"
           value={typed}
-          onChange={(event) => onTyped(event.target.value)}
+          onChange={(event) => onChange({ reason, typed: event.target.value })}
         />
       )}
     </div>

@@ -7,37 +7,28 @@ import { numbersOf } from "@/lib/job-start.ts";
 import { paths } from "@/lib/paths.ts";
 import { useTRPC } from "@/trpc/react.tsx";
 import { useApproval } from "@/trpc/use-approval.ts";
+import { useMay } from "@/trpc/use-me.ts";
 import { Button } from "@/ui/button.tsx";
 import { Checkbox, TextField } from "@/ui/field.tsx";
 import { Note } from "@/ui/note.tsx";
-import {
-  bulkObstacle,
-  buttonWords,
-  commandWords,
-  type Job,
-  type Selection,
-} from "../../bulk-words.ts";
+import { DEFAULT_PACE, PaceFields } from "@/ui/pace-fields.tsx";
+import { bulkObstacle, buttonWords, commandWords, type Job } from "../../bulk-words.ts";
 import { useRehearsal } from "../../use-rehearsal.ts";
 import { ConsentFields } from "./consent-fields.tsx";
 import { DialogFoot } from "./dialog-foot.tsx";
 import { RehearsalPane } from "./rehearsal-pane.tsx";
 import { SelectionFacts } from "./selection-facts.tsx";
+import type { BulkFormProps } from "./selection-form.tsx";
 
 const SECOND_MS = 1_000;
 
 /** How the letters go, why, and beside it what would come of each: always together. */
-export function ReplayManyForm(props: {
-  readonly selection: Selection;
-  readonly onClose: () => void;
-}) {
-  const { selection, onClose } = props;
+export function ReplayManyForm({ selection, onClose }: BulkFormProps) {
   const trpc = useTRPC();
   const router = useRouter();
-  const me = useQuery(
-    trpc.session.me.queryOptions(undefined, { staleTime: Number.POSITIVE_INFINITY }),
-  );
-  const may = (permission: string) => me.data?.permissions.includes(permission as never) ?? false;
-  const [typedPace, setPace] = useState({ canary: "5", rate: "", pauseAt: "20" });
+  const mayDryRun = useMay("dryRun");
+  const mayReplay = useMay("replay");
+  const [typedPace, setPace] = useState(DEFAULT_PACE);
   const [canaryWait, setCanaryWait] = useState("30");
   // A large or varied selection does not list all of its kinds.
   const mayHaveImported =
@@ -52,11 +43,10 @@ export function ReplayManyForm(props: {
   );
   const [chosenForce, setForce] = useState<boolean>();
   const force = chosenForce ?? origin.data?.force ?? false;
-  const [reason, setReason] = useState("");
-  const [typed, setTyped] = useState("");
+  const [consent, setConsent] = useState({ reason: "", typed: "" });
   const { rehearsal, running, error, rehearse } = useRehearsal(selection, {
     force,
-    isWanted: may("dryRun") && !origin.isLoading,
+    isWanted: mayDryRun && !origin.isLoading,
   });
   const approval = useApproval();
   const start = useMutation(
@@ -71,8 +61,7 @@ export function ReplayManyForm(props: {
       ? "This selection is already being replayed."
       : bulkObstacle({
           selection,
-          reason,
-          typed,
+          ...consent,
           rehearsal,
           numbersFit: numbers !== undefined,
           isPending: start.isPending || start.isSuccess,
@@ -86,24 +75,7 @@ export function ReplayManyForm(props: {
           {running && <Running job={running} />}
           <SelectionFacts selection={selection} />
           <div className="mt-3.5 grid items-end gap-2.5 narrow:grid-cols-3">
-            <NumberField
-              label="Canary size"
-              value={pace.canary}
-              onChange={(canary) => setPace({ ...pace, canary })}
-            />
-            <NumberField
-              label="Rate limit"
-              hint="per second"
-              placeholder="no limit"
-              value={pace.rate}
-              onChange={(rate) => setPace({ ...pace, rate })}
-            />
-            <NumberField
-              label="Pause above"
-              hint="% failed"
-              value={pace.pauseAt}
-              onChange={(pauseAt) => setPace({ ...pace, pauseAt })}
-            />
+            <PaceFields value={typedPace} onChange={setPace} />
           </div>
           <p className="mt-1.5 text-12 text-ink-3">
             {numbers?.ratePerSecond &&
@@ -112,11 +84,13 @@ export function ReplayManyForm(props: {
           </p>
           {mayHaveImported && (
             <div className="mt-2.5 grid items-end gap-2.5 narrow:grid-cols-3">
-              <NumberField
+              <TextField
+                inputMode="decimal"
+                autoComplete="off"
                 label="Canary wait"
                 hint="seconds"
                 value={canaryWait}
-                onChange={setCanaryWait}
+                onChange={(event) => setCanaryWait(event.target.value)}
               />
               <p className="text-12 text-ink-3 narrow:col-span-2">
                 Time for imported messages to fail again before the rest is sent. 0 turns it off.
@@ -129,14 +103,8 @@ export function ReplayManyForm(props: {
             checked={force}
             onChange={(event) => setForce(event.target.checked)}
           />
-          {may("replay") ? (
-            <ConsentFields
-              selection={selection}
-              reason={reason}
-              typed={typed}
-              onReason={setReason}
-              onTyped={setTyped}
-            />
+          {mayReplay ? (
+            <ConsentFields selection={selection} value={consent} onChange={setConsent} />
           ) : (
             <Note kind="info" className="mt-3" title="You can only run a dry run.">
               A real replay needs the responder role.
@@ -162,13 +130,20 @@ export function ReplayManyForm(props: {
           )
         }
       >
-        {may("replay") && (
+        {mayReplay && (
           <Button
             kind="danger"
             glyph="replay"
             disabled={obstacle !== undefined}
             onClick={() =>
-              start.mutate({ selectionId, hash, reason, force, ...numbers, ...approval.input })
+              start.mutate({
+                selectionId,
+                hash,
+                reason: consent.reason,
+                force,
+                ...numbers,
+                ...approval.input,
+              })
             }
           >
             {approval.label ?? buttonWords(selection)}
@@ -190,23 +165,5 @@ function Running({ job }: { readonly job: Job }) {
         Open the job
       </Link>
     </Note>
-  );
-}
-
-function NumberField(props: {
-  readonly label: string;
-  readonly hint?: string;
-  readonly value: string;
-  readonly placeholder?: string;
-  readonly onChange: (value: string) => void;
-}) {
-  const { onChange, ...rest } = props;
-  return (
-    <TextField
-      {...rest}
-      inputMode="decimal"
-      autoComplete="off"
-      onChange={(event) => onChange(event.target.value)}
-    />
   );
 }
