@@ -1,6 +1,6 @@
 import type { ReactNode } from "react";
 import { cx } from "../lib/cx.ts";
-import { Table, Td, Th } from "./table.tsx";
+import { Table, TableHead, Td, Th } from "./table.tsx";
 
 const INDENT_PX = 14;
 
@@ -24,14 +24,12 @@ export function SchemaFields(props: {
   const { fields, rowClass, renderMeaning } = props;
   return (
     <Table caption="Fields of the data">
-      <thead>
-        <tr>
-          <Th>Field</Th>
-          <Th>Type</Th>
-          <Th>Required</Th>
-          <Th>Description</Th>
-        </tr>
-      </thead>
+      <TableHead>
+        <Th>Field</Th>
+        <Th>Type</Th>
+        <Th>Required</Th>
+        <Th>Description</Th>
+      </TableHead>
       <tbody>
         {fields.map((field) => (
           <tr key={field.path} className={cx("not-last:[&>td]:border-b", rowClass?.(field))}>

@@ -15,6 +15,15 @@ export function Table(props: {
   );
 }
 
+/** The row of column headings; `sticky` keeps it in view while the rows scroll. */
+export function TableHead(props: { readonly sticky?: boolean; readonly children: ReactNode }) {
+  return (
+    <thead>
+      <tr className={props.sticky ? "sticky top-0 z-2 bg-surface" : undefined}>{props.children}</tr>
+    </thead>
+  );
+}
+
 const CELL = "px-2 drawer:px-2.5 first:pl-3.5 last:pr-3.5 whitespace-nowrap";
 
 /** A column head; `end` aligns figures to the right. */

@@ -8,7 +8,7 @@ import { usePaletteSearch } from "@/features/search/use-palette-search.ts";
 import { useRememberPlaces } from "@/features/search/use-places.ts";
 import { useSiblingSearch } from "@/features/search/use-sibling-search.ts";
 import { ReviewBanner } from "@/features/settings-access/review-notice.tsx";
-import { AppShell, type AppShellProps } from "@/features/shell/app-shell.tsx";
+import { AppShell } from "@/features/shell/app-shell.tsx";
 import type { ShellUser } from "@/features/shell/nav-entry.ts";
 import { signOut } from "@/features/sign-in/sign-in.ts";
 import { useLiveState } from "@/trpc/live-provider.tsx";
@@ -45,29 +45,23 @@ export function ConsoleFrame(props: {
       live={error && state !== "paused" ? "unavailable" : state}
       waiting={waiting}
       onToggleLive={state === "paused" ? resume : pause}
-      search={search}
-      renderPreview={renderPreview}
-      usePins={usePalettePins}
-      useSiblings={useSiblingSearch}
+      palette={{
+        search,
+        Preview: HitPreview,
+        usePins: usePalettePins,
+        useSiblings: useSiblingSearch,
+      }}
       banner={
-        props.needsReview ? (
-          <>
-            {banners}
-            <ReviewBanner />
-          </>
-        ) : (
-          banners
-        )
+        <>
+          {banners}
+          {props.needsReview && <ReviewBanner />}
+        </>
       }
     >
       {props.children}
     </AppShell>
   );
 }
-
-const renderPreview: NonNullable<AppShellProps["renderPreview"]> = (item) => (
-  <HitPreview item={item} />
-);
 
 function projectName(projects: readonly string[] | undefined): string {
   if (!projects) return "…";

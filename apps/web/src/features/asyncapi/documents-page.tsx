@@ -9,7 +9,7 @@ import { type RouterOutputs, useTRPC } from "@/trpc/react.tsx";
 import { useLiveQuery } from "@/trpc/use-live-query.ts";
 import { Card, CardHeader } from "@/ui/card.tsx";
 import { PageTitle } from "@/ui/page-title.tsx";
-import { Table, Td, Th, Tr } from "@/ui/table.tsx";
+import { Table, TableHead, Td, Th, Tr } from "@/ui/table.tsx";
 import { Time } from "@/ui/time.tsx";
 import { DocumentActions } from "./components/document-actions.tsx";
 
@@ -94,18 +94,16 @@ function DocumentsTable(props: {
 }) {
   return (
     <Table caption={props.title} className="table-fixed">
-      <thead>
-        <tr>
-          <Th className="w-1/4">Name</Th>
-          <Th>Project</Th>
-          <Th>Version</Th>
-          <Th end>Receives</Th>
-          <Th end>Sends</Th>
-          <Th>Open dead letters</Th>
-          <Th end>Versions</Th>
-          <Th end>Since</Th>
-        </tr>
-      </thead>
+      <TableHead>
+        <Th className="w-1/4">Name</Th>
+        <Th>Project</Th>
+        <Th>Version</Th>
+        <Th end>Receives</Th>
+        <Th end>Sends</Th>
+        <Th>Open dead letters</Th>
+        <Th end>Versions</Th>
+        <Th end>Since</Th>
+      </TableHead>
       <tbody>
         {props.rows.map((row) => (
           <Tr key={row.name} {...props.rowProps(`${row.kind} ${row.name}`)}>

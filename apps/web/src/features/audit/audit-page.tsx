@@ -11,6 +11,7 @@ import { Button } from "@/ui/button.tsx";
 import { Card } from "@/ui/card.tsx";
 import { EmptyState } from "@/ui/empty-state.tsx";
 import { HeldList } from "@/ui/held-list.tsx";
+import { PageButtons } from "@/ui/page-buttons.tsx";
 import { PageTitle } from "@/ui/page-title.tsx";
 import { type AuditFilter, filterOf, filterWords, isNarrowed, NO_FILTER } from "./audit-filter.ts";
 import { AuditTable } from "./components/audit-table.tsx";
@@ -138,17 +139,12 @@ function Pager(props: {
   if (!page || (isFirst && !page.nextCursor)) return null;
   return (
     <div className="flex flex-none items-center justify-end gap-2 border-t border-line px-3.5 py-2">
-      <Button size="sm" disabled={isFirst} onClick={() => url.set({ after: undefined }, "push")}>
-        Newest
-      </Button>
-      <Button
-        size="sm"
-        after="right"
-        disabled={!page.nextCursor}
-        onClick={() => url.set({ after: page.nextCursor }, "push")}
-      >
-        Older
-      </Button>
+      <PageButtons
+        url={url}
+        labels={["Newest", "Older"]}
+        isFirst={isFirst}
+        next={page.nextCursor}
+      />
     </div>
   );
 }

@@ -1,5 +1,6 @@
 import { formatCount } from "@/lib/format-number.ts";
 import type { RouterOutputs } from "@/trpc/react.tsx";
+import { groupBy } from "../../lib/group-by.ts";
 
 /** The map as the console reads it. */
 export type ChoreographyView = RouterOutputs["choreography"]["get"];
@@ -30,13 +31,7 @@ export type BundleLook = "failed" | "warning" | "rest" | "untaken";
 
 /** One arrow for each pair of places; a map with an arrow a type would be a thicket. */
 export function bundlesOf(links: readonly MapLink[]): readonly LinkBundle[] {
-  const byPair = new Map<string, MapLink[]>();
-  for (const link of links) {
-    const id = `${link.from} → ${link.to}`;
-    const bundle = byPair.get(id) ?? [];
-    byPair.set(id, bundle);
-    bundle.push(link);
-  }
+  const byPair = groupBy(links, ({ from, to }) => `${from} → ${to}`);
   return [...byPair].map(([id, bundle]) => {
     const sorted = bundle.toSorted(
       (one, other) => other.count - one.count || one.type.localeCompare(other.type),

@@ -14,7 +14,7 @@ import { HeldList } from "@/ui/held-list.tsx";
 import { IdText } from "@/ui/id-text.tsx";
 import { PageTitle } from "@/ui/page-title.tsx";
 import { StatusBadge } from "@/ui/status-badge.tsx";
-import { Table, Td, Th, Tr } from "@/ui/table.tsx";
+import { Table, TableHead, Td, Th, Tr } from "@/ui/table.tsx";
 import { Time } from "@/ui/time.tsx";
 
 type Row = RouterOutputs["conversations"]["list"][number];
@@ -71,20 +71,18 @@ function ConversationTable({ rows }: { readonly rows: readonly Row[] }) {
   return (
     <div className="min-h-0 flex-1 overflow-auto">
       <Table caption="Conversations">
-        <thead>
-          <tr className="sticky top-0 bg-surface">
-            <Th>Subject</Th>
-            <Th>Correlation id</Th>
-            <Th>Machines</Th>
-            <Th>Status</Th>
-            <Th end>Envelopes</Th>
-            <Th>Dead letters</Th>
-            <Th end className="max-drawer:hidden">
-              Started
-            </Th>
-            <Th end>Last activity</Th>
-          </tr>
-        </thead>
+        <TableHead sticky>
+          <Th>Subject</Th>
+          <Th>Correlation id</Th>
+          <Th>Machines</Th>
+          <Th>Status</Th>
+          <Th end>Envelopes</Th>
+          <Th>Dead letters</Th>
+          <Th end className="max-drawer:hidden">
+            Started
+          </Th>
+          <Th end>Last activity</Th>
+        </TableHead>
         <tbody>
           {rows.map((row) => (
             <Tr key={row.correlationId} {...rowProps(row.correlationId)}>

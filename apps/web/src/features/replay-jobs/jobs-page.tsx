@@ -16,8 +16,9 @@ import { ToneChip } from "@/ui/chip.tsx";
 import { EmptyState } from "@/ui/empty-state.tsx";
 import { HeldList } from "@/ui/held-list.tsx";
 import { Distribution } from "@/ui/meter.tsx";
+import { PageButtons } from "@/ui/page-buttons.tsx";
 import { PageTitle } from "@/ui/page-title.tsx";
-import { Table, Td, Th, Tr } from "@/ui/table.tsx";
+import { Table, TableHead, Td, Th, Tr } from "@/ui/table.tsx";
 import { Time } from "@/ui/time.tsx";
 import { ApprovalRequests } from "./components/approval-requests.tsx";
 import { type Job, kindWords, sharesOf, stateLook } from "./job-words.ts";
@@ -86,19 +87,11 @@ export function JobsPage() {
         </QueryView>
         {(afterId !== undefined || lastId !== undefined) && (
           <div className="flex flex-none items-center justify-end gap-2 border-t border-line bg-surface-2 px-3.5 py-2 text-12 text-ink-3">
-            {afterId !== undefined && (
-              <Button size="sm" onClick={() => url.set({ after: undefined }, "push")}>
-                Newest
-              </Button>
-            )}
-            <Button
-              size="sm"
-              after="right"
-              disabled={lastId === undefined}
-              onClick={() => url.set({ after: lastId }, "push")}
-            >
-              Older
-            </Button>
+            <PageButtons
+              url={url}
+              labels={[afterId !== undefined && "Newest", "Older"]}
+              next={lastId}
+            />
           </div>
         )}
       </Card>
@@ -113,18 +106,16 @@ function JobTable(props: {
 }) {
   return (
     <Table caption="Replay jobs">
-      <thead>
-        <tr className="sticky top-0 z-[1] bg-surface">
-          <Th>Job</Th>
-          <Th>Status</Th>
-          <Th className="w-56">Dead letters</Th>
-          <Th className="max-narrow:hidden">Reason</Th>
-          <Th className="max-drawer:hidden">By</Th>
-          <Th end className="max-narrow:hidden">
-            Started
-          </Th>
-        </tr>
-      </thead>
+      <TableHead sticky>
+        <Th>Job</Th>
+        <Th>Status</Th>
+        <Th className="w-56">Dead letters</Th>
+        <Th className="max-narrow:hidden">Reason</Th>
+        <Th className="max-drawer:hidden">By</Th>
+        <Th end className="max-narrow:hidden">
+          Started
+        </Th>
+      </TableHead>
       <tbody>
         {props.jobs.map((job) => (
           <Tr key={job.id} {...props.rowProps(job.id)} onClick={() => props.onSelect(job.id)}>

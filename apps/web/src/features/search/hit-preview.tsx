@@ -1,16 +1,13 @@
 "use client";
 
+import type { PaletteItem } from "@/ui/palette-types.ts";
 import { InstancePreview } from "./components/instance-preview.tsx";
 import { SubjectPreview } from "./components/subject-preview.tsx";
 
 const INSTANCE = /^instance ([^/]+)\/(.+)$/s;
 
 /** What stands beside the palette's current line: for an order how it stands, for other things their whole name. */
-export function HitPreview({
-  item,
-}: {
-  readonly item: { readonly id: string; readonly title: string; readonly subtitle?: string };
-}) {
+export function HitPreview({ item }: { readonly item: PaletteItem }) {
   if (item.id.startsWith("subject ")) return <SubjectPreview key={item.id} subject={item.title} />;
   const [, machineId, subject] = INSTANCE.exec(item.id) ?? [];
   if (machineId && subject) {

@@ -1,30 +1,13 @@
 import { type DisplayStatus, STATUS_TEXTS } from "@sagascope/core/internal/status";
 import type { RouterOutputs } from "@/trpc/react.tsx";
 import type { GlyphName } from "@/ui/glyph-shapes.tsx";
+import type { PaletteGroup, PaletteItem } from "@/ui/palette-types.ts";
 import type { Tone } from "@/ui/state-table.ts";
 import { STATUS_LOOKS } from "@/ui/status-badge.tsx";
 
 type Answer = RouterOutputs["search"]["all"];
 type Group = Answer["groups"][number];
 type Hit = Group["hits"][number];
-
-/** A group of the palette: its heading, and what was found. */
-export interface AnswerGroup {
-  readonly title: string;
-  readonly note?: string;
-  readonly items: readonly AnswerItem[];
-}
-
-/** One line of the palette. */
-export interface AnswerItem {
-  readonly id: string;
-  readonly title: string;
-  readonly subtitle: string;
-  readonly glyph: GlyphName;
-  readonly tone?: Tone;
-  readonly aside?: string;
-  readonly href: string;
-}
 
 const GROUPS = {
   subject: { title: "Subjects", glyph: "instances" },
@@ -38,7 +21,7 @@ const GROUPS = {
 } as const satisfies Record<Hit["kind"], { title: string; glyph: GlyphName }>;
 
 /** What a search gave, as groups of lines. */
-export function toGroups({ groups }: Answer): AnswerGroup[] {
+export function toGroups({ groups }: Answer): PaletteGroup[] {
   return groups.map((group) => ({
     title: GROUPS[group.kind].title,
     note: noteOf(group),
@@ -51,7 +34,7 @@ function noteOf({ kind, hits, more }: Group): string | undefined {
   return kind === "subject" ? "all machines" : undefined;
 }
 
-function toItem(hit: Hit): AnswerItem {
+function toItem(hit: Hit): PaletteItem {
   const { title, subtitle, href } = hit;
   return {
     id: `${hit.kind} ${hit.id}`,

@@ -9,8 +9,9 @@ import { EmptyState } from "@/ui/empty-state.tsx";
 import { Glyph } from "@/ui/glyph.tsx";
 import { Note } from "@/ui/note.tsx";
 import { PageTitle } from "@/ui/page-title.tsx";
+import type { PaletteGroup, PaletteItem } from "@/ui/palette-types.ts";
 import { TONE_TEXT } from "@/ui/state-table.ts";
-import { type AnswerGroup, type AnswerItem, toGroups } from "./palette-answer.ts";
+import { toGroups } from "./palette-answer.ts";
 import { useSiblingSearch } from "./use-sibling-search.ts";
 
 /** Everything that a text may mean; the same answers as the palette, on a page that can be linked to. */
@@ -68,7 +69,7 @@ function NothingFound({ text }: { readonly text: string }) {
   );
 }
 
-function Hits({ group }: { readonly group: AnswerGroup }) {
+function Hits({ group }: { readonly group: PaletteGroup }) {
   return (
     <Card label={group.title}>
       <CardHeader title={group.title} sub={group.note} />
@@ -83,7 +84,7 @@ function Hits({ group }: { readonly group: AnswerGroup }) {
   );
 }
 
-function HitLink({ item }: { readonly item: AnswerItem }) {
+function HitLink({ item }: { readonly item: PaletteItem }) {
   return (
     <Link href={item.href} className="flex items-center gap-2.5 px-3.5 py-1.5 hover:bg-surface-2">
       <Glyph name={item.glyph} className={item.tone ? TONE_TEXT[item.tone] : "text-ink-2"} />

@@ -1,6 +1,7 @@
 import { messageOf } from "@/trpc/query-view.tsx";
 import type { RouterOutputs } from "@/trpc/react.tsx";
-import { type AnswerGroup, type AnswerItem, lookOfHit } from "./palette-answer.ts";
+import type { PaletteGroup, PaletteItem } from "@/ui/palette-types.ts";
+import { lookOfHit } from "./palette-answer.ts";
 import type { PlaceKey } from "./place-of-path.ts";
 import { usePlaces } from "./use-places.ts";
 
@@ -45,11 +46,11 @@ function idOf({ kind, place }: PlaceKey): string {
   return `${kind} ${place}`;
 }
 
-function groupOf(title: string, places: readonly Place[]): AnswerGroup {
+function groupOf(title: string, places: readonly Place[]): PaletteGroup {
   return { title, items: places.map(toItem) };
 }
 
-function toItem(place: Place): AnswerItem {
+function toItem(place: Place): PaletteItem {
   const { title, subtitle, href } = place;
   return { id: idOf(place), title, subtitle, href, ...lookOfHit(place) };
 }

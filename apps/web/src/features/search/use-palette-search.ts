@@ -1,19 +1,13 @@
 import { useQueryClient } from "@tanstack/react-query";
 import { useCallback } from "react";
 import { useTRPC } from "@/trpc/react.tsx";
-import { type AnswerGroup, toGroups } from "./palette-answer.ts";
-
-/** What the palette shows for a query. */
-export interface PaletteAnswer {
-  readonly groups: readonly AnswerGroup[];
-  readonly found: number;
-  readonly tookMs: number;
-}
+import type { PaletteResults } from "@/ui/palette-types.ts";
+import { toGroups } from "./palette-answer.ts";
 
 const FRESH_MS = 2_000; // going back to a query one letter ago asks nobody
 
 /** The search of the palette. The function stays the same for as long as the page lives. */
-export function usePaletteSearch(): (text: string, signal: AbortSignal) => Promise<PaletteAnswer> {
+export function usePaletteSearch(): (text: string, signal: AbortSignal) => Promise<PaletteResults> {
   const trpc = useTRPC();
   const queryClient = useQueryClient();
   return useCallback(

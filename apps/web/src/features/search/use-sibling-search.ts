@@ -1,29 +1,15 @@
 import { useQueries, useQuery } from "@tanstack/react-query";
 import { messageOf } from "@/trpc/query-view.tsx";
 import { ASKED_ALONE, type RouterOutputs, useTRPC } from "@/trpc/react.tsx";
-import { type AnswerGroup, toGroups } from "./palette-answer.ts";
-
-/** The search of the sibling consoles so far. */
-export interface SiblingSearch {
-  /** The hits of each sibling that has any. */
-  readonly groups: readonly AnswerGroup[];
-  /** What the groups do not show: siblings that are pending, failed or found nothing. */
-  readonly notes: readonly SiblingNote[];
-  readonly busy: boolean;
-}
-
-interface SiblingNote {
-  readonly text: string;
-  /** Matches may be missing. */
-  readonly isWarning: boolean;
-}
+import type { PaletteGroup, PaletteSiblings } from "@/ui/palette-types.ts";
+import { toGroups } from "./palette-answer.ts";
 
 const FRESH_MS = 2_000;
 /** Each sibling has its own request, so that a slow one delays neither the local results nor another sibling's. */
 const ALONE = { ...ASKED_ALONE, abortOnUnmount: true } as const;
 
 /** Search every sibling console for a text; an empty text searches none. */
-export function useSiblingSearch(text: string): SiblingSearch {
+export function useSiblingSearch(text: string): PaletteSiblings {
   const trpc = useTRPC();
   const listed = useQuery(trpc.search.siblings.queryOptions());
   const isAsked = text.trim() !== "";
@@ -36,8 +22,8 @@ export function useSiblingSearch(text: string): SiblingSearch {
       ),
     ),
   });
-  const groups: AnswerGroup[] = [];
-  const notes: SiblingNote[] = [];
+  const groups: PaletteGroup[] = [];
+  const notes: PaletteSiblings["notes"][number][] = [];
   const pending: string[] = [];
   const empty: string[] = [];
   const warn = (warning: string): void => void notes.push({ text: warning, isWarning: true });
@@ -63,7 +49,7 @@ export function useSiblingSearch(text: string): SiblingSearch {
 }
 
 /** The ids begin with `sibling`, so that an item is never previewed or pinned as this console's own. */
-function toSiblingGroup(name: string, answer: RouterOutputs["search"]["all"]): AnswerGroup {
+function toSiblingGroup(name: string, answer: RouterOutputs["search"]["all"]): PaletteGroup {
   const items = toGroups(answer).flatMap((group) => group.items);
   const isCut = answer.groups.some(({ more }) => more);
   return {

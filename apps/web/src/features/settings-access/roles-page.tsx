@@ -8,7 +8,7 @@ import { useTRPC } from "@/trpc/react.tsx";
 import { Button } from "@/ui/button.tsx";
 import { Card } from "@/ui/card.tsx";
 import { PageTitle } from "@/ui/page-title.tsx";
-import { Table, Td, Th, Tr } from "@/ui/table.tsx";
+import { Table, TableHead, Td, Th, Tr } from "@/ui/table.tsx";
 import { ApprovalSetting } from "./roles/approval-setting.tsx";
 import { PERMISSION_WORDS } from "./roles/permission-words.ts";
 import { RoleDialog } from "./roles/role-dialog.tsx";
@@ -50,17 +50,15 @@ function Roles({ onChange }: { readonly onChange: (role: RoleRow) => void }) {
       <QueryView query={query} what="roles" consequence="Existing roles still apply." rows={4}>
         {(roles) => (
           <Table caption="Roles">
-            <thead>
-              <tr>
-                <Th>Role</Th>
-                <Th>Permissions</Th>
-                <Th>Machines and sources</Th>
-                <Th end>Users</Th>
-                <Th>
-                  <span className="sr-only">Change</span>
-                </Th>
-              </tr>
-            </thead>
+            <TableHead>
+              <Th>Role</Th>
+              <Th>Permissions</Th>
+              <Th>Machines and sources</Th>
+              <Th end>Users</Th>
+              <Th>
+                <span className="sr-only">Change</span>
+              </Th>
+            </TableHead>
             <tbody>
               {roles.map((role) => (
                 <RoleCells key={role.name} role={role} onChange={() => onChange(role)} />

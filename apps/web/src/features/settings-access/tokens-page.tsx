@@ -10,7 +10,7 @@ import { Card } from "@/ui/card.tsx";
 import { Chip } from "@/ui/chip.tsx";
 import { EmptyState } from "@/ui/empty-state.tsx";
 import { PageTitle } from "@/ui/page-title.tsx";
-import { Table, Td, Th, Tr } from "@/ui/table.tsx";
+import { Table, TableHead, Td, Th, Tr } from "@/ui/table.tsx";
 import { Time } from "@/ui/time.tsx";
 import { NewToken } from "./tokens/new-token.tsx";
 import { RevokeToken } from "./tokens/revoke-token.tsx";
@@ -54,19 +54,17 @@ function Tokens({ onRevoke }: { readonly onRevoke: (token: TokenRow) => void }) 
             </EmptyState>
           ) : (
             <Table caption="API tokens">
-              <thead>
-                <tr>
-                  <Th>Name</Th>
-                  <Th>Scope</Th>
-                  <Th className="max-drawer:hidden">Created by</Th>
-                  <Th className="max-drawer:hidden">Created</Th>
-                  <Th>Expires</Th>
-                  <Th>Last used</Th>
-                  <Th>
-                    <span className="sr-only">Revoke</span>
-                  </Th>
-                </tr>
-              </thead>
+              <TableHead>
+                <Th>Name</Th>
+                <Th>Scope</Th>
+                <Th className="max-drawer:hidden">Created by</Th>
+                <Th className="max-drawer:hidden">Created</Th>
+                <Th>Expires</Th>
+                <Th>Last used</Th>
+                <Th>
+                  <span className="sr-only">Revoke</span>
+                </Th>
+              </TableHead>
               <tbody>
                 {tokens.map((token) => (
                   <TokenCells key={token.id} token={token} onRevoke={() => onRevoke(token)} />

@@ -11,7 +11,7 @@ import { EmptyState } from "@/ui/empty-state.tsx";
 import { Note } from "@/ui/note.tsx";
 import { PageTitle } from "@/ui/page-title.tsx";
 import type { Tone } from "@/ui/state-table.ts";
-import { Table, Td, Th, Tr } from "@/ui/table.tsx";
+import { Table, TableHead, Td, Th, Tr } from "@/ui/table.tsx";
 
 type SealKeys = RouterOutputs["settings"]["sealKeys"];
 type State = SealKeys["keys"][number]["state"];
@@ -73,14 +73,12 @@ function KeysCard({ keys: { hasKeys, keys, unsealedLetters } }: { readonly keys:
           <EmptyState title="No key has sealed anything." because="filtered" />
         ) : (
           <Table caption="Seal keys">
-            <thead>
-              <tr>
-                <Th>Key id</Th>
-                <Th>State</Th>
-                <Th end>Dead letters</Th>
-                <Th end>Alert channels</Th>
-              </tr>
-            </thead>
+            <TableHead>
+              <Th>Key id</Th>
+              <Th>State</Th>
+              <Th end>Dead letters</Th>
+              <Th end>Alert channels</Th>
+            </TableHead>
             <tbody>
               {keys.map(({ keyId, state, letters, channels }) => (
                 <Tr key={keyId}>

@@ -9,7 +9,7 @@ import { Card, CardHeader } from "@/ui/card.tsx";
 import { EmptyState } from "@/ui/empty-state.tsx";
 import { PageTitle } from "@/ui/page-title.tsx";
 import { ScrollArea } from "@/ui/scroll-area.tsx";
-import { Table, Td, Th, Tr } from "@/ui/table.tsx";
+import { Table, TableHead, Td, Th, Tr } from "@/ui/table.tsx";
 import { Time } from "@/ui/time.tsx";
 import { PurgePreview } from "./components/purge-preview.tsx";
 
@@ -61,19 +61,17 @@ function PoliciesCard({ policies }: Pick<Retention, "policies">) {
       ) : (
         <div className="overflow-x-auto">
           <Table caption="Policies">
-            <thead>
-              <tr>
-                <Th>Project</Th>
-                {KEPT.map((what) => (
-                  <Th key={what} end>
-                    {sentence(what)}
-                  </Th>
-                ))}
-                <Th end>Resolved dead letters</Th>
-                <Th end>Open dead letters</Th>
-                <Th end>Reported</Th>
-              </tr>
-            </thead>
+            <TableHead>
+              <Th>Project</Th>
+              {KEPT.map((what) => (
+                <Th key={what} end>
+                  {sentence(what)}
+                </Th>
+              ))}
+              <Th end>Resolved dead letters</Th>
+              <Th end>Open dead letters</Th>
+              <Th end>Reported</Th>
+            </TableHead>
             <tbody>
               {policies.map(({ project, policy, letters, notedAt }) => (
                 <Tr key={project}>
@@ -109,16 +107,14 @@ function PartitionsCard({ partitions }: Pick<Retention, "partitions">) {
       />
       <ScrollArea className="max-h-[55dvh] overflow-auto">
         <Table caption="Partitions">
-          <thead>
-            <tr>
-              <Th>Contents</Th>
-              <Th>Table</Th>
-              <Th>From</Th>
-              <Th>Until</Th>
-              <Th end>Rows</Th>
-              <Th end>On disk</Th>
-            </tr>
-          </thead>
+          <TableHead>
+            <Th>Contents</Th>
+            <Th>Table</Th>
+            <Th>From</Th>
+            <Th>Until</Th>
+            <Th end>Rows</Th>
+            <Th end>On disk</Th>
+          </TableHead>
           <tbody>
             {partitions.map(({ what, name, startsAt, endsAt, rows, bytes }) => (
               <Tr key={name}>

@@ -17,10 +17,7 @@ export interface AppShellProps extends Omit<RailProps, "onKeys"> {
   readonly onToggleLive?: () => void;
   /** What changed while it was paused, in words. */
   readonly waiting?: readonly string[];
-  readonly search: PaletteProps["search"];
-  readonly renderPreview?: PaletteProps["renderPreview"];
-  readonly usePins?: PaletteProps["usePins"];
-  readonly useSiblings?: PaletteProps["useSiblings"];
+  readonly palette: Omit<PaletteProps, "open" | "onClose" | "places">;
   /** Banners that every page shows: no worker alive, stream broken. */
   readonly banner?: ReactNode;
   readonly children: ReactNode;
@@ -28,18 +25,7 @@ export interface AppShellProps extends Omit<RailProps, "onKeys"> {
 
 /** The frame around every signed-in page: rail, keys, palette. Pages stand inside as {@link Page}. */
 export function AppShell(props: AppShellProps) {
-  const {
-    live,
-    onToggleLive,
-    waiting,
-    search,
-    renderPreview,
-    usePins,
-    useSiblings,
-    banner,
-    children,
-    ...rail
-  } = props;
+  const { live, onToggleLive, waiting, palette, banner, children, ...rail } = props;
   const [open, setOpen] = useState<"palette" | "keys">();
   const close = () => setOpen(undefined);
   useShellKeys(props.nav, setOpen);
@@ -64,15 +50,7 @@ export function AppShell(props: AppShellProps) {
           {children}
         </div>
       </div>
-      <Palette
-        open={open === "palette"}
-        onClose={close}
-        search={search}
-        places={props.nav}
-        renderPreview={renderPreview}
-        usePins={usePins}
-        useSiblings={useSiblings}
-      />
+      <Palette {...palette} open={open === "palette"} onClose={close} places={props.nav} />
       <KeysDialog open={open === "keys"} onClose={close} />
     </ShellContext>
   );

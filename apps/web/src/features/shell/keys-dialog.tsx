@@ -1,6 +1,6 @@
 "use client";
 
-import type { KeyBinding } from "../../lib/keys/key-sequence.ts";
+import { groupBy } from "../../lib/group-by.ts";
 import { useRegisteredKeys } from "../../lib/keys/use-keys.ts";
 import { Label } from "../../ui/card.tsx";
 import { Dialog } from "../../ui/dialog.tsx";
@@ -8,7 +8,8 @@ import { Kbd } from "../../ui/kbd.tsx";
 
 /** All keys that work on the page at hand, by group. */
 export function KeysDialog(props: { readonly open: boolean; readonly onClose: () => void }) {
-  const groups = groupsOf(useRegisteredKeys());
+  const latest = new Map(useRegisteredKeys().map((binding) => [binding.keys, binding]));
+  const groups = [...groupBy(latest.values(), ({ group }) => group)];
   return (
     <Dialog
       open={props.open}
@@ -32,13 +33,4 @@ export function KeysDialog(props: { readonly open: boolean; readonly onClose: ()
       </div>
     </Dialog>
   );
-}
-
-function groupsOf(bindings: readonly KeyBinding[]): readonly [string, readonly KeyBinding[]][] {
-  const latest = new Map(bindings.map((binding) => [binding.keys, binding]));
-  const groups = new Map<string, KeyBinding[]>();
-  for (const binding of latest.values()) {
-    groups.set(binding.group, [...(groups.get(binding.group) ?? []), binding]);
-  }
-  return [...groups];
 }

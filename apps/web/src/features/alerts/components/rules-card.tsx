@@ -2,7 +2,7 @@ import { Button } from "@/ui/button.tsx";
 import { Card, CardHeader } from "@/ui/card.tsx";
 import { Chip } from "@/ui/chip.tsx";
 import { EmptyState } from "@/ui/empty-state.tsx";
-import { Table, Td, Th, Tr } from "@/ui/table.tsx";
+import { Table, TableHead, Td, Th, Tr } from "@/ui/table.tsx";
 import { type Rule, ruleWords, signalLabel } from "../alert-words.ts";
 
 /** Every rule: what it watches, whom it tells, and when it is quiet. */
@@ -24,16 +24,14 @@ export function RulesCard(props: {
       ) : (
         <div className="overflow-x-auto">
           <Table caption="Rules">
-            <thead>
-              <tr>
-                <Th>Rule</Th>
-                <Th>Signal</Th>
-                <Th>Condition</Th>
-                <Th>Notifies</Th>
-                <Th className="max-drawer:hidden">Quiet hours</Th>
-                {onEdit && <Th />}
-              </tr>
-            </thead>
+            <TableHead>
+              <Th>Rule</Th>
+              <Th>Signal</Th>
+              <Th>Condition</Th>
+              <Th>Notifies</Th>
+              <Th className="max-drawer:hidden">Quiet hours</Th>
+              {onEdit && <Th />}
+            </TableHead>
             <tbody>
               {rules.map((rule) => (
                 <RuleRow key={rule.id} rule={rule} onEdit={onEdit} />

@@ -1,6 +1,7 @@
 import { useQuery } from "@tanstack/react-query";
 import { cx } from "@/lib/cx.ts";
 import { paths } from "@/lib/paths.ts";
+import { saveFile } from "@/lib/save-file.ts";
 import type { UrlParams } from "@/lib/use-url-params.ts";
 import { messageOf } from "@/trpc/query-view.tsx";
 import { ASKED_ALONE, useTRPC } from "@/trpc/react.tsx";
@@ -177,14 +178,7 @@ function DownloadButton(props: {
   readonly children: string;
 }) {
   const { text, name, type, children } = props;
-  const download = () => {
-    const address = URL.createObjectURL(new Blob([text], { type }));
-    const link = window.document.createElement("a");
-    link.href = address;
-    link.download = name;
-    link.click();
-    URL.revokeObjectURL(address);
-  };
+  const download = () => saveFile(new Blob([text], { type }), name);
   return (
     <Button glyph="download" onClick={download} aria-label={`Download ${children}`}>
       {children}

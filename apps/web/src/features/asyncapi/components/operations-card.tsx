@@ -39,6 +39,15 @@ export function OperationsCard(props: OperationsProps) {
   const receives = found.filter(({ direction }) => direction === "receives");
   const sends = found.filter(({ direction }) => direction === "sends");
   useMessageKeys(found, current);
+  const linkOf = (message: (typeof sends)[number]) => (
+    <MessageLink
+      key={message.key}
+      message={message}
+      changes={changes}
+      traffic={traffic}
+      current={current}
+    />
+  );
   return (
     <Card label="Operations" className="flex min-h-0 flex-col overflow-hidden">
       <CardHeader title="Operations" sub={formatPlural(document.messages.length, "message")}>
@@ -56,26 +65,10 @@ export function OperationsCard(props: OperationsProps) {
         className="min-h-0 flex-1 overflow-y-auto pb-2 max-narrow:max-h-72"
       >
         <Group glyph="enter" hue="text-teal" title="Receives" count={receives.length}>
-          {receives.map((message) => (
-            <MessageLink
-              key={message.key}
-              message={message}
-              changes={changes}
-              traffic={traffic}
-              current={current}
-            />
-          ))}
+          {receives.map(linkOf)}
         </Group>
         <Group glyph="send" hue="text-blue" title="Sends" count={sends.length}>
-          {sends.map((message) => (
-            <MessageLink
-              key={message.key}
-              message={message}
-              changes={changes}
-              traffic={traffic}
-              current={current}
-            />
-          ))}
+          {sends.map(linkOf)}
         </Group>
         <Group glyph="db" title="Schemas" count={Object.keys(document.schemas).length} isApart>
           {Object.keys(document.schemas).map((name) => (

@@ -7,7 +7,7 @@ import { Chip } from "@/ui/chip.tsx";
 import { IdText } from "@/ui/id-text.tsx";
 import { JsonView } from "@/ui/json-view.tsx";
 import { TONE_TEXT } from "@/ui/state-table.ts";
-import { Table, Td, Th, Tr } from "@/ui/table.tsx";
+import { Table, TableHead, Td, Th, Tr } from "@/ui/table.tsx";
 import { Time } from "@/ui/time.tsx";
 import { type AuditRow, actionWords, outcomeOf, targetOf } from "../audit-words.ts";
 
@@ -31,19 +31,17 @@ export function AuditTable({ rows }: { readonly rows: readonly AuditRow[] }) {
   return (
     <div className="min-h-0 flex-1 overflow-auto">
       <Table caption="Audit">
-        <thead>
-          <tr className="sticky top-0 z-[1] bg-surface">
-            <Th end>
-              <span className="max-drawer:sr-only">Row</span>
-            </Th>
-            <Th>Time</Th>
-            <Th>Actor</Th>
-            <Th>Action</Th>
-            <Th>Target</Th>
-            <Th>Outcome</Th>
-            <Th className="max-drawer:hidden">Reason</Th>
-          </tr>
-        </thead>
+        <TableHead sticky>
+          <Th end>
+            <span className="max-drawer:sr-only">Row</span>
+          </Th>
+          <Th>Time</Th>
+          <Th>Actor</Th>
+          <Th>Action</Th>
+          <Th>Target</Th>
+          <Th>Outcome</Th>
+          <Th className="max-drawer:hidden">Reason</Th>
+        </TableHead>
         <tbody>
           {rows.map((row) => (
             <Fragment key={row.seq}>

@@ -1,5 +1,6 @@
 import { useMutation, useQueryClient } from "@tanstack/react-query";
 import { formatCount } from "@/lib/format-number.ts";
+import { saveFile } from "@/lib/save-file.ts";
 import { messageOf } from "@/trpc/query-view.tsx";
 import { useTRPC } from "@/trpc/react.tsx";
 import { Button } from "@/ui/button.tsx";
@@ -27,7 +28,7 @@ export function ExportMenu({ filter }: { readonly filter: AuditFilter }) {
         lines.push(...page.lines);
         beforeSeq = page.nextSeq;
       } while (beforeSeq !== undefined && lines.length < ROWS_MAX);
-      download(`audit.${format}`, fileOf(format, heading, lines));
+      saveFile(fileOf(format, heading, lines), `audit.${format}`);
       return { rows: lines.length, isCut: beforeSeq !== undefined };
     },
   });
@@ -53,13 +54,4 @@ function fileOf(format: Format, heading: string | undefined, lines: readonly str
   return format === "csv"
     ? new Blob([[heading, ...lines, ""].join("\n")], { type: "text/csv" })
     : new Blob([`[\n${lines.join(",\n")}\n]\n`], { type: "application/json" });
-}
-
-function download(name: string, file: Blob): void {
-  const url = URL.createObjectURL(file);
-  const link = document.createElement("a");
-  link.href = url;
-  link.download = name;
-  link.click();
-  URL.revokeObjectURL(url);
 }

@@ -2,8 +2,8 @@ import { cutWords } from "@/lib/cut-words.ts";
 import type { UrlParams } from "@/lib/use-url-params.ts";
 import type { RouterOutputs } from "@/trpc/react.tsx";
 import { Button } from "@/ui/button.tsx";
-import { Select } from "@/ui/field.tsx";
 import { FilterInput } from "@/ui/filter-input.tsx";
+import { FilterSelect } from "@/ui/filter-select.tsx";
 import { TimeFilter } from "@/ui/time-filter.tsx";
 import type { AuditFilter } from "../audit-filter.ts";
 import { actionWords } from "../audit-words.ts";
@@ -32,23 +32,25 @@ export function FilterBar(props: {
         value={filter.q ?? ""}
         onChange={(q) => url.set({ q, after: undefined })}
       />
-      <Choice
+      <FilterSelect
         label="Actor"
         any="Any actor"
         value={filter.actor}
         options={facets?.actors}
-        more={facets?.moreActors ? "actors" : undefined}
         onChange={(actor) => url.set({ actor, after: undefined }, "push")}
-      />
-      <Choice
+      >
+        {facets?.moreActors && moreOption(facets.actors, "actors")}
+      </FilterSelect>
+      <FilterSelect
         label="Action"
         any="Any action"
         value={filter.action}
         options={facets?.actions}
-        more={facets?.moreActions ? "actions" : undefined}
-        wordsOf={actionWords}
+        labelOf={actionWords}
         onChange={(action) => url.set({ action, after: undefined }, "push")}
-      />
+      >
+        {facets?.moreActions && moreOption(facets.actions, "actions")}
+      </FilterSelect>
       <TimeFilter
         label="Time"
         any="Any time"
@@ -71,35 +73,6 @@ export function FilterBar(props: {
   );
 }
 
-function Choice(props: {
-  readonly label: string;
-  readonly any: string;
-  readonly value: string | undefined;
-  readonly options: readonly string[] | undefined;
-  /** What there is more of than is listed. */
-  readonly more: string | undefined;
-  readonly wordsOf?: (option: string) => string;
-  readonly onChange: (value: string | undefined) => void;
-}) {
-  const { label, any, value, options = [], more, wordsOf, onChange } = props;
-  const all = value === undefined || options.includes(value) ? options : [value, ...options];
-  return (
-    <Select
-      label={label}
-      value={value ?? ""}
-      onChange={(event) => onChange(event.target.value || undefined)}
-    >
-      <option value="">{any}</option>
-      {all.map((option) => (
-        <option key={option} value={option}>
-          {wordsOf?.(option) ?? option}
-        </option>
-      ))}
-      {more && (
-        <option disabled>
-          {cutWords({ which: "first", shown: options.length, of: undefined, what: more })}
-        </option>
-      )}
-    </Select>
-  );
+function moreOption({ length: shown }: readonly string[], what: string) {
+  return <option disabled>{cutWords({ which: "first", shown, of: undefined, what })}</option>;
 }

@@ -1,3 +1,4 @@
+import { groupBy } from "../../../lib/group-by.ts";
 import type { Drawing, DrawingNode } from "../build/drawing.ts";
 
 /** Which state stands in which container; the drawing itself is the container `undefined`. */
@@ -12,10 +13,7 @@ export interface StateTree {
 /** Reads the tree off a drawing. */
 export function stateTreeOf(drawing: Drawing): StateTree {
   const parents = new Map(drawing.nodes.map(({ path, parent }) => [path, parent]));
-  const children = new Map<string | undefined, DrawingNode[]>();
-  for (const node of drawing.nodes) {
-    children.set(node.parent, [...(children.get(node.parent) ?? []), node]);
-  }
+  const children = groupBy(drawing.nodes, ({ parent }) => parent);
   return {
     childrenOf: (container) => children.get(container) ?? [],
     childIn: (container, path) => {

@@ -1,3 +1,4 @@
+import { groupBy } from "../../../lib/group-by.ts";
 import type { DrawingEdge } from "../build/drawing.ts";
 
 /** Where an arrow begins, or comes from, in one container. */
@@ -39,10 +40,10 @@ export interface NetSpace {
 
 /** Gather the arrows that pass through a container by their target. */
 export function netsOf(space: NetSpace): readonly Net[] {
-  const byTarget = new Map<string, DrawingEdge[]>();
-  for (const edge of space.edges) {
-    if (isHere(space, edge)) byTarget.set(edge.to, [...(byTarget.get(edge.to) ?? []), edge]);
-  }
+  const byTarget = groupBy(
+    space.edges.filter((edge) => isHere(space, edge)),
+    ({ to }) => to,
+  );
   return [...byTarget].map(([target, edges]) => netOf(space, target, edges));
 }
 

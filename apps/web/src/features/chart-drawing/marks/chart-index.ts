@@ -1,4 +1,5 @@
 import type { ChartGraph, GraphState, GraphTransition } from "@sagascope/core/internal/charts";
+import { groupBy } from "../../../lib/group-by.ts";
 
 /** A chart's graph with what is asked of it again and again. */
 export interface ChartIndex {
@@ -29,19 +30,6 @@ export function indexChart(graph: ChartGraph): ChartIndex {
       return paths;
     },
   };
-}
-
-function groupBy<T>(
-  items: readonly T[],
-  keyOf: (item: T) => string | undefined,
-): ReadonlyMap<string | undefined, readonly T[]> {
-  const groups = new Map<string | undefined, T[]>();
-  for (const item of items) {
-    const group = groups.get(keyOf(item));
-    if (group) group.push(item);
-    else groups.set(keyOf(item), [item]);
-  }
-  return groups;
 }
 
 /** The states that become active when `path` is entered by default: itself and, inside it, initial children and all regions. */

@@ -7,7 +7,7 @@ import { formatCountdown } from "../../../lib/format-duration.ts";
 import { useTimeZone } from "../../../lib/use-now.ts";
 import { StateGlyph } from "../../../ui/chip.tsx";
 import { STATES } from "../../../ui/state-table.ts";
-import { Table, Td, Th, Tr } from "../../../ui/table.tsx";
+import { Table, TableHead, Td, Th, Tr } from "../../../ui/table.tsx";
 import { Countdown, Time } from "../../../ui/time.tsx";
 import { serviceWords, transitionWords } from "../build/transition-label.ts";
 import { type ChartMarks, NO_MARKS, type TransitionMark } from "../marks/chart-marks.ts";
@@ -34,16 +34,14 @@ export function ChartTable(props: { readonly graph: ChartGraph; readonly marks?:
   return (
     <div className="max-h-115 min-h-0 flex-auto overflow-auto">
       <Table caption={`States of ${graph.id}`}>
-        <thead>
-          <tr>
-            <Th>State</Th>
-            <Th>Status</Th>
-            <Th end>Visits</Th>
-            <Th>Last</Th>
-            <Th>Details</Th>
-            <Th>Transitions</Th>
-          </tr>
-        </thead>
+        <TableHead>
+          <Th>State</Th>
+          <Th>Status</Th>
+          <Th end>Visits</Th>
+          <Th>Last</Th>
+          <Th>Details</Th>
+          <Th>Transitions</Th>
+        </TableHead>
         <tbody>
           {rows.map((state) => {
             const mark = marks.states[state.path];

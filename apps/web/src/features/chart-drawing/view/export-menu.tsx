@@ -1,9 +1,10 @@
 "use client";
 
 import { type RefObject, useState } from "react";
+import { saveFile } from "../../../lib/save-file.ts";
 import { Glyph } from "../../../ui/glyph.tsx";
 import { Menu, MenuItem } from "../../../ui/menu.tsx";
-import { drawingAsPng, drawingAsSvg, saveFile } from "../export/export-drawing.ts";
+import { drawingAsPng, drawingAsSvg } from "../export/export-drawing.ts";
 
 /** Writes the whole drawing to a file, in the theme of the page. */
 export function ExportMenu(props: {

@@ -1,7 +1,7 @@
 import { formatCount, formatPlural } from "@/lib/format-number.ts";
 import { Chip } from "@/ui/chip.tsx";
 import { ScrollArea } from "@/ui/scroll-area.tsx";
-import { Table, Td, Th, Tr } from "@/ui/table.tsx";
+import { Table, TableHead, Td, Th, Tr } from "@/ui/table.tsx";
 import { Time } from "@/ui/time.tsx";
 import {
   type ChoreographyView,
@@ -26,19 +26,17 @@ export function LinksTable(props: {
   return (
     <ScrollArea className="min-h-0 flex-1 overflow-auto">
       <Table caption="Event flows">
-        <thead>
-          <tr className="sticky top-0 bg-surface">
-            <Th>From</Th>
-            <Th>Type</Th>
-            <Th>Topic</Th>
-            <Th>To</Th>
-            <Th>Event</Th>
-            <Th end>Envelopes</Th>
-            <Th end>Rate</Th>
-            <Th end>Last</Th>
-            <Th>Status</Th>
-          </tr>
-        </thead>
+        <TableHead sticky>
+          <Th>From</Th>
+          <Th>Type</Th>
+          <Th>Topic</Th>
+          <Th>To</Th>
+          <Th>Event</Th>
+          <Th end>Envelopes</Th>
+          <Th end>Rate</Th>
+          <Th end>Last</Th>
+          <Th>Status</Th>
+        </TableHead>
         <tbody>
           {rows.map((link) => (
             <Tr

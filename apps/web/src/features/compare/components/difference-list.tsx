@@ -1,7 +1,7 @@
 import { cx } from "@/lib/cx.ts";
 import { EmptyState } from "@/ui/empty-state.tsx";
 import { ScrollArea } from "@/ui/scroll-area.tsx";
-import { Table, Td, Th, Tr } from "@/ui/table.tsx";
+import { Table, TableHead, Td, Th, Tr } from "@/ui/table.tsx";
 import type { DifferenceLine, GraphDifference } from "../compare-graphs.ts";
 
 const LOOKS = {
@@ -18,14 +18,12 @@ export function DifferenceList({ lines }: { readonly lines: readonly DifferenceL
   return (
     <ScrollArea className="min-h-0 flex-1 overflow-auto">
       <Table caption="Differences">
-        <thead>
-          <tr>
-            <Th>Status</Th>
-            <Th>Element</Th>
-            <Th>State</Th>
-            <Th>Difference</Th>
-          </tr>
-        </thead>
+        <TableHead>
+          <Th>Status</Th>
+          <Th>Element</Th>
+          <Th>State</Th>
+          <Th>Difference</Th>
+        </TableHead>
         <tbody>
           {lines.map(({ kind, part, state, what }) => (
             <Tr key={`${kind} ${part} ${state} ${what}`}>

@@ -8,7 +8,7 @@ import { EmptyState } from "@/ui/empty-state.tsx";
 import { FilterInput } from "@/ui/filter-input.tsx";
 import { PageTitle } from "@/ui/page-title.tsx";
 import { StatusBadge } from "@/ui/status-badge.tsx";
-import { Table, Td, Th, Tr } from "@/ui/table.tsx";
+import { Table, TableHead, Td, Th, Tr } from "@/ui/table.tsx";
 import { Time } from "@/ui/time.tsx";
 import { type InstanceName, writeName } from "../compare-params.ts";
 
@@ -51,15 +51,13 @@ export function InstancePicker({ first }: { readonly first: InstanceName }) {
             return (
               <div className="min-h-0 flex-1 overflow-auto">
                 <Table caption="Instances to compare with">
-                  <thead>
-                    <tr>
-                      <Th>Subject</Th>
-                      <Th>Status</Th>
-                      <Th>State</Th>
-                      <Th>Version</Th>
-                      <Th end>Started</Th>
-                    </tr>
-                  </thead>
+                  <TableHead>
+                    <Th>Subject</Th>
+                    <Th>Status</Th>
+                    <Th>State</Th>
+                    <Th>Version</Th>
+                    <Th end>Started</Th>
+                  </TableHead>
                   <tbody>
                     {others.map((row) => (
                       <Tr key={row.subject}>

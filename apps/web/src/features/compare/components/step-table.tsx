@@ -3,7 +3,7 @@ import { cx } from "@/lib/cx.ts";
 import { eventWords } from "@/lib/event-words.ts";
 import { formatDuration } from "@/lib/format-duration.ts";
 import { ScrollArea } from "@/ui/scroll-area.tsx";
-import { Table, Td, Th } from "@/ui/table.tsx";
+import { Table, TableHead, Td, Th } from "@/ui/table.tsx";
 import type { InstanceStory } from "../compare-slots.ts";
 
 type Steps = InstanceStory["steps"];
@@ -25,13 +25,11 @@ export function StepTable(props: {
   return (
     <ScrollArea className="min-h-0 flex-1 overflow-auto">
       <Table caption="Steps of both">
-        <thead>
-          <tr>
-            <Th>Step</Th>
-            <Th>{names[0]}</Th>
-            <Th>{names[1]}</Th>
-          </tr>
-        </thead>
+        <TableHead>
+          <Th>Step</Th>
+          <Th>{names[0]}</Th>
+          <Th>{names[1]}</Th>
+        </TableHead>
         <tbody>
           {rows.map((row) => {
             const parts = parting !== undefined && row >= parting;

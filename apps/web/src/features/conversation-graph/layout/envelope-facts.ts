@@ -4,6 +4,7 @@ import {
   type SkeletonPage,
 } from "../../../lib/conversation-skeleton.ts";
 import { namesakeRef } from "../../../lib/event-ref.ts";
+import { groupBy } from "../../../lib/group-by.ts";
 
 /** What became of an envelope, as far as it is known: every one of them was recorded. */
 export type EnvelopeStatus = "recorded" | "waiting" | "dead-letter";
@@ -108,16 +109,4 @@ export function typeParts(type: string): { readonly prefix: string; readonly wor
   return dot <= 0 || dot === type.length - 1
     ? { prefix: "", word: type }
     : { prefix: type.slice(0, dot), word: type.slice(dot + 1) };
-}
-
-/** Lists by key, in the order of the list. */
-export function groupBy<Key, One>(list: readonly One[], keyOf: (one: One) => Key): Map<Key, One[]> {
-  const groups = new Map<Key, One[]>();
-  for (const one of list) {
-    const key = keyOf(one);
-    const group = groups.get(key);
-    if (group) group.push(one);
-    else groups.set(key, [one]);
-  }
-  return groups;
 }

@@ -1,4 +1,5 @@
-import { type EnvelopeFacts, type EnvelopeStatus, groupBy, laneOf } from "./envelope-facts.ts";
+import { groupBy } from "../../../lib/group-by.ts";
+import { type EnvelopeFacts, type EnvelopeStatus, laneOf } from "./envelope-facts.ts";
 import type { Causation } from "./read-causation.ts";
 import { shortHash } from "./short-hash.ts";
 

@@ -1,4 +1,5 @@
 import { formatDuration } from "../../../lib/format-duration.ts";
+import { groupBy } from "../../../lib/group-by.ts";
 import type { Deeds } from "./deeds.ts";
 import type { GraphItem } from "./fold-envelopes.ts";
 import type { Causation } from "./read-causation.ts";
@@ -92,12 +93,10 @@ export function layoutTime(
 function treeOf(
   items: readonly GraphItem[],
 ): readonly { readonly item: GraphItem; readonly depth: number }[] {
-  const effects = new Map<string | undefined, GraphItem[]>();
-  for (const item of items.toSorted((a, b) => a.rank - b.rank)) {
-    const list = effects.get(item.cause);
-    if (list) list.push(item);
-    else effects.set(item.cause, [item]);
-  }
+  const effects = groupBy(
+    items.toSorted((a, b) => a.rank - b.rank),
+    ({ cause }) => cause,
+  );
   const rows: { readonly item: GraphItem; readonly depth: number }[] = [];
   const open = (effects.get(undefined) ?? []).toReversed().map((item) => ({ item, depth: 0 }));
   for (let row = open.pop(); row; row = open.pop()) {

@@ -1,3 +1,4 @@
+import { groupBy } from "../../../lib/group-by.ts";
 import type { GraphItem } from "./fold-envelopes.ts";
 import type { Rows } from "./place-rows.ts";
 
@@ -18,13 +19,7 @@ interface Bend {
 /** Arrows of one cause share a track; those of different causes share one only where they do not meet. */
 export function linksOf(items: readonly GraphItem[], rowOf: Rows["rowOf"]): LinkRoutes {
   const byHop = new Map<number, Bend[]>();
-  const effects = new Map<string, GraphItem[]>();
-  for (const item of items) {
-    if (item.cause === undefined) continue;
-    const list = effects.get(item.cause);
-    if (list) list.push(item);
-    else effects.set(item.cause, [item]);
-  }
+  const effects = groupBy(items, ({ cause }) => cause);
   for (const item of items) {
     const start = rowOf(item.id).y;
     const ends = (effects.get(item.id) ?? []).map((effect) => rowOf(effect.id).y);

@@ -7,11 +7,11 @@ import { useLiveQuery } from "@/trpc/use-live-query.ts";
 import { Card, KeyValues } from "@/ui/card.tsx";
 import { Chip } from "@/ui/chip.tsx";
 import { EmptyState } from "@/ui/empty-state.tsx";
+import { EnvelopeLink } from "@/ui/envelope-link.tsx";
 import { IdText } from "@/ui/id-text.tsx";
 import { JsonView } from "@/ui/json-view.tsx";
 import { Time } from "@/ui/time.tsx";
 import type { Deeds, Envelope } from "../conversation.ts";
-import { EnvelopeLink } from "./envelope-link.tsx";
 import { WhatItDid } from "./what-it-did.tsx";
 
 /** The envelope that is looked at: who it is, what it carries, what it did. */

@@ -4,10 +4,10 @@ import { formatDuration } from "@/lib/format-duration.ts";
 import { formatCount, formatPlural } from "@/lib/format-number.ts";
 import { paths } from "@/lib/paths.ts";
 import { StateGlyph } from "@/ui/chip.tsx";
+import { EnvelopeLink } from "@/ui/envelope-link.tsx";
 import type { StateName } from "@/ui/state-table.ts";
 import { Countdown, Time } from "@/ui/time.tsx";
 import type { Deeds, Envelope } from "../conversation.ts";
-import { EnvelopeLink } from "./envelope-link.tsx";
 
 const LINK = "underline decoration-line-control underline-offset-2 hover:decoration-ink";
 const EFFECTS_SHOWN = 4;

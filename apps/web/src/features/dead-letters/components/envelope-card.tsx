@@ -1,10 +1,10 @@
 import { stringifyTagged } from "@sagascope/core/internal/json-text";
 import { useState } from "react";
 import { formatBytes } from "@/lib/format-number.ts";
-import { COPY_WORDS, useCopy } from "@/lib/use-copy.ts";
 import type { RouterOutputs } from "@/trpc/react.tsx";
-import { Button, IconButton } from "@/ui/button.tsx";
+import { Button } from "@/ui/button.tsx";
 import { Card, CardHeader } from "@/ui/card.tsx";
+import { CopyButton } from "@/ui/copy-button.tsx";
 import { JsonView } from "@/ui/json-view.tsx";
 import { isBrokerMessage } from "../letter-words.ts";
 import { Redacted } from "./letter-preview.tsx";
@@ -31,7 +31,13 @@ export function EnvelopeCard(props: { readonly letter: Letter; readonly mayUnsea
             Unseal…
           </Button>
         )}
-        {envelope !== null && <CopyButton text={stringifyTagged(envelope, 2)} />}
+        {envelope !== null && (
+          <CopyButton
+            iconOnly
+            label="Copy the redacted envelope"
+            text={stringifyTagged(envelope, 2)}
+          />
+        )}
       </CardHeader>
       {isUnsealing && (
         <UnsealDialog
@@ -79,21 +85,5 @@ export function EnvelopeCard(props: { readonly letter: Letter; readonly mayUnsea
         )}
       </div>
     </Card>
-  );
-}
-
-function CopyButton({ text }: { readonly text: string }) {
-  const { state, copy } = useCopy();
-  return (
-    <>
-      <IconButton
-        glyph={state === "copied" ? "check" : state === "failed" ? "x" : "copy"}
-        label="Copy the redacted envelope"
-        onClick={() => void copy(text)}
-      />
-      <span role="status" className="sr-only">
-        {COPY_WORDS[state]}
-      </span>
-    </>
   );
 }

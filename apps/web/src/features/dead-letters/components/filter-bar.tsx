@@ -2,8 +2,8 @@ import { formatCount } from "@/lib/format-number.ts";
 import type { UrlParams } from "@/lib/use-url-params.ts";
 import type { RouterOutputs } from "@/trpc/react.tsx";
 import { Button } from "@/ui/button.tsx";
-import { Select } from "@/ui/field.tsx";
 import { FilterInput } from "@/ui/filter-input.tsx";
+import { FilterSelect } from "@/ui/filter-select.tsx";
 import { Segmented } from "@/ui/segmented.tsx";
 import { TimeFilter } from "@/ui/time-filter.tsx";
 import {
@@ -35,26 +35,25 @@ export function FilterBar(props: {
         options={LETTER_STATES}
         onChange={(state) => change({ state: state === "open" ? undefined : state })}
       />
-      <Choice
+      <FilterSelect
         label="Machine"
         any="Any machine"
         value={filter.machine}
-        facets={facets?.machines}
+        {...facetProps(facets?.machines)}
         onChange={(machine) => change({ machine })}
       />
-      <Choice
+      <FilterSelect
         label="Reason"
         any="Any reason"
         value={filter.reason}
-        facets={facets?.reasons}
-        words={reasonWords}
+        {...facetProps(facets?.reasons, reasonWords)}
         onChange={(reason) => change({ reason })}
       />
-      <Choice
+      <FilterSelect
         label="Type"
         any="Any type"
         value={filter.type}
-        facets={facets?.types}
+        {...facetProps(facets?.types)}
         onChange={(type) => change({ type })}
       />
       <TimeFilter
@@ -80,31 +79,12 @@ export function FilterBar(props: {
   );
 }
 
-/** One value of those there are, or any; a value of the URL that is not among them is shown all the same. */
-function Choice(props: {
-  readonly label: string;
-  readonly any: string;
-  readonly value: string | undefined;
-  readonly facets: readonly Facet[] | undefined;
-  readonly words?: (value: string) => string;
-  readonly onChange: (value: string | undefined) => void;
-}) {
-  const { label, any, value, facets = [], words = (text) => text, onChange } = props;
-  const isKnown = value === undefined || facets.some((facet) => facet.value === value);
-  return (
-    <Select
-      label={label}
-      value={value ?? ""}
-      onChange={(event) => onChange(event.target.value || undefined)}
-      className="max-w-31 [&>select]:max-w-full [&>select]:truncate"
-    >
-      <option value="">{any}</option>
-      {!isKnown && <option value={value}>{words(value ?? "")}</option>}
-      {facets.map((facet) => (
-        <option key={facet.value} value={facet.value}>
-          {words(facet.value)} ({formatCount(facet.letters)})
-        </option>
-      ))}
-    </Select>
-  );
+/** A facet's values as options, each with its count. */
+function facetProps(facets: readonly Facet[] = [], words = (value: string) => value) {
+  const counts = new Map(facets.map(({ value, letters }) => [value, ` (${formatCount(letters)})`]));
+  return {
+    options: [...counts.keys()],
+    labelOf: (value: string) => words(value) + (counts.get(value) ?? ""),
+    className: "max-w-31 [&>select]:max-w-full [&>select]:truncate",
+  };
 }

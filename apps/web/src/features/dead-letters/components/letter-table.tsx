@@ -3,7 +3,7 @@ import { paths } from "@/lib/paths.ts";
 import type { RouterOutputs } from "@/trpc/react.tsx";
 import { Chip } from "@/ui/chip.tsx";
 import { Checkbox } from "@/ui/field.tsx";
-import { Table, Td, Th, Tr } from "@/ui/table.tsx";
+import { Table, TableHead, Td, Th, Tr } from "@/ui/table.tsx";
 import { Time } from "@/ui/time.tsx";
 import { machineWords, resolutionWords, splitTitle } from "../letter-words.ts";
 import type { Chosen } from "../use-chosen.ts";
@@ -28,26 +28,24 @@ export function LetterTable(props: {
   return (
     <div className="min-h-0 flex-1 overflow-auto">
       <Table caption="Dead letters">
-        <thead>
-          <tr className="sticky top-0 z-[1] bg-surface">
-            {chosen && (
-              <Th className="w-8">
-                <Checkbox
-                  label="Select all dead letters on this page"
-                  hideLabel
-                  className="align-middle"
-                  checked={ids.every(chosen.has)}
-                  onChange={() => chosen.togglePage(ids)}
-                />
-              </Th>
-            )}
-            <Th>Subject</Th>
-            <Th>Error</Th>
-            <Th className="max-narrow:hidden">Type</Th>
-            <Th className={MACHINE_HIDDEN}>Machine</Th>
-            <Th end>Captured</Th>
-          </tr>
-        </thead>
+        <TableHead sticky>
+          {chosen && (
+            <Th className="w-8">
+              <Checkbox
+                label="Select all dead letters on this page"
+                hideLabel
+                className="align-middle"
+                checked={ids.every(chosen.has)}
+                onChange={() => chosen.togglePage(ids)}
+              />
+            </Th>
+          )}
+          <Th>Subject</Th>
+          <Th>Error</Th>
+          <Th className="max-narrow:hidden">Type</Th>
+          <Th className={MACHINE_HIDDEN}>Machine</Th>
+          <Th end>Captured</Th>
+        </TableHead>
         <tbody>
           {rows.map((row) => (
             <Tr key={row.id} {...rowProps(row.id)} onClick={() => onSelect(row.id)}>

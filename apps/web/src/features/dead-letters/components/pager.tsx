@@ -1,7 +1,7 @@
 import { formatCount, formatPlural } from "@/lib/format-number.ts";
 import type { UrlParams } from "@/lib/use-url-params.ts";
 import type { RouterOutputs } from "@/trpc/react.tsx";
-import { Button } from "@/ui/button.tsx";
+import { PageButtons } from "@/ui/page-buttons.tsx";
 
 /** From page to page. Pages begin after a letter, so that new ones do not push rows from one page to the next. */
 export function Pager(props: {
@@ -21,20 +21,12 @@ export function Pager(props: {
           ? `${formatPlural(page.rows.length, "match", "matches")} among the next 20,000 dead letters`
           : `${formatCount(shownCount)} shown`}
       </span>
-      {!isFirst && (
-        <Button size="sm" onClick={() => url.set({ after: undefined }, "push")}>
-          Newest
-        </Button>
-      )}
       {(next || !isFirst) && (
-        <Button
-          size="sm"
-          after="right"
-          disabled={!next}
-          onClick={() => url.set({ after: next }, "push")}
-        >
-          {page.lookedEnough ? "Search older" : "Older"}
-        </Button>
+        <PageButtons
+          url={url}
+          labels={[!isFirst && "Newest", page.lookedEnough ? "Search older" : "Older"]}
+          next={next}
+        />
       )}
     </span>
   );

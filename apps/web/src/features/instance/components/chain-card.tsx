@@ -1,10 +1,9 @@
-import Link from "next/link";
-import type { ReactNode } from "react";
 import { cutMiddle } from "@/lib/cut-middle.ts";
 import { formatCount, formatKnownCount, formatPlural } from "@/lib/format-number.ts";
 import { paths } from "@/lib/paths.ts";
 import { ButtonLink } from "@/ui/button.tsx";
 import { Card, CardHeader } from "@/ui/card.tsx";
+import { EnvelopeLink } from "@/ui/envelope-link.tsx";
 import type { Moment } from "../instance.ts";
 
 const SHOWN_MAX = 3;
@@ -26,9 +25,9 @@ export function ChainCard({ moment: { instance, step } }: { readonly moment: Mom
         <dt className="text-ink-3">caused by</dt>
         <dd className="truncate">
           {step?.causeKind === "event" ? (
-            <EventLink correlationId={correlationId} id={step.causeRef ?? step.causeId}>
+            <EnvelopeLink correlationId={correlationId} id={step.causeRef ?? step.causeId}>
               {step.causeType ?? cutMiddle(step.causeId)}
-            </EventLink>
+            </EnvelopeLink>
           ) : (
             <span className="text-ink-2">{causeWords(step?.causeKind)}</span>
           )}
@@ -37,9 +36,9 @@ export function ChainCard({ moment: { instance, step } }: { readonly moment: Mom
         <dd className="min-w-0">
           {shown.map(({ id, type }) => (
             <div key={id} className="truncate">
-              <EventLink correlationId={correlationId} id={id}>
+              <EnvelopeLink correlationId={correlationId} id={id}>
                 {type}
-              </EventLink>
+              </EnvelopeLink>
             </div>
           ))}
           {count === 0 && <span className="text-ink-2">nothing in this step</span>}
@@ -57,21 +56,6 @@ export function ChainCard({ moment: { instance, step } }: { readonly moment: Mom
         {chain.envelopes === 1 ? "envelope" : "envelopes"} in the conversation
       </p>
     </Card>
-  );
-}
-
-function EventLink(props: {
-  readonly correlationId: string;
-  readonly id: string;
-  readonly children: ReactNode;
-}) {
-  return (
-    <Link
-      href={paths.conversation(props.correlationId, { event: props.id })}
-      className="mono underline decoration-line-control underline-offset-2 hover:decoration-ink"
-    >
-      {props.children}
-    </Link>
   );
 }
 

@@ -1,6 +1,6 @@
 import { formatKnownCount } from "@/lib/format-number.ts";
 import type { RouterOutputs } from "@/trpc/react.tsx";
-import { Select } from "@/ui/field.tsx";
+import { FilterSelect } from "@/ui/filter-select.tsx";
 
 /** One choice, and how many it would leave. */
 export type Facet = RouterOutputs["instances"]["facets"]["machines"][number];
@@ -18,28 +18,13 @@ export function FacetSelect(props: {
   readonly words?: readonly { readonly value: string; readonly label: string }[];
   readonly onChange: (value: string | undefined) => void;
 }) {
-  const { label, any, value, facets, choices = [], words = [], onChange } = props;
-  const values = new Set([
-    ...words.map((word) => word.value),
-    ...choices.map((facet) => facet.value),
-    ...(value === undefined ? [] : [value]),
-  ]);
-  return (
-    <Select
-      label={label}
-      value={value ?? ""}
-      className="max-w-52"
-      onChange={(event) => onChange(event.target.value || undefined)}
-    >
-      <option value="">{any}</option>
-      {[...values].map((each) => (
-        <option key={each} value={each}>
-          {words.find((word) => word.value === each)?.label ?? each}
-          {facets && ` (${countOf(facets, each)})`}
-        </option>
-      ))}
-    </Select>
-  );
+  const { facets, choices = [], words = [], ...select } = props;
+  const values = new Set([...words, ...choices].map(({ value }) => value));
+  if (select.value !== undefined) values.add(select.value);
+  const labelOf = (each: string) =>
+    (words.find(({ value }) => value === each)?.label ?? each) +
+    (facets ? ` (${countOf(facets, each)})` : "");
+  return <FilterSelect {...select} options={[...values]} labelOf={labelOf} className="max-w-52" />;
 }
 
 /** What a choice would leave: `12`, `≥ 10,000`; `?` where counting stopped before one was met. */

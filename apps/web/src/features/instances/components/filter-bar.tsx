@@ -4,6 +4,7 @@ import type { RouterOutputs } from "@/trpc/react.tsx";
 import { Button } from "@/ui/button.tsx";
 import { Select } from "@/ui/field.tsx";
 import { FilterInput } from "@/ui/filter-input.tsx";
+import { FilterSelect } from "@/ui/filter-select.tsx";
 import { STATUS_LOOKS } from "@/ui/status-badge.tsx";
 import { TimeFilter } from "@/ui/time-filter.tsx";
 import {
@@ -119,11 +120,12 @@ export function FilterBar(props: {
         value={{ preset: filter.age, from: filter.from, before: filter.before }}
         onChange={({ preset, from, before }) => change({ age: preset, from, before })}
       />
-      <SpanSelect
+      <FilterSelect
         label="End"
         any="Any end time"
         value={filter.ended}
-        choices={ENDED}
+        options={ENDED.map(({ value }) => value)}
+        labelOf={(ended) => ENDED.find(({ value }) => value === ended)?.label}
         onChange={(ended) => change({ ended })}
       />
       <Select
@@ -153,30 +155,6 @@ export function FilterBar(props: {
         </Button>
       )}
     </div>
-  );
-}
-
-/** A span of time to choose; what each would leave is not counted. */
-function SpanSelect(props: {
-  readonly label: string;
-  readonly any: string;
-  readonly value: string | undefined;
-  readonly choices: readonly { readonly value: string; readonly label: string }[];
-  readonly onChange: (value: string) => void;
-}) {
-  return (
-    <Select
-      label={props.label}
-      value={props.value ?? ""}
-      onChange={(event) => props.onChange(event.target.value)}
-    >
-      <option value="">{props.any}</option>
-      {props.choices.map(({ value, label }) => (
-        <option key={value} value={value}>
-          {label}
-        </option>
-      ))}
-    </Select>
   );
 }
 

@@ -10,7 +10,7 @@ import { useReturnPlace } from "@/lib/use-return-place.ts";
 import type { RouterOutputs } from "@/trpc/react.tsx";
 import { Checkbox } from "@/ui/field.tsx";
 import { StatusBadge } from "@/ui/status-badge.tsx";
-import { Table, Td, Th, Tr } from "@/ui/table.tsx";
+import { Table, TableHead, Td, Th, Tr } from "@/ui/table.tsx";
 import { Countdown, Time } from "@/ui/time.tsx";
 import { COLUMNS, type ColumnId, givesWay } from "../columns.ts";
 import { type ChosenInstance, nameOf } from "../compare-choice.ts";
@@ -42,23 +42,21 @@ export function InstanceTable(props: {
   return (
     <div ref={list} className="min-h-0 flex-1 overflow-auto">
       <Table caption="Instances">
-        <thead>
-          <tr className="sticky top-0 z-2 bg-surface">
-            <Th className="w-8 pr-0!">
-              <span className="sr-only">Selected</span>
+        <TableHead sticky>
+          <Th className="w-8 pr-0!">
+            <span className="sr-only">Selected</span>
+          </Th>
+          <Th>Subject</Th>
+          {shown.map((column) => (
+            <Th
+              key={column.id}
+              end={"end" in column}
+              className={givesWay(column.id, columns) ? NARROW_HIDDEN : undefined}
+            >
+              {column.label}
             </Th>
-            <Th>Subject</Th>
-            {shown.map((column) => (
-              <Th
-                key={column.id}
-                end={"end" in column}
-                className={givesWay(column.id, columns) ? NARROW_HIDDEN : undefined}
-              >
-                {column.label}
-              </Th>
-            ))}
-          </tr>
-        </thead>
+          ))}
+        </TableHead>
         <tbody>
           {rows.map((row) => (
             <Tr key={nameOf(row)} {...rowProps(nameOf(row))}>

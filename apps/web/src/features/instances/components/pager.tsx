@@ -1,6 +1,6 @@
 import type { UrlParams } from "@/lib/use-url-params.ts";
 import type { RouterOutputs } from "@/trpc/react.tsx";
-import { Button } from "@/ui/button.tsx";
+import { PageButtons } from "@/ui/page-buttons.tsx";
 import { type Order, writeCursor } from "../instance-filter.ts";
 
 /** From page to page. Pages begin after an instance, so that new ones do not push rows from one page to the next. */
@@ -17,17 +17,12 @@ export function Pager(props: {
     <div className="flex flex-none items-center gap-2 border-t border-line px-3.5 py-2 text-12 text-ink-3">
       {page.more && <span>Only some of the instances that need attention are listed.</span>}
       <span className="ml-auto" />
-      <Button size="sm" disabled={isFirst} onClick={() => url.set({ after: undefined }, "push")}>
-        {order === "newest" ? "Newest" : "Oldest"}
-      </Button>
-      <Button
-        size="sm"
-        after="right"
-        disabled={!next}
-        onClick={() => next && url.set({ after: writeCursor(next) }, "push")}
-      >
-        {order === "newest" ? "Older" : "Newer"}
-      </Button>
+      <PageButtons
+        url={url}
+        labels={order === "newest" ? ["Newest", "Older"] : ["Oldest", "Newer"]}
+        isFirst={isFirst}
+        next={next && writeCursor(next)}
+      />
     </div>
   );
 }

@@ -3,7 +3,7 @@ import { formatDuration } from "@/lib/format-duration.ts";
 import { formatCount, formatPlural } from "@/lib/format-number.ts";
 import { paths } from "@/lib/paths.ts";
 import { Card, CardHeader } from "@/ui/card.tsx";
-import { Table, Td, Th, Tr } from "@/ui/table.tsx";
+import { Table, TableHead, Td, Th, Tr } from "@/ui/table.tsx";
 import type { Machine, StateRow } from "../state-rows.ts";
 import { CountCells, CountHeads } from "./count-cells.tsx";
 
@@ -26,16 +26,14 @@ export function StatesCard(props: {
       <CardHeader title="States" sub={hasFailed ? "time in state could not be loaded" : sample} />
       <div className="overflow-x-auto">
         <Table caption="States">
-          <thead>
-            <tr>
-              <Th>State</Th>
-              <CountHeads />
-              <Th end>Longest wait now</Th>
-              <Th end>Past median</Th>
-              <Th end>Past p95</Th>
-              <Th end>Stays</Th>
-            </tr>
-          </thead>
+          <TableHead>
+            <Th>State</Th>
+            <CountHeads />
+            <Th end>Longest wait now</Th>
+            <Th end>Past median</Th>
+            <Th end>Past p95</Th>
+            <Th end>Stays</Th>
+          </TableHead>
           <tbody>
             {rows.map((row) => {
               const { path, isDrawn, longestWaitMs, duration } = row;

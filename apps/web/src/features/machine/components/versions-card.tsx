@@ -1,7 +1,7 @@
 import Link from "next/link";
 import { paths } from "@/lib/paths.ts";
 import { Card, CardHeader } from "@/ui/card.tsx";
-import { Table, Td, Th, Tr } from "@/ui/table.tsx";
+import { Table, TableHead, Td, Th, Tr } from "@/ui/table.tsx";
 import type { Machine } from "../state-rows.ts";
 import { CountCells, CountHeads } from "./count-cells.tsx";
 
@@ -13,12 +13,10 @@ export function VersionsCard({ machine }: { readonly machine: Machine }) {
       <CardHeader title="Versions" />
       <div className="overflow-x-auto">
         <Table caption="Versions">
-          <thead>
-            <tr>
-              <Th>Version</Th>
-              <CountHeads />
-            </tr>
-          </thead>
+          <TableHead>
+            <Th>Version</Th>
+            <CountHeads />
+          </TableHead>
           <tbody>
             {versions.map(({ version, isCurrent, ...counts }) => (
               <Tr key={version}>

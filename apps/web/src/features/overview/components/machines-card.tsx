@@ -6,7 +6,7 @@ import { paths } from "@/lib/paths.ts";
 import { Card, CardHeader } from "@/ui/card.tsx";
 import { EmptyState } from "@/ui/empty-state.tsx";
 import { Distribution, Legend, type Share } from "@/ui/meter.tsx";
-import { Table, Td, Th, Tr } from "@/ui/table.tsx";
+import { Table, TableHead, Td, Th, Tr } from "@/ui/table.tsx";
 import type { Overview } from "../overview.ts";
 
 type Machine = Overview["machines"][number];
@@ -44,18 +44,16 @@ export function MachinesCard({
       ) : (
         <div className="min-h-0 overflow-auto">
           <Table caption="Machines">
-            <thead>
-              <tr>
-                <Th>Machine</Th>
-                <Th end>In flight</Th>
-                <Th className="w-56">Activity</Th>
-                <Th end>Completed</Th>
-                <Th end>Compensated</Th>
-                <Th end>Dead letters</Th>
-                <Th end>Median</Th>
-                <Th end>p95</Th>
-              </tr>
-            </thead>
+            <TableHead>
+              <Th>Machine</Th>
+              <Th end>In flight</Th>
+              <Th className="w-56">Activity</Th>
+              <Th end>Completed</Th>
+              <Th end>Compensated</Th>
+              <Th end>Dead letters</Th>
+              <Th end>Median</Th>
+              <Th end>p95</Th>
+            </TableHead>
             <tbody>
               {machines.map((machine) => (
                 <MachineRow key={machine.machineId} machine={machine} range={range} />

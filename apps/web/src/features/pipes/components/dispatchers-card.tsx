@@ -3,7 +3,7 @@ import { formatCount, formatPercent } from "@/lib/format-number.ts";
 import { Card, CardHeader } from "@/ui/card.tsx";
 import { EmptyState } from "@/ui/empty-state.tsx";
 import { Distribution, Legend, type Share } from "@/ui/meter.tsx";
-import { Table, Td, Th, Tr } from "@/ui/table.tsx";
+import { Table, TableHead, Td, Th, Tr } from "@/ui/table.tsx";
 import type { Pipes } from "../pipes.ts";
 
 const PARTS = [
@@ -30,16 +30,14 @@ export function DispatchersCard(props: { readonly pipes: Pipes; readonly range: 
       ) : (
         <div className="overflow-x-auto">
           <Table caption="Dispatchers">
-            <thead>
-              <tr>
-                <Th>Consumer</Th>
-                <Th className="w-2/5">Outcomes</Th>
-                <Th end>Handled</Th>
-                <Th end>Retried</Th>
-                <Th end>Dead letters</Th>
-                <Th end>Success rate</Th>
-              </tr>
-            </thead>
+            <TableHead>
+              <Th>Consumer</Th>
+              <Th className="w-2/5">Outcomes</Th>
+              <Th end>Handled</Th>
+              <Th end>Retried</Th>
+              <Th end>Dead letters</Th>
+              <Th end>Success rate</Th>
+            </TableHead>
             <tbody>
               {dispatchers.map(({ project, name, ...counts }) => (
                 <Tr key={`${project} ${name}`}>

@@ -5,7 +5,7 @@ import { formatCount } from "@/lib/format-number.ts";
 import { Button } from "@/ui/button.tsx";
 import { Card, CardHeader } from "@/ui/card.tsx";
 import { EmptyState } from "@/ui/empty-state.tsx";
-import { Table, Td, Th, Tr } from "@/ui/table.tsx";
+import { Table, TableHead, Td, Th, Tr } from "@/ui/table.tsx";
 import { behindOf, type Feed, type Pipes, standingOfFeed, trendOf, workerName } from "../pipes.ts";
 import { StandingCell } from "./standing-cell.tsx";
 import { TrendCell } from "./trend-cell.tsx";
@@ -26,20 +26,18 @@ export function FeedsCard(props: {
       ) : (
         <div className="overflow-x-auto">
           <Table caption="Feeds">
-            <thead>
-              <tr>
-                <Th>Feed</Th>
-                <Th>Topic</Th>
-                <Th>Leader, fencing token</Th>
-                <Th className="max-drawer:hidden">Lease left</Th>
-                <Th end>Position</Th>
-                <Th end>Lag</Th>
-                <Th end>Oldest</Th>
-                <Th className="w-24">Last {RANGE_WORDS[props.range]}</Th>
-                <Th>State</Th>
-                {props.onMove && <Th />}
-              </tr>
-            </thead>
+            <TableHead>
+              <Th>Feed</Th>
+              <Th>Topic</Th>
+              <Th>Leader, fencing token</Th>
+              <Th className="max-drawer:hidden">Lease left</Th>
+              <Th end>Position</Th>
+              <Th end>Lag</Th>
+              <Th end>Oldest</Th>
+              <Th className="w-24">Last {RANGE_WORDS[props.range]}</Th>
+              <Th>State</Th>
+              {props.onMove && <Th />}
+            </TableHead>
             <tbody>
               {feeds.map((feed) => (
                 <FeedRow

@@ -2,7 +2,7 @@ import { cx } from "@/lib/cx.ts";
 import { Card, CardHeader } from "@/ui/card.tsx";
 import { StateGlyph } from "@/ui/chip.tsx";
 import { lookOf, TONE_TEXT } from "@/ui/state-table.ts";
-import { Table, Td, Th, Tr } from "@/ui/table.tsx";
+import { Table, TableHead, Td, Th, Tr } from "@/ui/table.tsx";
 import { Time } from "@/ui/time.tsx";
 import { depthWords, type Input, standingOfInput, worstFirst } from "../inputs.ts";
 
@@ -14,17 +14,15 @@ export function InputsCard({ inputs }: { readonly inputs: readonly Input[] }) {
       <CardHeader title="Sources and intakes" sub="as the workers last reported them" />
       <div className="overflow-x-auto">
         <Table caption="Sources and intakes">
-          <thead>
-            <tr>
-              <Th>Name</Th>
-              {hasProjects && <Th>Project</Th>}
-              <Th className="max-drawer:hidden">Queue</Th>
-              <Th>Status</Th>
-              <Th end>Depth</Th>
-              <Th>Last success</Th>
-              <Th>Last error</Th>
-            </tr>
-          </thead>
+          <TableHead>
+            <Th>Name</Th>
+            {hasProjects && <Th>Project</Th>}
+            <Th className="max-drawer:hidden">Queue</Th>
+            <Th>Status</Th>
+            <Th end>Depth</Th>
+            <Th>Last success</Th>
+            <Th>Last error</Th>
+          </TableHead>
           <tbody>
             {worstFirst(inputs).map((input) => (
               <InputRow

@@ -5,7 +5,7 @@ import { formatCount } from "@/lib/format-number.ts";
 import { paths } from "@/lib/paths.ts";
 import { Card, CardHeader } from "@/ui/card.tsx";
 import { EmptyState } from "@/ui/empty-state.tsx";
-import { Table, Td, Th, Tr } from "@/ui/table.tsx";
+import { Table, TableHead, Td, Th, Tr } from "@/ui/table.tsx";
 import { type OutboxLine, type Pipes, standingOfLine, takerWords, trendOf } from "../pipes.ts";
 import { LeaseCells } from "./lease-cells.tsx";
 import { StandingCell } from "./standing-cell.tsx";
@@ -32,20 +32,18 @@ export function OutboxCard(props: { readonly pipes: Pipes; readonly range: Chart
       ) : (
         <div className="overflow-x-auto">
           <Table caption="Outbox">
-            <thead>
-              <tr>
-                <Th>Consumer</Th>
-                <Th>Topic</Th>
-                <Th className="max-drawer:hidden">Project</Th>
-                <Th end>Waiting</Th>
-                <Th end>Oldest</Th>
-                <Th end>Dead letters</Th>
-                <Th className="w-24">Last {RANGE_WORDS[range]}</Th>
-                <Th>Holder, fencing token</Th>
-                <Th className="max-drawer:hidden">Lease left</Th>
-                <Th>State</Th>
-              </tr>
-            </thead>
+            <TableHead>
+              <Th>Consumer</Th>
+              <Th>Topic</Th>
+              <Th className="max-drawer:hidden">Project</Th>
+              <Th end>Waiting</Th>
+              <Th end>Oldest</Th>
+              <Th end>Dead letters</Th>
+              <Th className="w-24">Last {RANGE_WORDS[range]}</Th>
+              <Th>Holder, fencing token</Th>
+              <Th className="max-drawer:hidden">Lease left</Th>
+              <Th>State</Th>
+            </TableHead>
             <tbody>
               {outbox.map((line) => (
                 <Line

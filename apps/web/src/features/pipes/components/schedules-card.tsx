@@ -6,7 +6,7 @@ import { Button } from "@/ui/button.tsx";
 import { Card, CardHeader } from "@/ui/card.tsx";
 import { StateChip } from "@/ui/chip.tsx";
 import { StatusBadge } from "@/ui/status-badge.tsx";
-import { Table, Td, Th, Tr } from "@/ui/table.tsx";
+import { Table, TableHead, Td, Th, Tr } from "@/ui/table.tsx";
 import { localWords, nextRunOf, type Schedule, skipWords, targetWords } from "../schedules.ts";
 import { type ScheduleChoice, ScheduleDialog } from "./schedule-dialog.tsx";
 
@@ -23,15 +23,13 @@ export function SchedulesCard(props: {
       <CardHeader title="Schedules" sub="times are in each schedule’s time zone" />
       <div className="overflow-x-auto">
         <Table caption="Schedules">
-          <thead>
-            <tr>
-              <Th>Name</Th>
-              <Th>Cron</Th>
-              <Th>Next run</Th>
-              <Th>Last runs</Th>
-              {mayOperate && <Th end>Actions</Th>}
-            </tr>
-          </thead>
+          <TableHead>
+            <Th>Name</Th>
+            <Th>Cron</Th>
+            <Th>Next run</Th>
+            <Th>Last runs</Th>
+            {mayOperate && <Th end>Actions</Th>}
+          </TableHead>
           <tbody>
             {schedules.map((schedule) => (
               <Tr key={`${schedule.project}/${schedule.name}`}>

@@ -3,7 +3,7 @@ import { Card, CardHeader } from "@/ui/card.tsx";
 import { ToneChip } from "@/ui/chip.tsx";
 import { EmptyState } from "@/ui/empty-state.tsx";
 import { Meter } from "@/ui/meter.tsx";
-import { Table, Td, Th, Tr } from "@/ui/table.tsx";
+import { Table, TableHead, Td, Th, Tr } from "@/ui/table.tsx";
 import { Time } from "@/ui/time.tsx";
 import { mayHoldLeases, type Pipes, standingOfWorker, type Worker, workerName } from "../pipes.ts";
 import { StandingCell } from "./standing-cell.tsx";
@@ -34,18 +34,16 @@ export function WorkersCard(props: {
       ) : (
         <div className="overflow-x-auto">
           <Table caption="Workers">
-            <thead>
-              <tr>
-                <Th>Worker</Th>
-                <Th className="max-drawer:hidden">Project</Th>
-                <Th>Shards</Th>
-                <Th>Heartbeat</Th>
-                <Th>Since</Th>
-                <Th>Version</Th>
-                <Th>State</Th>
-                {props.onHandBack && <Th />}
-              </tr>
-            </thead>
+            <TableHead>
+              <Th>Worker</Th>
+              <Th className="max-drawer:hidden">Project</Th>
+              <Th>Shards</Th>
+              <Th>Heartbeat</Th>
+              <Th>Since</Th>
+              <Th>Version</Th>
+              <Th>State</Th>
+              {props.onHandBack && <Th />}
+            </TableHead>
             <tbody>
               {workers.map((worker) => (
                 <WorkerRow key={worker.id} worker={worker} onHandBack={props.onHandBack} />

@@ -8,13 +8,13 @@ import { useUrlParams } from "@/lib/use-url-params.ts";
 import { QueryView } from "@/trpc/query-view.tsx";
 import { type RouterOutputs, useTRPC } from "@/trpc/react.tsx";
 import { useLiveQuery } from "@/trpc/use-live-query.ts";
-import { Button } from "@/ui/button.tsx";
 import { Card } from "@/ui/card.tsx";
 import { EmptyState } from "@/ui/empty-state.tsx";
 import { HeldList } from "@/ui/held-list.tsx";
+import { PageButtons } from "@/ui/page-buttons.tsx";
 import { Segmented } from "@/ui/segmented.tsx";
 import { TONE_TEXT } from "@/ui/state-table.ts";
-import { Table, Td, Th, Tr } from "@/ui/table.tsx";
+import { Table, TableHead, Td, Th, Tr } from "@/ui/table.tsx";
 import { isOfInstances } from "../instance-job-words.ts";
 import { itemDetails, itemLook, type Job, type Which, whichOptions } from "../job-words.ts";
 
@@ -95,19 +95,7 @@ export function JobItems({ job }: { readonly job: Job }) {
       {(after > 0 || last !== undefined) && (
         <div className="flex flex-none items-center justify-end gap-2 border-t border-line bg-surface-2 px-3.5 py-2 text-12 text-ink-3">
           <span>{formatCount(rows.length)} shown</span>
-          {after > 0 && (
-            <Button size="sm" onClick={() => url.set({ after: undefined }, "push")}>
-              First
-            </Button>
-          )}
-          <Button
-            size="sm"
-            after="right"
-            disabled={last === undefined}
-            onClick={() => url.set({ after: last }, "push")}
-          >
-            Next
-          </Button>
+          <PageButtons url={url} labels={[after > 0 && "First", "Next"]} next={last} />
         </div>
       )}
     </Card>
@@ -124,20 +112,18 @@ function ItemTable(props: {
   const hasTypes = items.some(({ eventType }) => eventType);
   return (
     <Table caption={isOfInstances(job) ? "Instances in the job" : "Dead letters in the job"}>
-      <thead>
-        <tr className="sticky top-0 z-[1] bg-surface">
-          <Th end className="max-narrow:hidden">
-            No.
-          </Th>
-          <Th>{isOfInstances(job) ? "Subject" : "Dead letter"}</Th>
-          {hasTypes && <Th className="max-narrow:hidden">Type</Th>}
-          <Th className="max-narrow:hidden">
-            {isOfInstances(job) ? "Machine" : consumerHeading(items)}
-          </Th>
-          <Th>Outcome</Th>
-          <Th className="max-narrow:hidden">Details</Th>
-        </tr>
-      </thead>
+      <TableHead sticky>
+        <Th end className="max-narrow:hidden">
+          No.
+        </Th>
+        <Th>{isOfInstances(job) ? "Subject" : "Dead letter"}</Th>
+        {hasTypes && <Th className="max-narrow:hidden">Type</Th>}
+        <Th className="max-narrow:hidden">
+          {isOfInstances(job) ? "Machine" : consumerHeading(items)}
+        </Th>
+        <Th>Outcome</Th>
+        <Th className="max-narrow:hidden">Details</Th>
+      </TableHead>
       <tbody>
         {items.map((item) => {
           const id = String(item.ordinal);

@@ -1,6 +1,6 @@
 import { Button } from "@/ui/button.tsx";
 import { Chip } from "@/ui/chip.tsx";
-import { Table, Td, Th, Tr } from "@/ui/table.tsx";
+import { Table, TableHead, Td, Th, Tr } from "@/ui/table.tsx";
 import { Time } from "@/ui/time.tsx";
 import { useSignInWays } from "../use-sign-in-ways.ts";
 import type { UserRow } from "./user-row.ts";
@@ -18,21 +18,19 @@ export function UsersTable(props: {
 }) {
   return (
     <Table caption="Users">
-      <thead>
-        <tr>
-          <Th>Name</Th>
-          <Th>E-mail</Th>
-          <Th>Role</Th>
-          <Th>Signs in with</Th>
-          <Th end className="max-drawer:hidden">
-            Sessions
-          </Th>
-          <Th className="max-drawer:hidden">Last seen</Th>
-          <Th>
-            <span className="sr-only">Change</span>
-          </Th>
-        </tr>
-      </thead>
+      <TableHead>
+        <Th>Name</Th>
+        <Th>E-mail</Th>
+        <Th>Role</Th>
+        <Th>Signs in with</Th>
+        <Th end className="max-drawer:hidden">
+          Sessions
+        </Th>
+        <Th className="max-drawer:hidden">Last seen</Th>
+        <Th>
+          <span className="sr-only">Change</span>
+        </Th>
+      </TableHead>
       <tbody>
         {props.users.map((user) => (
           <UserCells key={user.id} user={user} onChange={() => props.onChange(user)} />

@@ -4,7 +4,7 @@ import { type RouterOutputs, useTRPC } from "@/trpc/react.tsx";
 import { Card, CardHeader } from "@/ui/card.tsx";
 import { EmptyState } from "@/ui/empty-state.tsx";
 import { ScrollArea } from "@/ui/scroll-area.tsx";
-import { Table, Td, Th, Tr } from "@/ui/table.tsx";
+import { Table, TableHead, Td, Th, Tr } from "@/ui/table.tsx";
 import { Time } from "@/ui/time.tsx";
 import { wordsOfRule } from "../redaction-words.ts";
 
@@ -38,16 +38,14 @@ function RulesTable({ rules }: { readonly rules: Rules }) {
       ) : (
         <ScrollArea className="max-h-[40dvh] overflow-auto">
           <Table caption="Active rules">
-            <thead>
-              <tr>
-                <Th>Project</Th>
-                <Th>Applies to</Th>
-                <Th>Masked names</Th>
-                <Th>Exempt names</Th>
-                <Th>Values</Th>
-                <Th end>Reported</Th>
-              </tr>
-            </thead>
+            <TableHead>
+              <Th>Project</Th>
+              <Th>Applies to</Th>
+              <Th>Masked names</Th>
+              <Th>Exempt names</Th>
+              <Th>Values</Th>
+              <Th end>Reported</Th>
+            </TableHead>
             <tbody>
               {rules.map((rule) => (
                 <RuleRow key={`${rule.project}/${rule.machineId ?? ""}`} rule={rule} />

@@ -3,11 +3,11 @@
 import { cx } from "../../../lib/cx.ts";
 import { Glyph } from "../../../ui/glyph.tsx";
 import { Kbd } from "../../../ui/kbd.tsx";
+import type { PaletteGroup, PaletteItem } from "../../../ui/palette-types.ts";
 import { TONE_TEXT } from "../../../ui/state-table.ts";
-import { matchedPieces, type PaletteGroup, type PaletteItem } from "./palette-results.ts";
+import { matchedPieces } from "./palette-results.ts";
 
-/** What was found, by kind. The focus stays in the box; the current item is told by `aria-activedescendant`. */
-export function PaletteList(props: {
+interface ListProps {
   readonly id: string;
   readonly groups: readonly PaletteGroup[];
   readonly query: string;
@@ -17,7 +17,10 @@ export function PaletteList(props: {
   /** Why there is nothing, in words. */
   readonly empty: string | undefined;
   readonly isPinned: (item: PaletteItem) => boolean | undefined;
-}) {
+}
+
+/** What was found, by kind. The focus stays in the box; the current item is told by `aria-activedescendant`. */
+export function PaletteList(props: ListProps) {
   const { id, groups, empty } = props;
   return (
     <div
@@ -43,15 +46,7 @@ export function PaletteList(props: {
   );
 }
 
-function PaletteOption(props: {
-  readonly id: string;
-  readonly item: PaletteItem;
-  readonly query: string;
-  readonly current: string | undefined;
-  readonly onHover: (item: PaletteItem) => void;
-  readonly onOpen: (item: PaletteItem, inNewTab: boolean) => void;
-  readonly isPinned: (item: PaletteItem) => boolean | undefined;
-}) {
+function PaletteOption(props: ListProps & { readonly item: PaletteItem }) {
   const { id, item, query, current, onHover, onOpen, isPinned } = props;
   const on = item.id === current;
   return (

@@ -1,11 +1,6 @@
 import { describe, expect, it } from "vitest";
-import {
-  matchedPieces,
-  movedItem,
-  nextGroup,
-  type PaletteResults,
-  visibleGroups,
-} from "./palette-results.ts";
+import type { PaletteResults } from "../../../ui/palette-types.ts";
+import { matchedPieces, movedItem, nextGroup, visibleGroups } from "./palette-results.ts";
 
 const item = (id: string) => ({ id, title: id, glyph: "send", href: `/${id}` }) as const;
 const results: PaletteResults = {

@@ -1,7 +1,7 @@
 import { cleanup, fireEvent, render, screen, waitFor } from "@testing-library/react";
 import { afterEach, beforeAll, beforeEach, describe, expect, it, vi } from "vitest";
+import type { PalettePins, PaletteResults, PaletteSiblings } from "../../../ui/palette-types.ts";
 import { Palette } from "./palette.tsx";
-import type { PalettePins, PaletteResults, PaletteSiblings } from "./palette-results.ts";
 
 const push = vi.fn();
 vi.mock("next/navigation", () => ({ useRouter: () => ({ push }) }));

@@ -1,22 +1,20 @@
 "use client";
 
 import { useRouter } from "next/navigation";
-import { type KeyboardEvent, type ReactNode, useEffect, useId, useState } from "react";
+import { type ComponentType, type KeyboardEvent, useEffect, useId, useState } from "react";
 import { formatCount } from "../../../lib/format-number.ts";
 import { Modal } from "../../../ui/dialog.tsx";
 import { Glyph } from "../../../ui/glyph.tsx";
 import { Kbd } from "../../../ui/kbd.tsx";
+import type {
+  PaletteItem,
+  PalettePins,
+  PaletteResults,
+  PaletteSiblings,
+} from "../../../ui/palette-types.ts";
 import type { NavEntry } from "../nav-entry.ts";
 import { PaletteList } from "./palette-list.tsx";
-import {
-  movedItem,
-  nextGroup,
-  type PaletteItem,
-  type PalettePins,
-  type PaletteResults,
-  type PaletteSiblings,
-  visibleGroups,
-} from "./palette-results.ts";
+import { movedItem, nextGroup, visibleGroups } from "./palette-results.ts";
 import {
   type PaletteSearch,
   type PaletteSearchState,
@@ -32,7 +30,7 @@ export interface PaletteProps {
   /** The places of the console, shown before anything is typed. */
   readonly places: readonly NavEntry[];
   /** What stands at the right of the list for the current item. */
-  readonly renderPreview?: (item: PaletteItem) => ReactNode;
+  readonly Preview?: ComponentType<{ readonly item: PaletteItem }>;
   /** A hook: what the person keeps at hand, asked for while the palette is open. */
   readonly usePins?: () => PalettePins;
   /** A hook: what sibling consoles find for a query, or nothing for an empty one. */
@@ -62,7 +60,7 @@ function PaletteBody(props: PaletteProps) {
     onClose,
     search,
     places,
-    renderPreview,
+    Preview,
     usePins = useNoPins,
     useSiblings = useNoSiblings,
   } = props;
@@ -160,7 +158,7 @@ function PaletteBody(props: PaletteProps) {
       </div>
       <div
         className={
-          renderPreview && current && query !== ""
+          Preview && current && query !== ""
             ? "grid min-h-0 grid-cols-1 narrow:grid-cols-[minmax(0,1fr)_332px]"
             : "grid min-h-0 grid-cols-1"
         }
@@ -175,9 +173,9 @@ function PaletteBody(props: PaletteProps) {
           empty={emptyWords(query, state, siblings)}
           isPinned={pins.isPinned}
         />
-        {renderPreview && current && query !== "" && (
+        {Preview && current && query !== "" && (
           <div className="hidden flex-col overflow-y-auto border-l border-line bg-surface-2 px-4 pt-4 pb-2.5 narrow:flex">
-            {renderPreview(current)}
+            <Preview item={current} />
           </div>
         )}
       </div>

@@ -1,7 +1,8 @@
 "use client";
 
 import { useEffect, useState } from "react";
-import { NO_RESULTS, type PaletteResults } from "./palette-results.ts";
+import type { PaletteResults } from "../../../ui/palette-types.ts";
+import { NO_RESULTS } from "./palette-results.ts";
 
 /** Long enough to leave out the letters of a word that is being typed, short enough not to be felt. */
 const QUIET_MS = 80;

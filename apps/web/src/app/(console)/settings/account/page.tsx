@@ -1,17 +1,13 @@
 import type { Metadata } from "next";
 import { AccountPage } from "@/features/settings-access/account-page.tsx";
-import { Page } from "@/features/shell/page.tsx";
-import { paths } from "@/lib/paths.ts";
+import { SettingsPage } from "../settings-page.tsx";
 
 export const metadata: Metadata = { title: "Account" };
 
 export default function SettingsAccountPage() {
   return (
-    <Page
-      crumbs={[{ label: "Settings", href: paths.settings() }, { label: "Account" }]}
-      layout="flow"
-    >
+    <SettingsPage title="Account">
       <AccountPage />
-    </Page>
+    </SettingsPage>
   );
 }

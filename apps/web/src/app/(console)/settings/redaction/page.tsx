@@ -1,17 +1,13 @@
 import type { Metadata } from "next";
 import { RedactionPage } from "@/features/settings-data/redaction-page.tsx";
-import { Page } from "@/features/shell/page.tsx";
-import { paths } from "@/lib/paths.ts";
+import { SettingsPage } from "../settings-page.tsx";
 
 export const metadata: Metadata = { title: "Redaction" };
 
 export default function SettingsRedactionPage() {
   return (
-    <Page
-      crumbs={[{ label: "Settings", href: paths.settings() }, { label: "Redaction" }]}
-      layout="flow"
-    >
+    <SettingsPage title="Redaction">
       <RedactionPage />
-    </Page>
+    </SettingsPage>
   );
 }

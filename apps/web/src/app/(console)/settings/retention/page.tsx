@@ -1,17 +1,13 @@
 import type { Metadata } from "next";
 import { RetentionPage } from "@/features/settings-data/retention-page.tsx";
-import { Page } from "@/features/shell/page.tsx";
-import { paths } from "@/lib/paths.ts";
+import { SettingsPage } from "../settings-page.tsx";
 
 export const metadata: Metadata = { title: "Retention" };
 
 export default function SettingsRetentionPage() {
   return (
-    <Page
-      crumbs={[{ label: "Settings", href: paths.settings() }, { label: "Retention" }]}
-      layout="flow"
-    >
+    <SettingsPage title="Retention">
       <RetentionPage />
-    </Page>
+    </SettingsPage>
   );
 }

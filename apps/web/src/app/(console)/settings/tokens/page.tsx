@@ -1,17 +1,13 @@
 import type { Metadata } from "next";
 import { TokensPage } from "@/features/settings-access/tokens-page.tsx";
-import { Page } from "@/features/shell/page.tsx";
-import { paths } from "@/lib/paths.ts";
+import { SettingsPage } from "../settings-page.tsx";
 
 export const metadata: Metadata = { title: "API tokens" };
 
 export default function SettingsTokensPage() {
   return (
-    <Page
-      crumbs={[{ label: "Settings", href: paths.settings() }, { label: "API tokens" }]}
-      layout="flow"
-    >
+    <SettingsPage title="API tokens">
       <TokensPage />
-    </Page>
+    </SettingsPage>
   );
 }

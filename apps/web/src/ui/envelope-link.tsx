@@ -1,6 +1,6 @@
 import Link from "next/link";
 import type { ReactNode } from "react";
-import { paths } from "@/lib/paths.ts";
+import { paths } from "../lib/paths.ts";
 
 /** Leads to another envelope of the conversation. */
 export function EnvelopeLink(props: {
