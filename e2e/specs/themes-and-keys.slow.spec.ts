@@ -1,3 +1,4 @@
+import { setTimeout } from "node:timers/promises";
 import type { Page } from "@playwright/test";
 import { expect, test } from "../fixtures/test.ts";
 import type { Shell } from "../pages/shell.ts";
@@ -37,6 +38,24 @@ test.describe("themes and keys", () => {
     await page.keyboard.press("j");
     await page.keyboard.press("Enter");
     await expect(page).toHaveURL(/\/instances\/[\w-]+\/[\w-]+$/); // whichever subject other specs left as the newest
+  });
+
+  test("applies a stored theme from the first frame, without the page's bundles", async ({
+    page,
+  }) => {
+    await page.addInitScript(`
+      localStorage.setItem("sagascope.theme", "dark");
+      window.firstTheme = new Promise(function onFrame(resolve) {
+        requestAnimationFrame(() =>
+          document.body ? resolve(document.documentElement.dataset.theme) : onFrame(resolve));
+      })`);
+    await page.route("**/*.js", (route) => route.abort());
+    // With slow style sheets, a script in the body loses the race with the first frame about twice in three loads.
+    await page.route("**/*.css", (route) => setTimeout(300).then(() => route.continue()));
+    for (let load = 0; load < 5; load++) {
+      await page.goto("/settings");
+      expect(await page.evaluate("window.firstTheme")).toBe("dark");
+    }
   });
 });
 

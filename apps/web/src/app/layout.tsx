@@ -18,6 +18,11 @@ export const viewport: Viewport = {
   ],
 };
 
+const THEME_STORAGE = "sagascope.theme";
+
+/** The script of next-themes is in the body, and Chromium often paints a frame before it runs. This one is in the head. */
+const THEME_SCRIPT = `{let c;try{c=localStorage.getItem("${THEME_STORAGE}")}catch{}document.documentElement.dataset.theme=c==="light"||c==="dark"?c:matchMedia("(prefers-color-scheme: dark)").matches?"dark":"light"}`;
+
 /** The page around everything; the theme is set by a script before the first paint, hence the suppressed warning. */
 export default async function RootLayout({ children }: { readonly children: ReactNode }) {
   const nonce = (await headers()).get("x-nonce") ?? undefined;
@@ -28,8 +33,16 @@ export default async function RootLayout({ children }: { readonly children: Reac
       className={`${GeistSans.variable} ${GeistMono.variable}`}
       suppressHydrationWarning
     >
+      <head>
+        {/* biome-ignore lint/security/noDangerouslySetInnerHtml: a constant, which must run before the first paint */}
+        <script
+          nonce={nonce}
+          suppressHydrationWarning
+          dangerouslySetInnerHTML={{ __html: THEME_SCRIPT }}
+        />
+      </head>
       <body>
-        <ThemeProvider storageKey="sagascope.theme" enableColorScheme={false} nonce={nonce}>
+        <ThemeProvider storageKey={THEME_STORAGE} enableColorScheme={false} nonce={nonce}>
           {children}
         </ThemeProvider>
       </body>
