@@ -1,5 +1,6 @@
 import { useMutation } from "@tanstack/react-query";
-import { useCallback, useEffect, useRef, useState } from "react";
+import { useState } from "react";
+import { useOnceFor } from "@/lib/use-once-for.ts";
 import { useTRPC } from "@/trpc/react.tsx";
 import type { CommandAnswer } from "./report-words.ts";
 import { useCommand } from "./use-command.ts";
@@ -19,18 +20,10 @@ export function useDryRun(letterId: string, isWanted: boolean): DryRun {
   const trpc = useTRPC();
   const { mutate, data, isPending, error } = useMutation(trpc.deadLetters.dryRun.mutationOptions());
   const [force, setForce] = useState(false);
-  const run = useCallback(
-    (forced: boolean) => {
-      setForce(forced);
-      mutate({ id: letterId, force: forced });
-    },
-    [mutate, letterId],
-  );
-  const startedFor = useRef<string>(undefined);
-  useEffect(() => {
-    if (!isWanted || startedFor.current === letterId) return;
-    startedFor.current = letterId; // once a page: React may run an effect twice
-    run(false);
-  }, [isWanted, letterId, run]);
+  const run = (forced: boolean) => {
+    setForce(forced);
+    mutate({ id: letterId, force: forced });
+  };
+  useOnceFor(isWanted ? letterId : undefined, () => run(false));
   return { answer: useCommand(letterId, data), force, isRunning: isPending, error, run };
 }

@@ -1,5 +1,4 @@
 import { useMutation } from "@tanstack/react-query";
-import { useCallback } from "react";
 import { type RouterOutputs, useTRPC } from "@/trpc/react.tsx";
 import { hasEnded, useFollowed } from "@/trpc/use-followed.ts";
 import type { Report } from "./report-words.ts";
@@ -30,10 +29,8 @@ export function useResume(letter: Letter, dryRun: boolean): Resume {
   );
   const { id: letterId, subject } = letter;
   const machineId = letter.machineId ?? letter.consumer;
-  const run = useCallback<Resume["run"]>(
-    (options) => mutate({ machineId, subject, letterId, dryRun, ...options }),
-    [mutate, machineId, subject, letterId, dryRun],
-  );
+  const run: Resume["run"] = (options) =>
+    mutate({ machineId, subject, letterId, dryRun, ...options });
   const letterKeys = useLetterKeys(letterId);
   const answer = useFollowed(
     data,

@@ -30,6 +30,7 @@ import {
   READABLE_ZOOM,
   showingViewport,
 } from "@/lib/viewport.ts";
+import { MINIMAP_LOOK, READ_ONLY_FLOW } from "@/ui/flow-props.ts";
 import { cx } from "../../../lib/cx.ts";
 import { useKeys } from "../../../lib/keys/use-keys.ts";
 import { IconButton } from "../../../ui/button.tsx";
@@ -51,9 +52,6 @@ interface CanvasProps extends ChartDrawingProps {
   readonly layout: ChartLayout;
   readonly marks: ChartMarks;
 }
-
-/** React Flow's badge would lie over the chart; the README names it instead. */
-const NO_BADGE = { hideAttribution: true } as const;
 
 const NODE_TYPES = { state: PlacedState } as const;
 const EDGE_TYPES = { arrow: ArrowEdge } as const;
@@ -103,6 +101,7 @@ export function ChartCanvas(props: CanvasProps) {
       aria-label={`Chart ${layout.id}`}
     >
       <ReactFlow
+        {...READ_ONLY_FLOW}
         className="absolute! inset-0"
         nodes={nodes}
         edges={edges}
@@ -111,19 +110,10 @@ export function ChartCanvas(props: CanvasProps) {
         connectionMode={ConnectionMode.Loose}
         onlyRenderVisibleElements={isFirstFrame}
         zIndexMode="manual"
-        edgesFocusable={false}
         deleteKeyCode={null}
-        panActivationKeyCode={null}
         preventScrolling={false}
-        nodesDraggable={false}
-        nodesConnectable={false}
-        nodesFocusable={false}
-        elementsSelectable={false}
-        zoomOnDoubleClick={false}
         minZoom={ZOOM_MIN}
         maxZoom={ZOOM_MAX}
-        disableKeyboardA11y
-        proOptions={NO_BADGE}
         onMoveStart={(event) => event && onMoved()}
       >
         <ViewportPortal>
@@ -179,11 +169,8 @@ function ChartMap(props: Pick<CanvasProps, "layout" | "marks"> & { readonly onMo
         zoomable
         ariaLabel="Map of the chart"
         position={minimapCorner(layout, place, boxes, openingFocus(layout, marks))}
-        className="m-2! overflow-hidden rounded-2 shadow-2"
+        {...MINIMAP_LOOK}
         style={minimapSize(layout, place)}
-        bgColor="var(--surface)"
-        maskColor="color-mix(in srgb, var(--bg) 70%, transparent)"
-        maskStrokeColor="var(--line-control)"
         nodeColor={mapColour}
       />
     </div>

@@ -1,4 +1,5 @@
 "use client";
+import { MINIMAP_LOOK, READ_ONLY_FLOW } from "@/ui/flow-props.ts";
 import "@xyflow/react/dist/base.css";
 import { MiniMap, Panel, ReactFlow, useReactFlow, useStore } from "@xyflow/react";
 import { useEffect, useMemo, useState } from "react";
@@ -21,7 +22,6 @@ import { MapPlace, type PlaceNode } from "./map-place.tsx";
 
 const NODE_TYPES = { place: MapPlace };
 const EDGE_TYPES = { bundle: MapEdge };
-const NO_BADGE = { hideAttribution: true };
 const ZOOM_MIN = 0.15;
 
 /** What the map shows, and which node is selected. */
@@ -91,22 +91,14 @@ export function MapCanvas(props: MapProps & { readonly layouts: readonly [MapLay
   return (
     <div className="relative min-h-0 flex-1">
       <ReactFlow
+        {...READ_ONLY_FLOW}
         className="absolute! inset-0 [--xy-background-color:transparent]"
         aria-label="Choreography map"
         nodes={nodes}
         edges={edges}
         nodeTypes={NODE_TYPES}
         edgeTypes={EDGE_TYPES}
-        nodesDraggable={false}
-        nodesConnectable={false}
-        nodesFocusable={false}
-        edgesFocusable={false}
-        elementsSelectable={false}
-        zoomOnDoubleClick={false}
-        panActivationKeyCode={null}
-        disableKeyboardA11y
         minZoom={ZOOM_MIN}
-        proOptions={NO_BADGE}
         onMove={(event) => event && setZoomMin(undefined)}
       >
         {isCut && (
@@ -120,11 +112,8 @@ export function MapCanvas(props: MapProps & { readonly layouts: readonly [MapLay
                 focus,
               )}
               ariaLabel="Minimap"
-              className="m-2! overflow-hidden rounded-2 shadow-2"
+              {...MINIMAP_LOOK}
               style={minimapSize(layout, place)}
-              bgColor="var(--surface)"
-              maskColor="color-mix(in srgb, var(--bg) 70%, transparent)"
-              maskStrokeColor="var(--line-control)"
               nodeColor={(node) =>
                 node.data.node.openLetters > 0 ? "var(--red)" : "var(--line-control)"
               }

@@ -10,6 +10,7 @@ import { LoadingState } from "@/ui/loading-state.tsx";
 import { Note } from "@/ui/note.tsx";
 import { Time } from "@/ui/time.tsx";
 import { VerdictBanner } from "@/ui/verdict-banner.tsx";
+import { WaitingForWorker } from "@/ui/waiting-for-worker.tsx";
 import { type CommandAnswer, verdictOf } from "../report-words.ts";
 import { type DryRun, useDryRun } from "../use-dry-run.ts";
 import { EditDialog } from "./edit-dialog.tsx";
@@ -151,11 +152,5 @@ function Waiting({ answer }: { readonly answer: CommandAnswer }) {
       </Note>
     );
   }
-  return (
-    <Note kind="warn" className="m-3.5" title="Waiting for a worker.">
-      Only workers can run this machine’s code, and none has responded since{" "}
-      <Time at={answer.requestedAt} />. The result will appear here.
-      <span className="mono mt-1 block text-[10.5px] text-ink-3">{answer.commandId}</span>
-    </Note>
-  );
+  return <WaitingForWorker command={answer} />;
 }

@@ -1,8 +1,9 @@
 import { useMutation } from "@tanstack/react-query";
-import { useEffect, useRef, useState } from "react";
+import { useRef, useState } from "react";
 import { useKeys } from "@/lib/keys/use-keys.ts";
 import { sentence } from "@/lib/sentence.ts";
 import { useFocusPlace } from "@/lib/use-focus-place.ts";
+import { useOnceFor } from "@/lib/use-once-for.ts";
 import { NotDone } from "@/trpc/not-done.tsx";
 import { messageOf } from "@/trpc/query-view.tsx";
 import { type RouterOutputs, useTRPC } from "@/trpc/react.tsx";
@@ -46,12 +47,7 @@ export function ResumeCard(props: {
   const { run } = dry;
   const ask = () => run({ revision: from.value });
   const isWanted = isOpen && may("operate");
-  const startedFor = useRef<string>(undefined);
-  useEffect(() => {
-    if (!isWanted || startedFor.current === letter.id) return;
-    startedFor.current = letter.id; // once a page: React may run an effect twice
-    run({});
-  }, [isWanted, letter.id, run]);
+  useOnceFor(isWanted ? letter.id : undefined, () => run({}));
   useKeys(
     isWanted
       ? [

@@ -1,6 +1,7 @@
-import { type ReactNode, useEffect, useRef, useState } from "react";
+import { type ReactNode, useState } from "react";
 import { sentence } from "@/lib/sentence.ts";
 import { useFocusPlace } from "@/lib/use-focus-place.ts";
+import { useOnceFor } from "@/lib/use-once-for.ts";
 import { NotDone } from "@/trpc/not-done.tsx";
 import { messageOf } from "@/trpc/query-view.tsx";
 import { hasEnded } from "@/trpc/use-followed.ts";
@@ -11,7 +12,7 @@ import { LoadingState } from "@/ui/loading-state.tsx";
 import { Note } from "@/ui/note.tsx";
 import { ReasonField } from "@/ui/reason-field.tsx";
 import { Segmented } from "@/ui/segmented.tsx";
-import { Time } from "@/ui/time.tsx";
+import { WaitingForWorker } from "@/ui/waiting-for-worker.tsx";
 import type { ActionPreview } from "../action-preview.ts";
 import type { Moment } from "../instance.ts";
 import { ActionFields } from "./action-fields.tsx";
@@ -19,7 +20,7 @@ import { ACTION_KINDS, ACTIONS, type ActionKind } from "./action-kinds.ts";
 import { type ActionForm, EMPTY_FORM, readForm } from "./action-order.ts";
 import { ActionOutcome } from "./action-outcome.tsx";
 import { eventChoices } from "./event-choices.ts";
-import { type ActionAnswer, obstacleOf } from "./report-words.ts";
+import { obstacleOf } from "./report-words.ts";
 import { type ActionDoor, useAction } from "./use-action.ts";
 
 const TITLE = "Act on this instance";
@@ -193,15 +194,7 @@ function listedEvent(moment: Moment, { event }: ActionForm): string {
 /** What is chosen from a list is tried at once; what is typed waits for the button, since each dry run is recorded. */
 function useRunAtOnce(kind: ActionKind, form: ActionForm, run: () => void) {
   const { event, failure, call, revision, version } = form;
-  const chosen = [kind, event, failure, call, revision, version].join("\u0000");
-  const latest = useRef(run);
-  latest.current = run;
-  const ranFor = useRef<string>(undefined);
-  useEffect(() => {
-    if (ranFor.current === chosen) return; // once for each choice: React may run an effect twice
-    ranFor.current = chosen;
-    latest.current();
-  }, [chosen]);
+  useOnceFor([kind, event, failure, call, revision, version].join("\u0000"), run);
 }
 
 function Outcome(props: {
@@ -264,16 +257,6 @@ function Answered(props: {
       The worker returned no report.
     </Note>
   ) : (
-    <Waiting answer={answer} />
-  );
-}
-
-function Waiting({ answer }: { readonly answer: ActionAnswer }) {
-  return (
-    <Note kind="warn" className="m-4" title="Waiting for a worker.">
-      Only workers can run this machine’s code, and none has responded since{" "}
-      <Time at={answer.requestedAt} />. The result will appear here.
-      <span className="mono mt-1 block text-[10.5px] text-ink-3">{answer.commandId}</span>
-    </Note>
+    <WaitingForWorker command={answer} />
   );
 }
