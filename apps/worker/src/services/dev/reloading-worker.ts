@@ -12,7 +12,6 @@ import { watchProject } from "./watch-project.ts";
 const DEBOUNCE_MS = 100;
 const LIFECYCLE_LOG = /\{.*"message":"worker (started|stopping)"/;
 
-/** What `sagascope dev` runs its worker with. */
 export interface ReloadOptions {
   readonly worker: ProcessOptions;
   readonly settings: Pick<StackSettings, "project" | "dataDir" | "variables">;
@@ -93,7 +92,7 @@ export async function startReloadingWorker(options: ReloadOptions): Promise<Runn
   throw new CannotStartError("the worker did not start; fix the error above and try again");
 }
 
-/** The worker once it has started; undefined if it exits or is cancelled first. */
+/** Resolves to the worker once it has started, or to undefined if it exits or is cancelled first. */
 function startWorker(
   { worker, settings, print }: ReloadOptions,
   cancel: AbortSignal,

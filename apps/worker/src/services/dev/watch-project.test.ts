@@ -46,7 +46,7 @@ async function watchApp(linked: Readonly<Record<string, string>>) {
   return { root, changed, watcher };
 }
 
-it("watches what a linked workspace package imports, and no installed package", async () => {
+it("watches the imports of a linked workspace package, but not installed packages", async () => {
   const { root, changed } = await watchApp({
     "billing/package.json": '{ "exports": "./index.ts" }',
     "billing/index.ts": 'import "./prices.js";',

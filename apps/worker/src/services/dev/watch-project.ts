@@ -10,16 +10,14 @@ const TEST_FILE = /\.(test|spec)\.\w+$/;
 const GENERATED_FOLDER = /^(\..+|node_modules|dist|build|coverage)$/;
 const IMPORT_POLL_MS = 250;
 
-/** Where a project's files are. */
 export interface ProjectPaths {
   readonly folder: string;
   readonly project: string;
   readonly dataDir: string;
 }
 
-/** Watches a project's files. */
 export interface ProjectWatcher {
-  /** Also watch what the project imports now, wherever that is. */
+  /** Also watch the files that the project currently imports, including those outside its folder. */
   followImports(): Promise<void>;
   close(): Promise<void>;
 }
@@ -44,13 +42,13 @@ export async function watchProject(
   });
   tree.on("error", listener.onError);
   for (const event of ["add", "change", "unlink"] as const) tree.on(event, listener.onChange);
-  // Imports are polled by path: a file system watch ends with its folder, which a clean build replaces.
+  // Imports are polled by path, because a file system watch stops working when a clean build replaces its folder.
   const imports = new Map<string, (now: Stats, before: Stats) => void>();
   let isClosed = false;
   const poll = (file: string) => {
     if (isClosed || imports.has(file)) return;
     const onStats = (now: Stats, before: Stats) => {
-      if (now.nlink > 0 || before.nlink > 0) listener.onChange(file); // otherwise it has never existed
+      if (now.nlink > 0 || before.nlink > 0) listener.onChange(file); // otherwise the file has never existed
     };
     imports.set(file, onStats);
     watchFile(file, { interval: IMPORT_POLL_MS }, onStats);

@@ -1,6 +1,6 @@
 import { type Finding, problem } from "./finding.ts";
 
-/** By Node's TLS error code: what is wrong, and how to fix it. */
+/** Problem and advice for each of Node's TLS error codes. */
 const PROBLEMS: readonly (readonly [code: RegExp, found: string, advice: string])[] = [
   [
     /SELF_SIGNED_CERT|^UNABLE_TO_(VERIFY_LEAF|GET_ISSUER)|^CERT_UNTRUSTED$/,

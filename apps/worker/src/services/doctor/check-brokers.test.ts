@@ -31,15 +31,15 @@ function projectFile(code: string): string {
   return file;
 }
 
-/** Brokers by what `ping` does; each says that it was closed. */
-function brokerThat(ping: () => Promise<void>) {
+/** A fake broker with the given `ping` and a spy on `close`. */
+function fakeBroker(ping: () => Promise<void>) {
   const close = vi.fn(async () => undefined);
   const broker: Broker = { ...memoryBroker(), name: "fake", ping, close };
   return { use: { broker, by: ["relay 'mail'"] }, close };
 }
 
-/** Something that takes connections and says nothing. */
-async function startSilent(): Promise<{ readonly server: Server; readonly port: number }> {
+/** A server that accepts connections and never responds. */
+async function startSilentServer(): Promise<{ readonly server: Server; readonly port: number }> {
   const server = createServer();
   await new Promise<void>((resolve) => server.listen(0, "127.0.0.1", resolve));
   const address = server.address();
@@ -47,7 +47,7 @@ async function startSilent(): Promise<{ readonly server: Server; readonly port: 
   return { server, port: address.port };
 }
 
-it("advises on certificates after Kafka's TLS errors, without their text", () => {
+it("gives certificate advice for Kafka's TLS errors without quoting them", () => {
   for (const error of [
     new BrokerUnavailableError("kafka", `TLS certificate problem: ${PASSWORD}`),
     new BrokerDeniedError("kafka", `it rejected the client certificate: ${PASSWORD}`),
@@ -60,8 +60,8 @@ it("advises on certificates after Kafka's TLS errors, without their text", () =>
 });
 
 describe("checkBroker", () => {
-  it("finds a broker well that answers, and closes it", async () => {
-    const { use, close } = brokerThat(async () => undefined);
+  it("passes a broker that responds, and closes it", async () => {
+    const { use, close } = fakeBroker(async () => undefined);
     expect(await checkBroker(use, LIMITS)).toEqual({
       what: "broker fake (relay 'mail')",
       state: "ok",
@@ -70,8 +70,8 @@ describe("checkBroker", () => {
     expect(close).toHaveBeenCalledWith({ drainMs: 0 });
   });
 
-  it("waits no longer than it may, and closes what does not answer", async () => {
-    const { use, close } = brokerThat(() => new Promise(() => undefined));
+  it("times out on a broker that does not respond, and closes it", async () => {
+    const { use, close } = fakeBroker(() => new Promise(() => undefined));
     expect(await checkBroker(use, NO_TIME)).toMatchObject({
       state: "problem",
       found: "does not answer within 0.001 s",
@@ -84,25 +84,25 @@ describe("checkBroker", () => {
     ["times out", () => new Promise<void>(() => undefined)],
     ["loses its connection", () => Promise.reject(new BrokerUnavailableError("fake", "reset"))],
   ])("passes a broker whose first ping %s while its client loads", async (_how, first) => {
-    const { use } = brokerThat(
+    const { use } = fakeBroker(
       vi.fn(async (): Promise<void> => undefined).mockImplementationOnce(first),
     );
     expect(await checkBroker(use, NO_TIME)).toMatchObject({ state: "ok" });
   });
 
-  it("does not repeat a refused sign-in", async () => {
+  it("does not retry after access is denied", async () => {
     const ping = vi.fn(() => Promise.reject(new BrokerDeniedError("fake", "no")));
-    expect(await checkBroker(brokerThat(ping).use, LIMITS)).toMatchObject({ state: "problem" });
+    expect(await checkBroker(fakeBroker(ping).use, LIMITS)).toMatchObject({ state: "problem" });
     expect(ping).toHaveBeenCalledOnce();
   });
 
-  it("fails for nothing that closing throws", async () => {
-    const { use, close } = brokerThat(async () => undefined);
+  it("ignores errors thrown while closing the broker", async () => {
+    const { use, close } = fakeBroker(async () => undefined);
     close.mockRejectedValue(new Error("gone"));
     expect(await checkBroker(use, LIMITS)).toMatchObject({ state: "ok" });
   });
 
-  it("goes by what a broker knows of itself where there is no server to ask", async () => {
+  it("falls back to health() for a broker that has no ping", async () => {
     const { ping: _none, ...broker } = memoryBroker();
     const by = ["intake 'orders'"];
     expect(await checkBroker({ broker, by }, LIMITS)).toMatchObject({ state: "ok" });
@@ -122,7 +122,7 @@ describe("judgeBrokerError", () => {
     ],
     [new BrokerUnavailableError("r", PASSWORD), "cannot be reached", "address"],
     [new TypeError(PASSWORD), "rejected the request (TypeError)", "log"],
-  ])("says what to mend, and no password: %#", (error, found, mend) => {
+  ])("gives advice without revealing the password: %#", (error, found, mend) => {
     const finding = judgeBrokerError("broker r", error);
     expect(finding).toMatchObject({ state: "problem", found, mend: expect.stringContaining(mend) });
     expect(JSON.stringify(finding)).not.toContain(PASSWORD);
@@ -138,8 +138,8 @@ describe("checkBrokers", () => {
       relays: [{ name: "out", topic: "orders", publish: toBroker(broker) }, { name: "fn", topic: "orders", publish: async () => {} }],
       intakes: [{ broker, from: "payments" }] };`;
 
-  it("asks each broker of a project once, and says what it is for", async () => {
-    const { server, port } = await startSilent();
+  it("checks each broker of a project once and lists its uses", async () => {
+    const { server, port } = await startSilentServer();
     await new Promise((resolve) => server.close(resolve));
     const findings = await checkBrokers(projectFile(project(port)), LIMITS);
     expect(findings).toEqual([
@@ -152,8 +152,8 @@ describe("checkBrokers", () => {
     expect(JSON.stringify(findings)).not.toContain(PASSWORD);
   });
 
-  it("does not wait for a server that says nothing", async () => {
-    const { server, port } = await startSilent();
+  it("times out on a server that never responds", async () => {
+    const { server, port } = await startSilentServer();
     const findings = await checkBrokers(projectFile(project(port)), { ...LIMITS, answerMs: 200 });
     expect(findings).toMatchObject([{ state: "problem" }]);
     server.close();
@@ -163,7 +163,7 @@ describe("checkBrokers", () => {
     ["throws", `throw new Error("${PASSWORD}")`, "Error"],
     ["is no project", "export default 1", "USAGE"],
     ["lacks a package", 'import "no-such-package"', "ERR_MODULE_NOT_FOUND"],
-  ])("says that a project %s, and not in its words", async (_what, code, name) => {
+  ])("reports a project that %s without quoting its error message", async (_what, code, name) => {
     const findings = await checkBrokers(projectFile(code), LIMITS);
     expect(findings).toMatchObject([{ what: "project", state: "problem" }]);
     expect(findings[0]?.found).toContain("cannot be loaded");
@@ -171,7 +171,7 @@ describe("checkBrokers", () => {
     if (name !== "ERR_MODULE_NOT_FOUND") expect(findings[0]?.found).toContain(name);
   });
 
-  it("does not wait for a project that never loads", async () => {
+  it("times out on a project that never loads", async () => {
     const file = projectFile(
       "await new Promise((resolve) => setTimeout(resolve, 5_000)); export default {};",
     );

@@ -13,7 +13,6 @@ import { certificateFinding } from "./certificate-finding.ts";
 import { type Finding, ok, problem, warning } from "./finding.ts";
 import { readSourceState, type SourceState } from "./read-source-state.ts";
 
-/** How long each step may take. */
 export interface BrokerCheckLimits {
   readonly loadMs: number;
   readonly answerMs: number;
@@ -21,13 +20,14 @@ export interface BrokerCheckLimits {
 
 export const LIMITS: BrokerCheckLimits = { loadMs: 15_000, answerMs: 5_000 };
 /** Checking permissions takes several round trips per destination. */
-const ADVICE_ANSWERS = 6;
+const ADVICE_ROUND_TRIPS = 6;
 const USES_SHOWN = 3;
-const LATE = Symbol("late");
+const TIMED_OUT = Symbol("late");
 
 /**
- * Ask each broker of a project's intakes and relays whether it is there and lets us in, and whether the queues it names exist. The project's code is loaded as a worker
- * would load it; nothing of it is run, and nothing is made at a broker, consumed or sent.
+ * Check that each broker of a project's intakes and relays is reachable and accepts the credentials, and that the
+ * configured queues exist. The project is loaded as a worker would load it, but not run: nothing is created, consumed
+ * or sent on a broker.
  *
  * @param databaseUrl - supplies the open dead letters and the running importers
  */
@@ -36,7 +36,7 @@ export async function checkBrokers(
   limits: BrokerCheckLimits = LIMITS,
   databaseUrl?: string,
 ): Promise<readonly Finding[]> {
-  const project = await loaded(file, limits);
+  const project = await loadProjectOrFinding(file, limits);
   if (isFinding(project)) return [project];
   const state = databaseUrl ? await readSourceState(databaseUrl, project.name) : undefined;
   const named = await Promise.all(
@@ -67,7 +67,7 @@ function failingInputs(state: SourceState | undefined): readonly Finding[] {
     );
 }
 
-/** A source's ok finding, with whether its permissions were checked, and its warnings. */
+/** Returns a source's ok finding, noting whether its permissions were checked, followed by its warnings. */
 async function examineSource(
   project: string,
   { what, source }: ConnectionCheck,
@@ -86,8 +86,8 @@ async function examineSource(
   ];
   try {
     const advising = adviseOnSource(project, source, { origins, importers });
-    const advised = await within(advising, ADVICE_ANSWERS * answerMs);
-    if (advised === LATE) return unchecked("no answer in time");
+    const advised = await within(advising, ADVICE_ROUND_TRIPS * answerMs);
+    if (advised === TIMED_OUT) return unchecked("no answer in time");
     const permissions = advised.checksPermissions
       ? "were checked"
       : "are not checked for this system";
@@ -106,8 +106,10 @@ async function runCheck(
 ): Promise<readonly Finding[]> {
   try {
     const result = await (mustExist ? withRetry(run, answerMs) : within(run(), answerMs));
-    if (result === LATE)
-      return mustExist ? [problem(what, `no answer within ${answerMs / 1_000} s`, MEND_REACH)] : [];
+    if (result === TIMED_OUT)
+      return mustExist
+        ? [problem(what, `no answer within ${answerMs / 1_000} s`, FIX_CONNECTIVITY)]
+        : [];
     if (result === undefined) return [];
     return [result, ...(result.leftovers ?? [])].map(({ found, advice }) =>
       advice === undefined ? ok(what, found) : warning(what, found, advice),
@@ -117,25 +119,28 @@ async function runCheck(
   }
 }
 
-async function loaded(file: string, { loadMs }: BrokerCheckLimits): Promise<Project | Finding> {
-  const mend = `run doctor with the same settings and packages as the worker; 'sagascope worker' prints the full error`;
+async function loadProjectOrFinding(
+  file: string,
+  { loadMs }: BrokerCheckLimits,
+): Promise<Project | Finding> {
+  const fix = `run doctor with the same settings and packages as the worker; 'sagascope worker' prints the full error`;
   try {
     const project = await within(loadProject(file), loadMs);
-    return project === LATE
+    return project === TIMED_OUT
       ? problem(
           "project",
           `did not load within ${loadMs / 1_000} s: its brokers were not checked`,
-          mend,
+          fix,
         )
       : project;
   } catch (error) {
     if (codeOf(error) === "INVALID_PROJECT")
       return problem("project", messageOf(error), "correct the project's settings");
-    // What a project's code throws may hold anything: its class and code alone are told.
+    // An error from project code may contain secrets, so report only its code or class.
     return problem(
       "project",
       `cannot be loaded (${nameOf(error)}): its brokers were not checked`,
-      mend,
+      fix,
     );
   }
 }
@@ -144,17 +149,17 @@ function isFinding(found: Project | Finding): found is Finding {
   return "state" in found;
 }
 
-/** What became of asking one broker. It is closed after, which takes no longer than an answer may. */
+/** Check one broker, then close it. Closing is also limited to `answerMs`. */
 export async function checkBroker(
   { broker, by }: BrokerUse,
   { answerMs }: BrokerCheckLimits = LIMITS,
 ): Promise<Finding> {
   const what = `broker ${broker.name} (${usesText(by)})`;
   try {
-    if (broker.ping === undefined) return judgeUnasked(what, broker.health());
+    if (broker.ping === undefined) return judgeByHealth(what, broker.health());
     const answer = await withRetry(broker.ping.bind(broker), answerMs);
-    return answer === LATE
-      ? problem(what, `does not answer within ${answerMs / 1_000} s`, MEND_REACH)
+    return answer === TIMED_OUT
+      ? problem(what, `does not answer within ${answerMs / 1_000} s`, FIX_CONNECTIVITY)
       : ok(what, "is reachable and accepts the project's credentials");
   } catch (error) {
     return judgeBrokerError(what, error);
@@ -163,32 +168,35 @@ export async function checkBroker(
   }
 }
 
-/** The first ping also loads the broker's client package. With little CPU, that alone can outlast the limit or a handshake. */
+/**
+ * The first ping also loads the broker's client package. On a busy CPU, that alone can exceed the time limit or a
+ * handshake timeout.
+ */
 async function withRetry<Result>(
   ping: () => Promise<Result>,
   answerMs: number,
-): Promise<Result | typeof LATE> {
+): Promise<Result | typeof TIMED_OUT> {
   try {
     const answer = await within(ping(), answerMs);
-    if (answer !== LATE) return answer;
+    if (answer !== TIMED_OUT) return answer;
   } catch (error) {
     if (codeOf(error) !== "BROKER_UNAVAILABLE") throw error;
   }
   return within(ping(), answerMs);
 }
 
-const MEND_REACH =
+const FIX_CONNECTIVITY =
   "check that the broker is running, that no firewall blocks it, and that the project has the correct address";
-const MEND_RIGHTS =
+const FIX_CREDENTIALS =
   "fix the project's user, password or certificate, or its permissions on the broker";
 
-/** What is wrong, by the code of the error; what a broker or driver said may hold a password, and is not told. */
+/** Classify an error by its code. Messages from brokers and drivers may contain a password, so they are not shown. */
 export function judgeBrokerError(what: string, error: unknown): Finding {
   const certificate = certificateFinding(what, error);
   if (certificate !== undefined) return certificate;
   switch (codeOf(error)) {
     case "BROKER_DENIED":
-      return problem(what, "denies the project access", MEND_RIGHTS);
+      return problem(what, "denies the project access", FIX_CREDENTIALS);
     case "BROKER_ADDRESS_MISSING":
       return problem(
         what,
@@ -200,7 +208,7 @@ export function judgeBrokerError(what: string, error: unknown): Finding {
     case "MISSING_EXTRA":
       return problem(what, messageOf(error), "install the package beside the project");
     case "BROKER_UNAVAILABLE":
-      return problem(what, `cannot be reached${causeOf(error)}`, MEND_REACH);
+      return problem(what, `cannot be reached${causeOf(error)}`, FIX_CONNECTIVITY);
     default:
       return problem(
         what,
@@ -210,7 +218,7 @@ export function judgeBrokerError(what: string, error: unknown): Finding {
   }
 }
 
-function judgeUnasked(what: string, { healthy }: { readonly healthy: boolean }): Finding {
+function judgeByHealth(what: string, { healthy }: { readonly healthy: boolean }): Finding {
   return healthy
     ? ok(what, "has no server to check")
     : problem(what, "reports that it is unhealthy", "see the worker's log");
@@ -221,10 +229,13 @@ function usesText(by: readonly string[]): string {
   return [...by.slice(0, USES_SHOWN), ...(rest > 0 ? [`${rest} more`] : [])].join(", ");
 }
 
-async function within<Result>(work: Promise<Result>, ms: number): Promise<Result | typeof LATE> {
+async function within<Result>(
+  work: Promise<Result>,
+  ms: number,
+): Promise<Result | typeof TIMED_OUT> {
   let timer: NodeJS.Timeout | undefined;
-  const late = new Promise<typeof LATE>((resolve) => {
-    timer = setTimeout(() => resolve(LATE), ms);
+  const late = new Promise<typeof TIMED_OUT>((resolve) => {
+    timer = setTimeout(() => resolve(TIMED_OUT), ms);
   });
   try {
     return await Promise.race([work, late]);
@@ -238,7 +249,7 @@ function codeOf(error: unknown): string | undefined {
   return typeof code === "string" ? code : undefined;
 }
 
-/** The system's own code (`ECONNREFUSED`), wherever in the chain it is. */
+/** The system error code, such as `ECONNREFUSED`, from anywhere in the cause chain. */
 function causeOf(error: unknown): string {
   for (let at = error; at instanceof Error; at = at.cause) {
     const code = codeOf(at);

@@ -5,7 +5,7 @@ import { type Finding, ok, problem, warning } from "./finding.ts";
 
 const ANSWER_MS = 10_000;
 
-/** Adding and dropping partitions takes ownership, not only privileges. */
+/** Adding and dropping partitions requires table ownership, not only privileges. */
 const SERVER_FACTS = `
   SELECT current_setting('transaction_read_only'), current_setting('server_encoding'), current_user,
     (SELECT min(c.relname::text) FROM pg_class c JOIN pg_namespace n ON n.oid = c.relnamespace

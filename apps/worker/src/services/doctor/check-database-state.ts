@@ -10,12 +10,15 @@ import { checkConnections } from "./check-connections.ts";
 import { checkHeldInstances } from "./check-held-instances.ts";
 import { type Finding, ok, problem, warning } from "./finding.ts";
 
-const CLOCK_WARN_MS = 2_000; // less is the network's; leases and timers go by the database's clock in any case
+const CLOCK_WARN_MS = 2_000; // a smaller offset may be network delay; leases and timers use the database's clock anyway
 const CLOCK_PROBLEM_MS = 60_000;
 const DIFFERENCES_SHOWN = 3;
 const ANY_TABLE = "SELECT FROM pg_tables WHERE schemaname = 'sagascope' LIMIT 1";
 
-/** The database, its clock, its schema and who works on it. The first that fails ends it: what follows would only repeat that. */
+/**
+ * Check the database, its clock, its schema, and its workers and users. Stops at a failure that later checks would only
+ * repeat.
+ */
 export async function checkDatabaseState(
   databaseUrl: string,
   directUrl?: string,
@@ -24,8 +27,8 @@ export async function checkDatabaseState(
   try {
     await checkDatabase(databaseUrl);
   } catch (error) {
-    const mend = "check that PostgreSQL is running and DATABASE_URL is correct";
-    return [problem("database", (error as Error).message, mend)];
+    const fix = "check that PostgreSQL is running and DATABASE_URL is correct";
+    return [problem("database", (error as Error).message, fix)];
   }
   const pool = openPool(databaseUrl, CONSOLE_POOL);
   const found = [ok("database", "reachable")];
@@ -108,16 +111,16 @@ async function checkClock(pool: pg.Pool): Promise<Finding> {
   return judgeClock(Number(rows[0]?.ms), askedAtMs, answeredAtMs);
 }
 
-/** The database's clock against ours, which may be off by what the answer took on its way. */
+/** Compare the database's clock with the local one, allowing for the query's round-trip time. */
 export function judgeClock(databaseMs: number, askedAtMs: number, answeredAtMs: number): Finding {
   const tooEarlyMs = Math.max(0, askedAtMs - databaseMs);
   const tooLateMs = Math.max(0, databaseMs - answeredAtMs);
   const offMs = Math.round(Math.max(tooEarlyMs, tooLateMs));
   const found = `at least ${offMs} ms off the database clock`;
-  const mend = "synchronize both clocks with NTP";
-  if (offMs >= CLOCK_PROBLEM_MS) return problem("clock", found, mend);
+  const fix = "synchronize both clocks with NTP";
+  if (offMs >= CLOCK_PROBLEM_MS) return problem("clock", found, fix);
   return offMs >= CLOCK_WARN_MS
-    ? warning("clock", found, mend)
+    ? warning("clock", found, fix)
     : ok("clock", "in sync with the database clock");
 }
 

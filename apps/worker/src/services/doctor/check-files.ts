@@ -5,7 +5,7 @@ import { type Finding, ok, problem, warning } from "./finding.ts";
 
 const OTHERS = 0o077;
 
-/** Whether the files of a data folder are their owner's alone. There is nothing to say where there is no folder. */
+/** Check that only the owner can access the data folder's secrets and logs. A missing folder is not a problem. */
 export function checkFiles(dir: string): readonly Finding[] {
   const folder = dataFolderAt(dir);
   if (modeOf(dir) === undefined) return [ok("data folder", `not present at '${dir}'`)];
@@ -40,7 +40,7 @@ export function checkFiles(dir: string): readonly Finding[] {
   ];
 }
 
-/** A file whose name a variable tells, such as `BETTER_AUTH_SECRET_FILE`. */
+/** Check a secret file named by a variable such as `BETTER_AUTH_SECRET_FILE`. */
 export function checkSecretFile(name: string, file: string): Finding {
   const mode = modeOf(file);
   if (mode === undefined)

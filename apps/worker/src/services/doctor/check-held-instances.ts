@@ -20,7 +20,10 @@ interface HeldGroup {
   readonly example: string;
 }
 
-/** Instances whose worker cannot run their chart version. A worker finds that out when the first of them has work. */
+/**
+ * Report instances whose chart version their worker cannot run. A worker detects this only when such an instance first
+ * has work.
+ */
 export async function checkHeldInstances(pool: pg.Pool): Promise<readonly Finding[]> {
   const { rows } = await pool.query<HeldGroup>(LIST_HELD);
   if (rows.length === 0) return [ok(WHAT, "none reported by a running worker")];

@@ -3,7 +3,7 @@ import { type Finding, ok, problem, warning } from "./finding.ts";
 
 const SECRET_LENGTH_MIN = 32;
 
-/** Keys that originals are sealed with. */
+/** Check the keys that encrypt the original payloads of dead letters. */
 export function checkSealKeys(text: string | undefined): Finding {
   const what = "seal keys";
   if (text === undefined) {
@@ -21,7 +21,7 @@ export function checkSealKeys(text: string | undefined): Finding {
   }
 }
 
-/** The secret that sessions are signed with. */
+/** Check the secret that signs sessions. */
 export function checkAuthSecret(secret: string | undefined): Finding {
   const what = "session secret";
   if (secret === undefined) {
@@ -30,15 +30,15 @@ export function checkAuthSecret(secret: string | undefined): Finding {
       "not set; 'sagascope up' generates one, but a standalone console needs BETTER_AUTH_SECRET",
     );
   }
-  const mend =
+  const fix =
     "set BETTER_AUTH_SECRET to 32 or more random characters; all users must then sign in again";
   if (secret.length < SECRET_LENGTH_MIN)
-    return problem(what, `only ${secret.length} characters`, mend);
-  if (new Set(secret).size < 12) return warning(what, "too few distinct characters", mend);
+    return problem(what, `only ${secret.length} characters`, fix);
+  if (new Set(secret).size < 12) return warning(what, "too few distinct characters", fix);
   return ok(what, `${secret.length} characters`);
 }
 
-/** Whether what browsers send can be read on the way. */
+/** Check whether browser traffic to the console could be read in transit. */
 export function checkPublicUrl(url: string | undefined, host: string): Finding {
   const what = "public address";
   const isLocal = host === "127.0.0.1" || host === "localhost" || host === "::1";

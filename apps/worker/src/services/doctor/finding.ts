@@ -1,10 +1,10 @@
-/** What was found about one thing: all is well, it should be looked at, or it does not work. */
+/** The result of one `doctor` check. */
 export interface Finding {
   readonly what: string;
   readonly state: "ok" | "warning" | "problem";
-  /** What was found, never a secret. */
+  /** What the check observed. Never contains a secret. */
   readonly found: string;
-  /** What to do about it; absent where all is well. */
+  /** How to fix it; absent if the state is `ok`. */
   readonly mend?: string;
 }
 

@@ -6,13 +6,13 @@ import {
 } from "@sagascope/core/internal";
 import { fromPg, openPool } from "@sagascope/core/postgres";
 
-/** What the database knows about a project's sources and intakes. */
+/** The stored state of a project's dead-letter sources and intakes. */
 export interface SourceState {
   readonly imports: readonly OpenImports[];
   readonly inputs: readonly InputStatus[];
 }
 
-/** Undefined if the database cannot be read, which is a finding of its own. */
+/** Returns undefined if the database cannot be read; another check reports that. */
 export async function readSourceState(
   databaseUrl: string,
   project: string,

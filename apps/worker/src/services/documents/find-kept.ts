@@ -6,9 +6,10 @@ import { NotFoundError } from "../../cli/errors.ts";
 const VERSIONS_MAX = 1_000;
 
 /**
- * A document that the database keeps: the present one, the newest that says a version, or with `previous` the one before.
+ * Find a stored document: the current one by default, the newest with the given `version`, or for `previous` the one
+ * before the current.
  *
- * @throws {NotFoundError} if there is none
+ * @throws {NotFoundError} if no document matches
  */
 export async function findKept(
   sql: SqlPool,
@@ -33,5 +34,5 @@ export async function findKept(
   );
 }
 
-/** Stands for the version before the present one. */
+/** Selects the version before the current one. */
 export const PREVIOUS = "previous";

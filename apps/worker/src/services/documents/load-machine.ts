@@ -5,9 +5,9 @@ import { readText } from "../../cli/read-text.ts";
 const CHART_BYTES_MAX = 4 * 1_048_576;
 
 /**
- * The chart in a file. No logic is asked for: what a chart publishes and consumes stands in itself.
+ * Load a chart from a file. No logic is needed, because the chart itself declares the events it publishes and consumes.
  *
- * @throws {UsageError} if it cannot be read or is no machine
+ * @throws {UsageError} if the file cannot be read or is not a machine
  */
 export async function loadMachine(file: string, cwd: string): Promise<Chart> {
   const source = parse(file, await read(file, cwd));

@@ -3,14 +3,14 @@ import { SagascopeError } from "@sagascope/core/errors";
 import { UsageError } from "../../cli/errors.ts";
 import { plural } from "../plural.ts";
 
-/** Checks a document; given by tests. */
+/** Injected by tests. */
 type Validate = typeof validateAsyncapi;
 
 /**
- * Refuse a document that is not AsyncAPI.
+ * Reject a document that is not valid AsyncAPI.
  *
- * @param note - told of each problem, with its field
- * @throws {UsageError} if it is not, or the validator is not installed
+ * @param note - called for each problem, with its field
+ * @throws {UsageError} if the document is invalid or the validator is not installed
  */
 export async function requireValid(
   document: JsonObject,

@@ -12,7 +12,11 @@ export async function writeOutput(file: string, cwd: string, text: string): Prom
   }
 }
 
-/** Write files into a folder, which is made where it is not there. @throws {UsageError} if one cannot be written */
+/**
+ * Write files into a folder, creating it if necessary.
+ *
+ * @throws {UsageError} if a file cannot be written
+ */
 export async function writeFiles(
   folder: string,
   cwd: string,

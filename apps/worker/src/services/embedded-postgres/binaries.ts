@@ -20,12 +20,12 @@ import { isReachable } from "./reachable.ts";
 import type { ServerUser } from "./server-user.ts";
 
 interface Link {
-  /** Both relative to the package, as `native/lib/libpq.so.5`. */
+  /** Both paths are relative to the package, such as `native/lib/libpq.so.5`. */
   readonly source: string;
   readonly target: string;
 }
 
-/** Where the programs of the npm package for this machine are, in a state in which `user` can run them. */
+/** Return a folder of this platform's Postgres binaries that `user` can run, copying the npm package if necessary. */
 export function prepareBinaries(user: ServerUser | undefined, copiesDir: string): string {
   const packageDir = findPackage();
   const programs = path.join("native", "bin");
@@ -35,7 +35,7 @@ export function prepareBinaries(user: ServerUser | undefined, copiesDir: string)
   return path.join(copyPackage(packageDir, copiesDir), programs);
 }
 
-/** `postgres`, with the extension that Windows wants. */
+/** Adds `.exe` on Windows. */
 export function programName(name: "postgres" | "initdb" | "pg_ctl"): string {
   return os.platform() === "win32" ? `${name}.exe` : name;
 }
@@ -52,7 +52,10 @@ function findPackage(): string {
   }
 }
 
-/** npm packages hold no symbolic links; the package's postinstall script makes them, unless npm skipped it. */
+/**
+ * npm packages cannot contain symbolic links. The package's postinstall script creates them, but npm may have skipped
+ * it.
+ */
 function missingLinks(packageDir: string): Link[] {
   const list = path.join(packageDir, "native/pg-symlinks.json");
   const links: Link[] = existsSync(list) ? JSON.parse(readFileSync(list, "utf8")) : [];
@@ -65,35 +68,38 @@ function createLinks(packageDir: string, links: readonly Link[]): void {
   }
 }
 
-/** A copy that `user` can reach; made aside and renamed, so that half a copy is never used. */
+/**
+ * Copy the package to a folder that the server user can access. The copy is renamed into place, so a partial copy is
+ * never used.
+ */
 function copyPackage(packageDir: string, copiesDir: string): string {
   const key = createHash("sha256").update(readFileSync(path.join(packageDir, "package.json")));
   const copy = path.join(copiesDir, `postgres-programs-${key.digest("hex").slice(0, 12)}`);
   if (existsSync(copy)) return copy;
-  const aside = `${copy}.${Date.now()}`;
+  const stagingDir = `${copy}.${Date.now()}`;
   mkdirSync(copiesDir, { recursive: true, mode: 0o755 });
-  cpSync(packageDir, aside, {
+  cpSync(packageDir, stagingDir, {
     recursive: true,
     verbatimSymlinks: true,
     mode: constants.COPYFILE_FICLONE,
   });
-  createLinks(aside, missingLinks(aside));
-  openToOthers(aside);
+  createLinks(stagingDir, missingLinks(stagingDir));
+  openToOthers(stagingDir);
   try {
-    renameSync(aside, copy);
+    renameSync(stagingDir, copy);
   } catch (error) {
-    rmSync(aside, { recursive: true, force: true });
+    rmSync(stagingDir, { recursive: true, force: true });
     if (!existsSync(copy)) throw error;
   }
   return copy;
 }
 
-/** Give group and others what the owner has, except for writing. */
+/** Recursively give group and others the owner's read and execute permissions. */
 function openToOthers(at: string): void {
   const stat = lstatSync(at);
   if (stat.isSymbolicLink()) return;
-  const readAndEnter = stat.mode & 0o500;
-  chmodSync(at, (stat.mode & 0o777) | (readAndEnter >> 3) | (readAndEnter >> 6));
+  const readAndExecute = stat.mode & 0o500;
+  chmodSync(at, (stat.mode & 0o777) | (readAndExecute >> 3) | (readAndExecute >> 6));
   if (!stat.isDirectory()) return;
   for (const name of readdirSync(at)) openToOthers(path.join(at, name));
 }

@@ -1,6 +1,6 @@
 import pg from "pg";
 
-/** The URL of database `name` on a server, which is created if it is missing. */
+/** Create database `name` if it does not exist, and return its URL. */
 export async function ensureDatabase(serverUrl: string, name: string): Promise<string> {
   const client = new pg.Client({ connectionString: serverUrl });
   await client.connect();

@@ -1,6 +1,6 @@
 import { SagascopeError } from "@sagascope/core/errors";
 
-/** The embedded Postgres cannot be brought up, or answered in a way that makes its data unusable. */
+/** The embedded Postgres cannot be started, or its response shows that its data is unusable. */
 export class EmbeddedPostgresError extends SagascopeError {
   readonly code = "EMBEDDED_POSTGRES_FAILED";
   readonly fault = "infrastructure";

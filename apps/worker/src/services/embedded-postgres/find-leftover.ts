@@ -8,30 +8,32 @@ import type { PostmasterPid } from "./postmaster-pid.ts";
 import { parsePostmasterPid } from "./postmaster-pid.ts";
 
 const POLL_MS = 25;
-const SETTLE_MS = 60_000; // crash recovery of a large write-ahead log takes its time
+const SETTLE_MS = 60_000; // crash recovery of a large write-ahead log is slow
 
-/** Read `postmaster.pid`; `undefined` if there is none, or none that is complete. */
+/** Returns `undefined` if `postmaster.pid` is missing or incomplete. */
 export function readPostmasterPid(dataDir: string): PostmasterPid | undefined {
   const text = readIfPresent(path.join(dataDir, "postmaster.pid"));
   return text === undefined ? undefined : parsePostmasterPid(text);
 }
 
 /** No process has this id on any system. */
-const NOBODYS_PID = 2_147_483_647;
+const UNUSED_PID = 2_147_483_647;
 
 /**
- * The server that outlived whoever started it, once it takes connections. One that is on its way out is waited for.
- * Where the id of a dead one is still taken (by a zombie, or by another program since), Postgres would refuse to start;
- * the id in its file is replaced then, but the file is kept: with it Postgres sees whether the dead one's children live.
+ * Find a server left running by an earlier process, waiting for it to finish starting or stopping.
  *
- * @throws {EmbeddedPostgresError} if the server stays neither up nor down
+ * Postgres refuses to start if a dead server's pid is still in use, by a zombie or another program. In that case the
+ * pid in `postmaster.pid` is replaced. The file is kept, because Postgres uses it to detect surviving children of the
+ * dead server.
+ *
+ * @throws {EmbeddedPostgresError} if the server is stuck starting or stopping
  */
 export async function findLeftover(dataDir: string): Promise<PostmasterPid | undefined> {
   for (let waitedMs = 0; waitedMs < SETTLE_MS; waitedMs += POLL_MS) {
     const found = readPostmasterPid(dataDir);
     if (found === undefined) return undefined;
     if (!isRunning(found.pid) || !isPostgres(found.pid)) {
-      disownPid(path.join(dataDir, "postmaster.pid"));
+      replaceStalePid(path.join(dataDir, "postmaster.pid"));
       return undefined;
     }
     if (found.status === "ready") return found;
@@ -42,12 +44,12 @@ export async function findLeftover(dataDir: string): Promise<PostmasterPid | und
   );
 }
 
-function disownPid(file: string): void {
+function replaceStalePid(file: string): void {
   const text = readIfPresent(file);
-  if (text !== undefined) writeFileSync(file, text.replace(/^\d+/, String(NOBODYS_PID)));
+  if (text !== undefined) writeFileSync(file, text.replace(/^\d+/, String(UNUSED_PID)));
 }
 
-/** Benefit of the doubt where the command cannot be told. */
+/** Assumes true if the process's command cannot be determined. */
 function isPostgres(pid: number): boolean {
   return findCommand(pid)?.includes("postgres") ?? true;
 }

@@ -13,15 +13,18 @@ import path from "node:path";
 import { isReachable } from "./reachable.ts";
 import type { ServerUser } from "./server-user.ts";
 
-/** Where root puts what its unprivileged server user could not reach (below `/root`, say). */
+/**
+ * Used when running as root, if the unprivileged server user cannot access the requested folder (under `/root`, for
+ * example).
+ */
 export const SHARED_STATE_DIR = "/var/lib/sagascope";
 
 /** One embedded server's files. */
 export interface Home {
   readonly dir: string;
-  /** Postgres' own data folder; belongs to the server user. */
+  /** Postgres' data directory, owned by the server user. */
   readonly dataDir: string;
-  /** The superuser's password, mode 0600, ours. */
+  /** The superuser's password. Owned by the current user, with mode 0600. */
   readonly passwordFile: string;
   /** The port of the last start, kept so that the URL stays the same. */
   readonly portFile: string;
@@ -29,8 +32,8 @@ export interface Home {
 }
 
 /**
- * Find or make the folder of a server. Where the server user cannot reach `wanted`, the folder is made in
- * {@link SHARED_STATE_DIR} and `wanted` becomes a symbolic link to it.
+ * Find or create a server's folder. If the server user cannot access `wanted`, the folder is created in {@link
+ * SHARED_STATE_DIR} and `wanted` becomes a symbolic link to it.
  */
 export function openHome(wanted: string, user: ServerUser | undefined): Home {
   if (!existsSync(wanted)) create(wanted, user);
@@ -57,7 +60,7 @@ function create(wanted: string, user: ServerUser | undefined): void {
   symlinkSync(elsewhere, wanted);
 }
 
-/** The superuser's password, made up on first use. */
+/** The superuser's password, generated on first use. */
 export function readOrCreatePassword({ passwordFile }: Home): string {
   if (!existsSync(passwordFile)) {
     writeFileSync(passwordFile, randomBytes(24).toString("base64url"), { mode: 0o600 });
@@ -65,7 +68,6 @@ export function readOrCreatePassword({ passwordFile }: Home): string {
   return readFileSync(passwordFile, "utf8").trim();
 }
 
-/** The port of the last start, if there was one. */
 export function findLastPort({ portFile }: Home): number | undefined {
   if (!existsSync(portFile)) return undefined;
   const port = Number(readFileSync(portFile, "utf8"));

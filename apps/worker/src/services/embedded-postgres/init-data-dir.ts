@@ -9,35 +9,37 @@ import type { ServerUser } from "./server-user.ts";
 
 const run = promisify(execFile);
 
-/** The superuser of an embedded server. */
 export const SUPERUSER = "postgres";
 
-/** Make the data folder unless it exists; aside and renamed, so that a crash leaves no half of one. */
+/**
+ * Create the data directory unless it exists. It is built under a temporary name and then renamed, so a crash never
+ * leaves a partial one.
+ */
 export async function initDataDir(
   home: Home,
   options: { binDir: string; user: ServerUser | undefined; password: string; durable: boolean },
 ): Promise<void> {
   if (existsSync(home.dataDir)) return;
-  const aside = `${home.dataDir}.new`;
-  const passwordFile = `${aside}.password`; // readable by the server user, and only while initdb runs
-  rmSync(aside, { recursive: true, force: true });
-  mkdirSync(aside, { mode: 0o700 });
+  const stagingDir = `${home.dataDir}.new`;
+  const passwordFile = `${stagingDir}.password`; // readable by the server user, and only while initdb runs
+  rmSync(stagingDir, { recursive: true, force: true });
+  mkdirSync(stagingDir, { mode: 0o700 });
   writeFileSync(passwordFile, options.password, { mode: 0o600 });
   if (options.user) {
-    chownSync(aside, options.user.uid, options.user.gid);
+    chownSync(stagingDir, options.user.uid, options.user.gid);
     chownSync(passwordFile, options.user.uid, options.user.gid);
   }
   try {
-    const args = initdbArguments(aside, passwordFile, options.durable);
+    const args = initdbArguments(stagingDir, passwordFile, options.durable);
     const program = path.join(options.binDir, programName("initdb"));
-    await run(program, args, { ...options.user, cwd: aside, windowsHide: true });
+    await run(program, args, { ...options.user, cwd: stagingDir, windowsHide: true });
   } catch (cause) {
     const { stderr, message } = cause as { stderr?: string; message: string };
     throw new EmbeddedPostgresError(`initdb failed: ${(stderr || message).trim()}`, { cause });
   } finally {
     rmSync(passwordFile, { force: true });
   }
-  renameSync(aside, home.dataDir);
+  renameSync(stagingDir, home.dataDir);
 }
 
 function initdbArguments(dataDir: string, passwordFile: string, durable: boolean): string[] {

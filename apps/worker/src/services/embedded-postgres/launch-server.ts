@@ -17,17 +17,17 @@ const POLL_MS = 20;
 const ATTEMPTS = 40;
 const RETRY_MS = 250;
 
-/** What passes: somebody took the free port first, or the children of a killed server are still ending. */
-const PASSING_PROBLEM = /could not (bind|create any TCP)|shared memory block .* in use/;
+/** Transient failures: another process took the free port first, or a killed server's children are still exiting. */
+const TRANSIENT_PROBLEM = /could not (bind|create any TCP)|shared memory block .* in use/;
 
-/** For databases that nobody will miss: several times faster, and lost with the machine's power. */
-const FORGETFUL = ["fsync=off", "synchronous_commit=off", "full_page_writes=off"];
+/** For disposable databases: several times faster, but a power failure loses the data. */
+const NON_DURABLE_SETTINGS = ["fsync=off", "synchronous_commit=off", "full_page_writes=off"];
 
-/** A server that takes connections, and when it ended. */
+/** A server that is accepting connections. */
 export interface LaunchedServer {
   readonly pid: number;
   readonly port: number;
-  /** How it ended; never rejects. */
+  /** Resolves to a description of how the server exited. Never rejects. */
   readonly ended: Promise<string>;
 }
 
@@ -40,9 +40,9 @@ export interface LaunchOptions {
 }
 
 /**
- * Start Postgres on the port of the last time, or on a free one.
+ * Start Postgres on its previous port, or on a free one.
  *
- * @throws {EmbeddedPostgresError} if it ends before it takes connections; the message is its own last one
+ * @throws {EmbeddedPostgresError} with the server's last error message, if it exits before accepting connections
  */
 export async function launchServer(home: Home, options: LaunchOptions): Promise<LaunchedServer> {
   for (let attempt = 1; ; attempt++) {
@@ -57,14 +57,14 @@ export async function launchServer(home: Home, options: LaunchOptions): Promise<
       return { pid, port, ended };
     }
     const problem = lastProblem(readFileSync(home.logFile, "utf8")) || (await ended);
-    if (attempt === ATTEMPTS || !PASSING_PROBLEM.test(problem)) {
+    if (attempt === ATTEMPTS || !TRANSIENT_PROBLEM.test(problem)) {
       throw new EmbeddedPostgresError(problem);
     }
     await delay(RETRY_MS);
   }
 }
 
-/** The line of a server log that says why it gave up. */
+/** Extract the reason for a failed start from the server log. */
 export function lastProblem(log: string): string {
   const lines = log.trim().split("\n");
   const fatal = lines.findLast((line) => /\b(FATAL|PANIC):/.test(line)) ?? lines.at(-1) ?? "";
@@ -91,7 +91,7 @@ async function startByPgCtl(home: Home, port: number, options: LaunchOptions): P
   writeFileSync(home.logFile, "", { mode: 0o600 }); // pg_ctl appends
   if (user) chownSync(home.logFile, user.uid, user.gid);
   const where = ["-D", home.dataDir, "-l", home.logFile];
-  const settings = serverArguments(port, options).join(" "); // for a shell; none needs quoting
+  const settings = serverArguments(port, options).join(" "); // passed to a shell; no argument needs quoting
   const hasStarted = await runPgCtl(
     binDir,
     ["start", "-w", "-t", "600", ...where, "-o", settings],
@@ -109,12 +109,12 @@ function serverArguments(port: number, options: LaunchOptions): readonly string[
     "log_timezone=UTC",
     "unix_socket_directories=",
     `max_connections=${options.maxConnections}`,
-    ...(options.durable ? [] : FORGETFUL),
+    ...(options.durable ? [] : NON_DURABLE_SETTINGS),
   ].flatMap((setting) => ["-c", setting]);
   return ["-p", String(port), "-h", LOOPBACK, ...settings];
 }
 
-/** Detached, so that Ctrl-C in a terminal does not stop it before those who write to it. */
+/** Detached, so that Ctrl-C in a terminal does not stop Postgres before its clients. */
 function spawnPostmaster(home: Home, port: number, options: LaunchOptions): ChildProcess {
   const args = ["-D", home.dataDir, ...serverArguments(port, options)];
   const log = openSync(home.logFile, "w", 0o600);

@@ -14,11 +14,11 @@ const FILE = [
 ].join("\n");
 
 describe("parsePostmasterPid", () => {
-  it("reads process, port and status", () => {
+  it("reads the pid, port and status", () => {
     expect(parsePostmasterPid(FILE)).toEqual({ pid: 4242, port: 45601, status: "ready" });
   });
 
-  it("finds nothing in a file that is still being written", () => {
+  it("returns undefined for a partly written file", () => {
     expect(parsePostmasterPid("")).toBeUndefined();
     expect(parsePostmasterPid("4242\n/srv")).toBeUndefined();
   });

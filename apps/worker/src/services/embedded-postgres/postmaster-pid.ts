@@ -1,8 +1,8 @@
-/** What a running server tells about itself in `postmaster.pid`. */
+/** The fields of a running server's `postmaster.pid`. */
 export interface PostmasterPid {
   readonly pid: number;
   readonly port: number;
-  /** `ready` once connections are taken; other words come and go while starting and stopping. */
+  /** `ready` while the server accepts connections; it has other values while starting and stopping. */
   readonly status: string;
 }
 

@@ -6,16 +6,16 @@ export interface ServerUser {
   readonly gid: number;
 }
 
-/** Unprivileged users that systems come with; the first is there where Postgres was ever installed. */
+/** Common unprivileged users. `postgres` exists if Postgres was ever installed on the system. */
 const CANDIDATES = ["postgres", "nobody"];
 
 /**
- * Postgres refuses to run as root, so root hands it to an unprivileged user that exists already. Anybody else runs
- * it as themselves: `undefined`.
+ * Postgres refuses to run as root, so under root pick an existing unprivileged user. For any other user, returns
+ * `undefined`: Postgres runs as that user.
  *
- * @param uid - who we are; absent where the platform has no user ids
- * @param passwd - the text of `/etc/passwd`
- * @throws {EmbeddedPostgresError} if we are root and none of the usual users exists
+ * @param uid - the current user's id; undefined on platforms without user ids
+ * @param passwd - the contents of `/etc/passwd`
+ * @throws {EmbeddedPostgresError} if running as root and none of the candidate users exists
  */
 export function chooseServerUser(uid: number | undefined, passwd: string): ServerUser | undefined {
   if (uid !== 0) return undefined;

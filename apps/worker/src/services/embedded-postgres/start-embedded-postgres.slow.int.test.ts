@@ -22,7 +22,7 @@ describe("startEmbeddedPostgres", () => {
   let started: EmbeddedPostgres[];
   beforeEach(() => {
     dir = mkdtempSync(path.join(os.tmpdir(), "sagascope-embedded-"));
-    chmodSync(dir, 0o711); // as root, the server runs as somebody else who has to pass through
+    chmodSync(dir, 0o711); // under root, the server runs as another user, who must be able to traverse this folder
     started = [];
   });
   afterEach(async () => {
@@ -30,7 +30,7 @@ describe("startEmbeddedPostgres", () => {
     rmSync(dir, { recursive: true });
   });
 
-  it("keeps data and address over a stop and a start", async () => {
+  it("keeps its data and URL across a restart", async () => {
     const first = await start();
     await query(await ensureDatabase(first.url, "shop"), "CREATE TABLE orders (id int)");
     await first.stop();
@@ -51,7 +51,7 @@ describe("startEmbeddedPostgres", () => {
     expect(log).toContain("received fast shutdown request");
   });
 
-  it("adopts the server that is still running, and stops it", async () => {
+  it("adopts a server that is still running, and can stop it", async () => {
     const first = await start();
     const second = await start();
     expect(second).toMatchObject({ adopted: true, pid: first.pid, url: first.url });
@@ -61,7 +61,7 @@ describe("startEmbeddedPostgres", () => {
     await first.ended;
   });
 
-  it("recovers from a server that was killed, with everything that was committed", async () => {
+  it("recovers all committed data after the server is killed", async () => {
     const first = await start("pg", { durable: true });
     await query(first.url, "CREATE TABLE kept (id int)");
     sendSignal(first.pid, "SIGKILL");
@@ -72,7 +72,7 @@ describe("startEmbeddedPostgres", () => {
     expect(await query(second.url, "TABLE kept")).toEqual([]);
   });
 
-  it("starts although the process id of a dead server belongs to another program now", async () => {
+  it("starts when another program has reused a dead server's pid", async () => {
     const first = await start();
     await first.stop();
     const pidFile = path.join(dir, "pg/data/postmaster.pid");
@@ -84,7 +84,7 @@ describe("startEmbeddedPostgres", () => {
     expect((await start()).adopted).toBe(false);
   });
 
-  it("starts although an earlier first start was killed halfway", async () => {
+  it("starts after an earlier initialization was killed halfway", async () => {
     mkdirSync(path.join(dir, "pg/data.new"), { recursive: true });
     chmodSync(path.join(dir, "pg"), 0o711);
     writeFileSync(path.join(dir, "pg/data.new/PG_VERSION"), "18\n");
@@ -102,7 +102,7 @@ describe("startEmbeddedPostgres", () => {
     expect(new URL(moved.url).port).not.toBe(new URL(first.url).port);
   });
 
-  it("lets nobody in without the password", async () => {
+  it("rejects connections without the correct password", async () => {
     const { url } = await start();
     const guess = new URL(url);
     guess.password = "";
@@ -111,7 +111,7 @@ describe("startEmbeddedPostgres", () => {
     await expect(query(guess.href, "SELECT 1")).rejects.toMatchObject({ code: "28P01" });
   });
 
-  it("says what Postgres says when it cannot start", async () => {
+  it("reports Postgres' own error message when it cannot start", async () => {
     await (await start()).stop();
     writeFileSync(path.join(dir, "pg/data/PG_VERSION"), "9.6\n");
 
@@ -120,7 +120,7 @@ describe("startEmbeddedPostgres", () => {
     );
   });
 
-  it("keeps nothing of the password outside its file", async () => {
+  it("stores the password only in its password file", async () => {
     const { url } = await start();
     const { password } = new URL(url);
 
