@@ -30,11 +30,12 @@ const REFERENCED_TIMERS: Timers = {
 };
 
 /**
- * Wait for a task, but no longer than `ms` milliseconds. A task that takes longer keeps running, and its outcome is ignored.
+ * Wait for a task, but no longer than `ms` milliseconds. A task that takes longer keeps running, and its outcome is
+ * ignored.
  *
  * @param timers - by default, a timer that keeps the process alive
  * @returns the task's result, or undefined if the time ran out
- * @throws the task's error, if it fails in time
+ * @throws the task's error, if it fails before the timeout
  */
 export async function waitAtMost<Result>(
   ms: number,

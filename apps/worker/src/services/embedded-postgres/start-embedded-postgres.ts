@@ -11,37 +11,36 @@ import { type LaunchedServer, launchServer } from "./launch-server.ts";
 import { runPgCtl } from "./pg-ctl.ts";
 import { chooseServerUser } from "./server-user.ts";
 
-const STOP_MS = 30_000; // then the server is told to stop without a last checkpoint
+const STOP_MS = 30_000; // after this, the server is stopped without a final checkpoint
 
-/** What an embedded server is made from. */
 export interface EmbeddedPostgresOptions {
-  /** The folder for data, password and log; made on first use. */
+  /** The folder for the data, password and log. Created on first use. */
   readonly home: string;
-  /** Whether a commit survives a loss of power; only tests say no. */
+  /** Whether commits survive a power failure. Only tests set this to false. */
   readonly durable?: boolean;
   readonly maxConnections?: number;
   /** Start and stop it through pg_ctl; the default on Windows. */
   readonly usesPgCtl?: boolean;
 }
 
-/** A Postgres server from npm, on a port of the loopback address. */
+/** A Postgres server installed from npm, listening on the loopback address. */
 export interface EmbeddedPostgres {
-  /** Of the database `postgres`, as superuser. Holds the password: not for logs. */
+  /** Connects to the database `postgres` as the superuser. Contains the password, so never log it. */
   readonly url: string;
   readonly pid: number;
-  /** Whether it was running already, left over by a process that was killed. */
+  /** Whether the server was already running, left behind by a killed process. */
   readonly adopted: boolean;
-  /** Settles once the server has ended, for whatever reason, with how. */
+  /** Resolves to a description of how the server exited, whatever the cause. */
   readonly ended: Promise<string>;
-  /** End all sessions and stop; may be called again. */
+  /** Close all sessions and stop the server. Idempotent. */
   stop(): Promise<void>;
 }
 
 /**
- * Start a server in `home`, or adopt the one that still runs there. Works as an ordinary user and as root, who hands
- * it to an unprivileged user.
+ * Start a server in `home`, or adopt one that is still running there. Under root, the server runs as an unprivileged
+ * user.
  *
- * @throws {EmbeddedPostgresError} if it cannot be brought up; nothing is left running then
+ * @throws {EmbeddedPostgresError} if the server cannot be started; nothing is left running
  */
 export async function startEmbeddedPostgres(
   options: EmbeddedPostgresOptions,

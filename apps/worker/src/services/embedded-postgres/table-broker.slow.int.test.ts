@@ -16,8 +16,8 @@ import { openTableBroker, TABLE_SQL } from "./testing/table-broker.ts";
 const GONE_MS = 30_000;
 const BENCH = new URL("./testing/table-broker.ts", import.meta.url).href;
 
-/** With a server of its own, which may be killed: commits wait for its disk. */
-describe("a broker on a table of a Postgres that is killed [BRK-15]", () => {
+/** Uses a dedicated server that the tests can kill. Its commits are flushed to disk. */
+describe("a table-backed broker whose Postgres is killed [BRK-15]", () => {
   let dir: string;
   let server: EmbeddedPostgres;
   let proxy: FaultProxy;
@@ -30,7 +30,7 @@ describe("a broker on a table of a Postgres that is killed [BRK-15]", () => {
 
   beforeAll(async () => {
     dir = mkdtempSync(path.join(os.tmpdir(), "sagascope-table-broker-"));
-    chmodSync(dir, 0o711); // as root, the server runs as somebody else who has to pass through
+    chmodSync(dir, 0o711); // under root, the server runs as another user, who must be able to traverse this folder
     server = await start();
     const client = new pg.Client({ connectionString: server.url });
     await client.connect();
@@ -55,7 +55,7 @@ describe("a broker on a table of a Postgres that is killed [BRK-15]", () => {
     async restart() {
       sendSignal(server.pid, "SIGKILL");
       await waitUntilGone(server.pid, GONE_MS);
-      server = await start(); // at the address it had
+      server = await start(); // on the same address
     },
   }));
 });

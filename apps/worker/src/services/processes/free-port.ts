@@ -1,9 +1,9 @@
 import net from "node:net";
 
-/** The loopback address: nothing of ours listens anywhere else unless told to. */
+/** Everything listens on this address unless configured otherwise. */
 export const LOOPBACK = "127.0.0.1";
 
-/** A TCP port nobody listens on at this moment; whoever wants it should bind it soon. */
+/** A TCP port that is currently free. Bind it soon, before another process does. */
 export async function findFreePort(): Promise<number> {
   const server = await listen(0, LOOPBACK);
   const address = server.address();
@@ -12,7 +12,7 @@ export async function findFreePort(): Promise<number> {
   return address.port;
 }
 
-/** Whether `port` could be bound on `host` at this moment (every address, unless one is named). */
+/** Whether `port` can currently be bound on `host`, or on all addresses if `host` is omitted. */
 export async function isPortFree(port: number, host?: string): Promise<boolean> {
   try {
     await close(await listen(port, host));

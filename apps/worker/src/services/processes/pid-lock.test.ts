@@ -18,12 +18,12 @@ describe("takeLock", () => {
   });
   afterEach(() => rmSync(dir, { recursive: true }));
 
-  it("takes a free lock and writes who has it", () => {
+  it("takes a free lock and records its own pid", () => {
     expect(takeLock(file)).toEqual(fresh);
     expect(readFileSync(file, "utf8")).toBe(String(process.pid));
   });
 
-  it("names the holder of a lock that is taken", async () => {
+  it("returns the holder of a lock that is already held", async () => {
     const other = spawn(process.execPath, ["-e", "console.log(); setInterval(() => {}, 1e6)"]);
     await once(other.stdout, "data"); // while a program is being loaded, its command line is empty
     writeFileSync(file, String(other.pid));
@@ -32,14 +32,14 @@ describe("takeLock", () => {
     other.kill();
   });
 
-  it("takes over what a dead process left", () => {
+  it("takes over a lock left by a dead process", () => {
     writeFileSync(file, String(spawnSync(process.execPath, ["-e", ""]).pid));
 
     expect(takeLock(file)).toEqual(takenOver);
   });
 
   it.runIf(process.platform !== "win32")(
-    "takes over from a process id that another program has now",
+    "takes over a lock whose pid was reused by another program",
     () => {
       const sleeper = spawn("sleep", ["1000"]);
       writeFileSync(file, String(sleeper.pid));
@@ -49,7 +49,7 @@ describe("takeLock", () => {
     },
   );
 
-  it("takes over a file that says nothing", () => {
+  it("takes over an empty lock file", () => {
     writeFileSync(file, "");
 
     expect(takeLock(file)).toEqual(takenOver);

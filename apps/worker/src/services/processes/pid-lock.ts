@@ -2,43 +2,43 @@ import { linkSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { pid as ownPid } from "node:process";
 import { findCommand, isRunning } from "./running-process.ts";
 
-/** Somebody else's hold on a lock file. */
+/** The pid of another process that holds the lock. */
 export interface LockHolder {
   readonly holder: number;
 }
 
-/** A lock file that is ours. */
+/** A lock held by this process. */
 export interface HeldLock {
-  /** Whether a holder before us was killed, so that something of it may still be about. */
+  /** Whether the previous holder was killed, so its child processes may still be running. */
   readonly takenOver: boolean;
   release(): void;
 }
 
 /**
- * Take a lock that is a file holding its owner's process id. A file whose owner is gone, or whose id now belongs to
- * a program that is none of ours, is a leftover and taken over.
+ * Acquire a lock file that contains its owner's pid. A stale lock is taken over: one whose owner is gone, or whose pid
+ * now belongs to an unrelated program.
  */
 export function takeLock(file: string): HeldLock | LockHolder {
   for (let takenOver = false; ; takenOver = true) {
     if (createLock(file)) return { takenOver, release: () => rmSync(file, { force: true }) };
     const holder = readHolder(file);
-    if (holder !== undefined && isOurs(holder)) return { holder };
+    if (holder !== undefined && isOtherSagascopeProcess(holder)) return { holder };
     rmSync(file, { force: true });
   }
 }
 
-/** Written aside and linked, so that nobody ever reads a lock without its owner. */
+/** Writes a temporary file and hard-links it into place, so a reader never sees a lock file without a pid. */
 function createLock(file: string): boolean {
-  const aside = `${file}.${ownPid}`;
-  writeFileSync(aside, String(ownPid), { mode: 0o600 });
+  const temporary = `${file}.${ownPid}`;
+  writeFileSync(temporary, String(ownPid), { mode: 0o600 });
   try {
-    linkSync(aside, file);
+    linkSync(temporary, file);
     return true;
   } catch (error) {
     if ((error as NodeJS.ErrnoException).code === "EEXIST") return false;
     throw error;
   } finally {
-    rmSync(aside, { force: true });
+    rmSync(temporary, { force: true });
   }
 }
 
@@ -47,12 +47,12 @@ function readHolder(file: string): number | undefined {
     const pid = Number(readFileSync(file, "utf8"));
     return Number.isInteger(pid) && pid > 0 ? pid : undefined;
   } catch {
-    return undefined; // released this moment
+    return undefined; // the lock was just released
   }
 }
 
-/** Process ids are reused, in a restarted container even the same ones. */
-function isOurs(pid: number): boolean {
+/** Pids are reused. In a restarted container, this process may even have the previous holder's pid. */
+function isOtherSagascopeProcess(pid: number): boolean {
   if (pid === ownPid || !isRunning(pid)) return false;
   return /node|sagascope/.test(findCommand(pid) ?? "node");
 }

@@ -3,10 +3,10 @@ import { existsSync, readFileSync } from "node:fs";
 import { kill, platform } from "node:process";
 import { setTimeout as delay } from "node:timers/promises";
 
-const POLL_MS = 25; // a process that is not our child can only be asked, not awaited
+const POLL_MS = 25; // a process that is not our child must be polled, because there is no exit event
 const WATCH_MS = 250;
 
-/** Whether a process with this id exists, ours or not; one that is only waiting to be reaped does not count. */
+/** Whether a process with this pid exists, whoever owns it. Zombies do not count. */
 export function isRunning(pid: number): boolean {
   try {
     kill(pid, 0);
@@ -20,11 +20,11 @@ function isZombie(pid: number): boolean {
   try {
     return /\) Z /.test(readFileSync(`/proc/${pid}/stat`, "utf8"));
   } catch {
-    return false; // no /proc here, or gone this moment
+    return false; // this system has no /proc, or the process just exited
   }
 }
 
-/** The command line of a running process, or `undefined` if it cannot be told. */
+/** The command line of a running process, or `undefined` if it cannot be determined. */
 export function findCommand(pid: number): string | undefined {
   const procFile = `/proc/${pid}/cmdline`;
   try {
@@ -40,9 +40,9 @@ export function findCommand(pid: number): string | undefined {
 }
 
 /**
- * Send a signal to a process that may be gone already; with a negative id, to its whole group.
+ * Signal a process that may have exited already. A negative pid signals the process group.
  *
- * @throws {RangeError} if `pid` is 0, which would be our own group
+ * @throws {RangeError} if `pid` is 0, which would signal our own group
  */
 export function sendSignal(pid: number, signal: NodeJS.Signals): void {
   if (pid === 0) throw new RangeError("pid must not be 0");
@@ -64,8 +64,8 @@ export function killTree(pid: number): void {
 }
 
 /**
- * Wait until a process has gone, for at most `timeoutMs`; whether it has. Without a limit the wait does not keep our
- * own process alive.
+ * Wait up to `timeoutMs` for a process to exit, and return whether it did. Without a timeout, the wait does not keep
+ * this process alive.
  */
 export async function waitUntilGone(
   pid: number,

@@ -4,10 +4,11 @@ import path from "node:path";
 import { afterEach, beforeEach, describe, expect, it } from "vitest";
 import { type RunningProcess, startProcess, tellingLine } from "./start-process.ts";
 
-const STUBBORN = "process.on('SIGTERM', () => {}); setInterval(() => {}, 1e6); console.log('deaf')";
+const IGNORES_SIGTERM =
+  "process.on('SIGTERM', () => {}); setInterval(() => {}, 1e6); console.log('deaf')";
 
-describe("tellingLine", () => {
-  it("is the last one about an error, or else the last one", () => {
+describe("findExitReasonLine", () => {
+  it("returns the last line that mentions an error, or else the last line", () => {
     expect(tellingLine("ready\nError: no build\n    at frame\n")).toBe("Error: no build");
     expect(tellingLine("ready\n  bye  \n")).toBe("bye");
     expect(tellingLine("")).toBe("");
@@ -30,13 +31,13 @@ describe("startProcess", () => {
       ...(stopMs === undefined ? {} : { stopMs }),
     });
 
-  it("tells how a program ended, with a line of what it printed", async () => {
+  it("reports a program's exit code with a line of its output", async () => {
     const program = run("console.log('one'); console.error('no such table'); process.exit(3)");
 
     expect(await program.ended).toBe("exit code 3: no such table");
   });
 
-  it("stops a program and waits for its end, also twice", async () => {
+  it("stops a program and waits for it to exit, even if called twice", async () => {
     const program = run("setInterval(() => {}, 1e6)");
     await program.stop();
     await program.stop();
@@ -44,8 +45,8 @@ describe("startProcess", () => {
     expect(await program.ended).toBe("signal SIGTERM");
   });
 
-  it("kills a program that does not listen", async () => {
-    const program = run(STUBBORN, 1);
+  it("kills a program that ignores SIGTERM", async () => {
+    const program = run(IGNORES_SIGTERM, 1);
     await expect.poll(() => readFile(path.join(dir, "log"), "utf8")).toBe("deaf\n");
     await program.stop();
 
@@ -67,7 +68,7 @@ describe("startProcess", () => {
     expect(await program.ended).toBe("exit code 7");
   });
 
-  it("leaves a program's own children alone", async () => {
+  it("does not interfere with a program's own child processes", async () => {
     const child = "if (process.argv[2]) setTimeout(() => process.exit(7), 50)";
     await writeFile(path.join(dir, "child.js"), child);
     const fork = `require("node:child_process").fork("./child.js", ["x"])`;
@@ -76,7 +77,7 @@ describe("startProcess", () => {
     expect(await program.ended).toBe("exit code 7");
   });
 
-  it("lets a program end that has nothing left to do", async () => {
+  it("lets an idle program exit by itself", async () => {
     expect(await run("").ended).toBe("exit code 0");
   });
 

@@ -6,38 +6,43 @@ import { binUrl } from "../../installation.ts";
 import { killTree, sendSignal } from "./running-process.ts";
 
 const FOLLOW_PARENT = binUrl("follow-parent.mjs");
-const TELLING_LINES = 30;
-const TELLING_CHARS = 600;
+const EXIT_REASON_LINES = 30;
+const EXIT_REASON_CHARS = 600;
 
-/** How a Node program is run as a child. */
 export interface ProcessOptions {
   /** The program and its arguments, with Node's own options first. */
   readonly args: readonly string[];
   readonly cwd: string;
   readonly env: Readonly<Record<string, string | undefined>>;
-  /** Takes everything the program prints. Without this and `onLine`, it shares our stdout and stderr. */
+  /**
+   * Receives all of the program's output. With neither this nor `onLine`, the program inherits our stdout and stderr.
+   */
   readonly logFile?: string;
   /** Receives each line that the program prints, if there is no `logFile`. */
   readonly onLine?: (line: string) => void;
-  /** Answers each message that the program sends, unless it resolves to undefined. Must not reject. */
+  /**
+   * Handles each IPC message from the program. The result is sent as the reply, unless it is undefined. Must not
+   * reject.
+   */
   readonly onMessage?: (message: unknown) => Promise<object | undefined>;
-  /** Whether what is in the log stays; by default it is written anew. */
+  /** Append to the log file instead of overwriting it. */
   readonly keepsLog?: boolean;
-  /** How long it may take to stop before it is killed. */
+  /** How long the program may take to stop before it is killed. */
   readonly stopMs?: number;
 }
 
-/** A Node program that runs as a child of ours. */
+/** A running Node child process. */
 export interface RunningProcess {
-  /** Settles once it has ended, with how; never rejects. */
+  /** Resolves to a description of how the process exited. Never rejects. */
   readonly ended: Promise<string>;
-  /** Send SIGTERM, then after `stopMs` SIGKILL to it and its children, and wait until it is gone. */
+  /** Send SIGTERM and wait for the process to exit. After `stopMs`, send SIGKILL to it and its children. */
   stop(stopMs?: number): Promise<void>;
 }
 
 /**
- * Run a Node program that stops when we do, even when we are killed: it watches the channel to its parent. It gets a
- * process group of its own, so that Ctrl-C in a terminal reaches only us, who stop things in order.
+ * Run a Node program that stops when this process exits, even if this process is killed: the child watches its IPC
+ * channel. The child gets its own process group, so Ctrl-C in a terminal reaches only this process, which stops its
+ * children in order.
  */
 export function startProcess(options: ProcessOptions): RunningProcess {
   const child = spawnLogged(options);
@@ -46,7 +51,7 @@ export function startProcess(options: ProcessOptions): RunningProcess {
   }
   child.on("message", async (message) => {
     const answer = await options.onMessage?.(message);
-    if (answer !== undefined) child.send(answer, () => undefined); // it may have ended meanwhile
+    if (answer !== undefined) child.send(answer, () => undefined); // the child may have exited meanwhile
   });
   let running = true;
   const ended = whenEnded(child, options.logFile).finally(() => {
@@ -60,9 +65,9 @@ export function startProcess(options: ProcessOptions): RunningProcess {
       // On Windows every signal kills at once, so `follow-parent.mjs` raises this one inside the child.
       if (platform === "win32") child.send({ raise: "SIGTERM" }, () => undefined);
       else sendSignal(pid, "SIGTERM");
-      const killer = setTimeout(() => killTree(pid), stopMs);
+      const killTimer = setTimeout(() => killTree(pid), stopMs);
       await ended;
-      clearTimeout(killer);
+      clearTimeout(killTimer);
     },
   };
 }
@@ -101,9 +106,9 @@ function whenEnded(child: ChildProcess, logFile: string | undefined): Promise<st
   });
 }
 
-/** The line of a program's output that says most about why it ended. */
+/** The line of a program's output that best explains why it exited. */
 export function tellingLine(output: string): string {
-  const lines = output.trim().split("\n").slice(-TELLING_LINES);
-  const telling = lines.findLast((line) => /\b(error|fatal)\b/i.test(line)) ?? lines.at(-1) ?? "";
-  return telling.trim().slice(0, TELLING_CHARS);
+  const lines = output.trim().split("\n").slice(-EXIT_REASON_LINES);
+  const reason = lines.findLast((line) => /\b(error|fatal)\b/i.test(line)) ?? lines.at(-1) ?? "";
+  return reason.trim().slice(0, EXIT_REASON_CHARS);
 }

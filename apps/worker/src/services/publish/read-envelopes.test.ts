@@ -42,7 +42,7 @@ describe("readEnvelopes", () => {
     expect(idsIn(text)).toEqual(ids);
   });
 
-  it("names every event that is refused by its place and field", () => {
+  it("reports each rejected event with its index and field", () => {
     const events = [
       event("a"),
       event("b", { subject: " " }),
@@ -76,14 +76,14 @@ describe("readEnvelopes", () => {
     expect(readEnvelopes(text).refused).toMatchObject([{ line: 5 }]);
   });
 
-  it("refuses a member of an array that is too large by itself", () => {
+  it("rejects an array element that exceeds the size limit", () => {
     const { refused } = readEnvelopes(
       JSON.stringify([event("a", { data: "x".repeat(1_048_576) })]),
     );
     expect(refused).toMatchObject([{ index: 0, problem: expect.stringContaining("the limit is") }]);
   });
 
-  it("says of a file that is no JSON at all that it is one bad event", () => {
+  it("reports a non-JSON file as one invalid event", () => {
     expect(readEnvelopes("hello")).toMatchObject({ envelopes: [], refused: [{ index: 0 }] });
   });
 });

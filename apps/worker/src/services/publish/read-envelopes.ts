@@ -10,13 +10,12 @@ import { memberTexts } from "@sagascope/core/internal/json-text";
 
 const LINE_BREAK = /\r\n?|\n/;
 
-/** One envelope that is refused, and why. */
 export interface RefusedEnvelope {
-  /** Its place in the file, from 0. */
+  /** Zero-based position in the file. */
   readonly index: number;
-  /** Its line in a JSON Lines file, or the line of a syntax error, from 1. */
+  /** One-based line number in a JSON Lines file, or of a syntax error. */
   readonly line?: number;
-  /** The attribute at fault; absent when the envelope as a whole is. */
+  /** The invalid attribute; absent if the envelope as a whole is invalid. */
   readonly field?: string;
   readonly problem: string;
 }
@@ -27,11 +26,11 @@ export interface ReadEnvelopes {
 }
 
 /**
- * Read the CloudEvents of a file: one as a JSON object, several as a JSON array, or one a line. Every one is checked, so
- * that all that is wrong is said at once.
+ * Read the CloudEvents in a file: a single JSON object, a JSON array or JSON Lines. Every event is validated, so all
+ * problems are reported together.
  */
 export function readEnvelopes(text: string, routing?: TopicRouting): ReadEnvelopes {
-  const results = partsOf(text).map(({ text: part, line }, index) => ({
+  const results = splitIntoEvents(text).map(({ text: part, line }, index) => ({
     line,
     ...readOne(part, index, routing),
   }));
@@ -43,9 +42,11 @@ export function readEnvelopes(text: string, routing?: TopicRouting): ReadEnvelop
   };
 }
 
-/** A file that is not one JSON value is JSON Lines if its first or last line is one. */
-function partsOf(text: string): readonly { readonly text: string; readonly line?: number }[] {
-  const whole = parsed(text);
+/** A file that is not a single JSON value is treated as JSON Lines if its first or last line is valid JSON. */
+function splitIntoEvents(
+  text: string,
+): readonly { readonly text: string; readonly line?: number }[] {
+  const whole = tryParseJson(text);
   if (whole !== undefined) {
     const members = Array.isArray(whole.value) ? [...memberTexts(text).values()] : [text];
     return members.map((member) => ({ text: member }));
@@ -53,11 +54,11 @@ function partsOf(text: string): readonly { readonly text: string; readonly line?
   const lines = text
     .split(LINE_BREAK)
     .flatMap((line, at) => (line.trim() === "" ? [] : [{ text: line, line: at + 1 }]));
-  const isLines = [lines[0], lines.at(-1)].some((line) => line && parsed(line.text));
+  const isLines = [lines[0], lines.at(-1)].some((line) => line && tryParseJson(line.text));
   return isLines || lines.length === 0 ? lines : [{ text, line: syntaxErrorLine(text) }];
 }
 
-/** The line at which a text stops being JSON, if the parser reports a position. */
+/** The line of the JSON syntax error, if the parser reports a position. */
 function syntaxErrorLine(text: string): number | undefined {
   try {
     JSON.parse(text);
@@ -70,7 +71,7 @@ function syntaxErrorLine(text: string): number | undefined {
   }
 }
 
-function parsed(text: string): { readonly value: unknown } | undefined {
+function tryParseJson(text: string): { readonly value: unknown } | undefined {
   try {
     return { value: JSON.parse(text) as unknown };
   } catch {
@@ -95,7 +96,7 @@ function readOne(
   }
 }
 
-/** What an envelope from outside needs besides its shape. */
+/** An external envelope must not use an event type that is reserved for the engine. */
 function refusalOf({ type }: Envelope, index: number): RefusedEnvelope | undefined {
   if (isReservedEventName(type) || isReservedEventName(defaultEventName(type))) {
     return { index, field: "type", problem: `type '${type}' is reserved for the engine` };

@@ -2,13 +2,13 @@ import type { ScheduleTime } from "@sagascope/core";
 import { durationMsOf, instantOf } from "../../cli/arguments.ts";
 import { UsageError } from "../../cli/errors.ts";
 
-/** An absolute time needs its zone: a local one means something else on every machine. */
+/** An absolute time must include its zone, because local time differs between machines. */
 const INSTANT = /^\d{4}-\d\d-\d\dT\d\d:\d\d(:\d\d(\.\d+)?)?(Z|[+-]\d\d:\d\d)$/;
 
 /**
- * When `--delay` or `--at` say that something is to be published; undefined for at once.
+ * The publication time given by `--delay` or `--at`; undefined means immediately.
  *
- * @throws {UsageError} if both are given, or one cannot be used
+ * @throws {UsageError} if both are given, or one is invalid
  */
 export function scheduleTimeOf({
   delay,

@@ -10,7 +10,6 @@ import { NEXT_ENV } from "./stack-settings.ts";
 
 const LOCK_POLL_MS = 250;
 
-/** What building the console needs. */
 export interface BuildOptions {
   readonly root: string;
   /** Undefined if the console is prebuilt. */
@@ -22,9 +21,10 @@ export interface BuildOptions {
 }
 
 /**
- * Build the console unless its build fits the sources. Houses of one checkout take turns.
+ * Build the console unless the existing build matches the sources. A lock serializes builds by local stacks that share
+ * a checkout.
  *
- * @throws {CannotStartError} if it cannot be built; the message names the log
+ * @throws {CannotStartError} if the build fails; the message names the log file
  */
 export async function buildConsole(options: BuildOptions): Promise<void> {
   const { root, program, signal, note } = options;
@@ -33,7 +33,7 @@ export async function buildConsole(options: BuildOptions): Promise<void> {
   if (isConsoleBuilt(root, sourcesHash)) return;
   const lock = await waitForLock(root, signal);
   try {
-    if (isConsoleBuilt(root, sourcesHash)) return; // somebody else built it meanwhile
+    if (isConsoleBuilt(root, sourcesHash)) return; // another process built it while we waited for the lock
     note("building the console (about a minute, once)");
     await runBuild(program, options);
     markConsoleBuilt(root, sourcesHash);

@@ -9,11 +9,11 @@ describe("checkDatabase", () => {
   });
   afterAll(() => database.drop());
 
-  it("is content with a database that answers", async () => {
+  it("accepts a reachable database", async () => {
     await checkDatabase(database.url);
   });
 
-  it("says in one line, without the password, that there is no such database", async () => {
+  it("reports a missing database in one line, without the password", async () => {
     const url = new URL(database.url);
     url.pathname = "/nowhere";
 
@@ -23,7 +23,7 @@ describe("checkDatabase", () => {
     );
   });
 
-  it("names the usual port where the URL has none, and no password [RED-09]", async () => {
+  it("shows the default port if the URL has none, and omits the password [RED-09]", async () => {
     const failure = checkDatabase("postgresql://ada:hunter2@nowhere.invalid/shop");
 
     await expect(failure).rejects.toThrow("database 'nowhere.invalid:5432/shop' cannot be reached");

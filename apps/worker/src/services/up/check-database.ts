@@ -5,9 +5,9 @@ import { CannotStartError } from "./errors.ts";
 const CONNECT_MS = 5_000;
 
 /**
- * See that a database answers. The message names server and database, never the password.
+ * Check that a database is reachable. The error message names the server and database, never the password.
  *
- * @throws {CannotStartError} if it does not, or is older than PostgreSQL 15
+ * @throws {CannotStartError} if it is unreachable or older than PostgreSQL 15
  */
 export async function checkDatabase(databaseUrl: string): Promise<void> {
   let client: ConfiguredClient | undefined;

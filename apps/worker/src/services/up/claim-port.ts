@@ -4,17 +4,16 @@ import { CannotStartError } from "./errors.ts";
 
 const POLL_MS = 100;
 
-/** The port and the address that the console is to listen on. */
 export interface ConsoleAddress {
   readonly port: number;
   readonly host: string;
 }
 
 /**
- * The port to serve the console on; a wanted port of 0 means any free one.
+ * Choose the console's port. A requested port of 0 means any free port.
  *
- * @param options.patienceMs - how long to wait for one that is in use, where a killed house may not have let go yet
- * @throws {CannotStartError} if it stays in use
+ * @param options.patienceMs - how long to wait for a port in use, which a killed stack may not have released yet
+ * @throws {CannotStartError} if the port stays in use
  */
 export async function claimPort(
   wanted: ConsoleAddress,

@@ -25,7 +25,7 @@ describe("the console's build", () => {
     expect(isConsoleBuilt(root, hashConsoleSources(root))).toBe(false);
   });
 
-  it("does not depend on tests, on the build itself, or on what is installed", () => {
+  it("ignores tests, build output and installed packages", () => {
     const before = hashConsoleSources(root);
     write("apps/web/src/app/page.test.tsx", "test");
     write("apps/web/.next/trace", "trace");
@@ -34,7 +34,7 @@ describe("the console's build", () => {
     expect(hashConsoleSources(root)).toBe(before);
   });
 
-  it("notices a file that moved", () => {
+  it("becomes stale when a file moves", () => {
     const before = hashConsoleSources(root);
     rmSync(path.join(root, "apps/web/src/app/page.tsx"));
     write("apps/web/src/app/start/page.tsx", "page");

@@ -17,7 +17,7 @@ const NOT_SOURCES = /(^|\/)(node_modules|\.next|next-env\.d\.ts)$|\.test\.tsx?$|
 const STAMP = "apps/web/.next/sagascope-sources";
 const BUILD_ID = "apps/web/.next/BUILD_ID"; // Next writes it last
 
-/** A hash over names and contents of everything that goes into the console. */
+/** A hash of the names and contents of all the console's source files. */
 export function hashConsoleSources(root: string): string {
   const hash = createHash("sha256");
   for (const file of SOURCES.flatMap((source) => listFiles(root, source))) {
@@ -36,12 +36,12 @@ export function isConsoleBuilt(root: string, sourcesHash: string): boolean {
   return readFileSync(stamp, "utf8") === sourcesHash;
 }
 
-/** Whether there is a complete build, of whatever sources. */
+/** Whether a complete build exists, even a stale one. */
 export function hasBuild(root: string): boolean {
   return existsSync(path.join(root, BUILD_ID));
 }
 
-/** Note that the build that just ended was made from these sources. */
+/** Record which sources the build that just finished was made from. */
 export function markConsoleBuilt(root: string, sourcesHash: string): void {
   writeFileSync(path.join(root, STAMP), sourcesHash);
 }

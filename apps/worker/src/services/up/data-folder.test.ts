@@ -12,14 +12,14 @@ beforeEach(() => {
 afterEach(() => rmSync(dir, { recursive: true }));
 
 describe("openDataFolder", () => {
-  it("makes the folder, and finds it again", () => {
+  it("creates the folder and can reopen it", () => {
     const wanted = path.join(dir, "deep/data");
 
     expect(openDataFolder(wanted).dir).toBe(wanted);
     expect(openDataFolder(wanted).lockFile).toBe(path.join(wanted, "up.lock"));
   });
 
-  it("says in one line that the folder cannot be written", () => {
+  it("reports an unwritable folder in one line", () => {
     const file = path.join(dir, "file");
     writeFileSync(file, "");
 
@@ -30,7 +30,7 @@ describe("openDataFolder", () => {
 });
 
 describe("readOrCreateSecret", () => {
-  it("makes a secret that only its owner can read, once [SEC-06]", () => {
+  it("creates a secret once, readable only by its owner [SEC-06]", () => {
     const file = path.join(dir, "auth.secret");
     const secret = readOrCreateSecret(file);
 

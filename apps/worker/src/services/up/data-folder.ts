@@ -3,24 +3,24 @@ import { existsSync, mkdirSync, readFileSync, rmSync, statSync, writeFileSync } 
 import path from "node:path";
 import { CannotStartError } from "./errors.ts";
 
-/** The files of one `sagascope up`, all below one folder. */
+/** The files of one `sagascope up`, all in one folder. */
 export interface DataFolder {
   readonly dir: string;
   readonly lockFile: string;
-  /** How to reach what is running; see `running-stack.ts`. */
+  /** Connection details of the running stack; see `running-stack.ts`. */
   readonly runningFile: string;
   readonly sealKeysFile: string;
   readonly authSecretFile: string;
   readonly ingestTokenFile: string;
   /** Which queues `dev` may drain. */
   readonly drainAnswersFile: string;
-  /** The home of the embedded Postgres. */
+  /** The embedded Postgres' folder. */
   readonly postgresDir: string;
-  /** Where a part's output goes. */
+  /** The log file of one part of the stack. */
   logFile(part: string): string;
 }
 
-/** Name the files below `dir`; touches nothing. */
+/** Compute the paths under `dir`, without touching the file system. */
 export function dataFolderAt(dir: string): DataFolder {
   return {
     dir,
@@ -36,9 +36,9 @@ export function dataFolderAt(dir: string): DataFolder {
 }
 
 /**
- * Make the folder and see that it can be written.
+ * Create the folder and check that it is writable.
  *
- * @throws {CannotStartError} if it cannot
+ * @throws {CannotStartError} if it is not
  */
 export function openDataFolder(dir: string): DataFolder {
   const folder = dataFolderAt(dir);
@@ -57,9 +57,9 @@ export function openDataFolder(dir: string): DataFolder {
 }
 
 /**
- * The secret in a file, made by `create` on first use; the file is readable by its owner alone.
+ * Read a secret from a file. On first use, `create` generates it and the file is made readable only by its owner.
  *
- * @throws {CannotStartError} if others may read the file
+ * @throws {CannotStartError} if other users can read the file
  */
 export function readOrCreateSecret(
   file: string,

@@ -9,7 +9,7 @@ const request = (...names: string[]) => ({
   drains: names.map((source) => ({ source, place: `rabbitmq '${source}.dlq'`, effect: "removes" })),
 });
 
-/** Each `start` is another run in the same data folder. */
+/** Each `start` simulates a new run in the same data folder. */
 function scene() {
   const folder = dataFolderAt(mkdtempSync(path.join(os.tmpdir(), "sagascope-drains-")));
   onTestFinished(() => rmSync(folder.dir, { recursive: true }));
@@ -40,7 +40,7 @@ it("names the queue, the embedded database, the key file and the safe settings, 
     expect(printed[0]).toContain(text);
 });
 
-it("names a given database and key without their secrets", async () => {
+it("names a user-supplied database and key without revealing their secrets", async () => {
   const { printed, start } = scene();
   const given = { databaseUrl: "postgresql://ops:hunter2@db:5432/ops", sealKeys: "k1:hunter2" };
   await start(undefined, given)(request("billing"));

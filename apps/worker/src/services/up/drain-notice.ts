@@ -13,9 +13,11 @@ const requestSchema = z.object({
 });
 const answersSchema = z.record(z.string(), z.boolean());
 
-/** From a worker, before it imports. */
+/** Sent by a worker before it imports from its dead-letter sources. */
 export type DrainRequest = { readonly drains: readonly Drain[] };
-/** A source that removes what it imports. `place` names its queue and server, without credentials. */
+/**
+ * A dead-letter source that removes the messages it imports. `place` names its queue and server, without credentials.
+ */
 export type Drain = z.infer<typeof requestSchema>["drains"][number];
 
 /** The sources that the worker must run paused. */
@@ -59,7 +61,7 @@ export function createDrainNotice(
   };
 }
 
-/** @returns those that must not be drained */
+/** @returns the sources that must not be drained */
 async function decide(drains: readonly Drain[], options: DrainNoticeOptions): Promise<Drain[]> {
   const { folder, print, consent } = options;
   const stored = consent === undefined ? {} : readAnswers(folder.drainAnswersFile);

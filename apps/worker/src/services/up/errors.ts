@@ -1,18 +1,18 @@
 import { SagascopeError } from "@sagascope/core/errors";
 
-/** Something about the machine or the settings keeps the house from coming up; the message says what to change. */
+/** The machine or the settings prevent the local stack from starting. The message says what to change. */
 export class CannotStartError extends SagascopeError {
   readonly code = "CANNOT_START";
   readonly fault = "infrastructure";
 }
 
-/** A part of the house ended although nobody asked it to. */
+/** A part of the local stack exited unexpectedly. */
 export class PartEndedError extends SagascopeError {
   readonly code = "PART_ENDED";
   readonly fault = "infrastructure";
   readonly part: string;
 
-  /** @param deaths - how often it did within a minute */
+  /** @param deaths - how many times it exited within a minute */
   constructor(part: string, how: string, deaths: number) {
     super(
       deaths === 1

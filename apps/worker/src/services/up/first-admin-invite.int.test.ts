@@ -36,7 +36,7 @@ describe("createFirstAdminInvite", () => {
     expect(await createFirstAdminInvite(database.pool)).toBeDefined();
   });
 
-  it("invites nobody once an admin can sign in", async () => {
+  it("creates no invite once an admin can sign in", async () => {
     await addUser("admin");
 
     expect(await createFirstAdminInvite(database.pool)).toBeUndefined();

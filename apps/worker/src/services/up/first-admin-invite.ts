@@ -14,8 +14,9 @@ const UPSERT_INVITE = `
   RETURNING key`;
 
 /**
- * A one-time secret that lets its bearer become the first admin, or `undefined` once an admin can sign in. Only its
- * SHA-256 is stored, as `{hash, createdAt}` under `first_admin_invite`; a new invite replaces the one before.
+ * Create a one-time token that lets its bearer become the first admin. Returns `undefined` once an admin can sign in.
+ * Only the token's SHA-256 is stored, as `{hash, createdAt}` under `first_admin_invite`; a new invite replaces the
+ * previous one.
  */
 export async function createFirstAdminInvite(pool: Pool): Promise<string | undefined> {
   const token = randomBytes(32).toString("base64url");

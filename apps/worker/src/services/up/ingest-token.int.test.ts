@@ -21,7 +21,7 @@ describe("ensureIngestToken", () => {
     rmSync(dir, { recursive: true });
   });
 
-  it("makes a token that may send events and nothing else, and keeps it to its owner [SEC-06]", async () => {
+  it("creates an ingest-only token in a file that only its owner can read [SEC-06]", async () => {
     const token = await ensureIngestToken(database.pool, file);
 
     const sql = fromPg(database.pool);
@@ -30,7 +30,7 @@ describe("ensureIngestToken", () => {
     expect(statSync(file).mode & 0o777).toBe(0o600);
   });
 
-  it("gives the same token again until it is revoked", async () => {
+  it("returns the same token until it is revoked", async () => {
     const first = await ensureIngestToken(database.pool, file);
     expect(await ensureIngestToken(database.pool, file)).toBe(first);
 

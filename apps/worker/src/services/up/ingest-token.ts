@@ -4,13 +4,13 @@ import { fromPg } from "@sagascope/core/postgres";
 import type { Pool } from "pg";
 
 /**
- * A token that may send events, for the demo and `npm run traffic`. The one in `file` as long as the database knows
- * it; otherwise a new one, which is kept there, readable by its owner alone.
+ * An ingest token for the demo and `npm run traffic`. Reuses the token in `file` while it is valid; otherwise creates
+ * one and saves it there, readable only by its owner.
  */
 export async function ensureIngestToken(pool: Pool, file: string): Promise<string> {
   const sql = fromPg(pool);
-  const kept = existsSync(file) ? readFileSync(file, "utf8").trim() : undefined;
-  if (kept && (await verifyApiToken(sql, kept, "ingest"))) return kept;
+  const saved = existsSync(file) ? readFileSync(file, "utf8").trim() : undefined;
+  if (saved && (await verifyApiToken(sql, saved, "ingest"))) return saved;
   const { token } = await createApiToken(sql, {
     name: "local traffic",
     scopes: ["ingest"],

@@ -1,49 +1,52 @@
 import { exponentialDelayMs, sleep } from "@sagascope/core/internal";
 
-/** Something that runs until it is told to stop, or ends by itself. */
+/** A running part of the local stack, such as Postgres, the worker or the console. */
 export interface RunningPart {
-  /** Settles once it has ended, with how: `exit code 1`, `signal SIGKILL`. Never rejects. */
+  /** Resolves to how the part exited, such as `exit code 1` or `signal SIGKILL`. Never rejects. */
   readonly ended: Promise<string>;
-  /** Ask it to stop and wait until it has. */
+  /** Ask the part to stop, and wait until it has. */
   stop(): Promise<void>;
 }
 
-/** A part that is not started again. */
+/** Describes a part that will not be restarted. */
 export interface GivenUp {
-  /** How it ended last. */
+  /** How it last exited. */
   readonly how: string;
-  /** How often it ended lately. */
+  /** How many times it exited within {@link DEATHS_WITHIN_MS}. */
   readonly deaths: number;
 }
 
-/** A part that is started again when it ends by itself. */
+/** A part that is restarted when it exits unexpectedly. */
 export interface KeptPart {
-  /** Settles once it is given up, or, with undefined, once it ended after `signal` was aborted. Never rejects. */
+  /**
+   * Resolves when the part will no longer be restarted, or to undefined if it exited after `signal` was aborted. Never
+   * rejects.
+   */
   readonly givenUp: Promise<GivenUp | undefined>;
-  /** Stop it, or whatever start of it is under way. */
+  /** Stop the part, even if it is being restarted. */
   stop(): Promise<void>;
 }
 
 export interface KeepOptions {
   readonly name: string;
   readonly start: (signal: AbortSignal) => Promise<RunningPart>;
-  /** Aborted when it is to be started no more. */
+  /** Abort to prevent further restarts. */
   readonly signal: AbortSignal;
-  /** Whether it may be started again now. */
+  /** Whether a restart is currently allowed. */
   readonly mayRestart: () => boolean;
-  /** Told of each death and each new start. */
+  /** Called for each unexpected exit and each restart. */
   readonly note: (text: string) => void;
 }
 
-/** So many deaths within so long: what it dies of does not pass. */
+/** This many exits within the window mean that the failure is not transient. */
 const DEATHS_MAX = 5;
 const DEATHS_WITHIN_MS = 60_000;
-/** Waits before the first start after a death, doubled for each further one: at once feels right, and a crash loop costs little. */
+/** The first restart is almost immediate. The delay then doubles, so a crash loop stays cheap. */
 const RESTART_BACKOFF = { baseMs: 500, factor: 2, maxMs: 8_000 };
 
 /**
- * Start a part again in its place whenever it ends by itself, until it has died {@link DEATHS_MAX} times within
- * {@link DEATHS_WITHIN_MS}. A start that fails counts as a death.
+ * Restart a part whenever it exits unexpectedly, until it has exited {@link DEATHS_MAX} times within {@link
+ * DEATHS_WITHIN_MS}. A failed start counts as an exit.
  */
 export function keepRunning(first: RunningPart, options: KeepOptions): KeptPart {
   const { name, start, signal, mayRestart, note } = options;
@@ -51,7 +54,7 @@ export function keepRunning(first: RunningPart, options: KeepOptions): KeptPart 
   let starting: Promise<RunningPart> | undefined;
   let deathsAtMs: number[] = [];
 
-  const startAgain = async (): Promise<string> => {
+  const restart = async (): Promise<string> => {
     try {
       starting = start(signal);
       part = await starting;
@@ -62,7 +65,7 @@ export function keepRunning(first: RunningPart, options: KeepOptions): KeptPart 
     return part.ended;
   };
   const keep = async (): Promise<GivenUp | undefined> => {
-    for (let how = await part.ended; !signal.aborted; how = await startAgain()) {
+    for (let how = await part.ended; !signal.aborted; how = await restart()) {
       const nowMs = performance.now();
       deathsAtMs = [...deathsAtMs.filter((atMs) => nowMs - atMs < DEATHS_WITHIN_MS), nowMs];
       const deaths = deathsAtMs.length;
@@ -77,7 +80,7 @@ export function keepRunning(first: RunningPart, options: KeepOptions): KeptPart 
   return {
     givenUp: keep(),
     async stop() {
-      await starting?.catch(() => undefined); // one that is under way brings up what is to be stopped
+      await starting?.catch(() => undefined); // wait for a restart in progress, so that the new part is the one stopped
       await part.stop();
     },
   };

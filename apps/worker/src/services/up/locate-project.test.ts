@@ -10,7 +10,7 @@ const at = (named: string | undefined, ...files: string[]) =>
   });
 
 describe("locateProject", () => {
-  it("is the file that was named", () => {
+  it("returns an explicitly named file", () => {
     expect(at("cfg/my.config.ts", "/shop/cfg/my.config.ts", "/shop/sagascope.config.ts")).toBe(
       "/shop/cfg/my.config.ts",
     );
@@ -27,7 +27,7 @@ describe("locateProject", () => {
     );
   });
 
-  it("is the one in the current folder, or else the example", () => {
+  it("defaults to the config in the current folder, then to the example", () => {
     expect(at(undefined, "/shop/sagascope.config.ts")).toBe("/shop/sagascope.config.ts");
     expect(at(undefined)).toBe("/opt/sagascope/examples/fulfilment/sagascope.config.ts");
   });

@@ -2,7 +2,7 @@ import { existsSync } from "node:fs";
 import path from "node:path";
 import { UsageError } from "../../cli/errors.ts";
 
-/** The project that `npm start` runs where there is no other. */
+/** The project that `npm start` runs if no other is found. */
 export const EXAMPLE_PROJECT = path.join("examples", "fulfilment", "sagascope.config.ts");
 
 const CONFIG_NAMES = ["ts", "mts", "cts", "js", "mjs", "cjs"].map(
@@ -18,9 +18,9 @@ export function findConfig(
 }
 
 /**
- * The project file: the one that was named, or the one in the current folder, or the example's.
+ * Find the project file: the named one, else the one in the current folder, else the example's.
  *
- * @throws {UsageError} if the named file does not exist, or none is found
+ * @throws {UsageError} if the named file does not exist, or no file is found
  */
 export function locateProject(options: {
   /** From `--project` or SAGASCOPE_PROJECT; relative to `cwd`. */

@@ -6,38 +6,38 @@ import type { ProcessOptions, RunningProcess } from "../processes/start-process.
 import type { ConsoleAddress } from "./claim-port.ts";
 import { EXAMPLE_PROJECT } from "./locate-project.ts";
 
-/** A Node program of the house. */
+/** A Node program that is part of the local stack. */
 export interface Program {
-  /** Node's options, the file, its arguments. */
+  /** Node's options, then the script and its arguments. */
   readonly args: readonly string[];
   readonly cwd: string;
   /** How long it may take to stop; see `startProcess`. */
   readonly stopMs?: number;
   readonly onMessage?: ProcessOptions["onMessage"];
-  /** Starts it in place of `startProcess`. */
+  /** Used instead of `startProcess`, if set. */
   readonly launch?: (options: ProcessOptions, signal: AbortSignal) => Promise<RunningProcess>;
 }
 
-/** The programs that make up a house. */
+/** The programs that make up the local stack. */
 export interface Programs {
   readonly worker: Program;
   readonly web: Program;
-  /** Makes what `web` serves; runs only when that is missing or stale. */
+  /** Builds the console. Runs only if the build is missing or stale. */
   readonly build: Program | undefined;
-  /** The services outside the example's shop. */
+  /** The simulated external services that the example shop calls. */
   readonly world: Program;
-  /** The same, but nothing goes wrong unless told to. */
+  /** The same services, without random failures. */
   readonly calmWorld: Program;
-  /** The example's customers. */
+  /** Generates the example's customer orders. */
   readonly traffic: Program;
 }
 
 const WEB_DIR = path.join(ROOT, IS_CHECKOUT ? "apps/web" : "dist/console/apps/web");
-/** Streams to open browsers end only when they are cut. */
+/** Short, because event streams to open browsers never end by themselves. */
 const WEB_STOP_MS = 3_000;
-/** A worker finishes the steps and calls it has begun. */
+/** Time for a worker to finish its in-flight steps and calls. */
 const WORKER_STOP_MS = 10_000;
-/** What it needs besides: to close connections, brokers and traces. */
+/** Extra time for a worker to close connections and brokers, and to flush traces. */
 const WORKER_CLOSE_MS = 10_000;
 
 /** The programs of this installation. `worker.stopMs` is how long a worker may take to finish in-flight work. */

@@ -16,7 +16,7 @@ import { waitForHealth } from "./wait-for-health.ts";
 
 const START_MS = 60_000;
 
-/** What a console needs when it runs by itself. */
+/** Settings for running the console without the rest of the local stack. */
 export type ConsoleSettings = Omit<StackSettings, "root" | "project" | "demo" | "consoleUrl"> & {
   readonly databaseUrl: string;
   readonly cwd: string;

@@ -17,7 +17,7 @@ const NOBODY = 65_534;
 const WAIT = { timeout: 30_000 };
 const PARTS = ["postgres", "traffic", "web", "worker", "world"];
 
-/** Root can become somebody else; everybody else is an ordinary user already. */
+/** Under root, switch to an unprivileged user. Any other user already is one. */
 const ordinaryUser = getuid?.() === 0 ? { uid: NOBODY } : {};
 const canBeOrdinary = isReachable(import.meta.dirname, { uid: NOBODY, gid: NOBODY });
 
@@ -26,7 +26,7 @@ describe("sagascope up", () => {
   let stacks: FakeStack[];
   beforeEach(() => {
     dir = mkdtempSync(path.join(os.tmpdir(), "sagascope-up-"));
-    chmodSync(dir, 0o777); // other users' stacks, and Postgres', live in it as well
+    chmodSync(dir, 0o777); // stacks and Postgres may run as other users, who must write here too
     stacks = [];
   });
   afterEach(async () => {
@@ -37,7 +37,7 @@ describe("sagascope up", () => {
     rmSync(dir, { recursive: true });
   });
 
-  it("serves when it says it is ready, and leaves nothing running after SIGTERM", async () => {
+  it("serves requests once it reports ready, and leaves nothing running after SIGTERM", async () => {
     const stack = startStack();
     const { url, welcomeUrl } = await stack.ready;
 
@@ -49,7 +49,7 @@ describe("sagascope up", () => {
     expect(runningParts()).toEqual([]);
   });
 
-  it("leaves nothing behind but Postgres when it is killed, and recovers on the next start", async () => {
+  it("leaves only Postgres running when it is killed, and recovers on the next start", async () => {
     const killed = startStack();
     await killed.ready;
     const postgres = getPid("postgres");
@@ -75,7 +75,7 @@ describe("sagascope up", () => {
   });
 
   it.each(["worker", "web", "traffic", "postgres"])(
-    "starts %s again in its place when it is killed, and lets the others run",
+    "restarts %s when it is killed, without restarting the other parts",
     async (part) => {
       const stack = startStack();
       const { url } = await stack.ready;
@@ -84,9 +84,9 @@ describe("sagascope up", () => {
       sendSignal(getPid(part), "SIGKILL");
 
       await expect.poll(() => stack.told(), WAIT).toContain(`${part} was restarted`);
-      await expect.poll(() => pidOf(part), WAIT).not.toBe(before.get(part)); // it says so itself, a moment later
+      await expect.poll(() => pidOf(part), WAIT).not.toBe(before.get(part)); // the new process writes its pid file a moment later
       await expect.poll(runningParts, WAIT).toHaveLength(5);
-      await expect.poll(() => answers(url), WAIT).toBe(true);
+      await expect.poll(() => isHealthy(url), WAIT).toBe(true);
       const others = PARTS.filter((name) => name !== part);
       expect(pidsOf(others)).toEqual(new Map(others.map((name) => [name, before.get(name)])));
 
@@ -97,7 +97,7 @@ describe("sagascope up", () => {
     },
   );
 
-  it("gives a part up that is killed five times within a minute, says so, and takes the others down", async () => {
+  it("reports a part that is killed five times within a minute, and stops the whole stack", async () => {
     const stack = startStack();
     await stack.ready;
     for (let death = 1; death <= 5; death += 1) {
@@ -119,7 +119,7 @@ describe("sagascope up", () => {
     expect(runningParts()).toEqual([]);
   });
 
-  it("refuses a port in use with one line, and starts nothing", async () => {
+  it("reports a port in use in one line, and starts nothing", async () => {
     const { server, port } = await listenSomewhere();
     const stack = startStack({ port });
 
@@ -130,7 +130,7 @@ describe("sagascope up", () => {
     server.close();
   });
 
-  it("refuses a database that cannot be reached with one line that has no password in it", async () => {
+  it("reports an unreachable database in one line, without the password", async () => {
     const stack = startStack({ databaseUrl: "postgresql://me:hunter2@127.0.0.1:1/shop" });
 
     const reason =
@@ -139,7 +139,7 @@ describe("sagascope up", () => {
     expect(runningParts()).toEqual([]);
   });
 
-  it("refuses to run twice on one data folder, and says where it runs", async () => {
+  it("refuses to run twice on one data folder, and reports the running stack's URL", async () => {
     const first = startStack();
     const { url } = await first.ready;
 
@@ -149,7 +149,7 @@ describe("sagascope up", () => {
     expect(runningParts()).toContain("worker");
   });
 
-  it("waits for a house that is on its way down", async () => {
+  it("waits for a previous stack that is still stopping", async () => {
     const first = startStack();
     await first.ready;
     const stopped = first.stop();
@@ -159,7 +159,7 @@ describe("sagascope up", () => {
     await second.ready;
   });
 
-  // A checkout that is closed to other users leaves root nobody to be.
+  // Root cannot switch to an ordinary user if other users cannot access the checkout.
   if (canBeOrdinary || getuid?.() !== 0) {
     it("works as an ordinary user too", async () => {
       const stack = startStack(ordinaryUser);
@@ -169,7 +169,7 @@ describe("sagascope up", () => {
       expect(await stack.stop()).toMatchObject({ code: 0 });
     });
 
-    it("refuses a data folder that cannot be written with one line", async () => {
+    it("reports an unwritable data folder in one line", async () => {
       const closed = path.join(dir, "closed");
       mkdirSync(closed, { mode: 0o555 });
       const dataDir = path.join(closed, "data");
@@ -215,12 +215,12 @@ describe("sagascope up", () => {
   }
 });
 
-/** How a house ends that could not start: one line. */
+/** The exit code and one-line error of a stack that could not start. */
 function failure(message: string) {
   return { code: 1, stderr: `${JSON.stringify({ error: { code: "CANNOT_START", message } })}\n` };
 }
 
-function answers(url: string): Promise<boolean> {
+function isHealthy(url: string): Promise<boolean> {
   return fetch(`${url}/api/health`).then(
     ({ ok }) => ok,
     () => false,

@@ -10,18 +10,18 @@ import { startLocalStack, type UpControl } from "./start-local-stack.ts";
 import { type Outcome, supervise } from "./supervise.ts";
 
 const POLL_MS = 100;
-/** A house that is stopping is gone by then. */
+/** How long to wait for a stopping stack to exit. */
 const STOPPING_MS = 60_000;
-/** A house whose `npm start` was killed has noticed by then, and is stopping. */
+/** How long a stack needs to notice that its `npm start` was killed, and to begin stopping. */
 const NOTICE_MS = 2_000;
-/** What is left of a killed house has noticed by then that it is alone, and has let go of the port. */
+/** How long the orphaned processes of a killed stack need to notice, exit and release the port. */
 const ORPHANS_MS = 25_000;
 
 /**
- * Bring up everything: database, schema, console, worker, demo; keep it until `control.stop`, then take it down in
- * reverse. A part that ends by itself is started again, unless it keeps ending. One house a data folder at a time.
+ * Start the database, migrations, console, worker and demo. Run them until `control.stop`, then stop them in reverse
+ * order. A part that exits is restarted unless it keeps crashing. Only one stack can use a data folder at a time.
  *
- * @throws {CannotStartError} if something about the machine is in the way; nothing is left running then
+ * @throws {CannotStartError} if the environment prevents the start; nothing is left running
  */
 export async function runUp(
   settings: StackSettings,
@@ -40,7 +40,7 @@ export async function runUp(
   }
 }
 
-/** @throws {CannotStartError} if another house keeps the folder */
+/** @throws {CannotStartError} if another stack holds the folder's lock */
 async function lockFolder(folder: DataFolder, stop: AbortSignal): Promise<HeldLock> {
   for (let waitedMs = 0; ; waitedMs += POLL_MS) {
     const lock = takeLock(folder.lockFile);

@@ -7,14 +7,14 @@ const runningStack = z.object({
   pid: z.int().positive(),
   url: z.url(),
   databaseUrl: z.string(),
-  /** Whether it is on its way down. */
+  /** Whether the stack is shutting down. */
   stopping: z.boolean().default(false),
 });
 
-/** How other commands reach a house that is up: its console, and its database with its password. */
+/** How other commands reach a running stack: the console's URL, and the database URL including its password. */
 export type RunningStack = Readonly<z.infer<typeof runningStack>>;
 
-/** Tell other commands about this house. */
+/** Write the file through which other commands find this stack. */
 export function writeRunningStack(
   file: string,
   stack: Omit<RunningStack, "stopping"> & { stopping?: boolean },
@@ -25,7 +25,7 @@ export function writeRunningStack(
   renameSync(temporary, file);
 }
 
-/** The house that is up, if one is; what a killed one left behind does not count. */
+/** The running stack, if any. A file left by a killed stack is ignored. */
 export function findRunningStack(file: string): RunningStack | undefined {
   const text = readIfPresent(file);
   if (text === undefined) return undefined;
@@ -33,7 +33,6 @@ export function findRunningStack(file: string): RunningStack | undefined {
   return parsed.success && isRunning(parsed.data.pid) ? parsed.data : undefined;
 }
 
-/** Take back what `writeRunningStack` told. */
 export function removeRunningStack(file: string): void {
   rmSync(file, { force: true });
 }

@@ -2,7 +2,7 @@ import { generateSealKey, parseSealKeys } from "@sagascope/core";
 import { listUnusableSealKeys } from "@sagascope/core/internal";
 import { fromPg, openPool } from "@sagascope/core/postgres";
 
-/** A key ring of one new key, as SAGASCOPE_SEAL_KEYS holds it. */
+/** A key ring with one new key, in the format of SAGASCOPE_SEAL_KEYS. */
 export function createSealKeys(): string {
   return `k1:${generateSealKey()}`;
 }

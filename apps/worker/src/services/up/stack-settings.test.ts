@@ -25,7 +25,7 @@ const FACTS = {
 };
 
 describe("buildProgramEnv", () => {
-  it("hands on the environment with what became known over it", () => {
+  it("passes on the environment, overridden by the values determined at startup", () => {
     expect(buildProgramEnv(SETTINGS, FACTS)).toMatchObject({
       PATH: "/bin",
       PORT: "4280",
@@ -39,7 +39,7 @@ describe("buildProgramEnv", () => {
     });
   });
 
-  it("names the world only where it is ours", () => {
+  it("sets the world's variables only if the stack runs the demo world", () => {
     expect(buildProgramEnv(SETTINGS, FACTS)).not.toHaveProperty("WORLD_URL");
     expect(buildProgramEnv(SETTINGS, { ...FACTS, worldPort: 4290 })).toMatchObject({
       WORLD_PORT: "4290",

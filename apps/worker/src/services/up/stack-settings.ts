@@ -4,10 +4,12 @@ import { LOOPBACK } from "../processes/free-port.ts";
 /** What Next.js needs to build and serve the console. */
 export const NEXT_ENV = { NODE_ENV: "production", NEXT_TELEMETRY_DISABLED: "1" };
 
-/** Parts of the example's demo; in a calm world nothing goes wrong by chance. */
+/**
+ * Which parts of the example's demo run. The world is its simulated external services; a calm world has no random
+ * failures.
+ */
 export type Demo = "none" | "calm world" | "world and traffic";
 
-/** What a house is to be like. */
 export interface StackSettings {
   /** The root of the repository. */
   readonly root: string;
@@ -21,12 +23,12 @@ export interface StackSettings {
   readonly directDatabaseUrl?: string;
   /** The project file. */
   readonly project: string;
-  /** How much of the example's demo runs as well: outside services and customers, or only the former. */
+  /** Whether the demo's external services run, with or without customer traffic. */
   readonly demo: Demo;
-  /** Given from outside, or else made and kept in the data folder. */
+  /** If undefined, generated and stored in the data folder. */
   readonly sealKeys: string | undefined;
   readonly authSecret: string | undefined;
-  /** Where the console is, as seen from outside; absent for the port on this machine. */
+  /** The console's external URL; undefined means localhost on `port`. */
   readonly consoleUrl: string | undefined;
   /** The origin that browsers use, if there is a proxy. */
   readonly publicUrl?: string;
@@ -36,7 +38,7 @@ export interface StackSettings {
   readonly variables: Readonly<Record<string, string | undefined>>;
 }
 
-/** What becomes known only while the house comes up. */
+/** Values that are determined only while the stack starts. */
 export interface StackFacts {
   readonly port: number;
   readonly consoleUrl: string;
@@ -44,11 +46,11 @@ export interface StackFacts {
   readonly sealKeys: string;
   readonly authSecret: string;
   readonly ingestToken: string;
-  /** Absent where the world is not ours. */
+  /** Undefined if the stack does not run the demo's external services. */
   readonly worldPort: number | undefined;
 }
 
-/** The environment of the house's programs. */
+/** The environment of the stack's programs. */
 export function buildProgramEnv(
   settings: StackSettings,
   facts: StackFacts,
@@ -89,18 +91,18 @@ export function buildWorkerEnv(
     // Empty rather than absent, so that .env cannot pair the embedded database with another server.
     SAGASCOPE_DIRECT_DATABASE_URL: settings.directDatabaseUrl ?? "",
     SAGASCOPE_DIRECT_DATABASE_URL_FILE: "",
-    // If Sagascope was given its own database, the project's code keeps the application's.
+    // If Sagascope has its own database, the project's code keeps the application's DATABASE_URL.
     ...(settings.variables.SAGASCOPE_DATABASE_URL && { DATABASE_URL, DATABASE_URL_FILE }),
   };
 }
 
-/** What was read from a file is handed on as it is; told twice, it would be a mistake. */
+/** Drop the `*_FILE` variables. Secrets read from files are passed on by value, and setting both forms is an error. */
 export function withoutFilesOf(variables: StackSettings["variables"]): StackSettings["variables"] {
   const files = new Set<string>(SECRET_SETTINGS.map((name) => `${name}_FILE`));
   return Object.fromEntries(Object.entries(variables).filter(([name]) => !files.has(name)));
 }
 
-/** Where the example's services reach the world outside their shop. */
+/** The URL of the example's simulated external services. */
 export function worldUrl(port: number): string {
   return `http://${LOOPBACK}:${port}`;
 }

@@ -30,25 +30,23 @@ import { waitForHealth } from "./wait-for-health.ts";
 const HEALTH_MS = 60_000;
 const DATABASE_NAME = "sagascope";
 
-/** A house that is up. */
 export interface ReadyStack {
   readonly url: string;
-  /** A one-time link that makes its bearer the first admin; absent once there is a user. */
+  /** A one-time link that makes its bearer the first admin; absent once an admin can sign in. */
   readonly welcomeUrl: string | undefined;
   readonly demo: Demo;
-  /** Where the world outside the example's shop is, if it runs. */
+  /** The URL of the example's simulated external services, if they run. */
   readonly worldUrl: string | undefined;
 }
 
-/** How the caller follows and ends a house. */
+/** How the caller observes and stops the local stack. */
 export interface UpControl {
-  /** Abort to take the house down. */
+  /** Abort to stop the stack. */
   readonly stop: AbortSignal;
   readonly note: (text: string) => void;
   readonly onReady: (stack: ReadyStack) => void;
 }
 
-/** What a house is built from. */
 export interface StackPlan {
   readonly settings: StackSettings;
   readonly folder: DataFolder;
@@ -59,9 +57,9 @@ export interface StackPlan {
 }
 
 /**
- * Start the parts of a house in order, each when those before it are usable, and tell `control` when all are.
+ * Start the stack's parts in order, each once the earlier ones are usable, then call `control.onReady`.
  *
- * @throws {CannotStartError} at the first thing that is in the way
+ * @throws {CannotStartError} at the first failure
  */
 export async function startLocalStack(stack: LocalStack, plan: StackPlan): Promise<void> {
   const { settings, folder, control, patienceMs } = plan;
@@ -115,7 +113,7 @@ async function startDatabase(stack: LocalStack, folder: DataFolder): Promise<str
     const server = await startEmbeddedPostgres({ home: folder.postgresDir });
     firstUrl ??= server.url;
     if (server.url === firstUrl) return server;
-    await server.stop(); // the other parts know it by its address
+    await server.stop(); // the other parts still use the old URL
     throw new CannotStartError("the database port was taken by another process during the restart");
   });
   return ensureDatabase(url, DATABASE_NAME);
@@ -157,7 +155,7 @@ async function startPrograms(stack: LocalStack, plan: StackPlan, facts: StackFac
         { ...program, env: programEnv, logFile, keepsLog },
         signal,
       );
-      keepsLog = true; // what it said before it died is of use afterwards
+      keepsLog = true; // on a restart, keep the output from before the crash
       return started;
     });
   };
@@ -175,7 +173,7 @@ async function startPrograms(stack: LocalStack, plan: StackPlan, facts: StackFac
   if (demo === "world and traffic") await start("traffic", programs.traffic);
 }
 
-/** Where we reach a console that listens on `host` ourselves. */
+/** The URL at which this process can reach a console that listens on `host`. */
 export function localUrl(host: string, port: number): string {
   const everywhere = host === "0.0.0.0" || host === "::";
   const name = host.includes(":") ? `[${host}]` : host;

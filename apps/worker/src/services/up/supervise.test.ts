@@ -30,7 +30,7 @@ describe("supervise", () => {
     });
   }
 
-  it("stops the parts in reverse when asked to", async () => {
+  it("stops the parts in reverse order on request", async () => {
     const outcome = await supervise(
       async (stack) => {
         await startFake(stack, "database");
@@ -45,7 +45,7 @@ describe("supervise", () => {
     expect(log).toEqual(["database up", "web up", "web down", "database down"]);
   });
 
-  it("names the part that ended by itself before the house was up, and stops the others", async () => {
+  it("reports a part that exits during startup, and stops the others", async () => {
     const outcome = await supervise(
       async (stack) => {
         await startFake(stack, "database");
@@ -63,7 +63,7 @@ describe("supervise", () => {
     expect(log.slice(3)).toEqual(["web down", "worker down", "database down"]);
   });
 
-  it("stops what had come up when a later part cannot start", async () => {
+  it("stops the parts already started when a later part cannot start", async () => {
     const supervised = supervise(
       async (stack) => {
         await startFake(stack, "database");
@@ -77,7 +77,7 @@ describe("supervise", () => {
     expect(log).toEqual(["database up", "database down"]);
   });
 
-  it("gives up on a start that is under way when an earlier part ends", async () => {
+  it("aborts a start in progress when an earlier part exits", async () => {
     const outcome = await supervise(
       async (stack) => {
         const database = await startFake(stack, "database");
@@ -100,7 +100,7 @@ describe("supervise", () => {
     });
   });
 
-  it("starts nothing once it was asked to stop", async () => {
+  it("starts nothing after a stop request", async () => {
     stop.abort();
 
     const outcome = await supervise(
@@ -115,7 +115,7 @@ describe("supervise", () => {
     expect(log).toEqual([]);
   });
 
-  it("stops the rest when one part cannot be stopped, then says so", async () => {
+  it("stops the remaining parts when one fails to stop, then throws its error", async () => {
     const supervised = supervise(
       async (stack) => {
         await startFake(stack, "database");
@@ -133,7 +133,7 @@ describe("supervise", () => {
     expect(log).toContain("database down");
   });
 
-  it("stops what a start brings up that was under way when it was asked to stop", async () => {
+  it("stops a part whose restart was in progress when the stop was requested", async () => {
     let deaths = 0;
     let built = () => {};
     const untilBuilt = new Promise<void>((resolve) => {

@@ -1,12 +1,12 @@
 import { type GivenUp, type KeptPart, keepRunning, type RunningPart } from "./keep-running.ts";
 
-/** What `build` sees of the house it builds. */
+/** The handle through which `build` starts the stack's parts. */
 export interface LocalStack {
-  /** Aborted when the house is to come down: on request, or because a part was given up. */
+  /** Aborted when the stack must stop, either on request or because a part will not be restarted. */
   readonly signal: AbortSignal;
   /**
-   * Bring up the next part; it will be stopped before those that came up earlier. `start` is called again when the part ends by
-   * itself once the house is built.
+   * Start the next part. Parts are stopped in reverse order. After startup, `start` is called again whenever the part
+   * exits unexpectedly.
    */
   start<Part extends RunningPart>(
     name: string,
@@ -14,18 +14,17 @@ export interface LocalStack {
   ): Promise<Part>;
 }
 
-/** How a house came down. */
+/** Why the stack stopped. */
 export type Outcome =
   | { readonly kind: "stopped" }
   | ({ readonly kind: "crashed"; readonly part: string } & GivenUp);
 
 /**
- * Build a house part by part, keep it until `stop` is aborted or one of the parts is given up, then stop all of them, the last
- * first. While it is being built, no part is started again: what keeps it from coming up is told at once. Knows nothing of what
- * the parts are.
+ * Start a stack part by part, run it until `stop` is aborted or a part keeps crashing, then stop all parts in reverse
+ * order. No part is restarted during startup, so a startup failure is reported immediately.
  *
- * @param note - told when a part ends by itself, and when it was started again
- * @throws what `build` throws, after everything that had come up was stopped
+ * @param note - called when a part exits unexpectedly, and when it has been restarted
+ * @throws the error from `build`, after stopping the parts already started
  */
 export async function supervise(
   build: (stack: LocalStack) => Promise<void>,
@@ -40,7 +39,7 @@ export async function supervise(
   const takeDown = () => down.abort();
   const watch = async (name: string, { givenUp }: KeptPart) => {
     const end = await givenUp;
-    if (end === undefined || down.signal.aborted) return; // it was told to
+    if (end === undefined || down.signal.aborted) return; // the exit was requested
     crash = { kind: "crashed", part: name, ...end };
     takeDown();
   };
@@ -73,7 +72,7 @@ export async function supervise(
   return crash ?? { kind: "stopped" };
 }
 
-/** One part that cannot be stopped must not keep the others up: its error comes last. */
+/** A part that fails to stop must not leave the others running, so its error is thrown at the end. */
 async function stopInReverse(parts: readonly KeptPart[]): Promise<void> {
   const errors: unknown[] = [];
   for (const part of parts.toReversed()) {

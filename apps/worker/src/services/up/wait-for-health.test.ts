@@ -23,20 +23,20 @@ describe("waitForHealth", () => {
     server.close();
   });
 
-  it("waits until everything is there", async () => {
+  it("polls until the health check passes", async () => {
     answers = [503, 503, 200];
     await waitForHealth(url, { signal, timeoutMs: 60_000 });
 
     expect(answers).toEqual([]);
   });
 
-  it("gives up with what was missing last", async () => {
+  it("times out with the last health response in its message", async () => {
     await expect(waitForHealth(url, { signal, timeoutMs: 0 })).rejects.toThrow(
       'not ready after 0 s: health is 503 {"worker":"missing"}',
     );
   });
 
-  it("ends at once when the house comes down", async () => {
+  it("rejects immediately when the signal is aborted", async () => {
     await expect(
       waitForHealth(url, { signal: AbortSignal.abort(), timeoutMs: 60_000 }),
     ).rejects.toThrow(/abort/);

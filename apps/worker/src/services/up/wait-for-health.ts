@@ -5,27 +5,27 @@ const POLL_MS = 100;
 const REQUEST_MS = 5_000;
 
 /**
- * Wait until `GET /api/health`, or another `path`, answers 200.
+ * Wait until `GET /api/health`, or another `path`, returns 200.
  *
- * @throws {CannotStartError} if it has not after `timeoutMs`; the message holds what was missing last
+ * @throws {CannotStartError} after `timeoutMs`, with the last failure in its message
  */
 export async function waitForHealth(
   consoleUrl: string,
   options: { signal: AbortSignal; timeoutMs: number; path?: string },
 ): Promise<void> {
   const { signal, timeoutMs, path = "/api/health" } = options;
-  const giveUpAt = performance.now() + timeoutMs;
+  const deadline = performance.now() + timeoutMs;
   for (;;) {
     const missing = await findMissing(`${consoleUrl}${path}`, signal);
     if (missing === undefined) return;
-    if (performance.now() > giveUpAt) {
+    if (performance.now() > deadline) {
       throw new CannotStartError(`not ready after ${timeoutMs / 1000} s: ${missing}`);
     }
     await delay(POLL_MS, undefined, { signal });
   }
 }
 
-/** What is not there yet; `undefined` when everything is. */
+/** Why the console is not healthy yet, or `undefined` if it is. */
 async function findMissing(url: string, signal: AbortSignal): Promise<string | undefined> {
   try {
     const within = AbortSignal.any([signal, AbortSignal.timeout(REQUEST_MS)]);

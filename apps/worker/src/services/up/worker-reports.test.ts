@@ -1,7 +1,7 @@
 import { expect, it, vi } from "vitest";
 import { createWorkerReports } from "./worker-reports.ts";
 
-it("prints a notice once, also if the worker is restarted", () => {
+it("prints a notice once, even if the worker is restarted", () => {
   const note = vi.fn();
   const reports = createWorkerReports(note);
   for (const message of [{ notice: "a" }, "from the project's code", { notice: "a" }])

@@ -7,10 +7,10 @@ const reportSchema = z.union([
   z.strictObject({ refusal: z.string() }),
 ]);
 
-/** From a worker: a line to print, or the reason why it will not start. */
+/** Sent by a worker: a line to print, or the reason why it refuses to start. */
 export type WorkerReport = z.infer<typeof reportSchema>;
 
-/** What `up` and `dev` do with the reports of their workers. */
+/** Handles the reports that workers send to `up` and `dev`. */
 export interface WorkerReports {
   /** Prints each notice once per run. Other messages are ignored. */
   receive(message: unknown): void;
@@ -18,7 +18,6 @@ export interface WorkerReports {
   errorOf(crash: Extract<Outcome, { kind: "crashed" }>): Error;
 }
 
-/** See {@link WorkerReports}. */
 export function createWorkerReports(note: (text: string) => void): WorkerReports {
   const printed = new Set<string>();
   let refusal: string | undefined;

@@ -11,10 +11,13 @@ import { type CrashScene, openCrashScene } from "./testing/crash-scene.ts";
 const SECRET = "a secret of some length";
 const SEAL_KEYS = `k1:${generateSealKey()}`;
 const SETTINGS = { SAGASCOPE_SEAL_KEYS: SEAL_KEYS, SAGASCOPE_ALERT_HOSTS: "127.0.0.1" };
-/** A machine that is busy is slow, not wrong; that the parts add up to half a minute is told by their constants. */
+/**
+ * Generous, so that a busy machine does not fail the test. The real bound of 30 seconds follows from the alert timing
+ * constants.
+ */
 const WAIT_MS = 120_000;
 
-interface Told {
+interface WebhookRequest {
   readonly body: string;
   readonly timestamp: string;
   readonly signature: string;
@@ -23,7 +26,7 @@ interface Told {
 
 let scene: CrashScene;
 let receiver: Server;
-const told: Told[] = [];
+const received: WebhookRequest[] = [];
 
 beforeAll(async () => {
   scene = await openCrashScene();
@@ -35,7 +38,7 @@ beforeAll(async () => {
     });
     request.on("end", () => {
       const [timestamp, signature, noticeId] = ["timestamp", "signature", "id"].map(header);
-      told.push({ body, timestamp, signature, noticeId } as Told);
+      received.push({ body, timestamp, signature, noticeId } as WebhookRequest);
       response.end();
     });
   });
@@ -58,14 +61,14 @@ afterAll(async () => {
   receiver.close();
 });
 
-/** What was told of one subject. */
+/** The webhook messages received for one subject. */
 const messagesOf = (subject: string) =>
-  told
+  received
     .map(({ body }) => JSON.parse(body) as { kind: string; subject: string; summary: string })
     .filter((message) => message.subject === subject);
 
-describe("an alert of a real worker", () => {
-  it("is raised for a letter that it wrote, and told to a webhook, signed, once [OPS-01]", async () => {
+describe("an alert from a real worker", () => {
+  it("is raised for a dead letter and sent once, signed, to a webhook [OPS-01]", async () => {
     const worker = await scene.startWorker(SETTINGS);
     await scene.send("nobody.takes.this", "order-1");
 
@@ -79,7 +82,7 @@ describe("an alert of a real worker", () => {
         summary: "crash: 1 new dead letter",
       },
     ]);
-    for (const { body, timestamp, signature } of told) {
+    for (const { body, timestamp, signature } of received) {
       const expected = createHmac("sha256", SECRET).update(`${timestamp}.${body}`).digest("hex");
       expect(signature).toBe(`v1=${expected}`);
     }
@@ -91,14 +94,14 @@ describe("an alert of a real worker", () => {
     expect(worker.isRunning()).toBe(true);
   });
 
-  it("is told by another one once the worker that led is killed", async () => {
+  it("is sent by another worker after the leader is killed", async () => {
     const [first] = await scene.rows<{ owner: string }>("SELECT owner FROM sagascope.alert_watch");
-    const heir = await scene.startWorker(SETTINGS);
+    const successor = await scene.startWorker(SETTINGS);
     const pidOf = (owner: string | undefined) => Number(owner?.split(":")[1]);
-    expect(pidOf(first?.owner)).not.toBe(heir.pid);
+    expect(pidOf(first?.owner)).not.toBe(successor.pid);
     process.kill(pidOf(first?.owner), "SIGKILL");
     await scene.rows("UPDATE sagascope.alert_watch SET leased_until = NULL"); // ends the lease, instead of waiting 15 s
-    await scene.send("entry", "ledger-1", { n: 1 }); // the heir works
+    await scene.send("entry", "ledger-1", { n: 1 }); // shows that the new worker is processing
 
     await scene.rows(
       `INSERT INTO sagascope.dead_letter (id, project, consumer, work_key, source, reason, subject, event_type, attempts, errors,
@@ -113,7 +116,7 @@ describe("an alert of a real worker", () => {
 
     expect(messagesOf("ledger").map(({ kind }) => kind)).toEqual(["raised"]);
     const [leader] = await scene.rows<{ owner: string }>("SELECT owner FROM sagascope.alert_watch");
-    expect(pidOf(leader?.owner)).toBe(heir.pid);
-    expect(new Set(told.map(({ noticeId }) => noticeId)).size).toBe(told.length);
+    expect(pidOf(leader?.owner)).toBe(successor.pid);
+    expect(new Set(received.map(({ noticeId }) => noticeId)).size).toBe(received.length);
   });
 });

@@ -15,10 +15,10 @@ interface Storage {
 }
 
 /**
- * Report the queues that this worker would drain to the `up` or `dev` that started it, and wait for its answer. Only the worker
- * loads the project, and under `dev` every reload may add a source.
+ * Report the queues that this worker would drain to the `up` or `dev` that started it, and wait for its answer. Only
+ * the worker loads the project, and under `dev` every reload may add a source.
  *
- * @returns the project, with the sources paused that the answer names
+ * @returns the project, with the sources named in the answer paused
  * @throws {InvalidConfigError} if the seal key is wrong, before the parent advises backing it up
  */
 export async function announceDrains(

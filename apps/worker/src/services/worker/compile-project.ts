@@ -4,7 +4,7 @@ import { compileChart } from "@sagascope/core/internal";
 /**
  * Compile every version of every machine, so that a broken one is never registered in the database.
  *
- * @throws {InvalidChartError} if a chart does not fit its logic
+ * @throws {InvalidChartError} if a chart does not match its logic
  */
 export function compileProject({ machines }: Project): void {
   const versions = machines.flatMap((machine) => [machine, ...(machine.previous ?? [])]);

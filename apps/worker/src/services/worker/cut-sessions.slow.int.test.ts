@@ -8,11 +8,11 @@ beforeAll(async () => {
 });
 afterAll(() => scene.end());
 
-describe("a database that ends every session of its workers", () => {
-  it("is found again by the same workers, which repeat nothing and count nothing as a try [DSP-19][TRB-07]", async () => {
-    // However slow this machine: a worker that comes back in time is not taken for gone.
-    const patient = { SAGASCOPE_SESSION_GRACE_MS: "600000" };
-    const workers = await Promise.all([scene.startWorker(patient), scene.startWorker(patient)]);
+describe("workers whose database sessions are all terminated", () => {
+  it("reconnect without repeating work or using up attempts [DSP-19] [TRB-07]", async () => {
+    // A long grace period, so that a reconnecting worker is not considered dead on a slow machine.
+    const longGrace = { SAGASCOPE_SESSION_GRACE_MS: "600000" };
+    const workers = await Promise.all([scene.startWorker(longGrace), scene.startWorker(longGrace)]);
     const subjects = Array.from({ length: 30 }, (_saga, at) => `cut-${at}-shippable`);
     for (const subject of subjects) await scene.send("xsm.fulfil.START", subject);
     for (const calls of [10, 40, 70]) {

@@ -88,7 +88,7 @@ it("names the missing migration when it may not migrate, and writes nothing", as
   expect(rows).toEqual([{ schema: null }]);
 });
 
-it("refuses unusable arguments by name, and ignores the application's own variables", async () => {
+it("rejects invalid arguments by name, and ignores the application's own variables", async () => {
   const deadLetterSources = [{ name: "old", url: "redis://127.0.0.1:21499", queue: "dead" }];
   const { project, options, workerSessions } = await setUp({ more: { deadLetterSources } });
   const env = { PORT: "pipe", DATABASE_URL: "mysql://x", SAGASCOPE_DIRECT_DATABASE_URL: "none" };
@@ -128,7 +128,7 @@ it("reports a fatal error through `stopped` and the log", async () => {
   );
 });
 
-it("runOnce finishes due sagas, delivers feeds and leaves", async () => {
+it("runOnce finishes due sagas, delivers feeds and disconnects", async () => {
   const delivered: string[] = [];
   const feeds = [
     {

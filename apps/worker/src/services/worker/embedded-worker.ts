@@ -18,11 +18,11 @@ export interface Worker {
   status(): "ok" | "database-unavailable" | "stalled" | "stopped";
 }
 
-/** How `runOnce` runs. */
+/** Options for `runOnce`. */
 export interface RunOnceOptions extends WorkerOptions {
   /**
-   * After this time no further round of up to 1,000 events starts. The round in progress and its service calls are awaited.
-   * If it is set, the run also waits for rate windows that open before it.
+   * After this time, no further round of up to 1,000 events starts. The round in progress and its service calls are
+   * awaited. If set, the run also waits for rate windows that open before the limit.
    */
   readonly timeLimitMs?: number;
 }
@@ -74,7 +74,7 @@ export async function runOnce(project: Project, options: RunOnceOptions): Promis
   const timeUp = new AbortController();
   const timer = setTimeout(() => timeUp.abort(), Math.min(timeLimitMs, TIME_LIMIT_MAX_MS));
   try {
-    // The time limit does not interrupt the start: every run makes progress.
+    // The time limit does not interrupt startup, so every run makes progress.
     return await withWorkerContext({ ...launch, signal: new AbortController().signal }, (context) =>
       withSession(context, false, (session) =>
         runDueWork(session.options, timeUp.signal, waitUntilMs),

@@ -1,7 +1,7 @@
 import type { EngineOptions } from "@sagascope/core";
 import type { WorkerPace } from "../../env.ts";
 
-/** How much an engine does at once, of what the environment says; the rest is the engine's default. */
+/** The engine's concurrency limits from the environment. Unset ones keep the engine's defaults. */
 export function enginePace({
   callsMax,
   heldMax,

@@ -19,7 +19,7 @@ it.each<[WorkerStatus, number]>([
   expect((await get("/")).status).toBe(404);
 });
 
-it("stays ready with a failing source, and names it without its error", async () => {
+it("stays ready with a failing source, and lists it without its error message", async () => {
   const source = { kind: "source", name: "billing", state: "failing" };
   const reports = [{ ...source, error: { message: "denied" } }];
   const server = await startHealthServer(

@@ -61,7 +61,7 @@ function answer(
 ): readonly [number, object] {
   if (path === "/livez") return [200, { status: "ok" }];
   if (path !== "/readyz") return [404, { error: "not found; use /livez or /readyz" }];
-  // The port needs no sign-in, so it shows no error texts.
+  // The port is unauthenticated, so error messages are omitted.
   const inputs = readInputs().map(({ kind, name, state }) => ({ kind, name, state }));
   return [status === "ok" ? 200 : 503, inputs.length === 0 ? { status } : { status, inputs }];
 }

@@ -9,7 +9,7 @@ const LETTERS_EACH = 5;
 const LETTERS = SUBJECTS * LETTERS_EACH;
 const KILLS = 2;
 
-/** Letters as they are captured where nothing is redacted and no seal key is set; every one of them goes through. */
+/** Dead letters as captured with no redaction and no seal key. All of them replay successfully. */
 const WRITE_LETTERS = `
   INSERT INTO sagascope.dead_letter (id, project, consumer, work_key, source, reason, machine_id, subject, topic,
     event_type, envelope_id, attempts, errors, fingerprint, cause_title, envelope, captured_at)
@@ -20,10 +20,10 @@ const WRITE_LETTERS = `
     clock_timestamp() - interval '1 hour' + n * interval '1 minute'
   FROM generate_series(1, $1::int) s, generate_series(1, $2::int) n`;
 
-/** A command of a worker that is gone is taken up once its lease is over: nobody waits for that here. */
+/** Expire a dead worker's command leases, so that the test need not wait for them. */
 const END_LEASES = `
   UPDATE sagascope.operator_command SET claimed_until = clock_timestamp() - interval '1 second'
-  WHERE id IN (SELECT id FROM sagascope.operator_command WHERE status = 'running' FOR UPDATE SKIP LOCKED)`; // waits for no worker
+  WHERE id IN (SELECT id FROM sagascope.operator_command WHERE status = 'running' FOR UPDATE SKIP LOCKED)`; // never blocks on a worker's row locks
 
 let scene: CrashScene;
 
@@ -42,7 +42,7 @@ const resolved = async (subject = "%") => {
 };
 
 describe("a worker killed in the middle of a bulk replay", () => {
-  it("leaves the rest to the next, which repeats nothing and keeps every subject's order", async () => {
+  it("is replaced by a worker that finishes the job without repeats, in order per subject", async () => {
     const sql = fromPgPool(scene.database.pool);
     const { id: selectionId, hash } = await freezeSelection(sql, {
       project: "crash",
@@ -80,9 +80,9 @@ describe("a worker killed in the middle of a bulk replay", () => {
     expect(Number(audit[0]?.n)).toBe(LETTERS);
   });
 
-  it("leaves letters of a relay to the next, which hands on each of them, and twice only what was in hand", async () => {
+  it("is replaced by a worker that resends every relay dead letter, duplicating only those in flight", async () => {
     const sql = fromPgPool(scene.database.pool);
-    const inHand = 4;
+    const inFlight = 4;
     scene.services.onCall = ({ service }) => (service === "tell" ? "fails" : undefined);
     const refusing = await scene.startWorker();
     const ids: string[] = [];
@@ -108,7 +108,7 @@ describe("a worker killed in the middle of a bulk replay", () => {
     const filter = { subject: "told-" };
     const frozen = await freezeSelection(sql, { project: "crash", filter, actor: "mara" });
     expect(frozen).toMatchObject({ letters: LETTERS, leftOut: {} });
-    const real = { dryRun: false, reason: "it listens again", actor: "mara", parallel: inHand };
+    const real = { dryRun: false, reason: "it listens again", actor: "mara", parallel: inFlight };
     // Started first: the previous test's worker could otherwise finish the job meanwhile.
     const worker = await scene.startWorker();
     const job = await startReplayJob(sql, { selectionId: frozen.id, hash: frozen.hash, ...real });
@@ -128,6 +128,6 @@ describe("a worker killed in the middle of a bulk replay", () => {
       .slice(before)
       .map(({ idempotencyKey }) => idempotencyKey);
     expect(new Set(handedOn)).toEqual(new Set(ids));
-    expect(handedOn.length - LETTERS).toBeLessThanOrEqual(inHand);
+    expect(handedOn.length - LETTERS).toBeLessThanOrEqual(inFlight);
   });
 });

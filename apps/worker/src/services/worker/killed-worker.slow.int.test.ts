@@ -5,11 +5,11 @@ import { type CrashScene, openCrashScene } from "./testing/crash-scene.ts";
 
 const SAGAS_PER_TEST = 6;
 const HAPPY_CALLS = ["reserve", "charge", "ship"];
-const UNDONE_CALLS = [...HAPPY_CALLS, "refund", "release"];
+const COMPENSATED_CALLS = [...HAPPY_CALLS, "refund", "release"];
 
 let scene: CrashScene;
-let happyStory: unknown;
-let undoneStory: unknown;
+let completedRecords: unknown;
+let compensatedRecords: unknown;
 
 beforeAll(async () => {
   scene = await openCrashScene();
@@ -17,27 +17,27 @@ beforeAll(async () => {
   await scene.send("xsm.fulfil.START", "quiet-shippable");
   await scene.send("xsm.fulfil.START", "quiet-unshippable");
   await scene.drained();
-  happyStory = await storyOf(scene.database.pool, "fulfil", "quiet-shippable");
-  undoneStory = await storyOf(scene.database.pool, "fulfil", "quiet-unshippable");
+  completedRecords = await storyOf(scene.database.pool, "fulfil", "quiet-shippable");
+  compensatedRecords = await storyOf(scene.database.pool, "fulfil", "quiet-unshippable");
   await worker.kill();
 });
 afterAll(() => scene.end());
 
-/** Every second saga of a test fails at its last step and is undone. */
+/** Every second saga of a test fails at its last step and is compensated. */
 const subjectsOf = (test: string) =>
   Array.from(
     { length: SAGAS_PER_TEST },
     (_saga, at) => `${test}-${at}-${at % 2 === 0 ? "shippable" : "unshippable"}`,
   );
 
-/** When to kill the worker: at a call that begins, after it was let go, or at once. */
+/** When to kill the worker: when `service` is called, or immediately if no service is given. */
 interface Moment {
   readonly service?: string;
-  /** The services answer before the worker dies. */
+  /** Whether the service responds before the worker dies. */
   readonly answered?: boolean;
 }
 
-/** Start sagas, kill the worker at the moment, and go on with another one. */
+/** Start sagas, kill the worker at the given moment, and continue with another worker. */
 async function runKilled(test: string, { service, answered }: Moment): Promise<string[]> {
   const { services } = scene;
   const subjects = subjectsOf(test);
@@ -63,19 +63,19 @@ async function runKilled(test: string, { service, answered }: Moment): Promise<s
 
 async function expectUndisturbed(subjects: readonly string[]) {
   for (const subject of subjects) {
-    const isUndone = subject.endsWith("unshippable");
+    const isCompensated = subject.endsWith("unshippable");
     const story = await storyOf(scene.database.pool, "fulfil", subject);
-    expect(story, subject).toEqual(isUndone ? undoneStory : happyStory);
+    expect(story, subject).toEqual(isCompensated ? compensatedRecords : completedRecords);
     const calls = scene.services.callsOf(subject);
-    const expected = isUndone ? UNDONE_CALLS : HAPPY_CALLS;
-    // One call at a time was in flight: it alone may stand there twice, one after the other.
+    const expected = isCompensated ? COMPENSATED_CALLS : HAPPY_CALLS;
+    // Only one call was in flight, so only that call may be repeated, and the repeat must follow it directly.
     const once = calls.filter((service, at) => service !== calls[at - 1]);
     expect(once, subject).toEqual(expected);
     expect(calls.length, `${subject}: ${calls}`).toBeLessThanOrEqual(expected.length + 1);
   }
 }
 
-/** Calls that a worker made under one key are one call to a service that knows its keys. */
+/** Repeats of a call must share an idempotency key, so that the service can deduplicate them. */
 function expectKeysToAgree(subjects: readonly string[]) {
   const calls = scene.services.calls.filter(({ subject }) => subjects.includes(subject));
   const keys = new Set(calls.map(({ idempotencyKey }) => idempotencyKey));
@@ -92,7 +92,7 @@ describe("a worker killed in mid-saga", () => {
     ["while it undoes a saga", "undoing", { service: "refund" }],
     ["just after an undoing call was answered", "undone", { service: "release", answered: true }],
   ] as const)(
-    "loses and doubles nothing, and repeats at most the call in flight: %s [SAG-25][TRB-26][SAG-30]",
+    "loses and duplicates no step, and repeats at most the in-flight call: %s [SAG-25] [TRB-26] [SAG-30]",
     async (_when, test, moment) => {
       const subjects = await runKilled(test, moment);
       await expectUndisturbed(subjects);
@@ -100,7 +100,7 @@ describe("a worker killed in mid-saga", () => {
     },
   );
 
-  it("has its timers fire in the next one", async () => {
+  it("has its timers fired by the next worker", async () => {
     const killed = await scene.startWorker();
     await scene.send("remind", "reminded-1");
     await eventually("the timer to be set", async () => {

@@ -20,7 +20,7 @@ async function open() {
   return { database, client };
 }
 
-it("an XState machine ends the same when its worker is killed between steps", async () => {
+it("an XState machine reaches the same result when its worker is killed between steps", async () => {
   const { database, client } = await open();
   let worker = startWorker(database.url, "", PROJECT);
   onTestFinished(() => worker.kill());
@@ -39,7 +39,7 @@ it("an XState machine ends the same when its worker is killed between steps", as
   expect((await database.pool.query("SELECT FROM sagascope.dead_letter")).rowCount).toBe(0);
 });
 
-it("project check fails for instances that a worker would then hold, and the worker says why", async () => {
+it("project check fails for instances that a worker would hold, and the worker reports why", async () => {
   const { database, client } = await open();
   const check = () =>
     runInProcess(database.url, ["project", "check", "--project", fileURLToPath(PROJECT)]);

@@ -17,7 +17,7 @@ export type WorkerLaunch = Pick<WorkerContext, "project" | "env" | "logger" | "s
 
 /** A worker that may still be starting. Neither promise causes an unhandled rejection. */
 export interface LaunchedWorker {
-  /** False if it was stopped first. Rejects, after everything is closed, if it cannot start. */
+  /** Resolves to false if the worker was stopped first. Rejects, after closing everything, if it cannot start. */
   readonly started: Promise<boolean>;
   /** Settles when everything is closed. Rejects with the error that ended the worker. */
   readonly stopped: Promise<void>;
@@ -25,7 +25,9 @@ export interface LaunchedWorker {
   inputs(): readonly InputHealth[];
 }
 
-/** Run the project until the signal, across database outages and failovers. It does not touch the process. */
+/**
+ * Run the project until the signal is aborted, across database outages and failovers. Has no process-wide side effects.
+ */
 export function launchWorker(launch: WorkerLaunch): LaunchedWorker {
   const { project, logger, signal } = launch;
   let engine: MonitoredEngine | undefined;

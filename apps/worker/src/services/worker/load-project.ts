@@ -7,9 +7,9 @@ import { binUrl, IS_CHECKOUT } from "../../installation.ts";
 type Exported = Partial<Project> & { readonly default?: Exported };
 
 /**
- * The user's project, from its `sagascope.config.ts`.
+ * Load the user's project from its `sagascope.config.ts`.
  *
- * @throws {UsageError} if there is no such file or it exports no project
+ * @throws {UsageError} if the file does not exist or exports no project
  */
 export async function loadProject(file: string | undefined): Promise<Project> {
   if (file === undefined) {

@@ -115,7 +115,7 @@ it("every table has a replica identity, and doctor finds what would stop a worke
   expect(await problemsOf(url)).toContain("read-only");
 });
 
-it("a migration that waits for a lock says so, and fails when its time is up", async () => {
+it("a migration reports that it is waiting for a lock, and fails on timeout", async () => {
   const url = `${await provision("locked")}?lock_timeout=100`;
   const holder = await new ConfiguredClient({ connectionString: url }).connect();
   onTestFinished(() => holder.end());

@@ -28,7 +28,7 @@ const SCHEDULE = fc.sample(
   { seed: SEED, numRuns: CYCLES, unbiased: true },
 );
 
-it(`kills, freezes, black holes, failovers, lock waits and deploys lose, double, reorder and dead-letter nothing (seed ${SEED})`, {
+it(`kills, freezes, black holes, failovers, lock waits and deploys cause no loss, duplicate, reordering or dead letter (seed ${SEED})`, {
   timeout: sized(300_000, 1_200_000),
 }, async () => {
   const database = await startReplicatedDatabase(CYCLES);
@@ -96,10 +96,10 @@ it(`kills, freezes, black holes, failovers, lock waits and deploys lose, double,
     for (const { fault, isFirst, ms, table } of cycle) {
       if (!isFirst) [victim, other] = [other, victim];
       await withTraffic(delay(sized(200, 2_000)));
-      await ledger.send(release); // the fault meets work in flight
+      await ledger.send(release); // so that the fault hits in-flight work
       await inject[fault](ms, table);
       if (fault !== "failover") continue;
-      // The workers that saw the old primary must cope by themselves, before a later fault restarts them.
+      // Workers that were connected to the old primary must recover by themselves, before a later fault restarts them.
       await withTraffic(delay(1_000));
       await ledger.verify();
       for (const worker of [victim, other]) {

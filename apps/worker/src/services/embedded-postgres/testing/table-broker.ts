@@ -10,13 +10,13 @@ import {
 import pg from "pg";
 
 const TABLE = defineOutboxTable({ table: "messages" });
-/** What a user has to say for a server that does not answer: `pg` waits for ever by itself. */
+/** Users must set these too: by default, `pg` waits forever for an unresponsive server. */
 const TIMEOUTS = { connectionTimeoutMillis: 2_000, query_timeout: 2_000 };
 
-/** Makes the table that the broker works on. */
+/** Creates the broker's table. */
 export const TABLE_SQL = outboxTableSql(TABLE);
 
-/** A broker on a table of messages, whose connections may break. */
+/** A broker on an outbox table that tolerates broken connections. */
 export function openTableBroker(connectionString: string, options: BrokerOptions = {}): Broker {
   const pool = new pg.Pool({ connectionString, ...TIMEOUTS });
   pool.on("error", () => undefined);
@@ -33,7 +33,7 @@ export function openTableBroker(connectionString: string, options: BrokerOptions
     ...broker,
     close: async (how) => {
       await broker.close(how);
-      if (!pool.ending) await pool.end(); // it may be closed again
+      if (!pool.ending) await pool.end(); // close() may be called twice
     },
   };
 }

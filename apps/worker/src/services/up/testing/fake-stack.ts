@@ -1,5 +1,5 @@
-// A house of tiny parts, run by the tests as a process of its own: real supervisor, data folder, Postgres and
-// migrations, but a worker and a console of one line each. Arguments: DIR DATA_DIR PORT [DATABASE_URL].
+// A local stack that tests run as a separate process. The supervisor, data folder, Postgres and migrations are real;
+// the worker and console are one-line stubs. Arguments: DIR DATA_DIR PORT [DATABASE_URL].
 import { mkdirSync, writeFileSync } from "node:fs";
 import path from "node:path";
 import type { Command } from "../../../cli/command.ts";
@@ -21,7 +21,7 @@ function program(name: string, script: string) {
   return { args: ["-e", `${notePid};${script}`], cwd: dir };
 }
 
-/** Sources that are built already: building has tests of its own. */
+/** A root whose console is marked as built. Building has its own tests. */
 function builtRoot(): string {
   const root = path.join(dir, "root");
   mkdirSync(path.join(root, "apps/web/.next"), { recursive: true });

@@ -6,35 +6,32 @@ import type { ReadyStack } from "../start-local-stack.ts";
 
 const FAKE_STACK = path.join(import.meta.dirname, "fake-stack.ts");
 
-/** What a fake house is started with. */
 export interface FakeStackOptions {
   /** Where its parts write their process ids. */
   readonly dir: string;
   readonly dataDir: string;
   readonly port?: number;
   readonly databaseUrl?: string;
-  /** Who it runs as; absent for ourselves. */
+  /** The user to run as; defaults to the current user. */
   readonly uid?: number;
 }
 
-/** How a house ended. */
 export interface StackEnd {
   readonly code: number | null;
   readonly stderr: string;
 }
 
-/** A house in a process of its own. */
+/** A local stack running in a separate process. */
 export interface FakeStack {
   readonly process: ChildProcess;
-  /** Rejects if it ends before it is ready. */
+  /** Rejects if the stack exits before it is ready. */
   readonly ready: Promise<ReadyStack>;
   readonly ended: Promise<StackEnd>;
-  /** What it has told so far. */
+  /** The stack's stderr output so far. */
   told(): string;
   stop(): Promise<StackEnd>;
 }
 
-/** Start `fake-stack.ts`. */
 export function startFakeStack(options: FakeStackOptions): FakeStack {
   const { dir, dataDir, port = 0, databaseUrl, uid } = options;
   const args = [findBundled(FAKE_STACK) ?? FAKE_STACK, dir, dataDir, String(port)];
@@ -43,12 +40,12 @@ export function startFakeStack(options: FakeStackOptions): FakeStack {
     stdio: ["ignore", "pipe", "pipe"],
     ...(uid === undefined ? {} : { uid, gid: uid }),
   });
-  let told = "";
+  let stderrText = "";
   stack.stderr.setEncoding("utf8").on("data", (text: string) => {
-    told += text;
+    stderrText += text;
   });
   const ended = new Promise<StackEnd>((resolve) => {
-    stack.once("close", (code) => resolve({ code, stderr: told }));
+    stack.once("close", (code) => resolve({ code, stderr: stderrText }));
   });
   const ready = whenReady(stack, ended);
   ready.catch(() => {}); // not every test waits for it
@@ -56,7 +53,7 @@ export function startFakeStack(options: FakeStackOptions): FakeStack {
     process: stack,
     ready,
     ended,
-    told: () => told,
+    told: () => stderrText,
     stop: () => {
       stack.kill("SIGTERM");
       return ended;
