@@ -9,16 +9,16 @@ import { adminSession, HOUSE_VARIABLES, type House, ROOT } from "./fixtures/hous
 import { ADMIN } from "./fixtures/people.ts";
 
 const START = path.join(ROOT, "scripts/start.mjs");
-/** Given by npm to `npm start`, where it makes the house go down with its parent, however that ends. */
+/** npm sets this for `npm start`. It makes the stack stop whenever its parent exits. */
 const UNDER_NPM = { npm_lifecycle_event: "start" };
 
 /**
- * Bring up a house of the test run's own (empty database, free port, the example's world but not its traffic) and tell
- * the specs about it, by the variables that `currentHouse` reads. What comes back takes all of it down again.
+ * Start a dedicated local stack with an empty database, a free port and the example's external services, but no
+ * traffic. Specs find it through the variables that `currentTestStack` reads. Returns the teardown function.
  */
 export default async function setUp(): Promise<() => Promise<void>> {
   const dataDir = mkdtempSync(path.join(os.tmpdir(), "sagascope-e2e-"));
-  chmodSync(dataDir, 0o711); // as root, Postgres runs as somebody else who has to pass through
+  chmodSync(dataDir, 0o711); // under root, Postgres runs as another user, who must be able to traverse this folder
   const args = [START, "--json", "--port", "0", "--no-traffic", "--data", dataDir];
   const child = spawn(process.execPath, args, {
     cwd: ROOT,
@@ -31,9 +31,9 @@ export default async function setUp(): Promise<() => Promise<void>> {
   };
   try {
     const ready = await untilReady(child);
-    const house = { ...ready, dataDir, ingestToken: readToken(dataDir) };
-    tell(house);
-    if (TIER === "slow") await createAdmin(house);
+    const localStack = { ...ready, dataDir, ingestToken: readToken(dataDir) };
+    exportToEnv(localStack);
+    if (TIER === "slow") await createAdmin(localStack);
   } catch (error) {
     await tearDown();
     throw error;
@@ -41,7 +41,7 @@ export default async function setUp(): Promise<() => Promise<void>> {
   return tearDown;
 }
 
-/** The first line that the house prints says where it is. */
+/** The stack's first line of output contains its URLs. */
 function untilReady(child: ChildProcess): Promise<Pick<House, "url" | "welcomeUrl" | "worldUrl">> {
   return new Promise((resolve, reject) => {
     child.once("exit", (code) => reject(new Error(`the house did not come up: exit code ${code}`)));
@@ -50,7 +50,7 @@ function untilReady(child: ChildProcess): Promise<Pick<House, "url" | "welcomeUr
   });
 }
 
-/** Leave behind what `first-start.spec.ts` does: the first admin, and their saved session. */
+/** Create the first admin and save their session, as `first-start.spec.ts` does. */
 async function createAdmin({ url, welcomeUrl, dataDir }: House): Promise<void> {
   const api = await request.newContext({
     baseURL: url,
@@ -69,9 +69,9 @@ function readToken(dataDir: string): string {
   return readFileSync(path.join(dataDir, "ingest.token"), "utf8").trim();
 }
 
-function tell(house: House): void {
+function exportToEnv(localStack: House): void {
   for (const [name, variable] of Object.entries(HOUSE_VARIABLES)) {
-    process.env[variable] = house[name as keyof House];
+    process.env[variable] = localStack[name as keyof House];
   }
 }
 

@@ -3,7 +3,7 @@ import { IS_SOAK } from "../packages/core/src/testing/fixtures/soak.ts";
 import { selectTier, TIER } from "../scripts/vitest/test-tier.ts";
 import { adminSession } from "./fixtures/house.ts";
 
-/** Chromium as root in a small machine, and without calling home. */
+/** Runs Chromium as root on a small machine, without background network requests. */
 const CHROMIUM_ARGS = [
   "--no-sandbox",
   "--disable-gpu",
@@ -22,14 +22,14 @@ const files = selectTier(["**/*.spec.ts"], TIER);
 const firstStart =
   TIER === "slow" ? [] : [{ name: "first start", testMatch: "first-start.spec.ts" }];
 
-/** One house for all specs, brought up by the global setup; `npm test` finds the browser. */
+/** All specs share one local stack, started by the global setup. `npm test` locates the browser. */
 export default defineConfig({
   testDir: "specs",
   outputDir: "test-results",
   globalSetup: "./global-setup.ts",
   workers: 1,
   forbidOnly: Boolean(process.env.CI),
-  timeout: 180_000, // a busy machine is slow, not wrong: only what hangs is to fail
+  timeout: 180_000, // generous, so that only a hang fails on a busy machine
   // Twice the console's fallback refresh. An order takes up to 6 s to reach the page on a loaded machine.
   expect: { timeout: 30_000 },
   use: {

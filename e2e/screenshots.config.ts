@@ -1,7 +1,7 @@
 import { defineConfig } from "@playwright/test";
 import tests from "./playwright.config.ts";
 
-/** Takes the pictures of the documentation: `npm run screenshots`. */
+/** Takes the documentation's screenshots: `npm run screenshots`. */
 export default defineConfig({
   ...tests,
   testDir: "screenshots",

@@ -24,8 +24,8 @@ export function isPythonMissing(): boolean {
 }
 
 /**
- * Install examples/billing outside the checkout, run it as its README says, and judge it by the bank's ledger and the Python
- * service's records.
+ * Install examples/billing outside the checkout, run it as its README says, and verify it against the bank's ledger and
+ * the Python service's records.
  *
  * @param project - has the tarball, and a running `sagascope dev` whose server gets the example's database
  */

@@ -38,7 +38,7 @@ export async function buildImage(context: Folder, scratch: Folder): Promise<Imag
     else if (instruction === "ENV")
       image = { ...image, env: { ...image.env, ...Object.fromEntries([rest.split("=")]) } };
     else if (instruction === "USER") image = { ...image, ...(process.getuid?.() === 0 && NOBODY) };
-    // The base image's CA certificates; here the machine's own are in that place.
+    // Skip the base image's CA certificates; this machine has its own at that path.
     else if (instruction === "COPY" && rest.endsWith(" /etc/ssl/certs/")) continue;
     else if (instruction === "COPY") {
       const [, stage] = /^--from=(\w+) \/app \.$/.exec(rest) ?? [];
@@ -53,7 +53,7 @@ export async function buildImage(context: Folder, scratch: Folder): Promise<Imag
   return image;
 }
 
-/** Run the compose file's services and health checks as processes on an empty database, and put a booking through them. */
+/** Run the compose file's services and health checks as processes on an empty database, and process one booking. */
 export async function runComposeFile(
   folder: Folder,
   image: Image,

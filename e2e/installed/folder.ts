@@ -69,7 +69,6 @@ export function createFolder(variables: Readonly<Record<string, string>> = {}) {
   };
 }
 
-/** See `createFolder`. */
 export type Folder = ReturnType<typeof createFolder>;
 
 /** A port that nothing listens on. */

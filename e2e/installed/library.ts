@@ -3,7 +3,7 @@ import { expect } from "@playwright/test";
 import { ROOT } from "../fixtures/house.ts";
 import type { Folder } from "./folder.ts";
 
-/** Check that entry points give the same objects to `import` and `require`, and pass a strict `tsc` from both. */
+/** Check that the entry points export the same objects to `import` and `require`, and pass a strict `tsc` from both. */
 export async function checkEntryPoints(folder: Folder, names: readonly string[]): Promise<void> {
   const compare = `
     for (const name of process.argv.slice(1)) import(name).then((imported) => {

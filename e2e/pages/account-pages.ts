@@ -6,7 +6,7 @@ interface Admin {
   readonly password: string;
 }
 
-/** The pages without the console around them: the one-time welcome, and the sign-in. */
+/** The pages shown without the console's shell: the one-time welcome page and the sign-in page. */
 export function accountPages(page: Page) {
   const fillAccount = async ({ email, password }: Omit<Admin, "name">) => {
     await page.getByLabel("E-mail").fill(email);
@@ -29,5 +29,4 @@ export function accountPages(page: Page) {
   };
 }
 
-/** See `accountPages`. */
 export type AccountPages = ReturnType<typeof accountPages>;

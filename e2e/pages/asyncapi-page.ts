@@ -1,6 +1,6 @@
 import type { Page } from "@playwright/test";
 
-/** What machines, systems and services publish and consume. */
+/** The AsyncAPI pages of machines, systems and imported services. */
 export function asyncapiPage(page: Page) {
   const operations = page.getByRole("navigation", { name: "Operations" });
   const message = page.getByRole("region", { name: "Message" });
@@ -14,7 +14,7 @@ export function asyncapiPage(page: Page) {
     openService: (name: string) => page.goto(`/asyncapi/-/import/${name}`),
     openViewer: (kind: "machine" | "system" | "import", name: string) =>
       page.goto(`/asyncapi/-/viewer/${kind}/${encodeURIComponent(name)}`),
-    /** In the list of documents. */
+    /** A machine's link in the list of documents. */
     machine: (name: string) =>
       page.getByRole("table", { name: "Machines" }).getByRole("link", { name }),
     title: page.getByRole("heading", { level: 1 }),
@@ -48,17 +48,16 @@ export function asyncapiPage(page: Page) {
       await dialog.getByLabel(/^Name of the service/).fill(name);
       await dialog.getByRole("button", { name: "Import", exact: true }).click();
     },
-    /** Forgets the document that is looked at, after its confirmation. */
+    /** Delete the open document and confirm the dialog. */
     async forget() {
       await page.getByRole("button", { name: "Delete this import…" }).click();
       const question = page.getByRole("dialog", { name: "Delete this import" });
       await question.getByRole("button", { name: /^Delete \d+ version/ }).click();
     },
-    /** In the list of documents. */
+    /** An imported service's link in the list of documents. */
     service: (name: string) => page.getByRole("link", { name, exact: true }),
     importProblem: dialog.getByRole("alert").filter({ hasText: /./ }),
   };
 }
 
-/** See `asyncapiPage`. */
 export type AsyncapiPage = ReturnType<typeof asyncapiPage>;

@@ -1,6 +1,5 @@
 import type { Page } from "@playwright/test";
 
-/** What operators did. */
 export function auditPage(page: Page) {
   const table = page.getByRole("table", { name: "Audit" });
   return {
@@ -10,5 +9,4 @@ export function auditPage(page: Page) {
   };
 }
 
-/** See `auditPage`. */
 export type AuditPage = ReturnType<typeof auditPage>;

@@ -1,6 +1,6 @@
 import type { Page } from "@playwright/test";
 
-/** The dialog over a frozen selection. */
+/** The dialog for a bulk action on a frozen selection of dead letters. */
 export function bulkDialog(page: Page) {
   const dialog = page.getByRole("dialog");
   return {
@@ -16,5 +16,4 @@ export function bulkDialog(page: Page) {
   };
 }
 
-/** See `bulkDialog`. */
 export type BulkDialog = ReturnType<typeof bulkDialog>;

@@ -1,6 +1,6 @@
 import type { Page } from "@playwright/test";
 
-/** Who tells whom what. */
+/** The map of event producers and consumers. */
 export function choreographyPage(page: Page) {
   const map = page.getByRole("region", { name: "Map", exact: true });
   return {
@@ -22,5 +22,4 @@ export function choreographyPage(page: Page) {
   };
 }
 
-/** See `choreographyPage`. */
 export type ChoreographyPage = ReturnType<typeof choreographyPage>;

@@ -6,7 +6,7 @@ export function comparePage(page: Page) {
     openInstances: (a: string, b: string) => page.goto(`/compare?a=${a}&b=${b}`),
     openVersions: (machine: string) => page.goto(`/compare?machine=${machine}`),
     title: page.getByRole("heading", { level: 1 }),
-    /** One of the two, by its subject, or `Before` and `After` of versions. */
+    /** One side, named by its subject, or `Before` or `After` when comparing versions. */
     side: (name: string) => page.getByRole("region", { name, exact: true }),
     others: page.getByRole("table", { name: "Instances to compare with" }).getByRole("button"),
     currentStep: page.locator("tr[aria-current=step]"),
@@ -16,5 +16,4 @@ export function comparePage(page: Page) {
   };
 }
 
-/** See `comparePage`. */
 export type ComparePage = ReturnType<typeof comparePage>;

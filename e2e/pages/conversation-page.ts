@@ -1,6 +1,6 @@
 import type { Page } from "@playwright/test";
 
-/** The chain of envelopes of a correlation id. */
+/** The envelopes that share a correlation id. */
 export function conversationPage(page: Page) {
   const graph = page.getByRole("region", { name: "Graph" });
   const dock = page.getByRole("region", { name: "Envelope" });
@@ -11,12 +11,12 @@ export function conversationPage(page: Page) {
     title: page.getByRole("heading", { level: 1 }),
     boxes: graph.locator("button[data-box]"),
     box,
-    /** Which of the three views is shown. */
+    /** The button that switches to a view. */
     view: (name: "Graph" | "Sequence" | "Time") => graph.getByRole("button", { name, exact: true }),
-    /** What the drawing is said to be. */
+    /** The drawing, located by its ARIA role description. */
     drawing: (kind: "causation graph" | "sequence" | "waterfall") =>
       graph.locator(`[aria-roledescription="${kind}"]`),
-    /** The boxes or rows that are in the document, from top to bottom. */
+    /** The event types of the rendered boxes or rows, from top to bottom. */
     types: () =>
       graph.locator("button[data-box]").evaluateAll((boxes) =>
         boxes
@@ -28,7 +28,7 @@ export function conversationPage(page: Page) {
     counts: graph.getByRole("status"),
     groupBy: graph.getByRole("combobox", { name: "Group repeats" }),
     more: graph.getByRole("button", { name: /^Show more of/ }),
-    /** How far from the left edge an envelope is drawn. */
+    /** The x coordinate of an envelope's box. */
     leftOf: async (type: string) => (await box(type).boundingBox())?.x ?? Number.NaN,
     dock,
     dockTitle: dock.getByRole("heading", { level: 2 }).first(),
@@ -36,5 +36,4 @@ export function conversationPage(page: Page) {
   };
 }
 
-/** See `conversationPage`. */
 export type ConversationPage = ReturnType<typeof conversationPage>;

@@ -1,10 +1,10 @@
 import type { Page } from "@playwright/test";
 
-/** Marks of a chart's state that hold a token. */
+/** The `data-mark` values of states that the instance is currently in. */
 const TOKENS = ["active", "waiting", "compensating", "stuck", "overdue", "dead"] as const;
 const WITH_TOKEN = TOKENS.map((mark) => `[data-mark=${mark}]`).join(", ");
 
-/** One instance: the answers in words, its chart, its steps. */
+/** One instance: its summary, chart and steps. */
 export function instancePage(page: Page) {
   const chart = page.getByRole("group", { name: /^Chart / });
   const answers = page.getByRole("region", { name: "Summary" });
@@ -17,7 +17,7 @@ export function instancePage(page: Page) {
     openBeforeStart: async (machine: string, subject: string) => {
       const worker = page.waitForEvent("worker");
       await page.goto(`/instances/${machine}/${subject}`);
-      await (await worker).evaluate("0"); // answers once its script has run
+      await (await worker).evaluate("0"); // resolves once the worker's script has run
       await page.getByText(/ has no instance for /).waitFor();
     },
     visit: (link: string) => page.goto(link),
@@ -33,7 +33,7 @@ export function instancePage(page: Page) {
           (await chart.locator(".react-flow__viewport").getAttribute("style")) ?? "",
         )?.[1],
       ),
-    /** The states that hold a token, not those around them; none once it has ended. */
+    /** The current states, excluding their parent states. Empty once the instance has finished. */
     tokens: chart.locator(`button:is(${WITH_TOKEN}):not([data-container])`),
     steps: page.getByRole("button", { name: /^Step \d+, / }),
     currentStep: page.locator("[aria-current=step]"),
@@ -65,17 +65,16 @@ export function instancePage(page: Page) {
     saveAs: (kind: "SVG" | "PNG") => page.getByRole("menuitem", { name: `Save as ${kind}` }),
     conversation: page.getByRole("link", { name: "Conversation", exact: true }),
     noInstance: page.getByText(/ has no instance for /),
-    /** Leave a mark that a page that is loaded anew has lost, and tell whether it is still there. */
+    /** Set a marker that a full page load would clear; `isSameVisit` checks for it. */
     markVisit: () => page.evaluate("globalThis.e2eVisit = true"),
     isSameVisit: () => page.evaluate<boolean>("globalThis.e2eVisit === true"),
-    /** Note, from now on, when the page first shows each number of steps. */
+    /** Start recording when the page first shows each step count. */
     watchSteps: () => page.evaluate(WATCH_STEPS),
-    /** When each was first seen, in milliseconds since 1970. */
+    /** When each step count was first shown, in epoch milliseconds. */
     seenSteps: () => page.evaluate<Readonly<Record<string, number>>>("globalThis.e2eSteps"),
   };
 }
 
-/** See `instancePage`. */
 export type InstancePage = ReturnType<typeof instancePage>;
 
 const WATCH_STEPS = `

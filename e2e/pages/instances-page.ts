@@ -1,6 +1,5 @@
 import type { Page } from "@playwright/test";
 
-/** The list of instances. */
 export function instancesPage(page: Page) {
   const table = page.getByRole("table", { name: "Instances" });
   const menu = (name: string | RegExp) =>
@@ -11,7 +10,7 @@ export function instancesPage(page: Page) {
     rows: table.getByRole("row"),
     row: (subject: string) => table.getByRole("row", { name: subject }),
     link: (subject: string) => table.getByRole("link", { name: subject, exact: true }),
-    /** What is chosen for a comparison. */
+    /** The status line that names the instances selected for comparison. */
     chosen: page.getByRole("region", { name: "Instances" }).getByRole("status"),
     choose: (subject: string, machine: string) =>
       table
@@ -35,5 +34,4 @@ export function instancesPage(page: Page) {
   };
 }
 
-/** See `instancesPage`. */
 export type InstancesPage = ReturnType<typeof instancesPage>;

@@ -1,6 +1,6 @@
 import type { Page } from "@playwright/test";
 
-/** One replay job, and the list of all. */
+/** A replay job's page, and the list of jobs. */
 export function jobPage(page: Page) {
   const title = page.getByRole("heading", { level: 1 });
   const progress = page.getByRole("region", { name: "Progress" });
@@ -12,15 +12,15 @@ export function jobPage(page: Page) {
     openList: () => page.goto("/replay-jobs"),
     title,
     list: page.getByRole("table", { name: "Replay jobs" }),
-    /** The id that stands in the address. */
+    /** The job id in the URL. */
     id: () => new URL(page.url()).pathname.split("/").at(-1) ?? "",
-    /** Beside the title; the phases have names that are the same. */
+    /** The job's status next to the title. Scoped to the title because the phases have the same names. */
     state: (name: string) => title.locator("..").getByText(name, { exact: true }),
     progress,
     pace,
     letters,
     which: (name: RegExp) => which.getByRole("button", { name }),
-    /** How many letters stand how; what has none is not told, failed ones apart. */
+    /** Dead letter counts by status. Statuses with a count of zero are omitted, except for failed. */
     counts: async () => {
       const labels = await which.getByRole("button").allTextContents();
       return Object.fromEntries(
@@ -30,7 +30,7 @@ export function jobPage(page: Page) {
         }),
       );
     },
-    /** Subjects of the letters on this page, in the order of their numbers. */
+    /** The subjects of the dead letters on this page, in job order. */
     subjects: () => letters.locator("tbody tr td:nth-child(2)").allTextContents(),
     setRate: async (rate: string) => {
       await pace.getByLabel(/^Rate/).fill(rate);
@@ -48,5 +48,4 @@ export function jobPage(page: Page) {
   };
 }
 
-/** See `jobPage`. */
 export type JobPage = ReturnType<typeof jobPage>;

@@ -12,7 +12,7 @@ export function letterPage(page: Page) {
     masks: envelope.getByText("redacted", { exact: true }),
     verdict: card.getByRole("status"),
     branches: card.getByRole("listitem"),
-    /** Ask for the dry run anew, and wait for its report. */
+    /** Repeat the dry run and wait for its report. */
     runAgain: async () => {
       const answered = page.waitForResponse((response) => /dryRun/.test(response.url()));
       await card.getByRole("button", { name: "Run again" }).click();
@@ -26,5 +26,4 @@ export function letterPage(page: Page) {
   };
 }
 
-/** See `letterPage`. */
 export type LetterPage = ReturnType<typeof letterPage>;

@@ -9,7 +9,7 @@ export function lettersPage(page: Page) {
   return {
     open: (query = "") => page.goto(`/dead-letters${query}`),
     causes,
-    /** Letters of each cause that is listed, by its title. */
+    /** The dead letter count of each listed cause, by title. */
     causeCounts: async () => {
       const listed = await causes.getByRole("listitem").evaluateAll((items) =>
         items.map((item) => {
@@ -19,10 +19,10 @@ export function lettersPage(page: Page) {
       );
       return sumByName(listed);
     },
-    /** Subjects of the letters on this page, from above. */
+    /** The subjects of the dead letters on this page, from top to bottom. */
     subjects: () => table.getByRole("link").allTextContents(),
     table,
-    /** One in each row. */
+    /** One link per row. */
     links: table.getByRole("link"),
     link: (subject: string) => table.getByRole("link", { name: subject, exact: true }),
     empty: page.getByText(/^No (matching )?dead letters\.$/),
@@ -43,5 +43,4 @@ export function lettersPage(page: Page) {
   };
 }
 
-/** See `lettersPage`. */
 export type LettersPage = ReturnType<typeof lettersPage>;

@@ -11,5 +11,4 @@ export function machinePage(page: Page) {
   };
 }
 
-/** See `machinePage`. */
 export type MachinePage = ReturnType<typeof machinePage>;

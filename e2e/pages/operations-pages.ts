@@ -1,6 +1,6 @@
 import type { Page } from "@playwright/test";
 
-/** Alerts, their channels, and the settings beside them. */
+/** Alert rules and channels, and the redaction, key and retention settings. */
 export function operationsPages(page: Page) {
   const dialog = page.getByRole("dialog");
   const fill = async (fields: Readonly<Record<string, string>>) => {
@@ -43,5 +43,4 @@ export function operationsPages(page: Page) {
   };
 }
 
-/** See `operationsPages`. */
 export type OperationsPages = ReturnType<typeof operationsPages>;

@@ -1,6 +1,6 @@
 import type { Page } from "@playwright/test";
 
-/** What waits, who leads, who works. */
+/** The "Queues and workers" page. */
 export function pipesPage(page: Page) {
   const region = (name: string) => page.getByRole("region", { name });
   return {
@@ -22,5 +22,4 @@ export function pipesPage(page: Page) {
   };
 }
 
-/** See `pipesPage`. */
 export type PipesPage = ReturnType<typeof pipesPage>;

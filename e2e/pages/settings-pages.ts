@@ -1,6 +1,6 @@
 import type { Page } from "@playwright/test";
 
-/** The pages of people, roles, tokens and one's own account. */
+/** The settings pages for users, roles, tokens and the current account. */
 export function settingsPages(page: Page) {
   const dialog = page.getByRole("dialog");
   const secretOf = async (name: string) => {

@@ -1,6 +1,6 @@
 import { expect, type Page } from "@playwright/test";
 
-/** A place of the rail. */
+/** A link in the navigation rail. */
 export type Place =
   | "Overview"
   | "Instances"
@@ -10,7 +10,7 @@ export type Place =
   | "AsyncAPI"
   | "Audit";
 
-/** What stands around every page: the rail, the palette, the keys, the banners. */
+/** The frame around every page: the navigation rail, search palette, keyboard shortcuts and banners. */
 export function shell(page: Page) {
   const rail = page.getByRole("navigation", { name: "Main" });
   const palette = page.getByRole("dialog", { name: "Search" });
@@ -18,7 +18,7 @@ export function shell(page: Page) {
   const place = (name: Place) => rail.getByRole("link", { name });
   return {
     place,
-    /** The page listens to keys and has heard of the data. */
+    /** Wait until the page handles keyboard shortcuts and has loaded its data. */
     untilReady: () => expect(page.getByRole("complementary")).toContainText("shop"),
     currentPlace: rail.locator("[aria-current=page]"),
     person,
@@ -36,7 +36,7 @@ export function shell(page: Page) {
     notFound: page.getByRole("heading", { name: "Page not found" }),
     loading: page.getByRole("main").locator("[aria-busy=true]"),
     errors: page.getByRole("main").getByRole("alert"),
-    /** How far the page's content reaches beyond its edge, in pixels. */
+    /** The horizontal overflow of the page's content, in pixels. */
     overflow: () =>
       page.evaluate<number>(
         "(({ scrollWidth, clientWidth }) => scrollWidth - clientWidth)(document.querySelector('main').parentElement)",
@@ -50,5 +50,4 @@ export function shell(page: Page) {
   };
 }
 
-/** See `shell`. */
 export type Shell = ReturnType<typeof shell>;

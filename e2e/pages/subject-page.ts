@@ -15,5 +15,4 @@ export function subjectPage(page: Page) {
   };
 }
 
-/** See `subjectPage`. */
 export type SubjectPage = ReturnType<typeof subjectPage>;

@@ -9,16 +9,21 @@ import { orderDetails, type Till } from "../fixtures/till.ts";
 import type { World } from "../fixtures/world.ts";
 import type { OperationsPages } from "../pages/operations-pages.ts";
 
-/** A picture that the docs use is renewed in place. All others are only for review, and are not committed. */
+/** Screenshots that the docs use are updated in place. All others are only for review, and are not committed. */
 function fileOf(name: string, theme: string): string {
   const inDocs = path.join(ROOT, "docs/images", `${name}.${theme}.png`);
   return existsSync(inDocs)
     ? inDocs
     : path.join(ROOT, "e2e/test-results/screenshots", `${name}.${theme}.png`);
 }
-/** Nobody delivers there: the saga undoes what it has done. */
-const NOWHERE = { street: "Lighthouse 1", postcode: "99999", city: "Skerry", country: "NO" };
-/** Long enough to change the weather while a shipment is being booked. */
+/** No carrier delivers to this address, so the saga compensates. */
+const UNDELIVERABLE_ADDRESS = {
+  street: "Lighthouse 1",
+  postcode: "99999",
+  city: "Skerry",
+  country: "NO",
+};
+/** Long enough to change the services' behaviour while a shipment is being booked. */
 const SLOW = { latencyMinMs: 4_000, latencyMaxMs: 4_000 };
 
 const PAGES = {
@@ -60,8 +65,8 @@ const PAGES = {
   "settings-redaction": "/settings/redaction",
   "settings-keys": "/settings/keys",
 };
-/** Pages without the console around them: they follow the system's theme when they are loaded. */
-const BARE = { register: "/register", link: "/link" };
+/** Pages without the console's shell. They take the system theme when they load. */
+const PAGES_WITHOUT_SHELL = { register: "/register", link: "/link" };
 const IMPORTED = `asyncapi: 3.0.0
 info: { title: Parcel notes, version: "1", description: What the parcel service says of our parcels. }
 channels:
@@ -70,7 +75,7 @@ operations:
   tell: { action: send, channel: { $ref: "#/channels/notes" } }
 `;
 
-test("takes a picture of every page in light and in dark", async ({
+test("takes a screenshot of every page in the light and dark themes", async ({
   page,
   account,
   shell,
@@ -162,7 +167,7 @@ test("takes a picture of every page in light and in dark", async ({
   await take("palette");
 
   await page.context().clearCookies();
-  for (const [name, address] of Object.entries(BARE)) {
+  for (const [name, address] of Object.entries(PAGES_WITHOUT_SHELL)) {
     await page.goto(address);
     await takeBare(page, name);
     taken.push(page.url());
@@ -180,7 +185,7 @@ async function takeBare(page: Page, name: string): Promise<void> {
   }
 }
 
-/** Somebody is told when letters come, and one rule is met. */
+/** Create a channel and alert rules for dead letters, one of which is triggered. */
 async function makeAlerts(operations: OperationsPages): Promise<void> {
   await operations.openChannels();
   await operations.newChannel({
@@ -193,11 +198,11 @@ async function makeAlerts(operations: OperationsPages): Promise<void> {
   await expect(operations.rule("Many dead letters")).toContainText("at least 3 dead letters");
 }
 
-/** An ordinary hour: orders that went well, one that waits for its card, letters of several causes. */
+/** Create typical data: completed orders, one order waiting for payment, and dead letters with several causes. */
 async function openShop(till: Till, world: World): Promise<void> {
   for (const number of [31, 32, 33, 34, 43, 44]) await till.placeOrder(`order-${number}`);
   for (const number of [35, 36, 45]) await till.startSaga(`order-${number}`);
-  await till.startSaga("order-46", { ...orderDetails(), address: NOWHERE });
+  await till.startSaga("order-46", { ...orderDetails(), address: UNDELIVERABLE_ADDRESS });
   await till.postEvent({
     id: "typo-1",
     type: "shop.order.plcae",
@@ -220,14 +225,16 @@ async function openShop(till: Till, world: World): Promise<void> {
   for (const number of [47, 48, 49]) await till.placeOrder(`order-${number}`);
 }
 
-/** Order 42: its goods are reserved and its card is charged, then nobody delivers; giving the money back takes long. */
+/**
+ * Order 42 reserves goods and charges the card, then fails to ship. Its refund is held, so it stays in compensation.
+ */
 async function compensate(
   till: Till,
   world: World,
   untilShipping: () => Promise<void>,
 ): Promise<void> {
   await world.change({ card: { down: false }, carrier: SLOW });
-  await till.startSaga("order-42", { ...orderDetails(), address: NOWHERE });
+  await till.startSaga("order-42", { ...orderDetails(), address: UNDELIVERABLE_ADDRESS });
   await untilShipping();
   await world.hold("card");
 }

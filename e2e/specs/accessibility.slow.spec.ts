@@ -8,7 +8,7 @@ import { orderDetails } from "../fixtures/till.ts";
 import type { AsyncapiPage } from "../pages/asyncapi-page.ts";
 import type { Shell } from "../pages/shell.ts";
 
-/** These tests only look, so they share a page and its cache of compiled scripts. */
+/** These tests only read, so they share a page and its cache of compiled scripts. */
 const test = base.extend<object, { sharedPage: Page }>({
   sharedPage: [
     async ({ browser, house }, use, { project }) => {
@@ -32,7 +32,7 @@ const test = base.extend<object, { sharedPage: Page }>({
 
 const ORDER = "order-460";
 const MISTYPED = "order-461";
-/** An address of every page, and of each view that looks different. */
+/** A URL for every page, and for each view that looks different. */
 const ADDRESSES = [
   "/",
   "/instances",
@@ -92,10 +92,16 @@ const ADDRESSES = [
   "/register",
   "/link",
 ];
-/** A letter's page is looked at in a test of its own, since its id is not known before. */
+/** A dead letter's page has its own test, because its id is not known in advance. */
 const LETTER_ROUTE = "/dead-letters/some-letter";
-/** Pages without the console around them follow the system's theme only when they are loaded. */
-const BARE = ["/sign-in", "/welcome?token=used", "/register", "/link", "/no-such-page"];
+/** Pages without the console's shell follow the system theme only when they load. */
+const PAGES_WITHOUT_SHELL = [
+  "/sign-in",
+  "/welcome?token=used",
+  "/register",
+  "/link",
+  "/no-such-page",
+];
 
 /** The rules whose result depends on the theme. */
 const COLOUR_RULES = ["color-contrast", "link-in-text-block"];
@@ -108,8 +114,11 @@ operations:
   tell: { action: send, channel: { $ref: "#/channels/notes" } }
 `;
 
-/** What a page would have loaded, run or styled, had its policy let it; not the viewer's frame, which has a stricter one that axe runs into. */
-function refusedByPolicy(page: Page): readonly string[] {
+/**
+ * Collect content security policy violations. Ignores the AsyncAPI viewer's frame, whose stricter policy axe itself
+ * violates.
+ */
+function collectCspViolations(page: Page): readonly string[] {
   const refused: string[] = [];
   page.on("console", (message) => {
     const isFrames = message.text().includes("/asyncapi-viewer/");
@@ -118,9 +127,9 @@ function refusedByPolicy(page: Page): readonly string[] {
   return refused;
 }
 
-test.describe("nothing serious is in the way of anybody", () => {
+test.describe("there are no serious accessibility violations", () => {
   test.beforeAll(async ({ till }) => {
-    await till.placeOrder(ORDER, ORDER); // the same event each time, and so one order
+    await till.placeOrder(ORDER, ORDER); // a fixed event id, so that repeats create only one order
     await till.postEvent({
       id: MISTYPED,
       type: "shop.order.plcae",
@@ -130,7 +139,7 @@ test.describe("nothing serious is in the way of anybody", () => {
     });
   });
 
-  test("every page of the console is looked at", () => {
+  test("the list of URLs covers every console page", () => {
     const missing = consoleRoutes().filter(
       (route) => ![...ADDRESSES, LETTER_ROUTE].some((address) => isOfRoute(address, route)),
     );
@@ -139,10 +148,10 @@ test.describe("nothing serious is in the way of anybody", () => {
 
   for (const address of ADDRESSES) {
     test(`on ${address}, in light and in dark`, async ({ page, shell, asyncapi }) => {
-      const refused = refusedByPolicy(page);
+      const refused = collectCspViolations(page);
       if (address.includes("/import/")) await importOnce(asyncapi);
       await page.goto(address);
-      await lookAt(page, shell, BARE.includes(address));
+      await checkBothThemes(page, shell, PAGES_WITHOUT_SHELL.includes(address));
       expect(refused, "what the page's own policy keeps from it").toEqual([]);
     });
   }
@@ -151,10 +160,10 @@ test.describe("nothing serious is in the way of anybody", () => {
     await letters.open();
     await letters.link(MISTYPED).click();
     await expect(page.getByRole("heading", { level: 1 })).toContainText("no route matches");
-    await lookAt(page, shell, false);
+    await checkBothThemes(page, shell, false);
   });
 
-  test("on the public pages, which nobody signs in for", async ({ page, asyncapi, house }) => {
+  test("on the public pages, which need no sign-in", async ({ page, asyncapi, house }) => {
     await page.goto("/asyncapi");
     await asyncapi.openToPublic.click();
     await expect(asyncapi.publicPages).toBeVisible();
@@ -163,9 +172,9 @@ test.describe("nothing serious is in the way of anybody", () => {
         await page.emulateMedia({ colorScheme: "light" });
         const answer = await page.goto(`${house.url}/public/asyncapi/${file}`);
         expect(answer?.status()).toBe(200);
-        expect(await problemsOf(page)).toEqual([]);
+        expect(await seriousViolations(page)).toEqual([]);
         await page.emulateMedia({ colorScheme: "dark" });
-        expect(await problemsOf(page)).toEqual([]);
+        expect(await seriousViolations(page)).toEqual([]);
       }
     } finally {
       await page.goto("/asyncapi");
@@ -179,16 +188,16 @@ test.describe("nothing serious is in the way of anybody", () => {
     await shell.untilReady();
     await page.keyboard.press("?");
     await expect(shell.keys).toBeVisible();
-    expect(await problemsOf(page)).toEqual([]);
+    expect(await seriousViolations(page)).toEqual([]);
     await page.keyboard.press("Escape");
     await page.keyboard.press("/");
     await page.keyboard.type("order");
     await expect(shell.paletteOptions.first()).toBeVisible();
-    expect(await problemsOf(page)).toEqual([]);
+    expect(await seriousViolations(page)).toEqual([]);
     await page.keyboard.press("Escape");
     await page.getByRole("button", { name: "Import a document" }).click();
     await expect(page.getByRole("dialog", { name: "Import a document" })).toBeVisible();
-    expect(await problemsOf(page)).toEqual([]);
+    expect(await seriousViolations(page)).toEqual([]);
   });
 });
 
@@ -197,22 +206,22 @@ async function importOnce(asyncapi: AsyncapiPage): Promise<void> {
   await expect(asyncapi.title).toHaveText("Parcel notes");
 }
 
-async function lookAt(page: Page, shell: Shell, isBare: boolean): Promise<void> {
+async function checkBothThemes(page: Page, shell: Shell, isBare: boolean): Promise<void> {
   await page.emulateMedia({ colorScheme: "light", reducedMotion: "reduce" });
   if (isBare) await page.reload();
   else await expect(shell.theme).toHaveAttribute("data-theme", "light");
   await expect(shell.loading).toHaveCount(0);
-  expect(await problemsOf(page)).toEqual([]);
+  expect(await seriousViolations(page)).toEqual([]);
 
   await page.emulateMedia({ colorScheme: "dark", reducedMotion: "reduce" });
   if (isBare) await page.reload();
   else await expect(shell.theme).toHaveAttribute("data-theme", "dark");
   await expect(shell.loading).toHaveCount(0);
-  expect(await problemsOf(page, sized(COLOUR_RULES, undefined))).toEqual([]);
+  expect(await seriousViolations(page, sized(COLOUR_RULES, undefined))).toEqual([]);
 }
 
-/** What axe finds of serious or critical impact. */
-async function problemsOf(page: Page, rules?: string[]): Promise<readonly string[]> {
+/** The axe violations of serious or critical impact. */
+async function seriousViolations(page: Page, rules?: string[]): Promise<readonly string[]> {
   const axe = new AxeBuilder({ page }).options({ resultTypes: ["violations"], runOnly: rules });
   // The default mode opens a second page for each run, which only cross-origin frames need.
   const { violations } = await axe.setLegacyMode(page.frames().length === 1).analyze();

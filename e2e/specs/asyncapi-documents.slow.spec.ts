@@ -15,7 +15,7 @@ operations:
 const VIEWER_SCRIPT = "AsyncApiStandalone";
 
 test.describe("documents of systems and services", () => {
-  test("shows a whole system: who sends and takes what, on which topics and broker", async ({
+  test("shows a whole system's producers, consumers, topics and broker", async ({
     asyncapi,
     page,
   }) => {
@@ -33,7 +33,7 @@ test.describe("documents of systems and services", () => {
     await expect(page).toHaveURL(/#/);
   });
 
-  test("infers what nobody declared from real envelopes, and counts them", async ({
+  test("infers undeclared schemas from real envelopes, and counts the envelopes", async ({
     asyncapi,
     till,
     instance,
@@ -48,7 +48,7 @@ test.describe("documents of systems and services", () => {
     await expect(asyncapi.live).toContainText("Subjects it was received for");
   });
 
-  test("imports somebody else's document, compares its versions, and says where one is wrong", async ({
+  test("imports an external document, compares its versions and locates errors in an invalid one", async ({
     asyncapi,
   }) => {
     await asyncapi.import("asyncapi: 3.0.0\ninfo: { title: Mail }\nchannels: {}\n", "mail-service");
@@ -61,7 +61,7 @@ test.describe("documents of systems and services", () => {
     await expect(asyncapi.changes).toContainText("is no longer required");
   });
 
-  test("forgets an imported document once that is confirmed, and audits it", async ({
+  test("deletes an imported document after confirmation, and audits the deletion", async ({
     asyncapi,
     audit,
     page,
@@ -76,7 +76,7 @@ test.describe("documents of systems and services", () => {
     await expect(audit.row("mail-of-old").first()).toBeVisible();
   });
 
-  test("opens its pages to people who are not signed in, and closes them again", async ({
+  test("enables and disables public pages for visitors who are not signed in", async ({
     asyncapi,
     page,
     browser,
@@ -105,7 +105,7 @@ test.describe("the official viewer", () => {
     ["system", "shop", "parcel.scanned"],
   ] as const) {
     test(`shows the document of ${name} without an error`, async ({ asyncapi, page, house }) => {
-      const problems = watch(page, house);
+      const problems = collectProblems(page, house);
       await asyncapi.openViewer(kind, name);
       await expect(asyncapi.viewer).toContainText(text);
 
@@ -118,7 +118,7 @@ test.describe("the official viewer", () => {
   for (const { file, text } of examples) {
     const title = /^ {2}title: *['"]?(.*?)['"]?$/m.exec(text)?.[1] ?? "";
     test(`shows the example ${file} without an error`, async ({ asyncapi, page, house }) => {
-      const problems = watch(page, house);
+      const problems = collectProblems(page, house);
       await asyncapi.import(text, file);
       await expect(asyncapi.title).toHaveText(title);
       await asyncapi.openViewer("import", file);
@@ -146,15 +146,16 @@ test.describe("the official viewer", () => {
   });
 });
 
-/** A picture that a document shows from elsewhere: the viewer's policy refuses it, and the browser says so. */
-const REFUSED_PICTURE = /^Loading the image '.*' violates .* directive: "img-src data:"/;
+/** The console error that the browser logs when the viewer's policy blocks an external image in a document. */
+const BLOCKED_IMAGE_ERROR = /^Loading the image '.*' violates .* directive: "img-src data:"/;
 
-/** What the page complains about, and what came from elsewhere. */
-function watch(page: Page, { url }: House): string[] {
+/** Collect page errors, console errors and responses from other origins. */
+function collectProblems(page: Page, { url }: House): string[] {
   const problems: string[] = [];
   page.on("pageerror", (error) => problems.push(error.message));
   page.on("console", (line) => {
-    if (line.type() === "error" && !REFUSED_PICTURE.test(line.text())) problems.push(line.text());
+    if (line.type() === "error" && !BLOCKED_IMAGE_ERROR.test(line.text()))
+      problems.push(line.text());
   });
   page.on("response", (response) => {
     const from = response.url();

@@ -3,8 +3,8 @@ import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { type CrashScene, openCrashScene } from "./testing/crash-scene.ts";
 
 const NEIGHBOURS = 20;
-/** What the test project ends its process with when it is touched while armed. */
-const EXPLODED = 70;
+/** The exit code with which the test project crashes on an armed event. */
+const CRASH_EXIT_CODE = 70;
 
 let scene: CrashScene;
 beforeAll(async () => {
@@ -12,7 +12,7 @@ beforeAll(async () => {
 });
 afterAll(() => scene.end());
 
-/** Start workers, each after the one before died, until nothing is left to do; returns how many died. */
+/** Replace each crashed worker until no work is left. Returns the number of crashes. */
 async function runUntilDrained(): Promise<number> {
   for (let deaths = 0; ; deaths += 1) {
     const worker = await scene.startWorker();
@@ -21,19 +21,19 @@ async function runUntilDrained(): Promise<number> {
       await worker.kill();
       return deaths;
     }
-    expect(outcome).toBe(EXPLODED);
+    expect(outcome).toBe(CRASH_EXIT_CODE);
   }
 }
 
-describe("a message that kills its worker", () => {
-  it("ends as a dead letter after its own tries, and harms no neighbour [DSP-11][LEA-11]", async () => {
+describe("a message that crashes its worker", () => {
+  it("is dead-lettered after using its own attempts, without affecting other messages [DSP-11] [LEA-11]", async () => {
     const neighbours = Array.from({ length: NEIGHBOURS }, (_neighbour, at) => `neighbour-${at}`);
     for (const subject of neighbours.slice(0, NEIGHBOURS / 2)) await scene.send("touch", subject);
     await scene.send("touch", "deadly", { armed: true });
     await scene.send("touch", "deadly");
     for (const subject of neighbours.slice(NEIGHBOURS / 2)) await scene.send("touch", subject);
 
-    // Once among others, when nobody knows whose fault it is, then by itself as often as it may be tried.
+    // One crash in a batch, which cannot be attributed, then one in isolation for each of its two attempts.
     expect(await runUntilDrained()).toBe(3);
 
     const letters = await scene.rows(
@@ -59,8 +59,8 @@ describe("a message that kills its worker", () => {
   });
 });
 
-describe("a call that kills its worker", () => {
-  it("ends as a dead letter after its own tries; a slow call beside it pays for none of its deaths [LEA-11]", async () => {
+describe("a service call that crashes its worker", () => {
+  it("is dead-lettered after using its own attempts, and its crashes use none of a concurrent slow call's [LEA-11]", async () => {
     const { services } = scene;
     const countOf = (service: string) =>
       services.calls.filter((call) => call.service === service).length;
@@ -69,14 +69,14 @@ describe("a call that kills its worker", () => {
     services.onCall = async ({ service, subject }) => {
       if (service === "kill") return untilCalled("slow", Math.min(2, countOf("kill")));
       if (subject !== "slow-call") return undefined;
-      // It still runs when its worker dies, twice; by itself it fails for once, and then answers.
+      // The slow call is in flight during two crashes. In isolation, it fails once and then succeeds.
       if (countOf("slow") <= 2) return new Promise(() => undefined);
       return countOf("slow") === 3 ? "fails" : undefined;
     };
     await scene.send("call", "deadly-call", { armed: true });
     await scene.send("call", "slow-call");
 
-    // Twice among others, then five times by itself, though it may fail but twice.
+    // Two crashes alongside other calls, then five in isolation, even though `attemptsMax` is 2.
     expect(await runUntilDrained()).toBe(7);
 
     const letters = await scene.rows(
@@ -104,13 +104,13 @@ describe("a call that kills its worker", () => {
   });
 });
 
-describe("a timer that kills its worker", () => {
-  it("ends as a dead letter after its own tries, and the timers beside it fire", async () => {
+describe("a timer that crashes its worker", () => {
+  it("is dead-lettered after using its own attempts, and the other timers still fire", async () => {
     const neighbours = Array.from({ length: NEIGHBOURS }, (_neighbour, at) => `beside-${at}`);
     await scene.send("plant", "deadly-timer", { armed: true });
     for (const subject of neighbours) await scene.send("plant", subject);
 
-    // Once among others, then by itself as often as it may be tried.
+    // One crash alongside other timers, then one in isolation for each attempt.
     expect(await runUntilDrained()).toBe(3);
 
     const letters = await scene.rows(

@@ -2,7 +2,7 @@ import { hostname } from "node:os";
 import { pid, stdout } from "node:process";
 import packageJson from "../../../package.json" with { type: "json" };
 
-/** What the engine says about the process it runs in. */
+/** Details of the host process that the engine reports. */
 export interface ProcessFacts {
   readonly host: string;
   readonly pid: number;

@@ -4,16 +4,16 @@ import { type CrashScene, openCrashScene } from "./testing/crash-scene.ts";
 import { killAtRandom } from "./testing/kill-at-random.ts";
 
 const SAGAS = sized(160, 320);
-/** Sagas that run at once. */
+/** Maximum number of concurrent sagas. */
 const OPEN_MAX = 40;
 const WORKERS = sized(2, 4);
 const KILLS = sized(3, 10);
 const SEED = 20_261_130;
-/** Half a minute on two idle cores; a busy machine takes a multiple. */
+/** The test takes 30 seconds on two idle cores, and several times that on a busy machine. */
 const TIMEOUT_MS = 600_000;
 
-/** Six of ten go well, the others fail at each of the three steps. */
-const FATES = [
+/** Six in ten sagas succeed; the rest fail, covering each of the three steps. */
+const OUTCOMES = [
   ...["shippable", "shippable", "unshippable", "shippable", "unpayable"],
   ...["shippable", "unshippable", "shippable", "unreservable", "shippable"],
 ];
@@ -30,11 +30,11 @@ beforeAll(async () => {
 });
 afterAll(() => scene.end());
 
-const fateOf = (saga: number) => FATES[saga % FATES.length] ?? "";
+const outcomeOf = (saga: number) => OUTCOMES[saga % OUTCOMES.length] ?? "";
 const subjectsOf = (run: string) =>
-  Array.from({ length: SAGAS }, (_saga, at) => `${run}-${at}-${fateOf(at)}`);
+  Array.from({ length: SAGAS }, (_saga, at) => `${run}-${at}-${outcomeOf(at)}`);
 
-/** Start all, a few at a time, and wait for their ends: a kill meets sagas at every step. */
+/** Start the sagas in small batches and wait for them to finish, so that kills hit sagas at every step. */
 async function run(name: string, subjects: readonly string[]): Promise<void> {
   for (let at = 0; at < subjects.length; at += OPEN_MAX / 2) {
     const next = subjects.slice(at, at + OPEN_MAX / 2);
@@ -56,8 +56,11 @@ async function endedOf(name: string): Promise<number> {
   return row?.n ?? 0;
 }
 
-/** How often a call was tried tells of the kills, and that a kill met one that was tried alone; nothing else may. */
-const withoutTries = ({ calls, letters: _letters, ...story }: SubjectStory) => ({
+/**
+ * Drop the fields that kills may legitimately change: attempt counts, `WorkerDied` errors and dead letters. Everything
+ * else must match.
+ */
+const withoutAttempts = ({ calls, letters: _letters, ...story }: SubjectStory) => ({
   ...story,
   calls: calls.map(({ attempts: _attempts, errors, ...call }) => ({
     ...call,
@@ -67,7 +70,7 @@ const withoutTries = ({ calls, letters: _letters, ...story }: SubjectStory) => (
   })),
 });
 
-/** Rows of a run in each table that must neither lose nor double one. */
+/** A run's row counts in the tables where no row may be lost or duplicated. */
 async function countsOf(run: string) {
   const [counts] = await scene.rows(
     `SELECT (SELECT count(*)::int FROM sagascope.event WHERE subject LIKE $1) AS events,
@@ -80,7 +83,7 @@ async function countsOf(run: string) {
   return counts;
 }
 
-/** What was counted as it was done, by hours and in all, and the same told by the rows that it left. */
+/** The hourly and total work counters, and the same numbers computed from the stored rows. */
 async function countedAndDone() {
   const counted = await scene.rows(
     ["hour", "total"].map((grain) => COUNTED.replace("$grain", grain)).join(" UNION ALL "),
@@ -97,7 +100,7 @@ const COUNTED = `
   SELECT ${COLUMNS.map((column) => `sum(${column})::int AS ${column}`).join(", ")} FROM (
     SELECT ${COLUMNS} FROM sagascope.work_count WHERE grain = '$grain'
     UNION ALL SELECT ${COLUMNS} FROM sagascope.work_entry) AS c`;
-/** Each of the sagas was started by one envelope, and what they publish nobody consumes. */
+/** Each saga was started by one envelope, and the events that the sagas publish have no consumer. */
 const DONE = `
   SELECT (SELECT count(*) FROM sagascope.instance)::int AS started,
          (SELECT count(*) FROM sagascope.instance WHERE phase = 'completed')::int AS completed,
@@ -111,9 +114,9 @@ const DONE = `
 const INTERRUPTED_FAILURES = `
   SELECT subject, 'unknown_outcome' AS reason FROM sagascope.effect WHERE deaths > 0 AND status <> 'done'`;
 
-describe("workers that are killed at random moments, each replaced by another", () => {
+describe("workers that are killed at random moments and replaced", () => {
   it(
-    "leave what an undisturbed run leaves, and call each service at least once, under one key [SAG-25][SAG-30][TRB-26]",
+    "produce the same data as an undisturbed run, and make each service call at least once, with one idempotency key [SAG-25] [SAG-30] [TRB-26]",
     async () => {
       const workers = await Promise.all(Array.from({ length: WORKERS }, () => scene.startWorker()));
       const calm = subjectsOf("calm");
@@ -137,23 +140,23 @@ describe("workers that are killed at random moments, each replaced by another", 
       const { counted, done } = await countedAndDone();
       expect(counted).toEqual([done, done]);
       const { pool } = scene.database;
-      const undisturbed = (await subjectStories(pool, calm)).map(withoutTries);
-      const stories = (await subjectStories(pool, killed)).map(withoutTries);
+      const undisturbed = (await subjectStories(pool, calm)).map(withoutAttempts);
+      const stories = (await subjectStories(pool, killed)).map(withoutAttempts);
       for (const [at, story] of stories.entries())
         expect(story, killed[at]).toEqual(undisturbed[at]);
 
       for (const [at, subject] of killed.entries()) {
         const calls = scene.services.calls.filter((call) => call.subject === subject);
         const keys = new Map(calls.map(({ service, idempotencyKey }) => [idempotencyKey, service]));
-        expect([...keys.values()], subject).toEqual(CALLS[fateOf(at)]);
+        expect([...keys.values()], subject).toEqual(CALLS[outcomeOf(at)]);
         expect(new Set(keys.values()).size, subject).toBe(keys.size);
       }
-      // A kill repeats at most the calls that were under way.
+      // A kill repeats at most the calls that were in flight.
       expect(scene.services.calls.length - 2 * calmCalls).toBeLessThanOrEqual(KILLS * OPEN_MAX);
-      const takers = await scene.rows(
+      const participatingWorkers = await scene.rows(
         "SELECT DISTINCT worker_id FROM sagascope.history WHERE subject LIKE 'killed-%'",
       );
-      expect(takers.length).toBeGreaterThan(WORKERS);
+      expect(participatingWorkers.length).toBeGreaterThan(WORKERS);
     },
     TIMEOUT_MS,
   );

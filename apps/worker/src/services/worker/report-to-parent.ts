@@ -3,11 +3,14 @@ import type { Project } from "@sagascope/core";
 import { openDeadLetterQueue } from "@sagascope/core/internal";
 import type { WorkerReport } from "../up/worker-reports.ts";
 
-/** Send a report to the `up` or `dev` that started this worker: under `up`, its log goes to a file. Never rejects. */
+/**
+ * Send a report to the `up` or `dev` that started this worker, because under `up` the worker's log goes to a file.
+ * Never rejects.
+ */
 export function reportToParent(report: WorkerReport): Promise<void> {
   return new Promise((resolve) => {
     if (!process.connected || process.send === undefined) return resolve();
-    process.channel?.ref(); // nothing else may keep the process alive meanwhile
+    process.channel?.ref(); // there may be nothing else keeping the process alive meanwhile
     process.send(report, () => {
       process.channel?.unref();
       resolve();

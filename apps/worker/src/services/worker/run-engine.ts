@@ -39,7 +39,6 @@ const SESSION_SWEEP_MS = 10_000;
 /** For each shutdown step that the engine's own deadline does not cover. */
 const CLEANUP_MS = 2_000;
 
-/** The settings that an engine runs with. */
 export type EngineSettings = Pick<
   Env,
   | "directDatabaseUrl"
@@ -52,11 +51,11 @@ export type EngineSettings = Pick<
   | "alertHosts"
 > & {
   readonly databaseUrl: string;
-  /** False: pending migrations are an error. */
+  /** If false, pending migrations are an error. */
   readonly migrate?: boolean;
 };
 
-/** What outlives an engine. None of it was read from the database. */
+/** State that survives an engine restart. None of it was read from the database. */
 export interface WorkerContext {
   readonly env: EngineSettings;
   readonly project: Project;
@@ -77,8 +76,8 @@ interface Session {
 }
 
 /**
- * Run one engine against one run of the database server: until the signal, or until a connection reaches a server that was
- * restarted or replaced. Everything that the engine cached is discarded with it.
+ * Run one engine until the signal is aborted, or until a connection finds that the database server was restarted or
+ * replaced. Everything that the engine cached is discarded with it.
  */
 export function runEngine(
   context: WorkerContext,

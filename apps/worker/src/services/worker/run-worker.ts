@@ -10,18 +10,18 @@ import { startTracing } from "./start-tracing.ts";
 
 const FLUSH_TRACES_MS = 5_000;
 
-/** What the worker process needs of the environment. */
 type WorkerEnv = Env & {
   readonly databaseUrl: string;
-  /** It was started by `up` or `dev`, which warn before it drains a queue. */
+  /** Whether the worker was started by `up` or `dev`, which warn before it drains a queue. */
   readonly announcesDrains?: boolean;
 };
 
 /**
- * The worker as a process of its own, with health probes, tracing and reports to `up` or `dev`. Runs until the signal.
+ * Run the worker as a standalone process, with health probes, tracing and reports to `up` or `dev`, until the signal is
+ * aborted.
  *
  * @throws {InvalidProjectError | InvalidChartError} if the project cannot be used
- * @throws {CannotStartError} if the database cannot be reached at the start
+ * @throws {CannotStartError} if the database cannot be reached at startup
  */
 export async function runWorker(
   declared: Project,

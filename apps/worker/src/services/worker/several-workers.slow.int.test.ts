@@ -6,7 +6,10 @@ import { type CrashScene, openCrashScene } from "./testing/crash-scene.ts";
 const SUBJECTS = 40;
 const EVENTS_PER_SUBJECT = 25;
 const SHARDS = 64;
-/** Writes down how shards change hands: given back or taken, and whether the lease of the last owner still ran. */
+/**
+ * Records each change of shard owner: whether the shard was released or acquired, and whether the previous lease was
+ * still valid.
+ */
 const WATCH_OWNERS = `
   CREATE TABLE public.turnover (given_back boolean, taken_free boolean, was_leased boolean);
   CREATE FUNCTION public.note_turnover() RETURNS trigger LANGUAGE plpgsql AS $$ BEGIN
@@ -23,21 +26,21 @@ beforeEach(async () => {
 });
 afterEach(() => scene.end());
 
-/** How many shards each worker holds, the most first. */
-async function holdings(): Promise<number[]> {
+/** The number of shards that each worker holds, in descending order. */
+async function shardCounts(): Promise<number[]> {
   const rows = await scene.rows<{ n: number }>(
     "SELECT count(*)::int AS n FROM sagascope.lane_shard WHERE owner IS NOT NULL GROUP BY owner ORDER BY n DESC",
   );
   return rows.map(({ n }) => n);
 }
 
-const shared = (workers: number) =>
+const waitForEvenShards = (workers: number) =>
   eventually(`${workers} workers to share the shards`, async () => {
-    const held = await holdings();
+    const held = await shardCounts();
     return held.length === workers && held[0] === SHARDS / workers;
   });
 
-/** Publish the entries of all subjects from one number up to another, subject by subject in turn. */
+/** Publish entries `from` to `upTo` for every subject, one entry number at a time. */
 async function sendEntries(from: number, upTo: number): Promise<void> {
   for (let n = from; n <= upTo; n += 1) {
     const all = Array.from({ length: SUBJECTS }, (_subject, at) =>
@@ -52,7 +55,7 @@ const stepsTaken = async () => {
   return row?.n ?? 0;
 };
 
-/** Every entry is there once, in the order it was sent. */
+/** Every entry was applied exactly once, in the order it was sent. */
 async function expectAllInOrder(): Promise<void> {
   const accounts = await scene.rows<{ subject: string; entries: number[]; revision: number }>(
     "SELECT subject, revision, snapshot->'context'->'entries' AS entries FROM sagascope.instance",
@@ -70,10 +73,10 @@ async function expectAllInOrder(): Promise<void> {
   expect(await scene.rows("SELECT 1 FROM sagascope.dead_letter")).toEqual([]);
 }
 
-describe.each(sized([4], [2, 4]))("%i workers at once", (count) => {
-  it("share the subjects and keep each one's events in order, none lost or doubled, although one dies [LEA-03][ORD-01][DSP-07]", async () => {
+describe.each(sized([4], [2, 4]))("%i concurrent workers", (count) => {
+  it("share the subjects and keep each subject's events in order, without loss or duplicates, when one worker dies [LEA-03] [ORD-01] [DSP-07]", async () => {
     const workers = await Promise.all(Array.from({ length: count }, () => scene.startWorker()));
-    await shared(count);
+    await waitForEvenShards(count);
     await sendEntries(1, 10);
     const sent = sendEntries(11, EVENTS_PER_SUBJECT);
     await eventually("some of it to be done", async () => (await stepsTaken()) > SUBJECTS * 5);
@@ -88,10 +91,10 @@ describe.each(sized([4], [2, 4]))("%i workers at once", (count) => {
 });
 
 describe("a worker that is asked to stop", () => {
-  it("hands its subjects back at once, ends the calls it makes, and repeats nothing [DSP-39]", async () => {
+  it("releases its subjects immediately, finishes its in-flight calls and repeats nothing [DSP-39]", async () => {
     const { services } = scene;
     const [stopped, other] = await Promise.all([scene.startWorker(), scene.startWorker()]);
-    await shared(2);
+    await waitForEvenShards(2);
     const line = new EventEmitter();
     const answered = once(line, "answer");
     services.onCall = async ({ service }) => {
@@ -104,7 +107,7 @@ describe("a worker that is asked to stop", () => {
     await scene.database.pool.query(WATCH_OWNERS);
     stopped.terminate();
     await eventually("the other worker to hold everything", async () => {
-      return (await holdings())[0] === SHARDS;
+      return (await shardCounts())[0] === SHARDS;
     });
     const turnover = await scene.rows(
       `SELECT given_back, taken_free, was_leased, count(*)::int AS shards FROM turnover

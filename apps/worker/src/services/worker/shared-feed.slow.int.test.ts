@@ -35,7 +35,7 @@ async function startOne(): Promise<WorkerProcess> {
   return worker;
 }
 
-/** Ids say the subject and which of its events it is. */
+/** Each id contains the subject and the event's sequence number. */
 async function publish(from: number, each: number, type = "t"): Promise<void> {
   for (let n = from; n < from + each; n += 1) {
     const envelopes = Array.from({ length: SUBJECTS }, (_subject, s) =>
@@ -48,7 +48,7 @@ async function publish(from: number, each: number, type = "t"): Promise<void> {
 
 const arrived = () => services.calls.flatMap(({ subject }) => subject.split("+"));
 const firsts = () => [...new Set(arrived())];
-/** Partitions by the process that leads them. */
+/** The number of partitions that each process leads, by pid. */
 async function shares(): Promise<Map<number, number>> {
   const byPid = new Map<number, number>();
   for (const { leader } of await listFeeds(fromPgPool(database.pool))) {
@@ -57,14 +57,17 @@ async function shares(): Promise<Map<number, number>> {
   }
   return byPid;
 }
-/** All are led, and nobody leads more than a fair share of the four, rounded up; so one of three may lead none. */
+/**
+ * All four partitions have a leader, and no process leads more than its share, rounded up. So one of three processes
+ * may lead none.
+ */
 const isShared = async (processes: number) => {
   const all = [...(await shares()).values()];
   const isFair = all.every((one) => one <= Math.ceil(4 / processes));
   return isFair && all.reduce((sum, one) => sum + one, 0) === 4;
 };
 
-it("shares a feed's partitions among processes, and a killed one's share among the rest, with nothing lost and each subject in order [LIM-18][RLY-25][LEA-18]", async () => {
+it("spreads a feed's partitions over processes and reassigns a killed process's share, with no loss and each subject in order [LIM-18] [RLY-25] [LEA-18]", async () => {
   await startOne();
   await eventually("one process to lead all", () => isShared(1));
   await Promise.all([startOne(), startOne()]);
@@ -74,7 +77,7 @@ it("shares a feed's partitions among processes, and a killed one's share among t
   services.onCall = async ({ service }) => {
     if (kill !== undefined || services.calls.length < 6) return;
     kill = workers.find(({ pid }) => service === `far-${pid}`)?.kill();
-    await kill; // taken by the far side, and nobody left to hear of it
+    await kill; // the sink has accepted the batch, but the worker dies before it sees the response
   };
   await publish(1, 8);
   await eventually("every event to arrive", async () => firsts().length === SUBJECTS * 8);
@@ -86,12 +89,12 @@ it("shares a feed's partitions among processes, and a killed one's share among t
     expect(own).toEqual(Array.from({ length: 8 }, (_event, n) => `s${s}.${n + 1}`));
   }
   expect(arrived().length - firsts().length).toBeGreaterThan(0);
-  expect(arrived().length - firsts().length).toBeLessThanOrEqual(2 * BATCH); // what it led
+  expect(arrived().length - firsts().length).toBeLessThanOrEqual(2 * BATCH); // at most one batch for each partition that the killed process led
   const used = new Set(services.calls.map(({ service }) => service));
   expect(used.size).toBe(3);
 });
 
-it("passes the feed on when its leader is asked to stop [LEA-18]", async () => {
+it("hands the feed over when its leader is asked to stop [LEA-18]", async () => {
   services.onCall = () => undefined;
   const stopped = await startOne();
   await eventually("one process to lead all", () => isShared(1));
@@ -105,7 +108,7 @@ it("passes the feed on when its leader is asked to stop [LEA-18]", async () => {
   expect([...(await shares()).keys()]).toEqual([next.pid]);
 });
 
-it("leaves out an event that kills each process that hands it on, and goes on behind it [DLQ-19]", async () => {
+it("dead-letters an event that crashes every process that delivers it, and continues with later events [DLQ-19]", async () => {
   services.onCall = () => undefined;
   const before = services.calls.length;
   const ids = () => services.calls.slice(before).flatMap(({ subject }) => subject.split("+"));

@@ -40,7 +40,7 @@ interface Span {
   readonly endTimeUnixNano: string;
 }
 
-/** What a collector's OTLP receiver over HTTP is sent, as the protocol has it in JSON. */
+/** The JSON body of an OTLP/HTTP export request. */
 interface Export {
   readonly resourceSpans: readonly {
     readonly resource: { readonly attributes: readonly { readonly key: string }[] };
@@ -48,7 +48,7 @@ interface Export {
   }[];
 }
 
-/** A server on the loopback that takes what is sent to it. */
+/** A loopback server that records the requests it receives. */
 async function startReceiver() {
   const taken: { path: string | undefined; headers: IncomingHttpHeaders; body: string }[] = [];
   const server = createServer(async (request, response) => {
@@ -125,12 +125,12 @@ describe("OpenTelemetry's variables", () => {
 });
 
 describe("tracing", () => {
-  it("loads and sends nothing where no collector is named", async () => {
+  it("loads and sends nothing if no collector is configured", async () => {
     const stop = await startTracing(undefined);
     expect(await stop()).toBeUndefined();
   });
 
-  it("sends a collector the spans of an envelope's way, in the trace that it came with, before it ends", async () => {
+  it("exports an envelope's spans under its incoming trace before shutting down", async () => {
     const receiver = await startReceiver();
     vi.stubEnv("OTEL_EXPORTER_OTLP_ENDPOINT", receiver.url);
     vi.stubEnv("OTEL_SERVICE_NAME", "shop-worker");

@@ -8,7 +8,11 @@ export async function aborted(...signals: readonly AbortSignal[]): Promise<void>
   done.abort();
 }
 
-/** The task's result. @throws the signal's reason as soon as it is aborted; the task is left behind */
+/**
+ * Await a task unless the signal is aborted first.
+ *
+ * @throws the signal's reason as soon as it is aborted; the task keeps running
+ */
 export async function unlessAborted<Result>(
   signal: AbortSignal,
   task: Promise<Result>,

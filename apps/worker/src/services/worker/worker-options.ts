@@ -7,12 +7,14 @@ import { compileProject } from "./compile-project.ts";
 import type { WorkerLaunch } from "./launch-worker.ts";
 import { readProcessFacts } from "./process-facts.ts";
 
-/** Variables that locate a database, a console or a port. They may describe another deployment than the options do. */
+/**
+ * Variables that locate a database, a console or a port. They may refer to a different deployment than the options do.
+ */
 const NOT_FOR_EMBEDDED = /DATABASE_URL|^SAGASCOPE_(CONSOLE|TOKEN|HEALTH)/;
 
 /** How a worker runs inside an application. */
 export interface WorkerOptions {
-  /** A connection URL of `pg`. Required; the type admits `process.env.DATABASE_URL`. */
+  /** A `pg` connection URL. Required; the type allows `undefined` so that `process.env.DATABASE_URL` can be passed. */
   readonly databaseUrl: string | undefined;
   /** The same database without a pooler, for `LISTEN` and migrations. */
   readonly directDatabaseUrl?: string;
@@ -20,7 +22,10 @@ export interface WorkerOptions {
   readonly sealKeys?: string;
   /** Whether to apply pending migrations; default true. If false, a pending migration is an error. */
   readonly migrate?: boolean;
-  /** Default: redacted JSON lines on standard output. Another logger receives the fields unredacted, and must not throw. */
+  /**
+   * Default: redacted JSON lines on standard output. A custom logger receives the fields unredacted, and must not
+   * throw.
+   */
   readonly logger?: Logger;
   /** Where the worker's `SAGASCOPE_*` settings, such as `SAGASCOPE_CALLS_MAX`, are read; default `process.env`. */
   readonly env?: Readonly<Record<string, string | undefined>>;

@@ -1,8 +1,8 @@
-// The project that the tests of real worker processes run: small machines, each for one kind of trouble.
+// The project run by tests of real worker processes: small machines, one for each kind of failure.
 import { env, exit } from "node:process";
 import { assign, defineProject, type JsonValue, type Service, sagaBuilder } from "@sagascope/core";
 
-/** A service of the test's own, over HTTP: it sees every call, and decides when and how it ends. */
+/** Calls a service that the test hosts over HTTP, so the test sees every call and controls when and how it ends. */
 const remote =
   (name: string): Service =>
   async ({ subject, idempotencyKey }) => {
@@ -20,8 +20,8 @@ const saga = sagaBuilder("fulfil", { startEvent: "START" })
   .step("ship", { invoke: "ship" });
 const names = ["reserve", "release", "charge", "refund", "ship"];
 
-/** Another system, which may know an envelope already. */
-async function tell(envelope: string): Promise<void> {
+/** Relay an envelope to an external system. The idempotency key identifies duplicates. */
+async function relayToService(envelope: string): Promise<void> {
   const { id, subject } = JSON.parse(envelope) as { readonly id: string; readonly subject: string };
   const response = await fetch(`${env.TEST_SERVICES_URL}/tell/${subject}`, {
     method: "POST",
@@ -38,7 +38,12 @@ export default defineProject({
     { name: "told", onUnknown: "ignore" },
   ],
   relays: [
-    { name: "teller", topic: "told", attemptsMax: 1, publish: ({ envelope }) => tell(envelope) },
+    {
+      name: "teller",
+      topic: "told",
+      attemptsMax: 1,
+      publish: ({ envelope }) => relayToService(envelope),
+    },
   ],
   routes: [
     { topic: "commands", type: "xsm.fulfil.START", machine: "fulfil" },
@@ -51,7 +56,7 @@ export default defineProject({
   machines: [
     {
       chart: saga.build(),
-      // Longer than any test holds a call back.
+      // Longer than any test delays a call.
       services: Object.fromEntries(names.map((name) => [name, { timeoutMs: 600_000 }])),
       logic: {
         ...saga.logic(),

@@ -9,15 +9,19 @@ import project from "./crash-project.ts";
 import { startServices, type TestServices } from "./start-services.ts";
 import { startWorker, type WorkerProcess } from "./start-worker.ts";
 
-/** A database, outside services, and whatever workers a test starts. */
+/** A database, external services and the workers that a test starts. */
 export interface CrashScene {
   readonly database: TestDatabase;
   readonly services: TestServices;
-  /** @param settings - more of its environment */
+  /** @param settings - extra environment variables */
   startWorker(settings?: Readonly<Record<string, string>>): Promise<WorkerProcess>;
   send(type: string, subject: string, data?: object): Promise<void>;
   rows<Row>(text: string, values?: readonly unknown[]): Promise<Row[]>;
-  /** Wait until no delivery waits, no call is open, and no timer is set; @param waitMs - give up after this */
+  /**
+   * Wait until no deliveries, service calls or timers are pending.
+   *
+   * @param waitMs - the timeout
+   */
   drained(waitMs?: number): Promise<void>;
   end(): Promise<void>;
 }

@@ -1,29 +1,28 @@
 import type { CrashScene } from "./crash-scene.ts";
 import type { WorkerProcess } from "./start-worker.ts";
 
-/** Calls after which a replacement that has just come is taken for settled in. */
+/** After a replacement worker has started, the next kill is delayed by a random number of calls below this. */
 const CALLS_BEFORE_NEXT_MAX = 20;
 
-/** The share of a run's calls that kills are spread over: all of them have to come before the run is over. */
+/** Kills are spread over this fraction of a run's calls, so that all happen before the run ends. */
 const SPREAD = 0.7;
 
-/** What is going to be killed, and when. */
 export interface RandomKills {
   readonly scene: CrashScene;
-  /** Those that run now. */
+  /** The workers that are currently running. */
   readonly workers: readonly WorkerProcess[];
   readonly count: number;
   readonly seed: number;
-  /** Service calls that the run makes without kills: the kills are spread over them. */
+  /** The number of service calls in a run without kills. The kills are spread over them. */
   readonly calls: number;
 }
 
 /**
- * From now on, kill one worker after another, and start another in its place. Moments and victims are drawn from the seed: a
- * moment is a number of service calls, so that it does not hang on the speed of the machine. While a replacement starts, the
- * others go on; the next one is killed only when it has come, and calls wait for that.
+ * Repeatedly kill a worker and start a replacement. The seed determines the victims and moments. A moment is a count of
+ * service calls, so it does not depend on the machine's speed. The other workers continue while a replacement starts.
+ * If the next kill is due before it has started, service calls block until then.
  *
- * @returns what settles when all are killed and replaced
+ * @returns `done`, which resolves after the last kill and replacement
  */
 export function killAtRandom(kills: RandomKills): { readonly done: Promise<void> } {
   const { scene, count, calls } = kills;
@@ -64,7 +63,7 @@ export function killAtRandom(kills: RandomKills): { readonly done: Promise<void>
   return { done };
 }
 
-/** Numbers within [0, 1) that are the same for the same seed: mulberry32. */
+/** A seeded generator of numbers in [0, 1): mulberry32. */
 function seededRandom(seed: number): () => number {
   let state = seed;
   return () => {

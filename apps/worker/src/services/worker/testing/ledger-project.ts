@@ -6,7 +6,10 @@ import { assign, defineProject } from "@sagascope/core";
 const release = Number(env.TEST_RELEASE ?? 1);
 const call = (target: string) => ({ invoke: { src: "work", onDone: { target } } });
 
-/** Records what it is given, so that a test can find any loss, duplicate or reordering. Each release routes one more event type. */
+/**
+ * Records every event it receives, so that a test can detect any loss, duplicate or reordering. Each release routes one
+ * more event type.
+ */
 export default defineProject({
   name: "ledger",
   topics: ["entries", "jobs", "events"],

@@ -40,7 +40,7 @@ export function openLedger(databaseUrl: string) {
 
   return {
     pool,
-    /** The acknowledged rounds. A test removes those that a failover took with it. */
+    /** The acknowledged rounds. A test removes those lost in a failover. */
     rounds,
     async startWorker(url: string, settings: Readonly<Record<string, string>> = {}) {
       const worker = startWorker(url, "", PROJECT, { TEST_FEED_FILE: feedFile, ...settings });
@@ -72,7 +72,7 @@ export function openLedger(databaseUrl: string) {
       for (const account of accounts) {
         const ids = rounds.map((round) => `${account}/${round}`);
         expect(instances.get(account).snapshot.context.entries).toEqual(ids);
-        // A feed delivers at least once, so first occurrences count.
+        // A feed delivers at least once, so only first occurrences are compared.
         const wanted = new Set(ids);
         const fed = () =>
           [...new Set(readFileSync(feedFile, "utf8").split("\n"))].filter((id) => wanted.has(id));

@@ -73,7 +73,7 @@ export async function createCluster(source?: string): Promise<OwnCluster> {
     promote: () => control("promote"),
     copy: () => createCluster(data),
     async remove() {
-      await crash().catch(() => undefined); // it may be stopped
+      await crash().catch(() => undefined); // it may already be stopped
       rmSync(folder, { recursive: true, force: true });
     },
   };

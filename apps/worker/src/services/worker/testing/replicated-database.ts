@@ -24,7 +24,7 @@ export async function startReplicatedDatabase(standbyCount: number) {
   const target = { host, port: primary.port };
 
   return {
-    /** A network path of its own to whichever server is the primary. */
+    /** A separate network path to the current primary. */
     async endpoint() {
       const proxy = await startFaultProxy(target);
       onTestFinished(proxy.close);
@@ -43,7 +43,7 @@ export async function startReplicatedDatabase(standbyCount: number) {
       await whileLagging();
       await primary.crash();
       primary = next.cluster;
-      target.port = primary.port; // clients meet it while it is still read-only
+      target.port = primary.port; // clients reach it while it is still read-only
       await primary.promote();
     },
   };

@@ -1,4 +1,5 @@
-// The project of the tests of a feed that several processes share: four partitions, and a poison that ends whoever hands it on.
+// The project for tests of a feed shared by several processes. It has four partitions, and a poison event kills the
+// process that delivers it.
 import { env, kill, pid } from "node:process";
 import { defineProject } from "@sagascope/core";
 

@@ -1,4 +1,4 @@
-// A machine whose events are told to an outside service, without an outbox.
+// A machine whose events go to an external service through a direct sink, without an outbox.
 import { env } from "node:process";
 import { defineProject } from "@sagascope/core";
 

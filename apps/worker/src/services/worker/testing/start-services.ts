@@ -1,32 +1,31 @@
 import http from "node:http";
 import type { AddressInfo } from "node:net";
 
-/** One call that a worker made. */
 export interface ServiceCall {
   readonly service: string;
   readonly subject: string;
   readonly idempotencyKey: string;
 }
 
-/** The outside services of the test project: they log every call, and answer when the test lets them. */
+/** The test project's external services. They record every call, and respond when the test allows it. */
 export interface TestServices {
   readonly url: string;
   readonly calls: readonly ServiceCall[];
-  /** Told of each call before it is answered; the answer waits for what this returns, and may be a failure. */
+  /** Called before each response, which waits for its result. Return "fails" to make the call fail. */
   onCall: (call: ServiceCall) => unknown;
-  /** The services' names in the order a subject called them. */
+  /** The names of the services called for a subject, in order. */
   callsOf(subject: string): readonly string[];
   close(): Promise<void>;
 }
 
-/** By service, subjects that it fails for. */
-const REFUSED: Readonly<Record<string, RegExp>> = {
+/** The subjects for which each service fails. */
+const FAILING_SUBJECTS: Readonly<Record<string, RegExp>> = {
   reserve: /-unreservable$/,
   charge: /-unpayable$/,
   ship: /-unshippable$/,
 };
 
-/** Start them on a free port: `ship` fails for subjects that end with `-unshippable`, and so on. */
+/** Start the services on a free port. `ship` fails for subjects that end with `-unshippable`, and so on. */
 export async function startServices(): Promise<TestServices> {
   const calls: ServiceCall[] = [];
   const server = http.createServer(async (request, response) => {
@@ -34,7 +33,7 @@ export async function startServices(): Promise<TestServices> {
     const call = { service, subject, idempotencyKey: `${request.headers["idempotency-key"]}` };
     calls.push(call);
     const isFailed = (await services.onCall(call)) === "fails";
-    const fails = isFailed || (REFUSED[service]?.test(subject) ?? false);
+    const fails = isFailed || (FAILING_SUBJECTS[service]?.test(subject) ?? false);
     response.writeHead(fails ? 500 : 200, { "content-type": "application/json" });
     response.end(JSON.stringify({ by: call.idempotencyKey }));
   });

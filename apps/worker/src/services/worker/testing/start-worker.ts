@@ -4,26 +4,33 @@ import { fileURLToPath } from "node:url";
 import { BUNDLED_CLI, findBundled, SOURCE_CLI } from "../../../cli/testing/bundled-programs.ts";
 
 const CRASH_PROJECT = new URL("./crash-project.ts", import.meta.url);
-/** A killed worker is noticed at once. The lease keeps its length, so that a worker on a busy machine is not taken for dead. */
+/**
+ * A killed worker is detected immediately. The lease keeps its default length, so that a slow worker on a busy machine
+ * is not considered dead.
+ */
 const QUICK_TAKEOVER = { SAGASCOPE_HEARTBEAT_MS: "200", SAGASCOPE_SESSION_GRACE_MS: "0" };
 
-/** A real worker in a process of its own. */
+/** A real worker in a separate process. */
 export interface WorkerProcess {
   readonly pid: number;
-  /** Settles when it says that it works. */
+  /** Resolves when the worker logs that it has started. */
   readonly started: Promise<void>;
-  /** Settles with the exit code, or the signal that ended it. */
+  /** Resolves to the exit code, or the signal that killed the process. */
   readonly ended: Promise<number | NodeJS.Signals>;
   isRunning(): boolean;
-  /** End it as a power cut would, and wait until it is gone. */
+  /** Send SIGKILL and wait for the process to exit. */
   kill(): Promise<void>;
-  /** Ask it to stop. */
+  /** Send SIGTERM. */
   terminate(): void;
-  /** Everything it printed so far. */
+  /** The worker's output so far. */
   output(): string;
 }
 
-/** Start `sagascope worker` on a test project; @param settings - more of its environment */
+/**
+ * Start `sagascope worker` on a test project.
+ *
+ * @param settings - extra environment variables
+ */
 export function startWorker(
   databaseUrl: string,
   servicesUrl: string,
@@ -55,7 +62,7 @@ export function startWorker(
     child.stderr.on("data", listen);
     void ended.then((how) => reject(new Error(`the worker ended with ${how}: ${text}`)));
   });
-  started.catch(() => undefined); // told by whoever waits for it
+  started.catch(() => undefined); // callers that await `started` still see the error
   return {
     pid: child.pid ?? -1,
     started,
