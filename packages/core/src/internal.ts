@@ -2,7 +2,7 @@
 // point, so its names may change in any commit.
 
 export { ALERT_SIGNALS, type QuietHours } from "./alerts/alert-rule.ts";
-export { WORKER_ALIVE_MS } from "./alerts/raised-within.ts";
+export { LATE_MS, WORKER_ALIVE_MS } from "./alerts/raised-within.ts";
 export { createAlertSender } from "./alerts/sending/create-sender.ts";
 export {
   type ChangeClass,
@@ -179,6 +179,7 @@ export {
   type OpenCause,
   type OpenLetters,
 } from "./stores/postgres/dead-letters/measure-open-letters.ts";
+export { openTalliesSql } from "./stores/postgres/dead-letters/open-tallies.ts";
 export { type LetterPurge, purgeLetters } from "./stores/postgres/dead-letters/purge-letters.ts";
 export { withSendStatus } from "./stores/postgres/dead-letters/read-send-status.ts";
 export { resealLetters } from "./stores/postgres/dead-letters/reseal-letters.ts";
@@ -214,6 +215,8 @@ export { readChartTraits } from "./stores/postgres/instances/chart-traits.ts";
 export { countStatuses, type StatusCount } from "./stores/postgres/instances/count-statuses.ts";
 export {
   displayStatusSql,
+  HAS_NO_PENDING_WORK,
+  lateWorkSql,
   STORED_AS,
   UNKNOWN_OUTCOME_KEYS,
 } from "./stores/postgres/instances/display-status-sql.ts";
@@ -317,6 +320,7 @@ export { listStalledWork, type StalledWork } from "./stores/postgres/workers/lis
 export { listWorkers, type WorkerView } from "./stores/postgres/workers/list-workers.ts";
 export { heldBecause } from "./stores/postgres/workers/missing-versions.ts";
 export { retireWorker } from "./stores/postgres/workers/retire-worker.ts";
+export { workerIsAlive } from "./stores/postgres/workers/worker-is-alive.ts";
 export { runInSlices } from "./verify/pausable.ts";
 export {
   type Finding,

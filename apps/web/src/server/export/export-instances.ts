@@ -5,9 +5,8 @@ import type { InstanceFilter } from "../reads/instances/instance-filter.ts";
 import { countKeys } from "../reads/instances/instance-source.ts";
 import { type InstanceCursor, listInstances } from "../reads/instances/list-instances.ts";
 import type { InstanceOrder } from "../reads/instances/matching-instances.ts";
-import { type CsvValue, csvLine } from "./csv.ts";
-
-export type ExportFormat = "csv" | "json";
+import type { CsvValue } from "./csv.ts";
+import { type ExportFormat, exportPages } from "./export-pages.ts";
 
 export interface InstanceExport {
   readonly filter: InstanceFilter;
@@ -46,34 +45,12 @@ const COLUMNS = {
   display_status: ({ displayStatus }) => displayStatus, // last, so that released columns keep their positions
 } as const satisfies Record<string, (row: InstanceRow) => CsvValue>;
 
-/**
- * Stream all matching instances as file chunks, holding one page in memory at a time. A failed read throws, so that a
- * partial file is not mistaken for a complete one.
- */
-export async function* exportInstances(
+/** Every instance that matches a filter, as the pieces of a file. */
+export function exportInstances(
   prisma: PrismaClient,
   { filter, order, format, pageRows = PAGE_ROWS }: InstanceExport,
 ): AsyncGenerator<string> {
-  yield format === "csv" ? csvLine(Object.keys(COLUMNS)) : "[";
-  let cursor: InstanceCursor | undefined;
-  let isFirst = true;
-  do {
-    const page = await listInstances(prisma, filter, {
-      cursor,
-      limit: pageRows,
-      order,
-      counted: false,
-    });
-    if (format === "csv") yield page.rows.map(csvOf).join("");
-    else if (page.rows.length > 0) {
-      yield `${isFirst ? "\n" : ",\n"}${page.rows.map((row) => JSON.stringify(row)).join(",\n")}`;
-    }
-    isFirst = false;
-    cursor = page.nextCursor;
-  } while (cursor);
-  if (format === "json") yield "\n]\n";
-}
-
-function csvOf(row: InstanceRow): string {
-  return csvLine(Object.values(COLUMNS).map((cellOf) => cellOf(row)));
+  return exportPages(format, COLUMNS, (cursor?: InstanceCursor) =>
+    listInstances(prisma, filter, { cursor, limit: pageRows, order, counted: false }),
+  );
 }

@@ -1,18 +1,13 @@
-import {
-  type LetterSearch,
-  type LetterSearchPage,
-  recordExport,
-  searchLetters,
-} from "@sagascope/core/internal";
+import { type LetterSearchPage, recordExport, searchLetters } from "@sagascope/core/internal";
 import { fromPg, fromPgPool } from "@sagascope/core/postgres";
-import type pg from "pg";
 import { z } from "zod";
 import { admitActor } from "../access/admit.ts";
 import { narrowDoors } from "../access/narrow-doors.ts";
 import { letterFilterSchema, searchOf } from "../reads/dead-letters/letter-filter.ts";
 import type { Context } from "../trpc/context.ts";
-import { type CsvValue, csvLine } from "./csv.ts";
+import type { CsvValue } from "./csv.ts";
 import { download } from "./download.ts";
+import { exportPages } from "./export-pages.ts";
 
 const PAGE_ROWS = 500;
 
@@ -53,28 +48,9 @@ export async function serveLetters(
   const visible = machines === undefined ? pool : narrowDoors(pool, machines).pool;
   const detail = { format, filter, machines };
   await recordExport(fromPgPool(pool), { actor: email, what: "dead letters", detail });
-  const pieces = exportLetters(visible, searchOf(filter, new Date()), format);
+  const search = searchOf(filter, new Date());
+  const pieces = exportPages(format, COLUMNS, (cursor?: string) =>
+    searchLetters(fromPg(visible), search, { cursor, limit: PAGE_ROWS }),
+  );
   return download(pieces, { prefix: "dead-letters-", format, requestId });
-}
-
-async function* exportLetters(
-  pool: pg.Pool,
-  search: LetterSearch,
-  format: "csv" | "json",
-): AsyncGenerator<string> {
-  yield format === "csv" ? csvLine(Object.keys(COLUMNS)) : "[";
-  let cursor: string | undefined;
-  let count = 0;
-  do {
-    const page = await searchLetters(fromPg(pool), search, { cursor, limit: PAGE_ROWS });
-    const lines = page.rows.map((row, at) =>
-      format === "csv"
-        ? csvLine(Object.values(COLUMNS).map((cellOf) => cellOf(row)))
-        : `${count + at === 0 ? "" : ","}\n${JSON.stringify(row)}`,
-    );
-    if (lines.length > 0) yield lines.join("");
-    count += lines.length;
-    cursor = page.nextCursor;
-  } while (cursor);
-  if (format === "json") yield "\n]\n";
 }

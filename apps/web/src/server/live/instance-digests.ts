@@ -1,7 +1,5 @@
-import { heldBecause } from "@sagascope/core/internal";
+import { heldBecause, LATE_MS, workerIsAlive } from "@sagascope/core/internal";
 import type pg from "pg";
-import { LATE_MS } from "../reads/attention/attention-of.ts";
-import { WORKER_SILENCE_SECONDS } from "../reads/workers/count-workers-alive.ts";
 
 /** At least as many rows as a page lists of each kind, and bounded so that one hot subject cannot slow the check. */
 const ROWS_MAX = 500;
@@ -21,8 +19,7 @@ const SHARED = [
   "SELECT name, key_from FROM sagascope.topic",
   "SELECT name, topic, types FROM sagascope.observer",
   "SELECT project, machine_id, settings FROM sagascope.redaction_rule",
-  `SELECT id FROM sagascope.worker
-   WHERE stopped_at IS NULL AND heartbeat_at > now() - interval '${WORKER_SILENCE_SECONDS} seconds'`,
+  `SELECT id FROM sagascope.worker w WHERE ${workerIsAlive("now()")}`,
 ];
 
 const OF_INSTANCE = "machine_id = i.machine_id AND subject = i.subject";

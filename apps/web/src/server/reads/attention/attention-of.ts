@@ -1,3 +1,4 @@
+import { LATE_MS } from "@sagascope/core/internal";
 import type { DisplayStatus } from "@sagascope/core/internal/status";
 
 export interface AttentionFacts {
@@ -22,9 +23,6 @@ export interface AttentionFacts {
 export type Attention =
   | { readonly kind: "stuck" }
   | { readonly kind: "overdue"; readonly since: Date };
-
-/** Work is overdue this long after it was due; a shorter delay is normal polling latency. */
-export const LATE_MS = 5_000;
 
 /**
  * The released `attention` field. `overdue` adds since when work has been late, and is also set for an instance with a more urgent

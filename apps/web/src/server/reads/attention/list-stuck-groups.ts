@@ -1,3 +1,4 @@
+import { HAS_NO_PENDING_WORK } from "@sagascope/core/internal";
 import { Prisma, type PrismaClient } from "@sagascope/database";
 import { readStatusSql } from "../instances/status-sql.ts";
 
@@ -21,11 +22,7 @@ export async function fromStuckInstances(prisma: PrismaClient): Promise<Prisma.S
     FROM (
       SELECT i.machine_id, i.subject, i.project, i.chart_id, i.revision, i.status, i.phase, i.states, i.started_at, i.resumed_at, i.updated_at
       FROM sagascope.instance i
-      WHERE i.status = 'active'
-        AND NOT EXISTS (
-          SELECT FROM sagascope.effect e
-          WHERE e.machine_id = i.machine_id AND e.subject = i.subject AND e.status = 'pending')
-        AND NOT EXISTS (SELECT FROM sagascope.timer t WHERE t.machine_id = i.machine_id AND t.subject = i.subject)
+      WHERE i.status = 'active' AND ${Prisma.raw(HAS_NO_PENDING_WORK)}
       OFFSET 0) AS i
     WHERE ${await readStatusSql(prisma)} = 'stuck'`;
 }

@@ -1,5 +1,6 @@
 import { type Chart, publicationsOf } from "@sagascope/core/charts";
-import type { PrismaClient } from "@sagascope/database";
+import { openTalliesSql } from "@sagascope/core/internal";
+import { Prisma, type PrismaClient } from "@sagascope/database";
 import { paths } from "@/lib/paths.ts";
 import { createChartCache } from "../charts/chart-cache.ts";
 import { listDocumentedServices } from "../observers/list-documented-services.ts";
@@ -99,10 +100,7 @@ async function findOfLetters(
   const pattern = `%${escapeLike(text)}%`;
   const rows = await prisma.$queryRaw<{ type: string; letters: number }[]>`
     SELECT event_type AS type, sum(letters)::int AS letters
-    FROM (
-      SELECT event_type, letters FROM sagascope.letter_tally WHERE state = 'open'
-      UNION ALL
-      SELECT event_type, letters FROM sagascope.letter_tally_change WHERE state = 'open') t
+    FROM (${Prisma.raw(openTalliesSql("event_type"))}) t
     WHERE event_type ILIKE ${pattern}
     GROUP BY event_type HAVING sum(letters) > 0
     ORDER BY event_type LIMIT ${limit}`;

@@ -1,9 +1,11 @@
 import type { AlertReading } from "../../../alerts/alert-rule.ts";
 import { RATIO_ENDED_MIN } from "../../../alerts/alert-rule.ts";
-import { LATE_MS, SETTLE_MS, WORKER_ALIVE_MS } from "../../../alerts/raised-within.ts";
+import { SETTLE_MS } from "../../../alerts/raised-within.ts";
+import { HAS_NO_PENDING_WORK, lateWorkSql } from "../instances/display-status-sql.ts";
 import { listFailureRises } from "../saga-failures/list-failure-rises.ts";
 import type { Sql, SqlPool } from "../sql.ts";
 import { listInputs } from "../workers/list-inputs.ts";
+import { workerIsAlive } from "../workers/worker-is-alive.ts";
 
 /** How long a dead letter counts as new. */
 const NEW_LETTER_MS = 300_000;
@@ -20,9 +22,7 @@ const STUCK_COMPENSATIONS = `
   SELECT 'stuck-compensation' AS signal, i.machine_id AS subject, count(*)::float8 AS value FROM sagascope.instance i
   WHERE i.status = 'active' AND i.phase = 'compensating'
     AND i.updated_at < clock_timestamp() - ${SETTLE_MS} * interval '1 ms'
-    AND NOT EXISTS (SELECT FROM sagascope.effect e
-                    WHERE e.machine_id = i.machine_id AND e.subject = i.subject AND e.status = 'pending')
-    AND NOT EXISTS (SELECT FROM sagascope.timer t WHERE t.machine_id = i.machine_id AND t.subject = i.subject)
+    AND ${HAS_NO_PENDING_WORK}
   GROUP BY 2`;
 
 /**
@@ -31,19 +31,8 @@ const STUCK_COMPENSATIONS = `
  * assumes that a third of all rows match.
  */
 const OVERDUE = `
-  SELECT 'overdue' AS signal, machine_id AS subject, count(DISTINCT subject)::float8 AS value FROM (
-    SELECT machine_id, subject, due_at FROM sagascope.timer
-    WHERE project IN (SELECT project FROM sagascope.machine)
-    UNION ALL
-    SELECT machine_id, subject, due_at FROM sagascope.effect
-    WHERE project IN (SELECT project FROM sagascope.machine)
-      AND status = 'pending' AND queue = '' AND (leased_until IS NULL OR leased_until < statement_timestamp())
-    UNION ALL
-    SELECT i.machine_id, i.subject, coalesce(i.resumed_at, i.started_at) + v.time_budget_ms * interval '1 ms'
-    FROM sagascope.machine_version v
-    JOIN sagascope.instance i ON i.chart_id = v.id AND i.status = 'active' AND i.phase = 'running'
-      AND i.started_at < statement_timestamp() - (v.time_budget_ms + ${LATE_MS}) * interval '1 ms') AS due
-  WHERE due_at < statement_timestamp() - ${LATE_MS} * interval '1 ms'
+  SELECT 'overdue' AS signal, machine_id AS subject, count(DISTINCT subject)::float8 AS value
+  FROM (${lateWorkSql("statement_timestamp()", "project IN (SELECT project FROM sagascope.machine)")}) AS late
   GROUP BY 2`;
 
 const OLDEST_WAITING = `
@@ -58,8 +47,7 @@ const NO_WORKER = `
     UNION SELECT project FROM sagascope.letter_source
   ) p
   WHERE NOT EXISTS (
-    SELECT FROM sagascope.worker w WHERE w.project = p.project AND w.stopped_at IS NULL
-      AND w.heartbeat_at > clock_timestamp() - ${WORKER_ALIVE_MS} * interval '1 ms')`;
+    SELECT FROM sagascope.worker w WHERE w.project = p.project AND ${workerIsAlive("clock_timestamp()")})`;
 
 const COMPENSATION_RATIO = `
   SELECT 'compensation-ratio' AS signal, machine_id AS subject, sum(compensated)::float8 / sum(ended)::float8 AS value

@@ -1,5 +1,6 @@
 import type { Sql } from "../sql.ts";
 import { JOINED_SAMPLE, joinSamples } from "./cause-sql.ts";
+import { openTalliesSql } from "./open-tallies.ts";
 import { type CauseSample, titleCauses } from "./title-causes.ts";
 
 /** The time buckets to count dead letters in, starting at a whole UTC hour or day. */
@@ -42,11 +43,7 @@ export interface OpenLetters {
   readonly causeCount: number;
 }
 
-/** The folded tallies and the changes since, read in one snapshot. */
-const OPEN = `
-  SELECT fingerprint, consumer, hour, letters FROM sagascope.letter_tally WHERE state = 'open'
-  UNION ALL
-  SELECT fingerprint, consumer, hour, letters FROM sagascope.letter_tally_change WHERE state = 'open'`;
+const OPEN = openTalliesSql("fingerprint, consumer, hour");
 
 const BUCKET = "floor(extract(epoch FROM hour - $1::timestamptz) * 1000 / $2::float8)::int";
 

@@ -11,10 +11,14 @@ const IS_HELD = `
   i.chart_id IN (SELECT json_object_keys(w.missing_versions)::int FROM sagascope.worker w WHERE w.stopped_at IS NULL)
   AND ${heldBecause("i")} IS NOT NULL`;
 
+/** A condition on a row `i` of `sagascope.instance`: it has neither a pending service call nor a timer. */
+export const HAS_NO_PENDING_WORK = `
+  NOT EXISTS (SELECT FROM sagascope.effect e WHERE ${OWN("e")} AND e.status = 'pending')
+  AND NOT EXISTS (SELECT FROM sagascope.timer t WHERE ${OWN("t")})`;
+
 /** A queued delivery may be the result of the call that has just finished. */
 const isStuck = (traits: string): string => `
-  NOT EXISTS (SELECT FROM sagascope.effect e WHERE ${OWN("e")} AND e.status = 'pending')
-  AND NOT EXISTS (SELECT FROM sagascope.timer t WHERE ${OWN("t")})
+  ${HAS_NO_PENDING_WORK}
   AND (
     EXISTS (SELECT FROM sagascope.effect e WHERE ${OWN("e")} AND e.status = 'dead')
     OR EXISTS (
@@ -34,6 +38,28 @@ const IS_OVERDUE = `
       AND (e.leased_until IS NULL OR e.leased_until < statement_timestamp()))
   OR (i.phase = 'running' AND coalesce(i.resumed_at, i.started_at) < ${LATE} - (
     SELECT v.time_budget_ms FROM sagascope.machine_version v WHERE v.id = i.chart_id) * interval '1 ms')`;
+
+/**
+ * A query for `machine_id`, `subject` and `due_at` of each late timer, late service call and exceeded time budget. It
+ * covers every instance with the status `overdue`.
+ *
+ * @param now - a SQL expression for the current time
+ * @param scope - a SQL condition on the timers and calls
+ */
+export function lateWorkSql(now: string, scope = "true"): string {
+  return `
+    SELECT machine_id, subject, due_at FROM (
+      SELECT machine_id, subject, due_at FROM sagascope.timer WHERE ${scope}
+      UNION ALL
+      SELECT machine_id, subject, due_at FROM sagascope.effect
+      WHERE ${scope} AND status = 'pending' AND queue = '' AND (leased_until IS NULL OR leased_until < ${now})
+      UNION ALL
+      SELECT i.machine_id, i.subject, coalesce(i.resumed_at, i.started_at) + v.time_budget_ms * interval '1 ms'
+      FROM sagascope.machine_version v
+      JOIN sagascope.instance i ON i.chart_id = v.id AND i.status = 'active' AND i.phase = 'running'
+        AND i.started_at < statement_timestamp() - (v.time_budget_ms + ${LATE_MS}) * interval '1 ms') AS due
+    WHERE due_at < ${now} - ${LATE_MS} * interval '1 ms'`;
+}
 
 const HAS_UNKNOWN_OUTCOME = `
   EXISTS (SELECT FROM sagascope.dead_letter l WHERE ${OWN("l")} AND l.resolved_at IS NULL AND l.reason = 'unknown_outcome')`;

@@ -1,6 +1,7 @@
 import type { MachineVerification } from "../../../verify/report.ts";
 import type { Sql } from "../sql.ts";
 import { COMMANDS_CHANNEL } from "../workers/channels.ts";
+import { workerIsAlive } from "../workers/worker-is-alive.ts";
 
 /**
  * The findings depend on the workers' code, which a chart's hash does not cover. The command's id is therefore derived
@@ -9,7 +10,7 @@ import { COMMANDS_CHANNEL } from "../workers/channels.ts";
 const CURRENT = `
   SELECT m.project, 'verify-' || md5(m.machine_id || string_agg(w.id || extract(epoch FROM w.started_at), ',' ORDER BY w.id)) AS id
   FROM sagascope.machine m JOIN sagascope.worker w ON w.project = m.project
-  WHERE m.machine_id = $1 AND w.stopped_at IS NULL AND w.heartbeat_at > now() - interval '15 seconds'
+  WHERE m.machine_id = $1 AND ${workerIsAlive("now()")}
   GROUP BY m.project, m.machine_id`;
 
 const FIND = `

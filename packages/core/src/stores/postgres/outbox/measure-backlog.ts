@@ -1,3 +1,4 @@
+import { openTalliesSql } from "../dead-letters/open-tallies.ts";
 import type { Sql } from "../sql.ts";
 
 /** Only the oldest rows are read, by index scan, so the cost is bounded regardless of the backlog. */
@@ -14,11 +15,8 @@ const MEASURE = `
 
 /** Reads the folded tallies and the changes since in one snapshot, without touching the dead letters. */
 const LETTERS = `
-  SELECT nullif(topic, '') AS topic, consumer AS sink, sum(letters)::int AS dead FROM (
-    SELECT topic, consumer, letters FROM sagascope.letter_tally WHERE state = 'open'
-    UNION ALL
-    SELECT topic, consumer, letters FROM sagascope.letter_tally_change WHERE state = 'open'
-  ) tally GROUP BY 1, 2 HAVING sum(letters) > 0 ORDER BY 1, 2`;
+  SELECT nullif(topic, '') AS topic, consumer AS sink, sum(letters)::int AS dead
+  FROM (${openTalliesSql("topic, consumer")}) tally GROUP BY 1, 2 HAVING sum(letters) > 0 ORDER BY 1, 2`;
 
 const SCHEDULED = `
   SELECT count(*)::int AS waiting, count(*) FILTER (WHERE s.due_at <= clock_timestamp())::int AS due,

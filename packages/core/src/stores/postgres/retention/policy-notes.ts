@@ -1,12 +1,9 @@
 import type { RetentionPolicy } from "../../../ports/retention.ts";
 import type { LetterRetention } from "../../../projects/project.ts";
+import { writeSetting } from "../settings.ts";
 import type { Sql } from "../sql.ts";
 
 const KEY_PREFIX = "retention.";
-
-const WRITE = `
-  INSERT INTO sagascope.setting (key, value, updated_at) VALUES ($1, $2::json, clock_timestamp())
-  ON CONFLICT (key) DO UPDATE SET value = excluded.value, updated_at = excluded.updated_at`;
 
 const LIST = `
   SELECT substr(key, ${KEY_PREFIX.length + 1}) AS project, value, updated_at AS "notedAt" FROM sagascope.setting
@@ -26,7 +23,7 @@ export interface NotedRetention extends RetentionNote {
 
 /** Record a worker's retention policy for display. It is configured in the worker's environment and the project's code. */
 export async function noteRetention(sql: Sql, project: string, note: RetentionNote): Promise<void> {
-  await sql.query("note retention", WRITE, [KEY_PREFIX + project, JSON.stringify(note)]);
+  await writeSetting(sql, KEY_PREFIX + project, note);
 }
 
 /** Each project's retention policy, as reported by its most recently started worker. */

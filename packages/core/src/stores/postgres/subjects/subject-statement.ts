@@ -2,13 +2,12 @@ import { countInFlight, countInWindow } from "../effects/permit-counts.ts";
 import { pastCallsSql } from "../operations/find-past.ts";
 import { timerWaitingFor } from "../timers/timer-order.ts";
 import { heldBecause } from "../workers/missing-versions.ts";
+import { workerIsAlive } from "../workers/worker-is-alive.ts";
 
 const INSTANCES_MAX = 200;
 const RELATED_MAX = 50;
 const ROWS_MAX = 100;
 const EVENTS_MAX = 500;
-/** A worker sends a heartbeat every few seconds. */
-const WORKER_SILENCE = "15 seconds";
 
 const list = (query: string): string => `(SELECT coalesce(json_agg(r), '[]') FROM (${query}) r)`;
 
@@ -75,8 +74,7 @@ const EVENTS = `
 
 const MACHINES = `
   SELECT m.machine_id AS "machineId", m.chart_id AS "chartId", m.topic,
-         m.project IN (SELECT project FROM sagascope.worker
-                       WHERE stopped_at IS NULL AND heartbeat_at > now() - interval '${WORKER_SILENCE}') AS "hasWorker"
+         m.project IN (SELECT project FROM sagascope.worker w WHERE ${workerIsAlive("now()")}) AS "hasWorker"
   FROM sagascope.machine m ORDER BY m.machine_id`;
 
 const VERSIONS = `

@@ -1,4 +1,3 @@
-import { WORKER_ALIVE_MS } from "../../../alerts/raised-within.ts";
 import {
   type DeclaredSource,
   type InputStatus,
@@ -6,6 +5,7 @@ import {
   type WorkerInputs,
 } from "../../../dead-letters/input-status.ts";
 import type { Sql } from "../sql.ts";
+import { workerIsAlive } from "./worker-is-alive.ts";
 
 /** Stopped workers per project whose reports still supply the last success and error. */
 const STOPPED_MAX = 3;
@@ -20,9 +20,8 @@ const WORKERS = `
   FROM (
     SELECT *, row_number() OVER (PARTITION BY project, alive ORDER BY heartbeat_at DESC) AS no
     FROM (
-      SELECT project, inputs, inputs_at, heartbeat_at,
-             stopped_at IS NULL AND heartbeat_at > statement_timestamp() - ${WORKER_ALIVE_MS} * interval '1 ms' AS alive
-      FROM sagascope.worker) w
+      SELECT project, inputs, inputs_at, heartbeat_at, ${workerIsAlive("statement_timestamp()")} AS alive
+      FROM sagascope.worker w) w
   ) ranked
   WHERE alive OR no <= ${STOPPED_MAX}
   ORDER BY at DESC`;
