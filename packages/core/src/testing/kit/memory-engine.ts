@@ -76,8 +76,8 @@ export interface MemoryInstance extends InstanceRecord {
 }
 
 /**
- * An in-memory engine for unit tests, run on demand. It plans, commits and calls services with the production code; only the
- * stores and the clock are replaced, and retry backoff has no jitter.
+ * An in-memory engine for unit tests, run on demand. It plans, commits and calls services with the worker's code. The stores
+ * and the clock are replaced, work runs in rounds instead of the worker's concurrent loop, and retry backoff has no jitter.
  */
 export interface MemoryEngine {
   readonly project: Project;
