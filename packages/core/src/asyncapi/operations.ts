@@ -2,7 +2,7 @@ import type { Direction } from "./machine-directions.ts";
 import type { Message } from "./message.ts";
 
 /** A direction with only some of its messages. */
-export type Operation<Way extends Direction> = Flow & {
+export type Operation<Flow extends Direction> = Flow & {
   /** Set on the operation that sends one command of a request step. */
   readonly request?: { readonly command: string; readonly reply: Flow };
 };
@@ -11,7 +11,7 @@ export type Operation<Way extends Direction> = Flow & {
  * The operations of one machine: one per direction, and one per command that has replies. A `reply` names a single channel, so a
  * command whose replies arrive on several stays in the operation of its direction.
  */
-export function operationsOf<Way extends Direction>(
+export function operationsOf<Flow extends Direction>(
   directions: readonly Flow[],
 ): Operation<Flow>[] {
   return directions.flatMap((direction) => {
@@ -28,7 +28,7 @@ export function operationsOf<Way extends Direction>(
   });
 }
 
-function replyTo<Way extends Direction>(
+function replyTo<Flow extends Direction>(
   { replies = [] }: Message,
   directions: readonly Flow[],
 ): Flow | undefined {
@@ -39,7 +39,10 @@ function replyTo<Way extends Direction>(
   return others.length === 0 ? first : undefined;
 }
 
-function only<Way extends Direction>(direction: Flow, isKept: (message: Message) => boolean): Flow {
+function only<Flow extends Direction>(
+  direction: Flow,
+  isKept: (message: Message) => boolean,
+): Flow {
   const messages = new Map([...direction.messages].filter(([, message]) => isKept(message)));
   return { ...direction, messages };
 }
