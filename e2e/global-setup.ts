@@ -31,9 +31,9 @@ export default async function setUp(): Promise<() => Promise<void>> {
   };
   try {
     const ready = await untilReady(child);
-    const localStack = { ...ready, dataDir, ingestToken: readToken(dataDir) };
-    exportToEnv(localStack);
-    if (TIER === "slow") await createAdmin(localStack);
+    const testStack = { ...ready, dataDir, ingestToken: readToken(dataDir) };
+    exportToEnv(testStack);
+    if (TIER === "slow") await createAdmin(testStack);
   } catch (error) {
     await tearDown();
     throw error;
@@ -69,9 +69,9 @@ function readToken(dataDir: string): string {
   return readFileSync(path.join(dataDir, "ingest.token"), "utf8").trim();
 }
 
-function exportToEnv(localStack: House): void {
+function exportToEnv(testStack: House): void {
   for (const [name, variable] of Object.entries(HOUSE_VARIABLES)) {
-    process.env[variable] = localStack[name as keyof House];
+    process.env[variable] = testStack[name as keyof House];
   }
 }
 

@@ -3,7 +3,7 @@ import path from "node:path";
 import type { NextConfig } from "next";
 import { PHASE_DEVELOPMENT_SERVER } from "next/constants.js";
 
-/** How the console is built: workspace packages are compiled with it, database drivers stay outside the bundle. */
+/** Workspace packages are compiled into the console; database drivers stay outside the bundle. */
 const config = (phase: string): NextConfig => ({
   reactStrictMode: true,
   poweredByHeader: false,
@@ -11,7 +11,7 @@ const config = (phase: string): NextConfig => ({
   transpilePackages: ["@sagascope/core", "@sagascope/database"],
   serverExternalPackages: [
     ...["pg", "@prisma/client", "@prisma/adapter-pg", "@asyncapi/parser", "nodemailer"],
-    // Brokers' clients: only workers use them, and they need not be installed.
+    // Broker clients: only workers use them, and they need not be installed.
     ...["redis", "ioredis", "amqplib", "@nats-io/jetstream", "@nats-io/transport-node"],
     "@aws-sdk/client-sqs",
   ],
@@ -29,7 +29,7 @@ const config = (phase: string): NextConfig => ({
           turbopackMinify: { server: false, client: true },
         },
   turbopack: { root: path.resolve(import.meta.dirname, "../..") },
-  // The types are checked by `npm run check`; a build at the first `npm start` should not pay for it again.
+  // `npm run check` checks the types, so the build at the first `npm start` skips that.
   typescript: { ignoreBuildErrors: true },
   headers: async () => [
     { source: "/:path*", headers: HEADERS.filter(({ key }) => key !== FRAMES) },
@@ -37,7 +37,10 @@ const config = (phase: string): NextConfig => ({
   ],
 });
 
-/** For every response; `proxy.ts` adds each page's content security policy. Next would resolve an import against the working directory. */
+/**
+ * Headers for every response; `proxy.ts` adds each page's content security policy. The file is read, not imported,
+ * because Next would resolve an import against the working directory.
+ */
 const HEADERS = Object.entries<string>(
   JSON.parse(
     readFileSync(path.join(import.meta.dirname, "src/server/http/security-headers.json"), "utf8"),

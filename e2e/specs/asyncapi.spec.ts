@@ -6,8 +6,8 @@ import { asyncapiPage as asyncapiOn } from "../pages/asyncapi-page.ts";
 const RECEIVES = ["order.cancelled", "order.completed", "order.placed"];
 const SENDS = ["payment.captured", "payment.declined", "payment.refunded"];
 
-test.describe("what a service publishes and consumes", () => {
-  test("lists the operations of payment, and takes the document along as valid AsyncAPI 3.0 [API-07]", async ({
+test.describe("a machine's AsyncAPI page", () => {
+  test("lists the payment machine's operations, and downloads its document as valid AsyncAPI 3.0 [API-07]", async ({
     page,
     shell,
     asyncapi,
@@ -35,7 +35,7 @@ test.describe("what a service publishes and consumes", () => {
     for (const type of SENDS) expect(names.join(" ")).toContain(type);
   });
 
-  test("leads by a link to one message, with the newest envelope redacted", async ({
+  test("links to a single message, and shows its newest envelope redacted", async ({
     page,
     asyncapi,
     till,

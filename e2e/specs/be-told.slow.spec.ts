@@ -3,7 +3,7 @@ import { expect, test } from "../fixtures/test.ts";
 
 const SECRET = "e2e signing secret";
 
-test("makes a channel and a rule, sees why a test did not arrive, and finds it in the audit and its export, without the secret", async ({
+test("creates a channel and a rule, shows why a test notification failed, and audits and exports the changes without the secret", async ({
   operations,
   audit,
   page,
@@ -36,7 +36,7 @@ test("makes a channel and a rule, sees why a test did not arrive, and finds it i
   expect(text).not.toContain(SECRET);
 });
 
-test("tries out what is masked, and sees which key seals and what is kept", async ({
+test("previews redaction, and shows the active seal key and the retention policies", async ({
   operations,
 }) => {
   await operations.openRedaction();

@@ -1,7 +1,7 @@
 import { expect, test } from "../fixtures/test.ts";
 
-test.describe("who tells whom what", () => {
-  test("draws the machines and what they say from charts and traffic, and leads on from each", async ({
+test.describe("the choreography map", () => {
+  test("draws machines and their events from charts and traffic, and links to their details", async ({
     page,
     shell,
     choreography,

@@ -11,7 +11,7 @@ import { expect, test } from "../fixtures/test.ts";
 
 const NAME = "console_alone";
 
-test("a built console without a worker evaluates alerts, and takes events without the Next.js router", async ({
+test("a built console without a worker evaluates alerts, and accepts events without the Next.js router", async ({
   house,
 }) => {
   const admin = new pg.Pool({ connectionString: databaseUrlOf(house), max: 1 });

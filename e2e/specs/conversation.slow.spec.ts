@@ -2,7 +2,7 @@ import { expect, test } from "../fixtures/test.ts";
 import { CARD_NUMBER } from "../fixtures/till.ts";
 
 test.describe("the conversation of an order", () => {
-  test("draws who caused what, and shows an envelope with its secrets masked", async ({
+  test("draws the causation graph, and shows an envelope with its secrets masked", async ({
     page,
     instance,
     conversation,
@@ -29,11 +29,11 @@ test.describe("the conversation of an order", () => {
     await expect(conversation.masks.first()).toBeVisible();
     expect(await page.content()).not.toContain(CARD_NUMBER);
 
-    await page.reload(); // the envelope that is looked at stands in the address
+    await page.reload(); // the selected envelope is stored in the URL
     await expect(conversation.dockTitle).toHaveText("order.placed");
   });
 
-  test("is one selection in three views, all of it by keyboard and in the address", async ({
+  test("keeps one selection across three views, controlled by keyboard and stored in the URL", async ({
     page,
     instance,
     conversation,
@@ -69,7 +69,7 @@ test.describe("the conversation of an order", () => {
     await page.keyboard.press("ArrowLeft");
     await expect(conversation.box("order.placed")).toBeFocused();
 
-    await page.keyboard.press("e"); // shut what follows; the one that is looked at goes with it
+    await page.keyboard.press("e"); // collapse the descendants, which include the selected envelope
     await expect(conversation.boxes).toHaveCount(2);
     await expect(conversation.dockTitle).toHaveText("order.placed");
     await expect(conversation.counts).toContainText("3 behind 1 collapsed box");
@@ -90,7 +90,7 @@ test.describe("the conversation of an order", () => {
 test.describe("a conversation of ten thousand envelopes", () => {
   const LARGE = "large-conversation";
   const ENVELOPES = 10_000;
-  /** What is in the document at once, whatever the conversation holds. */
+  /** Limits on the DOM's size, however large the conversation is. */
   const BOXES_MAX = 300;
   const ELEMENTS_MAX = 6_000;
 
@@ -98,7 +98,7 @@ test.describe("a conversation of ten thousand envelopes", () => {
     await database.recordConversation(LARGE, ENVELOPES);
   });
 
-  test("is counted whole and drawn in some hundred boxes, in every view and grouping", async ({
+  test("is counted in full but drawn with a few hundred boxes, in every view and grouping", async ({
     page,
     conversation,
   }) => {
@@ -116,7 +116,7 @@ test.describe("a conversation of ten thousand envelopes", () => {
     }
   });
 
-  test("sends where its envelopes stand once, in less than 100 bytes each", async ({
+  test("loads its structure once, in less than 100 bytes per envelope", async ({
     page,
     conversation,
   }) => {
@@ -134,7 +134,7 @@ test.describe("a conversation of ten thousand envelopes", () => {
     expect(await sizes[0]).toBeLessThan(100 * ENVELOPES);
   });
 
-  test("shows more of a stack on request, and takes what a link names out of it", async ({
+  test("expands a group on request, and reveals a grouped envelope that a link names", async ({
     page,
     conversation,
   }) => {
@@ -149,7 +149,7 @@ test.describe("a conversation of ten thousand envelopes", () => {
   });
 });
 
-/** What an order that is paid and packed makes the machines say, each caused by the one before. */
+/** The events of an order that is paid and packed. Each is caused by the previous one. */
 const CHAIN = [
   "shop.order.place",
   "order.placed",

@@ -3,16 +3,10 @@ import { tillEvent } from "../fixtures/till.ts";
 
 const SUBJECT = "states-1";
 
-/** The pages of dead letters and replay jobs when they are empty, and for a viewer. */
-test.describe("states of the pages of dead letters and replay jobs", () => {
-  test.describe.configure({ timeout: 300_000 }); // several pages each, on a machine that may be slow
-  test("say when there is nothing, and that nothing needs anybody", async ({
-    page,
-    letters,
-    job,
-    commandLine,
-  }) => {
-    await commandLine.resolveLetters("left by specs before"); // what is open there is theirs
+test.describe("the dead letter and replay job pages", () => {
+  test.describe.configure({ timeout: 300_000 }); // each test loads several pages, possibly on a slow machine
+  test("show their empty and not-found states", async ({ page, letters, job, commandLine }) => {
+    await commandLine.resolveLetters("left by specs before"); // earlier specs may have left open dead letters
     await letters.open("?q=never-there");
     await expect(page.getByText("No matching dead letters.")).toBeVisible();
     await page.getByRole("button", { name: "Clear filters" }).last().click();
@@ -27,7 +21,7 @@ test.describe("states of the pages of dead letters and replay jobs", () => {
     await expect(page.getByText("Selection not found.")).toBeVisible();
   });
 
-  test("let a viewer look, and say what it takes to do more", async ({
+  test("are read-only for a viewer, and name the permission needed to act", async ({
     page,
     letters,
     letter,

@@ -6,8 +6,8 @@ import { type InstancePage, instancePage } from "../pages/instance-page.ts";
 const ROOT_CAUSE =
   /order is waiting for payment\.captured\. payment cannot publish it: capturePayment failed 4 times \(card answered 503.*\)\./;
 
-test.describe("where is order 42", () => {
-  test("types it, reads the root cause, and replays it in three clicks", async ({
+test.describe("finding an order", () => {
+  test("searches for it, shows the root cause, and replays it in three clicks", async ({
     page,
     shell,
     subject,
@@ -21,7 +21,7 @@ test.describe("where is order 42", () => {
     await world.change({ card: { down: true } });
     await till.placeOrder("order-42");
 
-    await test.step("the machine's heat map shows it, and leads to it", async () => {
+    await test.step("the machine's heat map shows it and links to it", async () => {
       await machine.open("payment");
       await expect(machine.state("capturing")).toHaveAccessibleName(/open dead letters: [1-9]/, {
         timeout: 30_000,
@@ -70,7 +70,7 @@ test.describe("where is order 42", () => {
     await expect(subject.diagnosis).toContainText("order completed.");
   });
 
-  test("finds it from the keyboard, shows it on its chart, moves with it and tells how it came there", async ({
+  test("finds it by keyboard, shows it on its chart, and follows its progress live", async ({
     page,
     shell,
     subject,
@@ -79,7 +79,7 @@ test.describe("where is order 42", () => {
     world,
     commandLine,
   }) => {
-    await world.hold("card"); // the moment in which the order is looked for
+    await world.hold("card"); // keeps the order waiting while the test searches for it
     await till.placeOrder("order-422");
 
     await page.goto("/");
@@ -94,7 +94,7 @@ test.describe("where is order 42", () => {
     const machine = "payment";
     await subject.machine(machine).click();
     await expect(instance.arrows.first()).toBeVisible();
-    await expect(instance.arrows.nth(1)).toBeAttached(); // the first is where it starts
+    await expect(instance.arrows.nth(1)).toBeAttached(); // the first arrow is the initial-state marker
     await expectAgreement(instance, commandLine, machine);
 
     await instance.markVisit();
@@ -104,7 +104,7 @@ test.describe("where is order 42", () => {
     await expectAgreement(instance, commandLine, machine);
   });
 
-  test("goes through the steps by keys, and a link shows the same step to somebody else", async ({
+  test("steps through its history by keyboard, and a link opens the same step in another tab", async ({
     page,
     instance,
     till,
@@ -139,7 +139,7 @@ test.describe("where is order 42", () => {
     await expect(page).not.toHaveURL(/rev=/);
   });
 
-  test("takes up an order on an open page, and shows each event without being asked again", async ({
+  test("shows a new order on an already open page, and updates on each event without a reload", async ({
     instance,
     till,
     world,
@@ -166,7 +166,7 @@ test.describe("where is order 42", () => {
   });
 });
 
-/** How long after each step was written the page showed it; steps that follow each other closely are shown at once. */
+/** The delay between each step's commit and its display. Steps in quick succession are displayed together. */
 function lagsOf(writtenAt: readonly Date[], seenMs: Readonly<Record<string, number>>): number[] {
   return writtenAt.flatMap((at, index) => {
     const seen = seenMs[index + 1];
@@ -174,7 +174,7 @@ function lagsOf(writtenAt: readonly Date[], seenMs: Readonly<Record<string, numb
   });
 }
 
-/** What the chart marks is what the command line says. */
+/** Check that the states marked on the chart match those that the CLI reports. */
 async function expectAgreement(
   instance: InstancePage,
   commandLine: CommandLine,

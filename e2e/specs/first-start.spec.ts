@@ -10,7 +10,7 @@ test.describe("first start", () => {
     expect(new URL(page.url()).searchParams.get("next")).toBe("/dead-letters?state=open");
   });
 
-  test("makes the first admin by the one-time link, and nobody by it afterwards", async ({
+  test("creates the first admin through the one-time link, which then stops working", async ({
     page,
     browser,
     account,
@@ -33,7 +33,7 @@ test.describe("first start", () => {
     await stranger.close();
   });
 
-  test("signs in to the page that was asked for, refuses a wrong password, and signs out", async ({
+  test("signs in and returns to the requested page, rejects a wrong password, and signs out", async ({
     page,
     account,
     shell,

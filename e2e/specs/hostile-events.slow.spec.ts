@@ -5,7 +5,7 @@ import type { House } from "../fixtures/house.ts";
 import { expect, test } from "../fixtures/test.ts";
 import { orderDetails, tillEvent } from "../fixtures/till.ts";
 
-/** Texts that have hurt somebody, in every part of an event that may hold a text. */
+/** Known XSS payloads, placed in every text field of an event. */
 const MARKUP = [
   "<script>window.__pwned=1</script>",
   '"><img src=x onerror="window.__pwned=1">',
@@ -13,7 +13,7 @@ const MARKUP = [
   "</script><script>window.__pwned=1</script>",
   "{{constructor.constructor('window.__pwned=1')()}}",
 ];
-/** A part of each, as JSON shows it. */
+/** A substring of every payload, as it appears in JSON. */
 const SHOWN = "window.__pwned=1";
 const LISTS = ["/", "/instances?q=markup", "/conversations", "/choreography", "/audit", "/pipes"];
 const SEED = 99;
@@ -25,8 +25,8 @@ const NAMES = {
 
 test.describe.configure({ timeout: 1_200_000 }); // a soak run opens hundreds of pages
 
-/** What a page says if something of an event runs, or is more than text. */
-function watch(page: Page): { expectText(place: string): Promise<void> } {
+/** Watch for signs that event content was executed or rendered as markup. */
+function watchForInjection(page: Page): { expectText(place: string): Promise<void> } {
   const alarms: string[] = [];
   page.on("dialog", (dialog) => {
     alarms.push(dialog.message());
@@ -66,7 +66,7 @@ async function send(house: House, headers: Readonly<Record<string, string>>, bod
 const segment = encodeURIComponent;
 
 test("every page shows the markup in an event as text", async ({ page, till, database }) => {
-  const { expectText } = watch(page);
+  const { expectText } = watchForInjection(page);
   for (const [at, markup] of sized([MARKUP.join("")], MARKUP).entries()) {
     const subject = `markup-${at}${markup}`;
     const details = { ...orderDetails(), customer: markup };
@@ -119,34 +119,34 @@ test("every page shows the markup in an event as text", async ({ page, till, dat
 });
 
 // `hostile-input.slow.test.tsx` renders the dead letters and envelopes of such requests.
-test("the server answers hostile requests, and shows the instances that they start as text", async ({
+test("the server handles hostile requests, and shows the instances that they start as text", async ({
   page,
   house,
   database,
 }) => {
-  const { expectText } = watch(page);
+  const { expectText } = watchForInjection(page);
   const statuses = new Set<number>();
-  const taken: string[] = [];
+  const acceptedIds: string[] = [];
   for (let index = 0; index < REQUESTS; index += 1) {
     const { kind, headers, body } = hostileRequest(SEED, index, NAMES);
     const { status, ids } = await send(house, headers, body);
     expect([202, 400, 413, 415], `request ${index}, ${kind}`).toContain(status);
     statuses.add(status);
-    taken.push(...ids);
+    acceptedIds.push(...ids);
   }
   expect([...statuses].sort()).toEqual([202, 400, 413, 415]);
-  expect(taken.length).toBeGreaterThan(REQUESTS / 20);
+  expect(acceptedIds.length).toBeGreaterThan(REQUESTS / 20);
   try {
     await expect
-      .poll(async () => (await database.becameOf(taken)).waiting, { timeout: 120_000 })
+      .poll(async () => (await database.becameOf(acceptedIds)).waiting, { timeout: 120_000 })
       .toBe(0);
-    const { letters, instances } = await database.becameOf(taken);
+    const { letters, instances } = await database.becameOf(acceptedIds);
     expect(letters.length).toBeGreaterThan(REQUESTS / 40);
     for (const { machine, subject } of instances) {
       await open(page, `/instances/${segment(machine)}/${segment(subject)}`);
       await expectText(`instance ${subject}`);
     }
   } finally {
-    await database.closeLettersOf(taken); // other specs look at what is open
+    await database.closeLettersOf(acceptedIds); // other specs check the open dead letters
   }
 });

@@ -72,7 +72,7 @@ test.describe("other ways to install the product", () => {
     });
   }
 
-  test("the Dockerfile's steps make a folder that runs the compose file without root", async ({
+  test("the Dockerfile's steps produce a folder that runs the compose file without root", async ({
     browser,
   }) => {
     const folder = await folderWithTarball();

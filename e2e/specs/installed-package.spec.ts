@@ -20,7 +20,7 @@ test.describe("the packed product, installed outside the checkout without instal
     dev = await followTutorial(folder, browser);
   });
 
-  test("holds no local path or native code, and installs no broker client or test runner", async () => {
+  test("contains no local path or native code, and installs no broker client or test runner", async () => {
     const paths = ["apps", "packages", "node_modules"]
       .map((name) => `-e "${ROOT}/${name}"`)
       .join(" ");

@@ -2,12 +2,17 @@ import { readFile } from "node:fs/promises";
 import { expect, test } from "../fixtures/test.ts";
 import { orderDetails } from "../fixtures/till.ts";
 
-/** Nobody delivers there: the saga undoes what it has done. */
-const NOWHERE = { street: "Lighthouse 1", postcode: "99999", city: "Skerry", country: "NO" };
+/** No carrier delivers to this address, so the saga compensates. */
+const UNDELIVERABLE_ADDRESS = {
+  street: "Lighthouse 1",
+  postcode: "99999",
+  city: "Skerry",
+  country: "NO",
+};
 const PNG_START = "89504e470d0a1a0a";
 
-test.describe("one instance and its story", () => {
-  test("travels in time by keys, slider and link, with the timers of then", async ({
+test.describe("an instance and its history", () => {
+  test("shows past steps by keyboard, slider and link, with the timers of each step", async ({
     page,
     instance,
     till,
@@ -29,7 +34,7 @@ test.describe("one instance and its story", () => {
     await expect(page.getByText("Step 4711 is not recorded.")).toBeVisible();
   });
 
-  test("acts on an instance by keys alone: dry run, drawn path, reason, then for real", async ({
+  test("runs an action by keyboard only: dry run, path preview, reason, then the real run", async ({
     page,
     instance,
     till,
@@ -58,7 +63,11 @@ test.describe("one instance and its story", () => {
     await expect(page).not.toHaveURL(/act=/);
   });
 
-  test("saves the drawing as files that need nothing else", async ({ page, instance, till }) => {
+  test("exports the chart as self-contained SVG and PNG files", async ({
+    page,
+    instance,
+    till,
+  }) => {
     await till.startSaga("order-702");
     await instance.open("fulfil", "order-702");
     await expect(instance.state("completed")).toHaveAttribute("data-mark", "done");
@@ -75,7 +84,7 @@ test.describe("one instance and its story", () => {
     expect(svg.name).toMatch(/^fulfil-order-702-step-\d+\.svg$/);
     expect(text).toContain("reserveStock");
     expect(text).not.toMatch(/foreignObject|var\(--|class=|https?:\/\/(?!www\.w3\.org)/);
-    // As text: these files are checked without the types of a browser.
+    // A string, because these files are type-checked without DOM types.
     const shapes = await page.evaluate<readonly [number, number]>(`(() => {
       const parsed = new DOMParser().parseFromString(${JSON.stringify(text)}, "image/svg+xml");
       return [parsed.querySelectorAll("parsererror").length, parsed.querySelectorAll("rect").length];
@@ -88,7 +97,7 @@ test.describe("one instance and its story", () => {
     expect(png.file.length).toBeGreaterThan(10_000);
   });
 
-  test("asks what to do with it in the first field, never on Close", async ({
+  test("focuses the action dialog's first field, never its Close button", async ({
     page,
     instance,
     till,
@@ -105,18 +114,18 @@ test.describe("one instance and its story", () => {
     await expect(instance.actions.step).toHaveValue("1");
     await instance.open("fulfil", "order-705", "?act=rewind");
     await expect(instance.actions.step).toBeFocused();
-    await instance.open("fulfil", "order-705", "?act=cancel"); // which asks for nothing but why
+    await instance.open("fulfil", "order-705", "?act=cancel"); // cancelling asks only for a reason
     await expect(instance.actions.reason).toBeFocused();
   });
 
-  test("compares two instances: where they part, and what only one of them did", async ({
+  test("compares two instances, showing where they diverge and the steps that only one took", async ({
     page,
     instance,
     compare,
     till,
   }) => {
     await till.startSaga("order-703");
-    await till.startSaga("order-704", { ...orderDetails(), address: NOWHERE });
+    await till.startSaga("order-704", { ...orderDetails(), address: UNDELIVERABLE_ADDRESS });
     await instance.open("fulfil", "order-704");
     await expect(instance.state("failed")).toHaveAttribute("data-mark", "compensated");
     await compare.openInstances("fulfil/order-703", "fulfil/order-704");
@@ -140,7 +149,11 @@ test.describe("one instance and its story", () => {
     );
   });
 
-  test("keeps a zoom by keys when the chart's place changes", async ({ page, instance, till }) => {
+  test("keeps a keyboard zoom level when the window is resized", async ({
+    page,
+    instance,
+    till,
+  }) => {
     await till.startSaga("order-706");
     await instance.open("fulfil", "order-706");
     await expect(instance.state("completed")).toHaveAttribute("data-mark", "done");
@@ -155,14 +168,16 @@ test.describe("one instance and its story", () => {
     expect(await instance.zoom()).toBe(zoomed);
   });
 
-  test("compares the versions of a chart, and says when there is only one", async ({ compare }) => {
+  test("compares chart versions, and reports no differences when there is only one", async ({
+    compare,
+  }) => {
     await compare.openVersions("fulfil");
     await expect(compare.side("Before").locator("[data-state='steps.ship']")).toBeVisible();
     await expect(compare.side("After").locator("[data-state='steps.ship']")).toBeVisible();
     await expect(compare.differences).toContainText("No visible differences.");
   });
 
-  test("marks on both drawings what two versions of a chart do not share", async ({
+  test("highlights the differences between two chart versions on both drawings", async ({
     page,
     compare,
     database,
@@ -172,7 +187,7 @@ test.describe("one instance and its story", () => {
       "fulfil",
       { id: "fulfil", initial: "idle", states },
       async () => {
-        // The list of versions is shared between pages for a second.
+        // The server caches the list of versions for one second.
         await expect(async () => {
           await compare.openVersions("fulfil");
           await expect(compare.differences).toContainText("byHand", { timeout: 5_000 });

@@ -7,10 +7,10 @@ const ORDERS = Array.from({ length: 40 }, (_, at) => `order-${7000 + at}`);
 
 test.describe("instances", () => {
   test.beforeAll(async ({ till }) => {
-    for (const order of ORDERS) await till.placeOrder(order, order); // the same events in each run
+    for (const order of ORDERS) await till.placeOrder(order, order); // fixed event ids, so that repeats are deduplicated
   });
 
-  test("narrows with counts, opens a row, and Back leads to the same place", async ({
+  test("filters with counts, opens a row, and restores the list position on Back", async ({
     page,
     instances,
     instance,
@@ -35,11 +35,11 @@ test.describe("instances", () => {
     await expect(instances.link(last)).toBeFocused();
     await expect.poll(() => list.evaluate((element) => element.scrollTop)).toBe(top);
 
-    await page.keyboard.press("Enter"); // and on by keyboard
+    await page.keyboard.press("Enter"); // continue by keyboard
     await expect(instance.title).toHaveText(last);
   });
 
-  test("compares two that were chosen from the list, by mouse or by keyboard alone", async ({
+  test("compares two instances selected from the list, by mouse or by keyboard only", async ({
     page,
     instances,
     compare,
@@ -61,7 +61,7 @@ test.describe("instances", () => {
     await expect(compare.title).toHaveText("order-7000 and order-7001");
   });
 
-  test("chooses columns, keeps them with the filters under a name, and shares them", async ({
+  test("chooses columns, saves them with the filters as a named view, and shares it", async ({
     page,
     instances,
     audit,
@@ -98,7 +98,7 @@ test.describe("instances", () => {
     await expect(audit.row("delete a shared view").first()).toBeVisible();
   });
 
-  test("hands out all rows of the filter as CSV and as JSON", async ({ page, instances }) => {
+  test("exports all matching rows as CSV and as JSON", async ({ page, instances }) => {
     await instances.open("?q=order-70&machine=order");
     const download = async (format: "CSV" | "JSON") => {
       await instances.menu("Export").click();
@@ -112,7 +112,7 @@ test.describe("instances", () => {
     expect(rows.map(({ subject }) => subject).sort()).toEqual(ORDERS);
   });
 
-  test("searches, opens the drawn chart, pins it and finds it again, by keyboard alone", async ({
+  test("searches, opens the chart, pins the instance and finds it again, by keyboard only", async ({
     page,
     shell,
     subject,
@@ -127,7 +127,7 @@ test.describe("instances", () => {
     await expect(subject.title).toHaveText("order-7002");
     await subject.machine("order").press("Enter");
     await expect(instance.arrows.first()).toBeVisible();
-    await expect(instance.arrows.nth(1)).toBeAttached(); // the first is where it starts
+    await expect(instance.arrows.nth(1)).toBeAttached(); // the first arrow is the initial-state marker
 
     await page.keyboard.press("Control+k");
     const kept = (group: string) =>
@@ -143,18 +143,18 @@ test.describe("instances", () => {
     await expect(kept("Pinned")).toHaveCount(0);
   });
 
-  test("holds back what changes while it is paused, and says what waits", async ({
+  test("defers live updates while paused, and names the data that changed", async ({
     page,
     shell,
     instances,
     till,
   }) => {
-    const stream = page.waitForResponse(/live\.changes/); // what moves before it is open is not heard of
+    const stream = page.waitForResponse(/live\.changes/); // changes made before the stream opens are missed
     await instances.open("?q=order-7100");
     await stream;
     await expect(shell.liveness).toHaveText("Live");
     await shell.liveness.click();
-    await expect(shell.liveness).toHaveText(/^Paused/); // orders of other specs may move meanwhile
+    await expect(shell.liveness).toHaveText(/^Paused/); // other specs' orders may change meanwhile
     await till.placeOrder("order-7100");
     await expect(shell.liveness).toHaveText(/^Paused: instances\b/);
     await expect(instances.row("order-7100")).toHaveCount(0);
@@ -165,7 +165,7 @@ test.describe("instances", () => {
   });
 
   for (const colorScheme of ["light", "dark"] as const) {
-    test(`has nothing serious in anybody's way with its menus open, in ${colorScheme}`, async ({
+    test(`has no serious accessibility violations with its menus open, in ${colorScheme}`, async ({
       page,
       shell,
       instances,

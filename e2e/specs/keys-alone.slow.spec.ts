@@ -2,16 +2,16 @@ import { ADMIN } from "../fixtures/people.ts";
 import { expect, test } from "../fixtures/test.ts";
 import { orderDetails } from "../fixtures/till.ts";
 
-/** No other spec has subjects that contain this. */
-const OWN = "order-58";
-const UNPAID = ["1", "2", "3"].map((digit) => `${OWN}2${digit}`);
-const ODD = `${OWN}29`;
-/** Four tries with growing waits come before a letter. */
-const GIVEN_UP = { timeout: 60_000 };
+/** No other spec's subjects contain this. */
+const SUBJECT_PREFIX = "order-58";
+const UNPAID = ["1", "2", "3"].map((digit) => `${SUBJECT_PREFIX}2${digit}`);
+const ODD = `${SUBJECT_PREFIX}29`;
+/** A call is dead-lettered only after four attempts with exponential backoff. */
+const UNTIL_DEAD_LETTERED = { timeout: 60_000 };
 
-/** Nothing in these is done with a mouse, and no focus is set but by Tab. */
-test.describe("by keyboard alone", () => {
-  test("finds dead letters, replays one, replays one edited, and the others in a job", async ({
+/** These tests use no mouse, and move the focus only with the keyboard. */
+test.describe("keyboard-only use", () => {
+  test("finds dead letters, replays one, edits and replays another, and replays the rest in a job", async ({
     page,
     keys,
     letters,
@@ -30,12 +30,13 @@ test.describe("by keyboard alone", () => {
       correlationid: `till-${ODD}`,
       data: { ...orderDetails(), currency: "DOUBLOONS" },
     });
-    await letters.open(`?q=${OWN}`);
-    for (const order of [...UNPAID, ODD]) await expect(letters.link(order)).toBeVisible(GIVEN_UP);
+    await letters.open(`?q=${SUBJECT_PREFIX}`);
+    for (const order of [...UNPAID, ODD])
+      await expect(letters.link(order)).toBeVisible(UNTIL_DEAD_LETTERED);
     await world.change({ card: { down: false } });
     const [one = ""] = UNPAID;
 
-    await test.step("a cause narrows the list", async () => {
+    await test.step("selecting a cause filters the list", async () => {
       await keys.press(letters.cause("Card answered").first());
       await expect(page).toHaveURL(/cause=/);
     });
@@ -46,7 +47,7 @@ test.describe("by keyboard alone", () => {
       await keys.press(letter.replay);
       await expect(letter.form).toContainText("Processed.");
       await expect(letter.form).toBeFocused();
-      await letters.open(`?q=${OWN}`);
+      await letters.open(`?q=${SUBJECT_PREFIX}`);
     });
     await test.step("one is edited and replayed", async () => {
       await keys.press(letters.link(ODD));
@@ -61,8 +62,8 @@ test.describe("by keyboard alone", () => {
       await page.keyboard.press("Escape");
       await expect(dialog).toHaveCount(0);
     });
-    await test.step("the others go in one job, which is paused and resumed", async () => {
-      await letters.open(`?q=${OWN}`);
+    await test.step("the rest are replayed in one job, which is paused and resumed", async () => {
+      await letters.open(`?q=${SUBJECT_PREFIX}`);
       await expect(letters.links).toHaveCount(UNPAID.length - 1);
       await keys.press(page.getByRole("button", { name: /^Select all/ }));
       await keys.press(page.getByRole("button", { name: "Replay…", exact: true }));
@@ -71,11 +72,11 @@ test.describe("by keyboard alone", () => {
       await keys.write(bulk.reason, "the card company answers");
       await keys.press(bulk.confirm(/^Replay 2 dead letters$/));
       await expect(job.title).toHaveText("Replay of 2 dead letters");
-      await expect(job.state("Done")).toBeVisible(GIVEN_UP);
+      await expect(job.state("Done")).toBeVisible(UNTIL_DEAD_LETTERED);
     });
   });
 
-  test("acts on an instance, looks at a state, zooms, and goes to its conversation", async ({
+  test("acts on an instance, inspects a state, zooms, and opens its conversation", async ({
     page,
     keys,
     instance,
@@ -111,7 +112,7 @@ test.describe("by keyboard alone", () => {
     await expect(conversation.title).toContainText("order-5810");
   });
 
-  test("narrows a list, chooses columns, keeps the view, and takes the rows away as a file", async ({
+  test("filters a list, chooses columns, saves the view, and exports the rows", async ({
     page,
     keys,
     instances,
@@ -142,7 +143,7 @@ test.describe("by keyboard alone", () => {
     expect((await file).suggestedFilename()).toMatch(/\.csv$/);
   });
 
-  test("narrows a list while its scripts and its counts are slow to load", async ({
+  test("filters a list while its scripts and counts are slow to load", async ({
     page,
     keys,
     instances,
@@ -170,7 +171,7 @@ test.describe("by keyboard alone", () => {
     await expect(page).toHaveURL(/q=order-5830&machine=order/);
   });
 
-  test("makes a channel and a rule, an invitation and a token, and takes them away", async ({
+  test("creates and removes a channel, a rule, an invitation and a token", async ({
     page,
     keys,
     operations,
@@ -203,7 +204,7 @@ test.describe("by keyboard alone", () => {
     await expect(page.getByRole("row").filter({ hasText: "token by keys" })).toBeVisible();
   });
 
-  test("reads what a machine publishes, what the map shows, and looks further back at the pipes", async ({
+  test("browses a machine's AsyncAPI page and the choreography map, and changes the queues page's time range", async ({
     page,
     keys,
     asyncapi,
@@ -229,8 +230,8 @@ test.describe("by keyboard alone", () => {
   });
 });
 
-test.describe("by keyboard alone, from outside", () => {
-  test.use({ storageState: { cookies: [], origins: [] } }); // a session of its own, since it is ended
+test.describe("keyboard-only use, starting signed out", () => {
+  test.use({ storageState: { cookies: [], origins: [] } }); // a separate session, because the test signs out
 
   test("signs in and out", async ({ page, keys, shell, account }) => {
     await page.goto("/sign-in");

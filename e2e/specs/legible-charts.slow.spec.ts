@@ -3,7 +3,7 @@ import { expect, test } from "../fixtures/test.ts";
 
 const SUBJECT = "order-4790";
 
-/** What keeps the page's chart from being whole and legible, in words. A string, since these files have no browser types. */
+/** Lists the reasons why the page's chart is clipped or illegible. A string, because these files have no DOM types. */
 const FAULTS = `(() => {
   const chart = document.querySelector(".chart-drawing");
   const viewport = chart?.querySelector(".react-flow__viewport");
@@ -35,7 +35,7 @@ async function expectLegible(page: Page, path: string): Promise<void> {
 
 test.use({ viewport: { width: 1440, height: 900 } });
 
-test("every chart of the shop opens whole and legible, and the subject page shows the blocking machine", async ({
+test("every chart of the shop opens unclipped and legible, and the subject page shows the blocking machine", async ({
   page,
   instance,
   subject,

@@ -1,20 +1,20 @@
 import { expect, test } from "../fixtures/test.ts";
 
 /** A page, and what it shows when it is empty and to a viewer. `page-states.test.tsx` has the loading and error states. */
-interface Faces {
+interface PageStates {
   readonly name: string;
   readonly path: string;
-  /** Where there is nothing: another address, or these tables without a row. */
+  /** How to reach the empty state: open another URL, or empty these tables. */
   readonly empty: {
     readonly path?: string;
     readonly tables?: readonly string[];
     readonly says: string;
   };
-  /** What a viewer sees of it, and which buttons are not for one. */
+  /** What a viewer sees, and the buttons that a viewer must not see. */
   readonly viewer: { readonly sees: string | RegExp; readonly lacks: readonly string[] };
 }
 
-const PAGES: readonly Faces[] = [
+const PAGES: readonly PageStates[] = [
   {
     name: "Overview",
     path: "/",
@@ -52,16 +52,16 @@ const PAGES: readonly Faces[] = [
 
 for (const { name, path, empty, viewer } of PAGES) {
   test.describe(`states of ${name}`, () => {
-    test.describe.configure({ timeout: 300_000 }); // several loads each, on a machine that may be slow
+    test.describe.configure({ timeout: 300_000 }); // each test loads several pages, possibly on a slow machine
 
-    test("says when there is nothing", async ({ page, database }) => {
+    test("shows its empty state", async ({ page, database }) => {
       await database.withEmptyTables(empty.tables ?? [], async () => {
         await page.goto(empty.path ?? path);
         await expect(page.getByText(empty.says).first()).toBeVisible();
       });
     });
 
-    test("gives a viewer what a viewer may have", async ({ page, database }) => {
+    test("shows a viewer only the permitted content and actions", async ({ page, database }) => {
       await database.withRole("viewer", async () => {
         await page.goto(path);
         await expect(page.getByRole("main").getByText(viewer.sees).first()).toBeVisible();

@@ -3,13 +3,18 @@ import type { ByKeys } from "../fixtures/by-keys.ts";
 import { expect, test } from "../fixtures/test.ts";
 import type { InstancePage } from "../pages/instance-page.ts";
 
-/** No other spec has subjects that begin so. */
-const OWN = "order-737";
-const [RESUMED, SKIPPED, CALLED_OFF, REWOUND] = [`${OWN}1`, `${OWN}2`, `${OWN}3`, `${OWN}4`];
-/** Four tries with growing waits come before a call gives up. */
-const GIVEN_UP = { timeout: 60_000 };
+/** No other spec's subjects start with this. */
+const SUBJECT_PREFIX = "order-737";
+const [RESUMED, SKIPPED, CANCELLED, REWOUND] = [
+  `${SUBJECT_PREFIX}1`,
+  `${SUBJECT_PREFIX}2`,
+  `${SUBJECT_PREFIX}3`,
+  `${SUBJECT_PREFIX}4`,
+];
+/** A call is dead-lettered only after four attempts with exponential backoff. */
+const UNTIL_DEAD_LETTERED = { timeout: 60_000 };
 
-/** Choose an action, fill it in, see its dry run, give a reason and have it done. */
+/** Choose an action, fill in its fields, check its dry run, enter a reason and run it. */
 async function act(
   { page, keys, instance }: { page: Page; keys: ByKeys; instance: InstancePage },
   name: string,
@@ -30,10 +35,10 @@ async function act(
   await expect(dialog).toBeHidden();
 }
 
-test.describe("an operator without a mouse", () => {
-  test.afterAll(({ database }) => database.closeLetters(OWN));
+test.describe("operator actions by keyboard only", () => {
+  test.afterAll(({ database }) => database.closeLetters(SUBJECT_PREFIX));
 
-  test("resumes a call that gave up, answers one by hand, and calls an order off", async ({
+  test("resumes a dead-lettered call, skips another with a manual result, and cancels an order", async ({
     page,
     keys,
     instance,
@@ -41,37 +46,47 @@ test.describe("an operator without a mouse", () => {
     world,
     database,
   }) => {
-    const hands = { page, keys, instance };
+    const fixtures = { page, keys, instance };
     await world.change({ card: { down: true } });
-    for (const order of [RESUMED, SKIPPED, CALLED_OFF]) await till.placeOrder(order);
+    for (const order of [RESUMED, SKIPPED, CANCELLED]) await till.placeOrder(order);
     await expect
-      .poll(async () => Object.values(await database.openLetters(OWN)), GIVEN_UP)
+      .poll(
+        async () => Object.values(await database.openLetters(SUBJECT_PREFIX)),
+        UNTIL_DEAD_LETTERED,
+      )
       .toEqual([3]);
     await world.change({ card: { down: false } });
 
-    await instance.open("order", CALLED_OFF);
-    // A step between the dry run and the action refuses it, so the order's timer has to fire first.
+    await instance.open("order", CANCELLED);
+    // The action is refused if a step occurs after its dry run, so wait for the order's timer to fire first.
     await expect(instance.state("open.paying.overdue")).toHaveAttribute(
       "data-mark",
       /active|waiting|stuck|overdue/,
-      GIVEN_UP,
+      UNTIL_DEAD_LETTERED,
     );
-    await act(hands, "Send event", () => keys.choose(instance.actions.event, "shop.order.cancel"));
+    await act(fixtures, "Send event", () =>
+      keys.choose(instance.actions.event, "shop.order.cancel"),
+    );
     await expect(instance.state("cancelled")).toHaveAttribute("data-mark", "done");
 
     await instance.open("payment", RESUMED);
     await expect(instance.state("capturing")).toHaveAttribute("data-mark", "stuck");
-    await act(hands, "Resume");
+    await act(fixtures, "Resume");
     await expect(instance.state("capturing")).toHaveAttribute("data-mark", "visited");
 
     await instance.open("payment", SKIPPED);
-    await act(hands, "Skip call", () =>
+    await act(fixtures, "Skip call", () =>
       keys.write(instance.actions.answer, '{"approved": true, "captureId": "by-phone"}'),
     );
     await expect(instance.state("capturing")).toHaveAttribute("data-mark", "visited");
   });
 
-  test("rewinds a saga, which does its last step again", async ({ page, keys, instance, till }) => {
+  test("rewinds a saga, which then repeats its last step", async ({
+    page,
+    keys,
+    instance,
+    till,
+  }) => {
     await till.startSaga(REWOUND);
     await instance.open("fulfil", REWOUND);
     await expect(instance.stepCount).toHaveText("step 4 of 4");

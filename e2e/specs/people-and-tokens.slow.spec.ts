@@ -6,14 +6,14 @@ import { settingsPages } from "../pages/settings-pages.ts";
 
 const PASSWORD = "bernoulli numbers 1843";
 
-/** A browser of somebody else, without the admin's session. */
+/** A separate browser context, without the admin's session. */
 async function otherBrowser(browser: Browser, baseURL: string | undefined) {
   const context = await browser.newContext({ baseURL: baseURL ?? "", storageState: undefined });
   return context.newPage();
 }
 
-test.describe("people", () => {
-  test("are invited by a link that works once, and see what their role lets them", async ({
+test.describe("users", () => {
+  test("are invited by a one-time link, and see only what their role allows", async ({
     page,
     browser,
     baseURL,
@@ -55,7 +55,7 @@ test.describe("people", () => {
     await hers.context().close();
   });
 
-  test("with a role for one machine see that machine alone, and act on no other one", async ({
+  test("with a role limited to one machine see and act on only that machine", async ({
     page,
     browser,
     baseURL,
@@ -98,7 +98,7 @@ test.describe("people", () => {
   });
 });
 
-test("a token is shown once, works for what it is for, and for nothing once it is revoked", async ({
+test("a token is shown once, works only within its scope, and stops working when revoked", async ({
   page,
   playwright,
   baseURL,
@@ -123,7 +123,7 @@ test("a token is shown once, works for what it is for, and for nothing once it i
   await api.dispose();
 });
 
-test("one's own account lists its sessions and ends the others", async ({
+test("the account page lists the user's sessions and ends the other ones", async ({
   page,
   browser,
   baseURL,

@@ -2,7 +2,7 @@ import { expect, test } from "../fixtures/test.ts";
 
 const LATER = "?delayMs=3600000&key=e2e-reminder";
 
-test("shows who works and what falls due, and an event that was scheduled over HTTP until it is cancelled from the shell", async ({
+test("shows workers and timers, and lists an event scheduled over HTTP until the CLI cancels it", async ({
   pipes,
   page,
   house,
@@ -33,7 +33,7 @@ test("shows who works and what falls due, and an event that was scheduled over H
   await expect(pipes.timers).toContainText("Scheduled events0");
 });
 
-test("looks back an hour, a day or a week, and draws no zero where nobody looked", async ({
+test("switches between hour, day and week ranges, and does not draw missing samples as zero", async ({
   pipes,
   page,
 }) => {
@@ -42,7 +42,7 @@ test("looks back an hour, a day or a week, and draws no zero where nobody looked
   await pipes.lookBack("7 d");
   await expect(page).toHaveURL(/range=7d/);
   await expect(pipes.backlog).toContainText("last 7 d, peak per 4 h");
-  await expect(pipes.backlog).toContainText(/No sample was recorded in \d+ of the 41 spans of 4 h/); // this house is younger
+  await expect(pipes.backlog).toContainText(/No sample was recorded in \d+ of the 41 spans of 4 h/); // the test stack has not run that long
   await expect(pipes.outbox).toBeVisible();
   await page.reload();
   await expect(pipes.backlog).toContainText("last 7 d");

@@ -5,9 +5,9 @@ import { expect, test } from "../fixtures/test.ts";
 import { placing } from "../fixtures/till.ts";
 import { instanceJobDialogs } from "../pages/instance-job-dialogs.ts";
 
-const OWN = `preview-${Date.now()}-`;
+const SUBJECT_PREFIX = `preview-${Date.now()}-`;
 
-test.afterEach(async ({ database }) => database.closeLetters(OWN));
+test.afterEach(async ({ database }) => database.closeLetters(SUBJECT_PREFIX));
 
 test("a bulk dry run offers to replay exactly the dead letters that would succeed", async ({
   page,
@@ -16,8 +16,8 @@ test("a bulk dry run offers to replay exactly the dead letters that would succee
   till,
   database,
 }) => {
-  const fixed = [1, 2, 3].map((nth) => `${OWN}fixed-${nth}`);
-  const invalid = [1, 2].map((nth) => `${OWN}invalid-${nth}`);
+  const fixed = [1, 2, 3].map((nth) => `${SUBJECT_PREFIX}fixed-${nth}`);
+  const invalid = [1, 2].map((nth) => `${SUBJECT_PREFIX}invalid-${nth}`);
   const unrouted = "Error: no route matches type 'shop.order.place' on topic 'commands'";
   await database.withoutRoute("shop.order.place", () =>
     till.postBatch([
@@ -25,9 +25,9 @@ test("a bulk dry run offers to replay exactly the dead letters that would succee
       ...invalid.map((subject) => placing(subject, {})),
     ]),
   );
-  await expect.poll(() => database.openLetters(OWN)).toEqual({ [unrouted]: 5 });
+  await expect.poll(() => database.openLetters(SUBJECT_PREFIX)).toEqual({ [unrouted]: 5 });
 
-  await letters.open(`?q=${OWN}`);
+  await letters.open(`?q=${SUBJECT_PREFIX}`);
   await letters.chooseEverything();
   await letters.act("Replay…");
   await expect(bulk.rehearsal).toContainText("3 of 5 dead letters would succeed.");
@@ -48,9 +48,9 @@ test("a bulk dry run offers to replay exactly the dead letters that would succee
   await bulk.reason.fill("the route exists now");
   await bulk.confirm(/^Replay 3 dead letters$/).click();
 
-  await expect.poll(() => database.orders(OWN)).toEqual({ placed: 3, notCompleted: [] });
-  expect(await database.openLetters(OWN)).toEqual({ [unrouted]: 2 });
-  expect([...(await database.letterSubjects(unrouted, OWN))].sort()).toEqual(invalid);
+  await expect.poll(() => database.orders(SUBJECT_PREFIX)).toEqual({ placed: 3, notCompleted: [] });
+  expect(await database.openLetters(SUBJECT_PREFIX)).toEqual({ [unrouted]: 2 });
+  expect([...(await database.letterSubjects(unrouted, SUBJECT_PREFIX))].sort()).toEqual(invalid);
 });
 
 test("the instances that a deploy would affect open as a list, for a bulk action", async ({
@@ -63,8 +63,10 @@ test("the instances that a deploy would affect open as a list, for a bulk action
 }) => {
   await world.hold("card");
   const place = async (subject: string, count: number) => {
-    await till.placeOrder(`${OWN}held-${subject}`);
-    await expect.poll(async () => (await database.orders(`${OWN}held-`)).placed).toBe(count);
+    await till.placeOrder(`${SUBJECT_PREFIX}held-${subject}`);
+    await expect
+      .poll(async () => (await database.orders(`${SUBJECT_PREFIX}held-`)).placed)
+      .toBe(count);
   };
   await place("1", 1);
   await place("2", 2);
@@ -88,13 +90,13 @@ test("the instances that a deploy would affect open as a list, for a bulk action
   const group = groups.find(({ kind, event }) => kind === "timers" && event === "shop.order.place");
   await place("later", 3);
 
-  await page.goto(`${group?.saved.url}&q=${OWN}held-`);
+  await page.goto(`${group?.saved.url}&q=${SUBJECT_PREFIX}held-`);
   await expect(page.getByRole("note")).toContainText(
     "would set the timer 'after.5000' instead of 'after.20000'",
   );
-  await expect(instances.table.getByRole("link", { name: OWN })).toHaveText([
-    `${OWN}held-2`,
-    `${OWN}held-1`,
+  await expect(instances.table.getByRole("link", { name: SUBJECT_PREFIX })).toHaveText([
+    `${SUBJECT_PREFIX}held-2`,
+    `${SUBJECT_PREFIX}held-1`,
   ]);
 
   const dialogs = instanceJobDialogs(page);
@@ -106,5 +108,5 @@ test("the instances that a deploy would affect open as a list, for a bulk action
   await instances.open("?machine=order&preview=expired");
   await expect(page.getByText("Deploy preview not found.")).toBeVisible();
   await page.getByRole("button", { name: "Remove this filter" }).click();
-  await expect(instances.link(`${OWN}held-later`)).toBeVisible();
+  await expect(instances.link(`${SUBJECT_PREFIX}held-later`)).toBeVisible();
 });

@@ -14,7 +14,7 @@ const SMALLEST_LABEL = `(() => {
   return sizes.length === 0 ? 0 : Math.min(...sizes);
 })()`;
 
-/** Buttons and fields that reach beyond the right edge of the window. */
+/** Buttons and fields that extend past the right edge of the window. */
 const CUT_OFF = `[...document.querySelectorAll("main :is(a, button, textarea, input), dialog :is(button, textarea, input)")]
   .filter((element) => !element.closest(".react-flow, .overflow-x-auto") && element.getBoundingClientRect().right > innerWidth)
   .map((element) => element.textContent || element.outerHTML)`;
@@ -22,7 +22,7 @@ const CUT_OFF = `[...document.querySelectorAll("main :is(a, button, textarea, in
 const expectReadable = (page: Page) =>
   expect.poll(() => page.evaluate<number>(SMALLEST_LABEL)).toBeGreaterThanOrEqual(11);
 
-test("graphs open readable, and a failed replay can be followed on a phone", async ({
+test("graphs open at a readable size, and a failed replay can be followed on a phone", async ({
   page,
   shell,
   instance,
@@ -63,7 +63,7 @@ test("graphs open readable, and a failed replay can be followed on a phone", asy
       }
     });
 
-    await test.step("the overview leads to a held instance, which is not said to continue", () =>
+    await test.step("the overview links to a held instance, whose page does not claim that it will continue", () =>
       database.withHeldVersion("payment", "its logic is missing", async () => {
         await page.goto("/");
         const needs = page.getByRole("region", { name: "Needs attention" });
@@ -116,7 +116,7 @@ test("graphs open readable, and a failed replay can be followed on a phone", asy
 test.describe("in Berlin", () => {
   test.use({ timezoneId: "Europe/Berlin" });
 
-  test("times switch to UTC by keyboard, filters included, and stay there", async ({
+  test("times, including those in filters, switch to UTC by keyboard, and the choice persists", async ({
     page,
     letters,
   }) => {
@@ -144,7 +144,7 @@ test("the console is not shown as live while it cannot load data", async ({
   database,
 }) => {
   await database.withoutTable("letter_tally", async () => {
-    // For a second, the server still has the answer that it read for the previous test.
+    // The server caches the previous test's result for one second.
     await expect
       .poll(async () => (await page.request.get("/api/trpc/shell.counts")).status())
       .toBeGreaterThanOrEqual(500);

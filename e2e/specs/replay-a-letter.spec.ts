@@ -7,7 +7,7 @@ const ORDER = "order-4711";
 const REASON = "the card company is back";
 
 test.describe("replay a dead letter", () => {
-  test("rescues an order whose card service was down, once, with a reason [RPL-02, RPL-05, RED-06, SEC-05]", async ({
+  test("recovers an order whose card service was down, once, with a reason [RPL-02, RPL-05, RED-06, SEC-05]", async ({
     page,
     letters,
     letter,
@@ -25,7 +25,7 @@ test.describe("replay a dead letter", () => {
     await world.change({ card: { down: true } });
     await till.placeOrder(ORDER);
 
-    await test.step("the letter appears by itself, with its secrets masked", async () => {
+    await test.step("the dead letter appears without a reload, with its secrets masked", async () => {
       await expect(letters.link(ORDER)).toBeVisible({ timeout: 30_000 });
       await letters.link(ORDER).click();
       await expect(letter.wrong).toContainText("card answered 503");
@@ -34,7 +34,7 @@ test.describe("replay a dead letter", () => {
     });
     const id = new URL(page.url()).pathname.split("/").at(-1) ?? "";
 
-    await test.step("the dry run beside it shows both ways on and changes nothing", async () => {
+    await test.step("the dry run shows both possible outcomes and changes nothing", async () => {
       await expect(letter.verdict).toContainText("Would be retried");
       await expect(letter.branches.filter({ hasText: "if it succeeds" }).first()).toContainText(
         "captured",
@@ -44,10 +44,10 @@ test.describe("replay a dead letter", () => {
         const before = await database.checksums();
         await letter.runAgain();
         expect(await database.checksums()).toEqual(before);
-      }).toPass(); // once more if the order's own timer ran out in between
+      }).toPass(); // retried in case the order's own timer fired in between
     });
 
-    await test.step("the command line tells the same", async () => {
+    await test.step("the CLI shows the same dead letter", async () => {
       const shown = await commandLine.showLetter(id);
       expect(shown).toMatchObject({ subject: ORDER, reason: "max_attempts", attempts: 4 });
       expect(shown.resolvedAt).toBeNull();
@@ -55,7 +55,7 @@ test.describe("replay a dead letter", () => {
     });
 
     await world.change({ card: { down: false } });
-    await test.step("nobody replays without a reason", async () => {
+    await test.step("a replay requires a reason", async () => {
       await expect(letter.replay).toBeDisabled();
       await letter.reason.fill("   ");
       await expect(letter.replay).toBeDisabled();
@@ -66,7 +66,7 @@ test.describe("replay a dead letter", () => {
       expect(blank.status()).toBe(400);
     });
 
-    await test.step("the replay is processed and the letter resolved", async () => {
+    await test.step("the replay is processed and the dead letter is resolved", async () => {
       await letter.reason.fill(REASON);
       await letter.replay.click();
       await expect(letter.form).toContainText("Processed.");
@@ -89,11 +89,11 @@ test.describe("replay a dead letter", () => {
       await expect(instance.state("completed")).toHaveAttribute("data-mark", "done");
     });
 
-    await test.step("the audit says who did it and why", async () => {
+    await test.step("the audit log records the actor and the reason", async () => {
       await audit.open();
       await expect(audit.row(REASON).first()).toContainText(ADMIN.email);
       await expect(audit.row(REASON).first()).toContainText(`dead letter of ${ORDER}`);
-      await expect(audit.row("processed").first()).toBeVisible(); // what the worker came to
+      await expect(audit.row("processed").first()).toBeVisible(); // the worker's outcome
       await expect(audit.chain).toContainText("verified");
       await commandLine.verifyAudit();
     });
@@ -103,13 +103,13 @@ test.describe("replay a dead letter", () => {
   });
 });
 
-/** Everything the browser is sent from now on, but for live streams, which have no end. */
+/** Collect the bodies of all later responses, except live streams, which never end. */
 function collectBodies(page: Page): () => Promise<readonly string[]> {
   const bodies: Promise<string>[] = [];
   page.on("response", (response) => {
     const type = response.headers()["content-type"] ?? "";
     if (!/html|json|x-component/.test(type)) return;
-    bodies.push(response.text().catch(() => "")); // of a page that was left there is no body
+    bodies.push(response.text().catch(() => "")); // the body is unavailable after navigating away
   });
   return () => Promise.all(bodies);
 }

@@ -6,27 +6,27 @@ import { startTraffic } from "../fixtures/traffic.ts";
 import { bulkDialog } from "../pages/bulk-dialog.ts";
 import { settingsPages } from "../pages/settings-pages.ts";
 
-/** Subjects of this run begin so, and none of another spec or run. */
-const OWN = `bulk-${Date.now()}-`;
-const LIVE = `${OWN}live-`;
-/** Orders whose card company is away: the group that is rescued. */
+/** Unique to this spec and this run. */
+const SUBJECT_PREFIX = `bulk-${Date.now()}-`;
+const LIVE = `${SUBJECT_PREFIX}live-`;
+/** The number of orders that fail while the card service is down. This is the group to replay. */
 const GROUP = 200;
 const CARD = "ServiceUnavailableError: card answered 503";
-/** Of each of the five other causes. */
+/** The number of dead letters for each of the five other causes. */
 const OTHERS_EACH = sized(20, 360);
 const CANARY = 10;
 const RATE = 20;
 const REASON = "the card company answers again";
-/** A worker that was killed is started again, and what it held is taken up once nobody can be at it any more. */
-const TAKEN_UP = { timeout: 90_000 };
-/** Four tries with growing waits come before a letter. */
-const GIVEN_UP = { timeout: 90_000 };
+/** Allows time for a killed worker to restart and for its leases to expire. */
+const UNTIL_RECOVERED = { timeout: 90_000 };
+/** A call is dead-lettered only after four attempts with exponential backoff. */
+const UNTIL_DEAD_LETTERED = { timeout: 90_000 };
 
-test.describe("rescue one group among many dead letters", () => {
-  test.describe.configure({ timeout: 300_000 }); // on a machine that is busy with other things
-  test.afterEach(async ({ database }) => database.closeLetters(OWN)); // one by one would take longer than all else
+test.describe("bulk replay of one cause among many dead letters", () => {
+  test.describe.configure({ timeout: 300_000 }); // allows for a busy machine
+  test.afterEach(async ({ database }) => database.closeLetters(SUBJECT_PREFIX)); // resolving them one by one would take longer than the test itself
 
-  test("finds the cause, rehearses, goes ahead with a few, and replays each letter once, while orders come and two operators start it", async ({
+  test("finds the cause, runs a dry run and a canary, and replays each dead letter once, under traffic and with two operators racing to start it", async ({
     page,
     browser,
     baseURL,
@@ -41,7 +41,7 @@ test.describe("rescue one group among many dead letters", () => {
     await world.change({ card: { down: true } });
     await postLetters(till);
     await expect
-      .poll(() => database.openLetters(OWN), GIVEN_UP)
+      .poll(() => database.openLetters(SUBJECT_PREFIX), UNTIL_DEAD_LETTERED)
       .toEqual({
         [CARD]: GROUP,
         "Error: no route matches type 'shop.order.plaec' on topic 'commands'": OTHERS_EACH,
@@ -59,26 +59,25 @@ test.describe("rescue one group among many dead letters", () => {
         const stored = await database.openLetters();
         expect(await letters.causeCounts()).toEqual(stored);
         expect(await commandLine.openLetters()).toEqual(stored);
-      }).toPass(GIVEN_UP);
+      }).toPass(UNTIL_DEAD_LETTERED);
     };
 
-    await test.step(
-      "the causes are the same on the screen, in a terminal and in the tables",
-      causesAgree,
-    );
+    await test.step("the console, the CLI and the database agree on the causes", causesAgree);
 
-    await test.step("so are the letters of the cause, one by one", async () => {
-      await letters.open(`?q=${OWN}`);
+    await test.step("they also agree on the cause's dead letters", async () => {
+      await letters.open(`?q=${SUBJECT_PREFIX}`);
       await letters.cause("card answered").click();
       await expect(page).toHaveURL(/cause=/);
-      const stored = await database.letterSubjects(CARD, OWN);
+      const stored = await database.letterSubjects(CARD, SUBJECT_PREFIX);
       expect(stored).toHaveLength(GROUP);
       await expect.poll(letters.subjects).toEqual(stored.slice(0, PAGE_LETTERS));
-      const told = await commandLine.letterSubjects(CARD);
-      expect(told.filter((subject) => subject.startsWith(OWN)).sort()).toEqual([...stored].sort());
+      const reported = await commandLine.letterSubjects(CARD);
+      expect(reported.filter((subject) => subject.startsWith(SUBJECT_PREFIX)).sort()).toEqual(
+        [...stored].sort(),
+      );
     });
 
-    await test.step("a dry run says what would come of all of them, and changes none", async () => {
+    await test.step("a dry run predicts the outcome of all of them and changes none", async () => {
       await letters.chooseEverything();
       await letters.act("Replay…");
       await expect(bulk.dialog).toHaveAccessibleName(`Replay ${GROUP} dead letters`);
@@ -90,13 +89,13 @@ test.describe("rescue one group among many dead letters", () => {
     const selection = new URL(page.url()).searchParams.get("selection") ?? "";
     const { rehearsed } = await database.jobsOf(selection);
     expect(rehearsed).toHaveLength(1);
-    const [rehearsal = ""] = rehearsed;
-    expect(await commandLine.showJob(rehearsal)).toMatchObject({ dryRun: true, succeeded: GROUP });
-    expect(await database.jobLetters(rehearsal)).toEqual({ succeeded: GROUP, resolved: 0 });
+    const [dryRunId = ""] = rehearsed;
+    expect(await commandLine.showJob(dryRunId)).toMatchObject({ dryRun: true, succeeded: GROUP });
+    expect(await database.jobLetters(dryRunId)).toEqual({ succeeded: GROUP, resolved: 0 });
 
-    await world.hold("card"); // so that the first letters are seen under way
+    await world.hold("card"); // keeps the canaries in flight long enough to observe
     const id =
-      await test.step("two start it at once: one job comes of it, and the other is told whose", async () => {
+      await test.step("two operators start it at once: one job is created, and the other operator sees who started it", async () => {
         const other = await secondOperator(browser, baseURL, page);
         await other.goto(page.url());
         const forms = [bulk, bulkDialog(other)];
@@ -104,11 +103,11 @@ test.describe("rescue one group among many dead letters", () => {
           await form.first.fill(String(CANARY));
           await form.rate.fill(String(RATE));
           await form.reason.fill(REASON);
-          await expect(form.confirm(START)).toBeDisabled(); // nobody has typed how many
+          await expect(form.confirm(START)).toBeDisabled(); // the confirmation count has not been typed yet
           await form.typed.fill(String(GROUP));
           await expect(form.confirm(START)).toBeEnabled();
         }
-        // Whoever is later may find the button gone: the page follows what happens.
+        // The slower operator's button may disappear, because the page updates live.
         await Promise.all(
           forms.map((form) =>
             form
@@ -141,7 +140,7 @@ test.describe("rescue one group among many dead letters", () => {
       expect(stored.resolved).toBe(expected.succeeded);
     };
 
-    await test.step("a few go ahead while all others wait", async () => {
+    await test.step("the canaries run while all others wait", async () => {
       await expect(job.title).toHaveText(`Replay of ${GROUP} dead letters`);
       await expect(job.state("Canary")).toBeVisible();
       await expect
@@ -151,29 +150,31 @@ test.describe("rescue one group among many dead letters", () => {
       await world.release("card");
     });
 
-    await test.step("stopped on its way, it has come as far on the screen as in a terminal and in the tables", async () => {
+    await test.step("when the job is paused, the console, the CLI and the database show the same progress", async () => {
       await expect
-        .poll(async () => (await database.jobLetters(id)).succeeded, TAKEN_UP)
+        .poll(async () => (await database.jobLetters(id)).succeeded, UNTIL_RECOVERED)
         .toBeGreaterThan(CANARY);
-      await world.hold("card"); // so that it cannot come to its end before somebody has pressed the button
+      await world.hold("card"); // so that the job cannot finish before it is paused
       await expect(job.state("Running")).toBeVisible();
       await job.change("Pause", "Pause now", "a look at the first ones");
       await expect(job.state("Paused")).toBeVisible();
       await world.release("card");
-      await expect.poll(async () => (await database.jobLetters(id)).open, TAKEN_UP).toBeUndefined();
+      await expect
+        .poll(async () => (await database.jobLetters(id)).open, UNTIL_RECOVERED)
+        .toBeUndefined();
       const { succeeded = 0 } = await database.jobLetters(id);
       expect(succeeded).toBeGreaterThan(CANARY);
       expect(succeeded).toBeLessThan(GROUP);
       await agree({ ...NONE, succeeded, waiting: GROUP - succeeded });
     });
 
-    await test.step("resumed, it runs to its end", async () => {
+    await test.step("the resumed job runs to completion", async () => {
       await job.change("Resume", "Resume now", "they succeeded");
-      await expect(job.state("Done")).toBeVisible(TAKEN_UP);
+      await expect(job.state("Done")).toBeVisible(UNTIL_RECOVERED);
       await agree({ ...NONE, succeeded: GROUP });
     });
 
-    await test.step("all of the group, in one order everywhere, and each letter once", async () => {
+    await test.step("the job lists the whole group in the same order everywhere, and replayed each dead letter once", async () => {
       const stored = await database.jobSubjects(id);
       expect(new Set(stored).size).toBe(GROUP);
       await expect.poll(job.subjects).toEqual(stored.slice(0, PAGE_ITEMS));
@@ -184,25 +185,25 @@ test.describe("rescue one group among many dead letters", () => {
       await commandLine.verifyAudit();
     });
 
-    await test.step("the orders complete, those that came meanwhile as well", async () => {
+    await test.step("all orders complete, including those placed during the replay", async () => {
       const placed = await traffic.stop();
       expect(placed).toBeGreaterThan(0);
       await expect
-        .poll(() => database.orders(LIVE), TAKEN_UP)
+        .poll(() => database.orders(LIVE), UNTIL_RECOVERED)
         .toEqual({ placed, notCompleted: [] });
       await expect
-        .poll(() => database.orders(`${OWN}card-`), TAKEN_UP)
+        .poll(() => database.orders(`${SUBJECT_PREFIX}card-`), UNTIL_RECOVERED)
         .toEqual({ placed: GROUP, notCompleted: [] });
     });
 
-    await test.step("the letters of the other causes are as they were, for all to see", async () => {
-      const { [CARD]: rescued, ...others } = await database.openLetters(OWN);
+    await test.step("the other causes' dead letters are unchanged in the console, the CLI and the database", async () => {
+      const { [CARD]: rescued, ...others } = await database.openLetters(SUBJECT_PREFIX);
       expect(rescued).toBeUndefined();
       expect(Object.values(others)).toEqual(Array.from({ length: 5 }, () => OTHERS_EACH));
       await causesAgree();
     });
 
-    /** How often the card of an order was charged. */
+    /** How many times an order's card was charged. */
     async function charges(order: string): Promise<number> {
       const calls = await world.calls(order);
       return calls
@@ -216,21 +217,21 @@ const START = new RegExp(`^Replay ${GROUP} dead letters$`);
 const PAGE_LETTERS = 50;
 const PAGE_ITEMS = 100;
 
-/** How many letters of a job stand how. */
+/** A job's dead letter counts by state. */
 interface Counts {
   readonly [state: string]: number;
   readonly succeeded: number;
 }
 const NONE: Counts = { succeeded: 0, failed: 0, held: 0, skipped: 0, open: 0, waiting: 0 };
 
-function countsOnScreen(told: Readonly<Record<string, number>>): Counts {
+function countsOnScreen(reported: Readonly<Record<string, number>>): Counts {
   return {
-    succeeded: told.Succeeded ?? 0,
-    failed: told.Failed ?? 0,
-    held: told["Held back"] ?? 0,
-    skipped: told.Skipped ?? 0,
-    open: told["In flight"] ?? 0,
-    waiting: told.Waiting ?? 0,
+    succeeded: reported.Succeeded ?? 0,
+    failed: reported.Failed ?? 0,
+    held: reported["Held back"] ?? 0,
+    skipped: reported.Skipped ?? 0,
+    open: reported["In flight"] ?? 0,
+    waiting: reported.Waiting ?? 0,
   };
 }
 
@@ -243,14 +244,14 @@ function sum(counts: Readonly<Record<string, number>>): number {
   return Object.values(counts).reduce((all, count) => all + count, 0);
 }
 
-/** Events that come to nothing, for six reasons. */
+/** Send events that become dead letters with six different causes. */
 async function postLetters(till: Till): Promise<void> {
   const order = orderDetails();
   const placed = (kind: string, details: object) => (nth: number) =>
-    placing(`${OWN}${kind}-${nth}`, details);
+    placing(`${SUBJECT_PREFIX}${kind}-${nth}`, details);
   const batches: readonly (readonly [number, (nth: number) => TillEvent])[] = [
     [GROUP, placed("card", order)],
-    [OTHERS_EACH, (nth) => tillEvent("shop.order.plaec", `${OWN}type-${nth}`, order)],
+    [OTHERS_EACH, (nth) => tillEvent("shop.order.plaec", `${SUBJECT_PREFIX}type-${nth}`, order)],
     [OTHERS_EACH, placed("empty", {})],
     [OTHERS_EACH, placed("lines", { ...order, lines: [] })],
     [OTHERS_EACH, placed("total", { ...order, total: 0 })],
@@ -261,14 +262,14 @@ async function postLetters(till: Till): Promise<void> {
   }
 }
 
-/** Somebody else, in a browser of their own, who may replay. */
+/** A second user who may replay, in a separate browser context. */
 async function secondOperator(browser: Browser, baseURL: string | undefined, page: Page) {
   const own = await page.context().newPage();
   const settings = settingsPages(own);
   await settings.openUsers();
   const link = await settings.invite({
     name: "Olga Perator",
-    email: `${OWN}olga@example.com`,
+    email: `${SUBJECT_PREFIX}olga@example.com`,
     role: "responder",
   });
   await own.close();

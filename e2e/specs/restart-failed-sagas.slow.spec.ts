@@ -1,7 +1,7 @@
 import { expect, test } from "../fixtures/test.ts";
 import { instanceJobDialogs } from "../pages/instance-job-dialogs.ts";
 
-/** Enough to be a rise beside the sagas of other specs. */
+/** Enough to show up as a spike next to other specs' sagas. */
 const ORDERS = Array.from({ length: 20 }, (_, n) => `outage-${n + 1}`);
 
 test("finds the sagas of an outage from the Overview, reads why they failed, and restarts them", async ({

@@ -4,10 +4,10 @@ import { ROOT } from "../fixtures/house.ts";
 import { expect, test } from "../fixtures/test.ts";
 
 const STATIC = path.join(ROOT, "apps/web/.next/static");
-/** Where code reads or declares a setting; the name of one inside a sentence is for people. */
+/** Matches code that reads or declares a setting, but not a setting's name in a user-facing sentence. */
 const SETTING_IN_CODE = /[.[{,"'`]SAGASCOPE_[A-Z_]+|SAGASCOPE_[A-Z_]+["'`]?\s*[:=\]]/;
 
-test("answers carry a policy that runs no script but ours, and can stand in no frame", async ({
+test("responses carry a content security policy that allows only our scripts and forbids framing", async ({
   page,
 }) => {
   const [one, other] = [await page.goto("/instances"), await page.goto("/instances")];
@@ -26,10 +26,7 @@ test("answers carry a policy that runs no script but ours, and can stand in no f
   expect(await page.evaluate("'__pwned' in window")).toBe(false);
 });
 
-test("the session's cookie is out of reach of scripts and of other sites", async ({
-  page,
-  context,
-}) => {
+test("the session cookie is HttpOnly and SameSite=Lax", async ({ page, context }) => {
   await page.goto("/instances");
   const cookies = (await context.cookies()).filter(({ name }) => name.includes("session"));
   expect(cookies.length).toBeGreaterThan(0);
@@ -40,7 +37,7 @@ test("the session's cookie is out of reach of scripts and of other sites", async
   expect(await page.evaluate("document.cookie")).not.toContain("session");
 });
 
-test("a sign-in whose scripts have not come sends no password anywhere, least of all in an address", async ({
+test("the sign-in form never puts the password in a URL when its scripts have not loaded", async ({
   browser,
   baseURL,
 }) => {
@@ -55,14 +52,14 @@ test("a sign-in whose scripts have not come sends no password anywhere, least of
   await page.getByLabel("Password").fill("a long secret of hers");
   await page.getByLabel("Password").press("Enter");
   await expect(page.getByRole("button", { name: "Sign in" })).toBeDisabled();
-  await page.evaluate("document.forms[0].submit()"); // what stands behind the disabled button: a form that posts
+  await page.evaluate("document.forms[0].submit()"); // bypass the disabled button; the form itself must use POST
   await page.waitForLoadState();
   expect(asked.join(" ")).not.toContain("secret");
   expect(page.url()).not.toContain("?");
   await context.close();
 });
 
-test("no script or style that browsers load holds a secret, or code that only the server needs", async ({
+test("no script or style sheet sent to browsers contains a secret or server-only code", async ({
   house,
 }) => {
   const secrets = ["auth.secret", "seal.keys", "ingest.token"].map((file) =>

@@ -13,8 +13,8 @@ const INVALID = "hero-invalid";
 
 const leaks = (text: string) => leaksIn(text, BUILT_IN_SECRETS);
 
-test.describe("sixty secrets of every kind and in every place", () => {
-  test("never appear in a page, nor in anything a browser is sent [RED-06]", async ({
+test.describe("sixty secrets of different kinds and in different places", () => {
+  test("never appear in a page or in any response to the browser [RED-06]", async ({
     page,
     letters,
     letter,
@@ -63,13 +63,13 @@ test.describe("sixty secrets of every kind and in every place", () => {
   });
 });
 
-/** Everything the browser is sent from now on, but for live streams, which have no end. */
+/** Collect the bodies of all later responses, except live streams, which never end. */
 function collectBodies(page: Page): () => Promise<readonly string[]> {
   const bodies: Promise<string>[] = [];
   page.on("response", (response) => {
     const type = response.headers()["content-type"] ?? "";
     if (!/html|json|x-component/.test(type)) return;
-    bodies.push(response.text().catch(() => "")); // of a page that was left there is no body
+    bodies.push(response.text().catch(() => "")); // the body is unavailable after navigating away
   });
   return () => Promise.all(bodies);
 }

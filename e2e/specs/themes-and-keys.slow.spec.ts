@@ -4,12 +4,15 @@ import { expect, test } from "../fixtures/test.ts";
 import type { Shell } from "../pages/shell.ts";
 
 const ORDER = "order-460";
-test.describe("themes and keys", () => {
+test.describe("themes and keyboard shortcuts", () => {
   test.beforeEach(async ({ till }) => {
-    await till.placeOrder(ORDER, ORDER); // the same event each time, and so one order
+    await till.placeOrder(ORDER, ORDER); // a fixed event id, so that repeats create only one order
   });
 
-  test("shows every key that works here, and goes everywhere by keys", async ({ page, shell }) => {
+  test("lists the available shortcuts, and navigates the console by keyboard", async ({
+    page,
+    shell,
+  }) => {
     await page.goto("/");
     await shell.untilReady();
     await page.keyboard.press("?");
@@ -37,7 +40,7 @@ test.describe("themes and keys", () => {
     await expect(page.getByRole("row").nth(1)).toBeVisible();
     await page.keyboard.press("j");
     await page.keyboard.press("Enter");
-    await expect(page).toHaveURL(/\/instances\/[\w-]+\/[\w-]+$/); // whichever subject other specs left as the newest
+    await expect(page).toHaveURL(/\/instances\/[\w-]+\/[\w-]+$/); // the newest subject depends on the other specs
   });
 
   test("applies a stored theme from the first frame, without the page's bundles", async ({

@@ -1,10 +1,10 @@
 import { expect, test } from "../fixtures/test.ts";
 
-/** A worker that has been silent for this long is taken for dead; the page asks now and then. */
+/** Long enough for a silent worker to be considered dead, and for the page's next poll. */
 const SILENCE = { timeout: 45_000 };
 
-test.describe("the console tells the truth", () => {
-  test("says that no worker is alive, takes events all the same, and shows what the next one does with them", async ({
+test.describe("the console reports failures accurately", () => {
+  test("reports that no worker is alive, still accepts events, and shows them processed once a worker runs again", async ({
     shell,
     instances,
     instance,
@@ -30,7 +30,7 @@ test.describe("the console tells the truth", () => {
     await expect(instance.state("completed")).toHaveAttribute("data-mark", "done");
   });
 
-  test("shows an error where a read fails, never an empty list, and the old rows under a warning", async ({
+  test("shows an error instead of an empty list when a read fails", async ({
     page,
     letters,
     shell,

@@ -1,7 +1,7 @@
 import { expect, test } from "../fixtures/test.ts";
 
-test.describe("unknown places", () => {
-  test("answers an unknown page with 404 and says so", async ({ page, shell }) => {
+test.describe("unknown URLs", () => {
+  test("responds to an unknown page with 404 and a not-found message", async ({ page, shell }) => {
     const response = await page.goto("/orders");
     expect(response?.status()).toBe(404);
     await expect(shell.notFound).toBeVisible();
@@ -9,7 +9,7 @@ test.describe("unknown places", () => {
     await shell.untilReady();
   });
 
-  test("shows whoever may not register the same page as for any unknown address", async ({
+  test("shows the same not-found page at /register when registration is not allowed", async ({
     page,
     shell,
   }) => {
@@ -18,7 +18,7 @@ test.describe("unknown places", () => {
     await expect(shell.notFound).toBeVisible();
   });
 
-  test("says that there is no such instance, letter or conversation", async ({
+  test("reports an unknown instance, dead letter or conversation", async ({
     page,
     instance,
     shell,
@@ -32,7 +32,7 @@ test.describe("unknown places", () => {
     await expect(shell.errors).toHaveCount(0);
   });
 
-  test("takes any name in an address, and keeps a very long one within a narrow page", async ({
+  test("accepts any name in a URL, and fits a very long one on a narrow page", async ({
     page,
     instance,
     shell,

@@ -14,7 +14,7 @@ import { expect, test } from "../fixtures/test.ts";
 
 const EXAMPLE = path.join(ROOT, "examples/dead-letter-queue");
 
-// It adds a second project to the shared console, so its name sorts after the other specs.
+// This spec adds a second project to the shared console, so its file name must sort after the other specs.
 test("imports the example's RabbitMQ dead-letter queue, edits one order and replays another", async ({
   page,
   house,

@@ -2,32 +2,32 @@ import { createServer } from "node:http";
 import { discardUnreadBody, forbidCaching, refuseInvalidUrl } from "./request-hygiene.mjs";
 
 /**
- * How long a client may take, in ms, and how much it may say. Streams to browsers are answers, which may last.
+ * Time limits (in ms) and size limits for requests. They do not apply to responses, so event streams can stay open.
  *
  * @typedef {object} Limits
- * @property {number} headersMs for the whole of a request's head, however it drips
- * @property {number} requestMs for the whole request, body and all
- * @property {number} idleMs between requests on one connection
- * @property {number} checkMs how often those who are late are looked for
- * @property {number} headBytesMax of a request's head
- * @property {number} connectionsMax open at once; more are refused at once, not kept waiting
+ * @property {number} headersMs total time to receive a request's headers, however slowly they arrive
+ * @property {number} requestMs total time to receive a request, including its body
+ * @property {number} idleMs idle time between requests on one connection
+ * @property {number} checkMs interval between checks for timed-out requests
+ * @property {number} headBytesMax maximum size of a request's headers
+ * @property {number} connectionsMax maximum open connections; further ones are refused, not queued
  */
 
 /** @type {Limits} */
 export const LIMITS = {
   headersMs: 10_000,
   requestMs: 60_000,
-  idleMs: 65_000, // longer than proxies keep theirs, so that they close first
+  idleMs: 65_000, // longer than proxies' idle timeouts, so that the proxy closes first
   checkMs: 2_000,
   headBytesMax: 16_384,
   connectionsMax: 5_000,
 };
 
-const STOP_GRACE_MS = 2_000; // shorter than whoever stops us waits
+const STOP_GRACE_MS = 2_000; // shorter than the supervisor's stop timeout
 
 /**
- * An HTTP server that lets no client hold it up: who does not finish a request in time is answered 408 and let go, while
- * others are served. A client's word about where it comes from is taken away, unless proxies of ours vouch for it.
+ * An HTTP server that slow clients cannot block: a request that is not received in time gets a 408 and is disconnected.
+ * `X-Forwarded-*` headers are removed unless trusted proxies are configured.
  *
  * @param {import("node:http").RequestListener} handle
  * @param {{ readonly proxies?: number, readonly limits?: Partial<Limits> }} [options]
@@ -45,7 +45,7 @@ export function createGuardedServer(handle, { proxies = 0, limits = {} } = {}) {
     },
     (request, response) => {
       if (proxies === 0) {
-        delete request.headers["x-forwarded-for"]; // Next then writes the socket's own
+        delete request.headers["x-forwarded-for"]; // Next then sets it from the socket's address
         delete request.headers["x-forwarded-host"];
         delete request.headers["x-forwarded-proto"];
       }
@@ -59,8 +59,8 @@ export function createGuardedServer(handle, { proxies = 0, limits = {} } = {}) {
 }
 
 /**
- * Take no more requests, let those under way end, and cut what is still open after `graceMs`: streams to open browsers end no
- * other way. Settles once nobody is connected; may be repeated.
+ * Stop accepting requests, let in-flight ones finish, and close the remaining connections after `graceMs`, because
+ * event streams never end by themselves. Resolves once all connections are closed. Idempotent.
  *
  * @param {import("node:http").Server} server
  * @param {number} [graceMs]

@@ -30,7 +30,8 @@ try {
   process.exit(1);
 }
 const handle = app.getRequestHandler();
-// src/instrumentation.ts sets `sagascopeServeDirectly`, which takes the event endpoint and the client API past the router.
+// src/instrumentation.ts sets `sagascopeServeDirectly`, which serves the event endpoint and the client API without
+// Next's router.
 const server = createGuardedServer(
   (request, response) => {
     // /api/health also fails when no worker is alive, which is no reason to restart a console.
@@ -40,7 +41,7 @@ const server = createGuardedServer(
   },
   { proxies },
 );
-server.on("upgrade", (_request, socket) => socket.destroy()); // the console has no such protocol
+server.on("upgrade", (_request, socket) => socket.destroy()); // the console uses no WebSockets or other upgrades
 server.listen(Number(port), hostname);
 
 for (const signal of ["SIGTERM", "SIGINT"]) {

@@ -59,7 +59,7 @@ export function forbidCaching(response) {
  * @param {Response} response
  */
 export function discardUnreadBody(request, response) {
-  const { socket } = request; // a cancelled request no longer has it
+  const { socket } = request; // saved, because a cancelled request loses its socket
   response.once("finish", () => {
     if (request.complete) return;
     if (response.statusCode === 408) return socket.destroySoon();

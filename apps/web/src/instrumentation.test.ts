@@ -22,7 +22,7 @@ async function startedWith(env: Readonly<Record<string, string | undefined>>): P
 
 describe("register", () => {
   it.each([{ DATABASE_URL: "postgresql://x" }, { DATABASE_URL_FILE: "/run/secrets/database" }])(
-    "watches alerts where there is a database, however it is told: %j",
+    "watches alerts when a database is configured, directly or by file: %j",
     async (env) => {
       expect(await startedWith(env)).toBe(true);
     },

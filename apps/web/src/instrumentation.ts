@@ -1,4 +1,4 @@
-/** Called once when the server starts. What it starts needs Node, and none of it is part of a build. */
+/** Called once when the server starts. The services that it starts need Node, and must not run during a build. */
 export async function register(): Promise<void> {
   // The build replaces this exact expression. Our server does not set the variable, so it must not be destructured.
   if (process.env.NEXT_RUNTIME !== "nodejs") return;

@@ -4,8 +4,8 @@ import { type NextRequest, NextResponse } from "next/server";
 const OPEN_PAGES = new Set(["/sign-in", "/welcome", "/link", "/register"]);
 
 /**
- * Runs before every page: sends people without a session cookie to the sign-in page (whether the cookie is good is for
- * the page and each procedure to find out), and gives every page a policy that runs no script but ours.
+ * Runs before every page. Redirects requests without a session cookie to the sign-in page; the page and each procedure
+ * validate the cookie. Also sets a content security policy that allows only our own scripts.
  */
 export function proxy(request: NextRequest): NextResponse {
   const { pathname, search } = request.nextUrl;
@@ -17,14 +17,14 @@ export function proxy(request: NextRequest): NextResponse {
   const nonce = crypto.randomUUID();
   const policy = contentSecurityPolicy(nonce);
   const headers = new Headers(request.headers);
-  headers.set("content-security-policy", policy); // Next takes the nonce for its own scripts from here
-  headers.set("x-nonce", nonce); // and the layout for ours
+  headers.set("content-security-policy", policy); // Next reads the nonce for its own scripts from this header
+  headers.set("x-nonce", nonce); // the layout reads this one for our scripts
   const response = NextResponse.next({ request: { headers } });
   response.headers.set("content-security-policy", policy);
   return response;
 }
 
-/** Pages only: assets carry no script of a page; the API, the public pages and the viewer's frame answer for themselves. */
+/** Matches pages only. Assets need no policy, and the API, the public pages and the viewer's frame set their own. */
 export const config = {
   matcher: ["/((?!api/|_next/static|_next/image|icon.svg|public/asyncapi/|asyncapi-viewer/).*)"],
 };
@@ -45,8 +45,11 @@ function contentSecurityPolicy(nonce: string): string {
   ].join("; ");
 }
 
-/** Style sheets are ours alone. Attributes are let be: React Flow and the charts place their nodes by them, and they load nothing. */
+/**
+ * Allows only our own style sheets. Style attributes are allowed, because React Flow and the charts use them to
+ * position nodes, and they load nothing.
+ */
 function styles(dev: boolean): readonly string[] {
-  if (dev) return ["style-src 'self' 'unsafe-inline'"]; // changed sheets are put into the page while it is open
+  if (dev) return ["style-src 'self' 'unsafe-inline'"]; // hot reloading injects changed style sheets inline
   return ["style-src 'self'", "style-src-attr 'unsafe-inline'"];
 }

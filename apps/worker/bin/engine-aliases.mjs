@@ -13,7 +13,7 @@ export function sourceOf(target) {
   return target.replace(/^\.\/dist\/(.+)\.[cm]js$/, "./$1.ts");
 }
 
-/** The URL of the entry point that a specifier names, if it names one. */
+/** The URL of the engine entry point that a specifier names, if any. */
 export function findEngineUrl(specifier) {
   const [, name, subpath = ""] = /^(sagascope|@sagascope\/core)(\/.+)?$/.exec(specifier) ?? [];
   const target = name && exports[`${name === "sagascope" ? "." : "./core"}${subpath}`];

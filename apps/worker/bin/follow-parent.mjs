@@ -1,5 +1,5 @@
-// Loaded into each child of `sagascope up` by --import: when the parent dies, however it dies, the channel to it
-// closes, and the child stops as it would on SIGTERM.
+// Loaded with --import into each child of `sagascope up`. However the parent dies, the IPC channel closes, and the
+// child then stops as it would on SIGTERM.
 const STOP_MS = 10_000;
 
 // Programs that this one forks would inherit the option, and would then watch and unref the channel to this one.
@@ -21,8 +21,8 @@ function stop() {
 
 if (process.connected) {
   if (isWindows) process.on("message", (message) => message?.raise === "SIGTERM" && terminate());
-  process.channel.unref(); // must not keep a program alive that has nothing left to do
+  process.channel.unref(); // the channel must not keep an idle program alive
   process.on("disconnect", stop);
 } else if (process.send) {
-  stop(); // there was a channel: the parent died while this program was being loaded
+  stop(); // there was a channel, so the parent died while this program was loading
 }

@@ -1,12 +1,12 @@
-// Loads our own sources, in the thread that Node loads modules in. tsx names every function anew each time it is made (`keepNames`),
-// which costs the engine a seventh of its processor time, and nothing of ours asks for a function's name.
+// Loads our own TypeScript sources, in Node's module loader thread. tsx's `keepNames` sets a function's name every time
+// the function is created, which takes about 14% of the engine's CPU time, and our code never reads function names.
 import { createHash } from "node:crypto";
 import { mkdirSync, readFileSync, renameSync, writeFileSync } from "node:fs";
 import { fileURLToPath } from "node:url";
 
-/** As tsconfig.base.json says. */
+/** Matches tsconfig.base.json. */
 const OPTIONS = { loader: "ts", format: "esm", target: "es2023", sourcemap: "inline" };
-/** Compiled sources by content hash. `npm ci` empties it, so a new esbuild compiles again. */
+/** Compiled sources by content hash. `npm ci` empties the cache, so a new esbuild version recompiles everything. */
 const CACHE = new URL("../../../node_modules/.cache/sagascope-sources/", import.meta.url);
 let folders = [];
 
@@ -48,7 +48,7 @@ function store(file, code) {
   try {
     mkdirSync(CACHE, { recursive: true });
     writeFileSync(`${file}.${process.pid}`, code);
-    renameSync(`${file}.${process.pid}`, file); // another process never reads half a file
+    renameSync(`${file}.${process.pid}`, file); // atomic, so another process never reads a partial file
   } catch {
     // A read-only checkout works without the cache.
   }

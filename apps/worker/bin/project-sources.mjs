@@ -1,5 +1,5 @@
-// Compiles the files of a project that tsx would get wrong: those with another tsconfig.json than the current folder's, and
-// those that need decorator metadata, which esbuild cannot emit.
+// Compiles the project files that tsx would get wrong: those governed by a different tsconfig.json than the current
+// folder's, and those that need decorator metadata, which esbuild cannot emit.
 import { existsSync, readFileSync } from "node:fs";
 import { createRequire, isBuiltin } from "node:module";
 import path from "node:path";
@@ -53,7 +53,7 @@ export function findUnit(file) {
   const needsMetadata =
     options.emitDecoratorMetadata && hasClass && DECORATOR.test(source.replace(BLOCK_COMMENT, ""));
   const typescript = needsMetadata ? findTypeScript(file, config) : undefined;
-  // A file that the current folder's tsconfig.json leaves out has always been compiled with the default options.
+  // For compatibility, a file that the current folder's tsconfig.json excludes is compiled with the default options.
   const needsOptions = config.isUsedByTsx
     ? !isLeftToTsx && options.experimentalDecorators && hasClass && DECORATOR.test(source)
     : hasClass || file.endsWith(".tsx");
@@ -80,7 +80,10 @@ export function compile(unit, format) {
   }).code;
 }
 
-/** TypeScript also writes the CommonJS, whose cyclic imports NestJS's `forwardRef` relies on. */
+/**
+ * TypeScript also emits the CommonJS output, because NestJS's `forwardRef` relies on how that output handles cyclic
+ * imports.
+ */
 function transpile({ file, source, options, typescript: ts }, format) {
   const isJsx = file.endsWith(".tsx");
   const compilerOptions = {
@@ -98,7 +101,7 @@ function transpile({ file, source, options, typescript: ts }, format) {
       : {}),
     esModuleInterop: true,
     target: "es2022",
-    // With the name of a .cts file, NodeNext keeps `import()`.
+    // Given a .cts file name, NodeNext preserves `import()`.
     module: format === "esm" ? "esnext" : isJsx ? "commonjs" : "nodenext",
     sourceMap: true,
   };

@@ -23,7 +23,7 @@ export function findProjectConfig(file) {
   return nearest.references.map(readConfig).find((config) => config?.includes(file)) ?? nearest;
 }
 
-/** The file that the importer's own `paths` or `baseUrl` give a specifier, unless tsx applies them. */
+/** Resolve a specifier through the importer's own `paths` or `baseUrl`, unless tsx already applies them. */
 export function findAliasedFile(specifier, importer) {
   if (/^(\.|\/|\w+:)/.test(specifier)) return undefined;
   const config = findProjectConfig(importer);
@@ -74,7 +74,7 @@ function parseConfig(file) {
   }
 }
 
-/** Synchronous, because output of the thread that loads modules is lost if the process exits. */
+/** Synchronous, because output from the module loader thread is lost if the process exits. */
 export function warn(text) {
   writeSync(2, `sagascope: warning: ${text}\n`);
 }

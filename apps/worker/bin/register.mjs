@@ -5,7 +5,10 @@ import { fileURLToPath } from "node:url";
 import * as engine from "./engine-aliases.mjs";
 import * as project from "./project-sources.mjs";
 
-/** By major version, the first Node in which tsx uses synchronous hooks. Ours must be of the same kind to run before its hooks. */
+/**
+ * For each major version, the first Node release in which tsx uses synchronous hooks. Our hooks must be of the same
+ * kind to run before tsx's.
+ */
 const SYNCHRONOUS_SINCE = { 22: "22.22.3", 24: "24.11.1" };
 const { node } = process.versions;
 const since = SYNCHRONOUS_SINCE[Number.parseInt(node, 10)] ?? "25.1.0";

@@ -23,7 +23,7 @@ const streams = [process.stdout, process.stderr];
 let isOutputLost = false;
 for (const stream of streams) {
   stream.on("error", (error) => {
-    if (error.code === "EPIPE" || isOutputLost) return; // the reader has seen enough, as with `| head`
+    if (error.code === "EPIPE" || isOutputLost) return; // the reader closed the pipe, as `| head` does
     isOutputLost = true;
     process.stderr.write(`sagascope: output could not be written: ${error.message}\n`);
   });
@@ -39,7 +39,7 @@ const code = await main({
   warn: (line) => process.stderr.write(`${line}\n`),
 });
 
-// Writes to a pipe are asynchronous, and exiting would discard what the reader has not taken yet.
+// Writes to a pipe are asynchronous, and exiting would discard output that has not been read yet.
 for (const signal of SIGNALS)
   process.on(signal, () => process.exit(code || Number(process.stdout.writableLength > 0)));
 if (stop.signal.aborted) setTimeout(() => process.exit(code), FLUSH_AFTER_SIGNAL_MS);
@@ -47,5 +47,5 @@ await Promise.all(
   streams.map((stream) => new Promise((done) => stream.write("", () => setImmediate(done)))),
 );
 
-// The command is over, whatever timer or connection it may have left behind.
+// Exit even if the command left a timer or connection open.
 process.exit(code || Number(isOutputLost));

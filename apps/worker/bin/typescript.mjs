@@ -1,4 +1,5 @@
-// Has Node load TypeScript as it stands: whatever a project is written in through tsx, our own sources through a hook of ours.
+// Lets Node load TypeScript without a build: a project's code through tsx, and our own sources through
+// `own-sources.mjs`.
 import { register as registerHooks } from "node:module";
 import { register } from "tsx/esm/api";
 
@@ -11,7 +12,7 @@ const folders = [
 register();
 registerHooks("./project-sources.mjs", import.meta.url);
 registerHooks("./engine-aliases.mjs", import.meta.url);
-// After tsx, so that it is asked before it.
+// Registered after tsx, so that it runs before tsx's hooks.
 registerHooks("./own-sources.mjs", {
   parentURL: import.meta.url,
   data: folders.map(({ href }) => href),

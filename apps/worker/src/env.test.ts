@@ -20,7 +20,7 @@ describe("parseEnv", () => {
     });
   });
 
-  it("takes an empty variable as one that is not set", () => {
+  it("treats an empty variable as unset", () => {
     expect(parseEnv({ DATABASE_URL: "", SAGASCOPE_DEBUG: "", PORT: "" })).toMatchObject({
       databaseUrl: undefined,
       port: 4280,
@@ -30,13 +30,13 @@ describe("parseEnv", () => {
     });
   });
 
-  it("reads how long things are kept, and keeps for ever what is not named", () => {
+  it("reads retention periods, and sets none for unset variables", () => {
     const variables = { SAGASCOPE_KEEP_EVENTS: "30d", SAGASCOPE_KEEP_RECEIPTS: "" };
     expect(parseEnv(variables).retention).toEqual({ events: 30 * 86_400_000 });
     expect(parseEnv({}).retention).toEqual({});
   });
 
-  it("reads how much a worker does at once, and leaves the rest to the engine", () => {
+  it("reads the worker's concurrency limits, and leaves unset ones to the engine", () => {
     const variables = {
       SAGASCOPE_CALLS_MAX: "4",
       SAGASCOPE_HELD_MAX: "100",
@@ -80,7 +80,7 @@ describe("parseEnv", () => {
     ["SAGASCOPE_SESSION_GRACE_MS", 0, 600_000],
     ["SAGASCOPE_LEASE_MS", 1_000, 30_000],
     ["SAGASCOPE_HEARTBEAT_MS", 50, 2_500],
-  ])("keeps %s within its bounds, which the page of settings names", (name, min, max) => {
+  ])("enforces the bounds of %s that settings.md documents", (name, min, max) => {
     for (const value of [String(min - 1), String(max + 1), "1.5", "many", "1e2"]) {
       expect(() => parseEnv({ [name]: value })).toThrow(
         `environment variable ${name}: must be an integer from ${min} to ${max}, got '${value}'`,
@@ -91,7 +91,7 @@ describe("parseEnv", () => {
     expect(row).toContain([min, max].map((bound) => bound.toLocaleString("en-US")).join(" to "));
   });
 
-  it("reads nothing that the page of settings does not name", () => {
+  it("reads only variables that settings.md documents", () => {
     const short = VARIABLES.map((name) =>
       name.replace(/^SAGASCOPE_KEEP_(?!RECEIPTS|EVENTS)/, "…_"),
     );
@@ -108,7 +108,7 @@ describe("parseEnv", () => {
     [{ PORT: "70000" }, /^environment variable PORT: /],
     [{ SAGASCOPE_SESSION_GRACE_MS: "soon" }, /^environment variable SAGASCOPE_SESSION_GRACE_MS: /],
     [{ DATABASE_URL: "mysql://x" }, /^environment variable DATABASE_URL: must be a postgresql:/],
-  ])("names the variable that cannot be used: %j", (variables, message) => {
+  ])("names the invalid variable: %j", (variables, message) => {
     expect(() => parseEnv(variables)).toThrow(message);
   });
 });
@@ -122,12 +122,12 @@ describe("secrets in files", () => {
     return file;
   };
 
-  it("are read from where the variable with _FILE says, without the last line's end", () => {
+  it("are read from the file that <NAME>_FILE names, without the trailing newline", () => {
     const file = fileWith("secret", "a secret\n");
     expect(parseEnv({ BETTER_AUTH_SECRET_FILE: file }).authSecret).toBe("a secret");
   });
 
-  it("may not be given twice, and a missing file is named by its variable alone", () => {
+  it("may not also be set directly, and a missing file is reported by variable name only", () => {
     const file = fileWith("token", "sgs_x");
     expect(() => parseEnv({ SAGASCOPE_TOKEN: "sgs_y", SAGASCOPE_TOKEN_FILE: file })).toThrow(
       "SAGASCOPE_TOKEN and SAGASCOPE_TOKEN_FILE are both set",
@@ -137,7 +137,7 @@ describe("secrets in files", () => {
     );
   });
 
-  it("are checked like any other, and not shown", () => {
+  it("are validated like other settings, and never shown in errors", () => {
     const file = fileWith("url", "mysql://u:hunter2@h/db");
     const parse = () => parseEnv({ DATABASE_URL_FILE: file });
     expect(parse).toThrow("must be a postgresql:// URL");

@@ -7,17 +7,17 @@ import { isPostgresUrl } from "./postgres-url.ts";
 const DEFAULT_PORT = 4280;
 const DEFAULT_LEASE_MS = 10_000;
 const HEARTBEAT_MAX_MS = 2_500;
-/** A worker keeps its leases although it misses a few heartbeats. */
+/** Lets a worker miss a few heartbeats without losing its leases. */
 const HEARTBEATS_PER_LEASE = 4;
 
 const optionalText = z
   .string()
   .optional()
-  .transform((text) => text || undefined); // `VAR=` means that it is not set
+  .transform((text) => text || undefined); // `VAR=` counts as unset
 
 const DAY_MS = 86_400_000;
 
-/** An age of a day or more, in ms. */
+/** A period of at least one day, such as `30d`, converted to ms. */
 const optionalAge = optionalText.transform((text, context) => {
   if (text === undefined) return undefined;
   const [, number] = /^(\d{1,5})d$/.exec(text) ?? [];
@@ -26,7 +26,7 @@ const optionalAge = optionalText.transform((text, context) => {
   return z.NEVER;
 });
 
-/** A whole number within bounds, or not set. */
+/** An optional integer within bounds. */
 const optionalCount = (min: number, max: number) =>
   optionalText.transform((text, context) => {
     if (text === undefined) return undefined;
@@ -38,7 +38,7 @@ const optionalCount = (min: number, max: number) =>
   });
 
 const schema = z.object({
-  /** The database; absent where `sagascope up` brings its own. */
+  /** The database. If unset, `sagascope up` runs an embedded one. */
   DATABASE_URL: optionalText.refine(isPostgresUrl, "must be a postgresql:// URL"),
   /** The same database without a pooler, for LISTEN and migrations. */
   SAGASCOPE_DIRECT_DATABASE_URL: optionalText.refine(isPostgresUrl, "must be a postgresql:// URL"),
@@ -53,63 +53,65 @@ const schema = z.object({
   SAGASCOPE_DATA: z.string().default(".sagascope"),
   /** The project file; see `locateProject`. */
   SAGASCOPE_PROJECT: optionalText,
-  /** Where the console is, as seen from outside. */
+  /** The console's external URL. */
   SAGASCOPE_URL: optionalText,
-  /** The console that commands ask instead of the database, and the token they show it. */
+  /** The console that commands connect to instead of the database, and their API token. */
   SAGASCOPE_CONSOLE: optionalText.refine(isHttpUrl, "must be an http:// or https:// URL"),
   SAGASCOPE_TOKEN: optionalText,
-  /** Keys that dead letters' originals are sealed with. */
+  /** The keys that encrypt the original payloads of dead letters. */
   SAGASCOPE_SEAL_KEYS: optionalText,
   /** How long a worker may be silent before others take over its work. */
   SAGASCOPE_LEASE_MS: optionalCount(1_000, 30_000),
   /** How often a worker renews its leases and checks for dead workers. */
   SAGASCOPE_HEARTBEAT_MS: optionalCount(50, HEARTBEAT_MAX_MS),
-  /** How long a worker whose database session broke may take to come back before others take over its work. */
+  /** How long a worker may take to reconnect after losing its database session, before others take over its work. */
   SAGASCOPE_SESSION_GRACE_MS: optionalCount(0, 600_000),
-  /** Service calls that a worker has under way at once. */
+  /** Maximum in-flight service calls per worker. */
   SAGASCOPE_CALLS_MAX: optionalCount(1, 10_000),
-  /** Events that a worker holds in memory at once, and as many due timers. */
+  /** Maximum events that a worker holds in memory. The same limit applies to due timers. */
   SAGASCOPE_HELD_MAX: optionalCount(1, 100_000),
-  /** Steps in one transaction. */
+  /** Maximum steps per transaction. */
   SAGASCOPE_BATCH_MAX: optionalCount(1, 1_000),
-  /** Transactions with steps at once: fewer than a worker has connections for steps. */
+  /**
+   * Maximum concurrent step transactions. The upper bound is below the size of a worker's connection pool for steps.
+   */
   SAGASCOPE_BATCHES_MAX: optionalCount(1, 6),
-  /** Between looks for work that no hint announced. */
+  /** Fallback polling interval for work that arrived without a notification. */
   SAGASCOPE_SWEEP_MS: optionalCount(10, 60_000),
-  /** How long a worker that is told to stop may take to finish what it holds; the rest is handed back. */
+  /** How long a stopping worker may take to finish its in-flight work. Unfinished work is released. */
   SAGASCOPE_STOP_MS: optionalCount(0, 600_000),
   /** How long the workers of a newer project revision must be gone before an older one becomes current. */
   SAGASCOPE_ROLLBACK_MS: optionalCount(1_000, 600_000),
-  /** Where a worker serves `/livez` and `/readyz`; not set: no port is opened. */
+  /** The port on which a worker serves `/livez` and `/readyz`. If unset, no port is opened. */
   SAGASCOPE_HEALTH_PORT: optionalCount(0, 65_535),
-  /** The address of that port; not set: all interfaces. */
+  /** The address to bind that port to. If unset, all interfaces. */
   SAGASCOPE_HEALTH_HOST: optionalText,
-  /** The secret that sessions are signed with. */
+  /** The secret that signs sessions. */
   BETTER_AUTH_SECRET: optionalText,
-  /** How long events that nobody needs any more are kept: `30d`; not set: for ever. */
+  /** How long to keep events that are no longer needed, such as `30d`. If unset, forever. */
   SAGASCOPE_KEEP_EVENTS: optionalAge,
-  /** Steps of instances that are over. */
+  /** The step history of finished instances. */
   SAGASCOPE_KEEP_HISTORY: optionalAge,
   /** Finished instances, with their calls. */
   SAGASCOPE_KEEP_INSTANCES: optionalAge,
-  /** The deduplication window of machines without `receiptTtlMs`; not set: 7 days. */
+  /** The deduplication window of machines without `receiptTtlMs`. If unset, 7 days. */
   SAGASCOPE_KEEP_RECEIPTS: optionalAge,
-  /** Operators' commands and bulk jobs that are over, and frozen selections. */
+  /** Finished operator commands and bulk jobs, and frozen selections. */
   SAGASCOPE_KEEP_OPERATIONS: optionalAge,
-  /** Where spans are sent by OTLP over HTTP, as OpenTelemetry names it; not set: nowhere. */
+  /** OpenTelemetry's standard variable for the OTLP/HTTP endpoint. If unset, no spans are exported. */
   OTEL_EXPORTER_OTLP_ENDPOINT: optionalText.refine(isHttpUrl, "must be an http:// or https:// URL"),
   OTEL_EXPORTER_OTLP_TRACES_ENDPOINT: optionalText,
   OTEL_EXPORTER_OTLP_PROTOCOL: optionalText,
   OTEL_EXPORTER_OTLP_TRACES_PROTOCOL: optionalText,
   OTEL_SDK_DISABLED: optionalText,
   OTEL_TRACES_EXPORTER: optionalText,
-  /** Hosts that alerts may be sent to although they are in a private network, separated by commas. */
+  /** Comma-separated hosts that may receive alerts even though they are on a private network. */
   SAGASCOPE_ALERT_HOSTS: optionalText,
   /** Print the stack of an unexpected error. */
   SAGASCOPE_DEBUG: optionalText,
 });
 
-/** The settings that come from the environment; the only place that knows their names. */
+/** The settings that come from the environment. Only this module knows the variables' names. */
 export interface Env {
   readonly databaseUrl: string | undefined;
   readonly directDatabaseUrl?: string;
@@ -118,7 +120,7 @@ export interface Env {
   readonly dataDir: string;
   readonly project: string | undefined;
   readonly consoleUrl: string | undefined;
-  /** The console that commands ask, in place of a database. */
+  /** The console that commands connect to instead of a database. */
   readonly askedConsole: string | undefined;
   readonly token: string | undefined;
   readonly sealKeys: string | undefined;
@@ -129,16 +131,16 @@ export interface Env {
   readonly healthPort?: number;
   readonly healthHost?: string;
   readonly authSecret: string | undefined;
-  /** What is taken away once it is so old, in ms; what is not named is kept for ever. */
+  /** The age in ms at which each kind of data is deleted. Kinds that are not listed are kept forever. */
   readonly retention: RetentionPolicy;
-  /** The collector of traces. */
+  /** The trace collector's URL. */
   readonly otlpEndpoint: string | undefined;
   readonly otlpProtocol?: string;
   readonly alertHosts: readonly string[];
   readonly debug: boolean;
 }
 
-/** How much a worker does at once; what is not named is the engine's default. */
+/** A worker's concurrency and timing limits. Unset ones use the engine's defaults. */
 export interface WorkerPace {
   readonly callsMax?: number;
   readonly heldMax?: number;
@@ -157,10 +159,10 @@ export interface WorkerLeases {
   readonly heartbeatMs: number;
 }
 
-/** The variables that are read. */
+/** The names of the variables that `parseEnv` reads. */
 export const VARIABLES: readonly string[] = Object.keys(schema.shape);
 
-/** @throws {UsageError} naming the first variable that cannot be used */
+/** @throws {UsageError} naming the first invalid variable */
 export function parseEnv(
   variables: Readonly<Record<string, string | undefined>>,
   warn?: (text: string) => void,
@@ -255,7 +257,9 @@ function listOf(text: string | undefined): readonly string[] {
   return (text ?? "").split(",").flatMap((entry) => entry.trim() || []);
 }
 
-/** Settings that may stand in a file instead, whose name is told by `<NAME>_FILE`, as container platforms mount secrets. */
+/**
+ * Settings that can instead be read from a file named by `<NAME>_FILE`, which is how container platforms mount secrets.
+ */
 export const SECRET_SETTINGS = [
   "DATABASE_URL",
   "SAGASCOPE_DIRECT_DATABASE_URL",
@@ -264,7 +268,7 @@ export const SECRET_SETTINGS = [
   "BETTER_AUTH_SECRET",
 ] as const;
 
-/** Secrets that only a console reads, and the doctor looks after. */
+/** Secrets that only the console reads, and that `doctor` checks. */
 export const CONSOLE_SECRET_SETTINGS = [
   "SAGASCOPE_OIDC_CLIENT_SECRET",
   "SAGASCOPE_SIBLING_TOKENS",
@@ -304,7 +308,7 @@ function withoutAbsent<Name extends string>(
   return Object.fromEntries(present) as { readonly [Each in Name]?: number };
 }
 
-/** Whether a text is the address of a console. */
+/** True for an http(s) URL or an unset variable. */
 export function isHttpUrl(text: string | undefined): boolean {
   return text === undefined || (URL.canParse(text) && /^https?:/.test(text));
 }

@@ -1,6 +1,6 @@
 import querystring from "node:querystring";
 
-/** `pg` ignores the scheme, but another one means that the URL belongs to another database or driver. */
+/** `pg` ignores the scheme, but any other scheme means that the URL is for another database or driver. */
 const SCHEME = /^(postgres(ql)?|pg|socket):/i;
 /** `pg` reads any absolute path as a socket's folder. */
 const SQLITE_FILE = /\.(db|sqlite3?)$/i;
