@@ -21,7 +21,7 @@ test.describe("the dead letter and replay job pages", () => {
     await expect(page.getByText("Selection not found.")).toBeVisible();
   });
 
-  test("are read-only for a viewer, and name the permission needed to act", async ({
+  test("are read-only for a viewer, and say so", async ({
     page,
     letters,
     letter,

@@ -171,7 +171,7 @@ test.describe("keyboard-only use", () => {
     await expect(page).toHaveURL(/q=order-5830&machine=order/);
   });
 
-  test("creates and removes a channel, a rule, an invitation and a token", async ({
+  test("creates a channel, a rule and a token, and deletes the rule", async ({
     page,
     keys,
     operations,
