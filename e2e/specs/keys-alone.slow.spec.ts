@@ -62,7 +62,7 @@ test.describe("keyboard-only use", () => {
       await page.keyboard.press("Escape");
       await expect(dialog).toHaveCount(0);
     });
-    await test.step("the rest are replayed in one job, which is paused and resumed", async () => {
+    await test.step("the rest are replayed in one job", async () => {
       await letters.open(`?q=${SUBJECT_PREFIX}`);
       await expect(letters.links).toHaveCount(UNPAID.length - 1);
       await keys.press(page.getByRole("button", { name: /^Select all/ }));

@@ -131,7 +131,10 @@ export interface Env {
   readonly healthPort?: number;
   readonly healthHost?: string;
   readonly authSecret: string | undefined;
-  /** The age in ms at which each kind of data is deleted. Kinds that are not listed are kept forever. */
+  /**
+   * The age in ms at which each kind of data is deleted. Unlisted kinds are kept forever, except receipts, which
+   * default to 7 days.
+   */
   readonly retention: RetentionPolicy;
   /** The trace collector's URL. */
   readonly otlpEndpoint: string | undefined;
