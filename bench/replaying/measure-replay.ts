@@ -81,7 +81,7 @@ export async function measureReplay(
       await engine.start();
       await jobEnd(sql, jobId);
     });
-    const [done = {}] = await sql.query<Record<string, number>>("count the work", COUNT_WORK);
+    const [done = {}] = await sql.query<Record<string, number>>("count pending work", COUNT_WORK);
     if (Object.values(done).some((count) => count !== replayed)) {
       throw new Error(`${replayed} replays led to ${JSON.stringify(done)}`);
     }

@@ -165,8 +165,8 @@ describe("writing the steps of different subjects", () => {
 const TIMING_DEPENDENT = ["announce changes", "DISCARD PLANS"];
 /** Statements that every round sends, to balance shards and poll for work. */
 const POLLS = [
-  ...["BEGIN", "beat", "renew shards", "find workers that are gone", "count workers", "COMMIT"],
-  ...["find next scheduled event", "read deliveries", "read due timers", "look for replay jobs"],
+  ...["BEGIN", "record heartbeat", "renew shards", "find dead workers", "count workers", "COMMIT"],
+  ...["find next scheduled event", "read deliveries", "read due timers", "find due replay jobs"],
   ...["claim commands", "claim service calls"],
 ];
 
@@ -220,7 +220,7 @@ describe("the total of round trips, including reads and claims,", () => {
     await roundTripsOf("add", "gate-feed", 1);
     await feeds.runOnce(); // delivers earlier events and creates the feed's cursor
     const asked = {
-      "lead a feed": 1,
+      "acquire a feed's lease": 1,
       "read feed cursor": 1,
       "read feed": 2,
       "move feed cursor": 1,

@@ -31,7 +31,7 @@ const END_TOKENS = `
  * @returns the ids of the revoked tokens
  */
 export async function endTokensOf(sql: Sql, userEmail: string): Promise<readonly string[]> {
-  const rows = await sql.query<{ id: string }>("end api tokens", END_TOKENS, [
+  const rows = await sql.query<{ id: string }>("revoke api tokens of user", END_TOKENS, [
     userEmail,
     PERSONAL_SCOPES,
   ]);

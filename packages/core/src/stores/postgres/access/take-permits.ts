@@ -37,12 +37,11 @@ export interface Permits {
  */
 export async function takePermits(sql: Sql, limit: RateLimit, count = 1): Promise<Permits> {
   const { key, max, windowMs } = limit;
-  const [taken] = await sql.query<{ used: number; leftMs: string }>("take permits", TAKE, [
-    key,
-    count,
-    max,
-    windowMs,
-  ]);
+  const [taken] = await sql.query<{ used: number; leftMs: string }>(
+    "acquire rate limit permits",
+    TAKE,
+    [key, count, max, windowMs],
+  );
   if (taken) {
     const tooMany = Math.max(0, taken.used - max);
     return { granted: Math.max(0, count - tooMany), leftMs: Number(taken.leftMs) };
@@ -53,5 +52,5 @@ export async function takePermits(sql: Sql, limit: RateLimit, count = 1): Promis
 
 /** Delete expired rate limit windows. */
 export async function forgetOldRateLimits(sql: Sql): Promise<void> {
-  await sql.query("forget old rate limits", DELETE_EXPIRED);
+  await sql.query("delete old rate limits", DELETE_EXPIRED);
 }

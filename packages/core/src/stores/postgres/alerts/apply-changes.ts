@@ -84,8 +84,12 @@ async function recover(
 ): Promise<void> {
   const [alert] = await sql.query<Recovered>("recover alert", RECOVER, [id]);
   if (alert === undefined) return;
-  const needless = await sql.query<{ id: string }>("forgo notices", CANCEL_UNSENT, [id]);
-  const asked = await sql.query<{ id: string }>("read notices", LIST_RAISED_CHANNELS, [id]);
+  const needless = await sql.query<{ id: string }>("cancel unsent notifications", CANCEL_UNSENT, [
+    id,
+  ]);
+  const asked = await sql.query<{ id: string }>("list notified channels", LIST_RAISED_CHANNELS, [
+    id,
+  ]);
   const raisedChannels = asked.filter(
     (channel) => !needless.some((each) => each.id === channel.id),
   );
@@ -113,7 +117,7 @@ async function queueNotices(
 ): Promise<void> {
   if (channels.length === 0) return;
   const { alertId, kind } = message;
-  await sql.query("tell channels", QUEUE_NOTICES, [
+  await sql.query("queue notifications", QUEUE_NOTICES, [
     alertId,
     kind,
     JSON.stringify(message),

@@ -164,7 +164,7 @@ export function deleteRule(pool: SqlPool, id: string, actor: string): Promise<vo
 }
 
 async function requireFreeName(sql: Sql, table: string, name: string, id: string): Promise<void> {
-  const taken = await sql.query("find name", NAME_TAKEN(table), [name, id]);
+  const taken = await sql.query("find duplicate name", NAME_TAKEN(table), [name, id]);
   if (taken.length > 0) throw new InvalidConfigError("name", `'${name}' is taken`);
 }
 
@@ -177,7 +177,7 @@ async function auditAndNotify(
   detail: Readonly<Record<string, string | number | boolean>>,
 ): Promise<void> {
   await appendAudit(sql, [{ actor, action, target, outcome, detail }]);
-  await sql.query("hint at change", NOTIFY_CHANGE);
+  await sql.query("notify of alert change", NOTIFY_CHANGE);
 }
 
 function secretsOf(channel: AlertChannel): object {

@@ -75,9 +75,10 @@ export function postgresAlertStore(pool: SqlPool, keys: SealKeyRing | undefined)
   const readings = createSignalReader(pool);
   return {
     readings,
-    lead: async (owner, leaseMs) => (await pool.query("lead", LEAD, [owner, leaseMs])).length > 0,
+    lead: async (owner, leaseMs) =>
+      (await pool.query("acquire alerts lease", LEAD, [owner, leaseMs])).length > 0,
     resign: async (owner) => {
-      await pool.query("resign", RESIGN, [owner]);
+      await pool.query("release alerts lease", RESIGN, [owner]);
     },
     rules: async () => {
       const rows = await pool.query<Nullable<AlertRule, "machineId" | "quiet">>(
@@ -96,11 +97,11 @@ export function postgresAlertStore(pool: SqlPool, keys: SealKeyRing | undefined)
     },
     apply: (owner, changes, now) =>
       pool.transaction("apply alerts", async (sql) => {
-        if ((await sql.query("still leads", STILL_LEADS, [owner])).length === 0) return;
+        if ((await sql.query("check alerts lease", STILL_LEADS, [owner])).length === 0) return;
         for (const change of changes) await applyChange(sql, change, now);
       }),
     claimNotices: async (limit, hideMs) => {
-      const notices = await pool.query<NoticeRow>("claim notices", CLAIM, [limit, hideMs]);
+      const notices = await pool.query<NoticeRow>("claim notifications", CLAIM, [limit, hideMs]);
       if (notices.length === 0) return [];
       const ids = notices.map(({ channelId }) => channelId);
       const channels = await pool.query<ChannelRow>("find channels", FIND_CHANNELS, [ids]);
@@ -112,7 +113,9 @@ export function postgresAlertStore(pool: SqlPool, keys: SealKeyRing | undefined)
     },
     settleNotice: (id, outcome) => settle(pool, id, outcome),
     forget: async (keepMs) => {
-      const [row] = await pool.query<{ count: number }>("forget alerts", DELETE_EXPIRED, [keepMs]);
+      const [row] = await pool.query<{ count: number }>("delete old alerts", DELETE_EXPIRED, [
+        keepMs,
+      ]);
       return row?.count ?? 0;
     },
   };
@@ -120,9 +123,9 @@ export function postgresAlertStore(pool: SqlPool, keys: SealKeyRing | undefined)
 
 async function settle(pool: SqlPool, id: string, outcome: NoticeOutcome): Promise<void> {
   if (outcome.kind === "again") {
-    await pool.query("put notice off", RESCHEDULE, [id, outcome.delayMs, outcome.error]);
+    await pool.query("postpone notification", RESCHEDULE, [id, outcome.delayMs, outcome.error]);
     return;
   }
   const error = outcome.kind === "sent" ? null : outcome.error;
-  await pool.query("end notice", END, [id, outcome.kind, error]);
+  await pool.query("finish notification", END, [id, outcome.kind, error]);
 }

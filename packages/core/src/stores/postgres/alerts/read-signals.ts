@@ -68,7 +68,7 @@ const ENABLE_BULK_PLANS = `
 export function createSignalReader(pool: SqlPool): () => Promise<readonly AlertReading[]> {
   return () =>
     pool.transaction("read signals", async (sql) => {
-      await sql.query("plan for many", ENABLE_BULK_PLANS);
+      await sql.query("enable bulk query plans", ENABLE_BULK_PLANS);
       return readSignals(sql);
     });
 }

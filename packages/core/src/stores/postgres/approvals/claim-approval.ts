@@ -72,7 +72,7 @@ export async function claimApproval(
     return {};
   }
   await sql.query("lock approvals", LOCK, [targetId]);
-  await sql.query("lapse approvals", LAPSE, [targetId]);
+  await sql.query("reset stale approvals", LAPSE, [targetId]);
   const people = account === undefined ? [] : await peopleBehind(sql, account);
   const dryRuns = await listDryRuns?.();
   if (dryRuns?.length === 0) {

@@ -65,7 +65,7 @@ export function noteCommandProgress(
     again.map((settlement) => JSON.stringify(settlement.progress)),
     again.length,
   ];
-  return [{ operation: "note command progress", text: NOTE_PROGRESS, values }];
+  return [{ operation: "record command progress", text: NOTE_PROGRESS, values }];
 }
 
 /** Finish commands whose retried service call has ended. */

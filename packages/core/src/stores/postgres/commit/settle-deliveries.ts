@@ -71,5 +71,5 @@ export function putDeliveriesBack(
     retries.map((settlement) => JSON.stringify(settlement.errors)),
     retries.length,
   ];
-  return [{ operation: "put deliveries back", text: RETRY_DELIVERIES, values }];
+  return [{ operation: "reschedule deliveries", text: RETRY_DELIVERIES, values }];
 }

@@ -121,7 +121,7 @@ export function startEffectsAgain(restarts: readonly Restart[]): readonly Statem
     restarts.map((settlement) => JSON.stringify(settlement.replay)),
     restarts.length,
   ];
-  return [{ operation: "start service calls again", text: RESTART_EFFECTS, values }];
+  return [{ operation: "restart service calls", text: RESTART_EFFECTS, values }];
 }
 
 /** Fails if a call's status has changed since it was read. */
@@ -133,8 +133,8 @@ export function cutEffects(cut: readonly Cut[]): readonly Statement[] {
     cut.length,
   ];
   return [
-    { operation: "cut service calls", text: CUT_EFFECTS, values },
-    { operation: "cut service calls", text: DROP_WAITING_ITEMS, values: values.slice(0, 1) },
+    { operation: "interrupt service calls", text: CUT_EFFECTS, values },
+    { operation: "interrupt service calls", text: DROP_WAITING_ITEMS, values: values.slice(0, 1) },
   ];
 }
 

@@ -61,11 +61,11 @@ export async function archiveLetters(
   }
   if (dryRun) {
     const text = kind === "archive" ? WOULD_ARCHIVE : WOULD_RESTORE;
-    return idsIn(await sql.query<{ id: string }>(`look which to ${kind}`, text, [ids]));
+    return idsIn(await sql.query<{ id: string }>(`find dead letters to ${kind}`, text, [ids]));
   }
-  return sql.transaction(`${kind} letters`, async (tx) => {
+  return sql.transaction(`${kind} dead letters`, async (tx) => {
     const text = kind === "archive" ? ARCHIVE : RESTORE;
-    const moved = idsIn(await tx.query<{ id: string }>(`${kind} letters`, text, [ids]));
+    const moved = idsIn(await tx.query<{ id: string }>(`${kind} dead letters`, text, [ids]));
     await appendAudit(
       tx,
       moved.map((id) => ({
@@ -77,7 +77,7 @@ export async function archiveLetters(
         detail: {},
       })),
     );
-    await tx.query("hint at changes", NOTIFY_CHANGE);
+    await tx.query("notify of changes", NOTIFY_CHANGE);
     return moved;
   });
 }

@@ -35,7 +35,7 @@ export async function chooseLetterProject(
   if (named !== undefined) return named;
   const values = [like.consumer ?? null, like.cause ?? null];
   const rows = await sql.query<{ project: string }>(
-    "list projects with letters",
+    "list projects with dead letters",
     LIST_PROJECTS,
     values,
   );

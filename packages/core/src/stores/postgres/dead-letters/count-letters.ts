@@ -36,7 +36,7 @@ export async function countLetters(sql: Sql, search: LetterSearch): Promise<Lett
       WITH sums AS (${letterSums(narrowed)})
       SELECT ${column} AS value, sum(letters)::int AS letters FROM sums
       GROUP BY 1 ORDER BY 2 DESC, 1 LIMIT ${VALUES_MAX}`;
-    return sql.query<LetterFacet>(`count letters: ${facet}`, text, searchValues(narrowed));
+    return sql.query<LetterFacet>(`count dead letters: ${facet}`, text, searchValues(narrowed));
   };
   const [all, machines, reasons, types, looked] = await Promise.all([
     count("letters", "'all'", search),
@@ -61,6 +61,10 @@ export function countOpenLetters(sql: Sql, cause?: string): Promise<number> {
 
 async function countTallied(sql: Sql, search: LetterSearch): Promise<number> {
   const text = `WITH sums AS (${letterSums(search)}) SELECT coalesce(sum(letters), 0)::int AS letters FROM sums`;
-  const [row] = await sql.query<{ letters: number }>("count letters", text, searchValues(search));
+  const [row] = await sql.query<{ letters: number }>(
+    "count dead letters",
+    text,
+    searchValues(search),
+  );
   return row?.letters ?? 0;
 }

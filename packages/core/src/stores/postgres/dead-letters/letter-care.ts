@@ -46,7 +46,9 @@ export interface LetterCare {
 
 export async function findLetterCare(sql: Sql, fingerprint: string): Promise<LetterCare> {
   const [[care], notes] = await Promise.all([
-    sql.query<Omit<LetterCare, "notes">>("find care of group", FIND_ASSIGNMENT, [fingerprint]),
+    sql.query<Omit<LetterCare, "notes">>("find assignment of group", FIND_ASSIGNMENT, [
+      fingerprint,
+    ]),
     sql.query<LetterCare["notes"][number]>("list notes of group", LIST_NOTES, [fingerprint]),
   ]);
   return { ...(care ?? { assignee: null, assignedBy: null, assignedAt: null }), notes };
@@ -128,7 +130,7 @@ export async function assignSelection(
         ...reason,
       })),
     );
-    await tx.query("hint at changes", NOTIFY_CHANGE);
+    await tx.query("notify of changes", NOTIFY_CHANGE);
     return causes;
   });
 }
@@ -152,7 +154,7 @@ export function noteLetterGroup(
   if (given === "") throw new OperationRefusedError("note: must not be empty");
   const note = String(redact(given).value);
   return care(sql, request, "noted", { note }, (tx) =>
-    tx.query("note about group", ADD_NOTE, [newId(), fingerprint, actor, note]),
+    tx.query("add note to group", ADD_NOTE, [newId(), fingerprint, actor, note]),
   );
 }
 
@@ -165,13 +167,13 @@ async function care(
 ): Promise<void> {
   const { fingerprint, actor } = request;
   const reason = checkedReason("group", request.reason, false);
-  await sql.transaction("care for group", async (tx) => {
-    const letters = await tx.query("look for letters of group", HAS_LETTERS, [fingerprint]);
+  await sql.transaction("update group", async (tx) => {
+    const letters = await tx.query("find dead letters of group", HAS_LETTERS, [fingerprint]);
     if (letters.length === 0) throw new OperationRefusedError(`no cause '${fingerprint}'`);
     await write(tx);
     const target = `cause ${fingerprint}`;
     await appendAudit(tx, [{ actor, action: "group", target, ...reason, outcome, detail }]);
-    await tx.query("hint at changes", NOTIFY_CHANGE);
+    await tx.query("notify of changes", NOTIFY_CHANGE);
   });
 }
 

@@ -90,10 +90,10 @@ export async function listLetterGroups(
   const values = searchValues(search);
   const groups = await sql.query<
     Omit<LetterGroup, "trend" | "title"> & { readonly sample: CauseSample }
-  >("list letter groups", LIST_GROUPS(search), [...values, limit]);
+  >("list dead-letter groups", LIST_GROUPS(search), [...values, limit]);
   if (groups.length === 0) return [];
   const fingerprints = groups.map(({ fingerprint }) => fingerprint);
-  const hours = await sql.query<HourRow>("list hours of groups", LIST_HOURS(search), [
+  const hours = await sql.query<HourRow>("list hourly counts of groups", LIST_HOURS(search), [
     ...values,
     fingerprints,
   ]);

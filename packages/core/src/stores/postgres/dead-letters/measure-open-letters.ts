@@ -85,21 +85,24 @@ export async function measureOpenLetters(
 ): Promise<OpenLetters> {
   const span = [since, bucketMs];
   const [byConsumer, buckets, causes] = await Promise.all([
-    sql.query<OpenLetters["byConsumer"][number]>("open letters by consumer", BY_CONSUMER),
-    sql.query<LetterBucket>("open letters by time", BY_BUCKET, span),
+    sql.query<OpenLetters["byConsumer"][number]>(
+      "count open dead letters by consumer",
+      BY_CONSUMER,
+    ),
+    sql.query<LetterBucket>("count open dead letters by time", BY_BUCKET, span),
     sql.query<
       Omit<OpenCause, "buckets" | "title"> & {
         readonly causeCount: number;
         readonly sample: CauseSample;
       }
-    >("open letters by cause", CAUSES, [causesMax]),
+    >("count open dead letters by cause", CAUSES, [causesMax]),
   ]);
   const fingerprints = causes.map(({ fingerprint }) => fingerprint);
   const spread =
     fingerprints.length === 0
       ? []
       : await sql.query<LetterBucket & { readonly fingerprint: string }>(
-          "open letters by cause and time",
+          "count open dead letters by cause and time",
           BUCKETS_OF_CAUSES,
           [...span, fingerprints],
         );

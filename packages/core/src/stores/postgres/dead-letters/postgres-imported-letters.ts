@@ -103,7 +103,7 @@ export function postgresImportedLetters(sql: SqlPool, project: string): Imported
           .filter(({ letterId }) => closed.has(letterId))
           .map((one) => one.audit);
         await appendAudit(tx, audit);
-        await tx.query("hint at changes", NOTIFY);
+        await tx.query("notify of changes", NOTIFY);
       }),
   };
 }

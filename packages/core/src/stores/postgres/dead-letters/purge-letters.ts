@@ -89,7 +89,7 @@ export async function purgeLetters(sql: SqlPool, purge: LetterPurge): Promise<{ 
   return { letters };
 }
 
-const COUNTING = "count letters to purge";
+const COUNTING = "count dead letters to purge";
 
 async function purgePart(
   sql: SqlPool,
@@ -111,15 +111,15 @@ function purgeBatch(
   text: string,
   values: readonly unknown[],
 ): Promise<number> {
-  return sql.transaction("purge letters", async (tx) => {
-    const letters = await counted(tx, "purge letters", text, values);
+  return sql.transaction("purge dead letters", async (tx) => {
+    const letters = await counted(tx, "purge dead letters", text, values);
     if (letters === 0) return 0;
     const what = id === undefined ? { olderThanMs } : { id };
     const target = id === undefined ? "dead letters" : `dead letter ${id}`;
     const detail = JSON.parse(JSON.stringify({ ...what, unresolved, deleted: letters }));
     const why = reason === undefined ? {} : { reason };
     await appendAudit(tx, [{ actor, action: "purge", target, ...why, outcome: "purged", detail }]);
-    await tx.query("hint at changes", NOTIFY_CHANGE);
+    await tx.query("notify of changes", NOTIFY_CHANGE);
     return letters;
   });
 }

@@ -70,19 +70,23 @@ export async function resealLetters(
   const result = { resealed, ...others, broken };
   const detail = { toKey: keys.currentKeyId, ...result };
   const entry = { actor: request.actor, action: "reseal", target: "dead letters", ...reason };
-  await sql.transaction("audit sealing again", (tx) =>
+  await sql.transaction("audit resealing", (tx) =>
     appendAudit(tx, [{ ...entry, outcome: "resealed", detail }]),
   );
   return result;
 }
 
 function resealBatch(sql: SqlPool, keys: SealKeyRing, column: SealedColumn, after: string) {
-  return sql.transaction("seal letters again", async (tx) => {
+  return sql.transaction("reseal dead letters", async (tx) => {
     const olderIds = fingerprintsOf(keys)
       .slice(1)
       .map(({ keyId }) => keyId);
     type Row = { id: string; sealed: Uint8Array; isLost: boolean };
-    const rows = await tx.query<Row>("read sealed", nextOf(column), [olderIds, after, BATCH]);
+    const rows = await tx.query<Row>("read sealed values", nextOf(column), [
+      olderIds,
+      after,
+      BATCH,
+    ]);
     const last = rows.at(-1)?.id;
     if (last === undefined) return undefined;
     const broken: string[] = [];
@@ -94,7 +98,7 @@ function resealBatch(sql: SqlPool, keys: SealKeyRing, column: SealedColumn, afte
       return [{ id, sealed: seal(keys, unseal(keys, sealed, aad), aad) }];
     });
     const columns = [again.map(({ id }) => id), again.map(({ sealed }) => sealed)];
-    if (again.length > 0) await tx.query("write sealed", resealOf(column), columns);
+    if (again.length > 0) await tx.query("write sealed values", resealOf(column), columns);
     return { resealed: again.length, broken, last };
   });
 }

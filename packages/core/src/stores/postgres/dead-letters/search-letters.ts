@@ -76,7 +76,7 @@ export async function searchLetters(
   const after = cursor === undefined ? [null, null] : parseCursor(cursor);
   const text = (search.subject ? MATCHING_PAGE : PAGE)(search, cursor === undefined);
   const values = [...searchValues(search), ...after, limit + 1];
-  const found = await sql.query<Row>("search letters", text, values);
+  const found = await sql.query<Row>("search dead letters", text, values);
   const matching = found.filter(({ fits }) => fits);
   const shown = await maskTexts(sql, matching.slice(0, limit), "causeTitle");
   const lookedEnough = matching.length <= limit && found.some(({ fits }) => !fits);

@@ -63,7 +63,7 @@ export async function unsealLetter(
   const target = `dead letter ${id}`;
   await sql.transaction("audit unsealing", async (tx) => {
     await appendAudit(tx, [{ actor, action: "unseal", target, ...reason, outcome, detail }]);
-    await tx.query("hint at changes", NOTIFY_CHANGE);
+    await tx.query("notify of changes", NOTIFY_CHANGE);
   });
   if (opened.kind === "closed") throw refused(opened.why);
   return fields.map((path) => {

@@ -62,8 +62,8 @@ export async function importDocument(
  * @returns the number of versions deleted
  */
 export async function forgetImport(pool: SqlPool, name: string, actor: string): Promise<number> {
-  return pool.transaction("forget document", async (sql) => {
-    const rows = await sql.query("forget document", DELETE_IMPORT, [name]);
+  return pool.transaction("delete document", async (sql) => {
+    const rows = await sql.query("delete document", DELETE_IMPORT, [name]);
     if (rows.length === 0) return 0;
     await appendAudit(sql, [
       {

@@ -34,7 +34,7 @@ export async function writeDocument(
   record: DocumentRecord,
   facts: DocumentFacts,
 ): Promise<number> {
-  const [row] = await sql.query<{ id: number }>("keep AsyncAPI document", WRITE, [
+  const [row] = await sql.query<{ id: number }>("save AsyncAPI document", WRITE, [
     record.kind,
     record.name,
     facts.project ?? null,

@@ -137,7 +137,7 @@ export function postgresEffectStore(sql: SqlPool, owner: EffectOwner): EffectSto
 
     markAlone: async (effectId, alone) => {
       const values = [alone, effectId, owner.workerId];
-      return (await sql.query("mark a service call alone", MARK_ALONE, values)).length > 0;
+      return (await sql.query("mark a service call as isolated", MARK_ALONE, values)).length > 0;
     },
 
     renewEffects: async (ids) => {
@@ -157,7 +157,7 @@ export function postgresEffectStore(sql: SqlPool, owner: EffectOwner): EffectSto
       );
       if (row === undefined) return;
       const hint = JSON.stringify({ i: [`${row.machine_id}/${row.subject}`] });
-      await sql.query("hint at changes", "SELECT pg_notify('sagascope_change', $1)", [hint]);
+      await sql.query("notify of changes", "SELECT pg_notify('sagascope_change', $1)", [hint]);
     },
 
     recordLateResult: async (effectId, result) => {

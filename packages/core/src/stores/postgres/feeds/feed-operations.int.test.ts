@@ -197,8 +197,8 @@ describe("deleting a feed", () => {
     await forgetFeed(counted, operation("all"));
 
     const [first, ...batches] = take();
-    expect(first).toEqual(["forget feed: a transaction"]);
-    expect(batches).toEqual(Array.from({ length: 8 }, () => ["forget gone streams"])); // 3 batches, and one that finds nothing
+    expect(first).toEqual(["remove feed: a transaction"]);
+    expect(batches).toEqual(Array.from({ length: 8 }, () => ["delete orphaned streams"])); // 3 batches, and one that finds nothing
     const { rows } = await database.pool.query(
       `SELECT s.topic, count(p.*)::int AS n FROM sagascope.feed_position p
        LEFT JOIN sagascope.feed_stream s ON s.id = p.stream_id GROUP BY s.topic`,

@@ -32,7 +32,7 @@ const NOTIFY_CHANGE = `SELECT pg_notify('${CHANGE_CHANNEL}', '{"a":1}')`;
 export async function forgetFeed(pool: SqlPool, operation: FeedOperation): Promise<void> {
   const reason = requireReason(operation, "forget");
   const { project, feed } = operation;
-  await pool.transaction("forget feed", async (sql) => {
+  await pool.transaction("remove feed", async (sql) => {
     const [read] = await sql.query<{ topic: string }>("find feed", FIND_TOPIC, [project, feed]);
     if (read !== undefined) await lockTopic(sql, read.topic);
     const [known] = await sql.query<{
@@ -52,7 +52,7 @@ export async function forgetFeed(pool: SqlPool, operation: FeedOperation): Promi
     await sql.query("delete feed stream", DELETE_STREAM, [known.streamId]);
     const detail = { topic: known.topic };
     await appendAudit(sql, [feedAudit(operation, reason, "forget", "forgotten", detail)]);
-    await sql.query("hint at changes", NOTIFY_CHANGE);
+    await sql.query("notify of changes", NOTIFY_CHANGE);
   });
   // One transaction per batch, because deleting millions of rows in one would hold back vacuum.
   while ((await forgetGoneStreams(pool)) > 0);

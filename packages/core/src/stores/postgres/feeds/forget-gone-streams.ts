@@ -38,7 +38,7 @@ const PENDING = deleteBatch("feed_pending", "event_seq");
 export async function forgetGoneStreams(sql: Sql, limit = BATCH_SIZE): Promise<number> {
   let count = 0;
   for (const statement of [POSITIONS, PENDING]) {
-    const [row] = await sql.query<{ count: number }>("forget gone streams", statement, [limit]);
+    const [row] = await sql.query<{ count: number }>("delete orphaned streams", statement, [limit]);
     count += row?.count ?? 0;
   }
   return count;

@@ -52,5 +52,5 @@ export interface FeedHolder {
 
 /** The transactions that block pending feed events, longest open first. */
 export function listFeedHolders(sql: Sql): Promise<readonly FeedHolder[]> {
-  return sql.query<FeedHolder>("list what holds up feeds", LIST_HOLDERS);
+  return sql.query<FeedHolder>("list transactions blocking feeds", LIST_HOLDERS);
 }

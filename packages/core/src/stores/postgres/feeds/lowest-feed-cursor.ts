@@ -68,7 +68,7 @@ export async function lowestFeedCursor(sql: Sql): Promise<LowestFeedCursor | und
  * @returns the number deleted; at most 10,000 per topic and call
  */
 export async function forgetFeedPositions(sql: Sql, before: Date): Promise<number> {
-  const [row] = await sql.query<{ count: number }>("forget positions", DELETE_POSITIONS, [
+  const [row] = await sql.query<{ count: number }>("delete feed positions", DELETE_POSITIONS, [
     before,
     BATCH_SIZE,
   ]);

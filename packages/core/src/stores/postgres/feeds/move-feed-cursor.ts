@@ -72,7 +72,7 @@ export async function moveFeedCursor(pool: SqlPool, operation: FeedMove): Promis
     const moved = { from: rows.map((row) => row.from), to };
     const detail = { ...moved, asked: { ...toStoredStart(operation.to) } };
     await appendAudit(sql, [feedAudit(operation, reason, "move", "moved", detail)]);
-    await sql.query("hint at feed", NOTIFY_CHANGE, [known.topic]);
+    await sql.query("notify feed", NOTIFY_CHANGE, [known.topic]);
     return moved;
   });
 }

@@ -65,7 +65,7 @@ export async function openStream(
   stream: StreamRow,
 ): Promise<"blocked" | "opening" | "open"> {
   if (stream.state === "new")
-    await sql.query("note open transactions", RECORD_OPEN_TRANSACTIONS, [stream.id]);
+    await sql.query("record open transactions", RECORD_OPEN_TRANSACTIONS, [stream.id]);
   if (stream.state !== "sweeping") {
     const [free] = await sql.query("wait for open transactions", BEGIN_SWEEP, [stream.id]);
     if (free === undefined) return "blocked";
@@ -86,12 +86,12 @@ async function placeCursors(
   stream: Pick<StreamRow, "id" | "lastPosition">,
 ): Promise<void> {
   const waiting = await sql.query<{ id: number; startAt: StoredStart }>(
-    "find cursors to place",
+    "find cursors to initialize",
     UNPLACED,
     [stream.id],
   );
   for (const { id, startAt } of waiting) {
     const position = await locateStart(sql, stream, fromStoredStart(startAt));
-    await sql.query("place cursors", PLACE, [id, position]);
+    await sql.query("initialize cursors", PLACE, [id, position]);
   }
 }

@@ -67,7 +67,7 @@ export function postgresFeedCursors(pool: SqlPool, project: string): FeedCursorS
       const key = keyOf(partition);
       const { letters = [] } = move;
       if (letters.length === 0) return advance(pool, key, move);
-      return pool.transaction("leave events out", async (sql) => {
+      return pool.transaction("skip events", async (sql) => {
         const moved = await advance(sql, key, move);
         if (moved === "moved") await writeLetters(sql, project, partition.feed, move);
         return moved;
@@ -76,12 +76,12 @@ export function postgresFeedCursors(pool: SqlPool, project: string): FeedCursorS
 
     async noteTry(partition, { after, tries, fence }) {
       const values = [...keyOf(partition), after.toString(), fence.token, tries];
-      const rows = await pool.query("note a try of a feed", NOTE_TRY, values);
+      const rows = await pool.query("record feed attempt", NOTE_TRY, values);
       return rows.length === 1 ? "noted" : "fenced";
     },
 
     async noteFailure(partition, { after, error, counts, fence }) {
-      const [row] = await pool.query<{ failures: number }>("note failure of a feed", NOTE_FAILURE, [
+      const [row] = await pool.query<{ failures: number }>("record feed failure", NOTE_FAILURE, [
         ...keyOf(partition),
         after.toString(),
         fence?.token ?? null,

@@ -61,7 +61,7 @@ export function postgresFeedLeases(sql: Sql, settings: FeedLeaseSettings): FeedL
         token: string | null;
         suspectTries: number | null;
         known: boolean;
-      }>("lead a feed", ACQUIRE, [
+      }>("acquire a feed's lease", ACQUIRE, [
         ...keyOf(partition),
         ...[partition.partitions, workerId, leaseMs, typeFilter ?? null],
       ]);
@@ -85,7 +85,7 @@ export function postgresFeedLeases(sql: Sql, settings: FeedLeaseSettings): FeedL
     },
 
     async fairShare(feed) {
-      const [row] = await sql.query<{ share: number }>("share a feed", FAIR_SHARE, [
+      const [row] = await sql.query<{ share: number }>("compute fair share of a feed", FAIR_SHARE, [
         project,
         feed,
         workerLeaseMs,

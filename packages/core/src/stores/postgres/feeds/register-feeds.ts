@@ -52,7 +52,7 @@ const INSERT_CURSORS = `
 export async function registerFeeds(sql: Sql, project: Project): Promise<void> {
   const feeds = project.feeds ?? [];
   const names = feeds.map(({ name }) => name);
-  await sql.query("forget undeclared feeds", UNDECLARE, [project.name, names]);
+  await sql.query("mark undeclared feeds", UNDECLARE, [project.name, names]);
   const byTopic = [...feeds.entries()].sort(([, one], [, other]) =>
     one.topic < other.topic ? -1 : 1,
   ); // a consistent lock order prevents deadlocks

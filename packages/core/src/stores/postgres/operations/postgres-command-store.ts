@@ -54,7 +54,7 @@ export function postgresCommandStore(
         JSON.stringify(result),
       ]);
       const payload = JSON.stringify({ c: [commandId] });
-      await sql.query("hint at changes", "SELECT pg_notify('sagascope_change', $1)", [payload]);
+      await sql.query("notify of changes", "SELECT pg_notify('sagascope_change', $1)", [payload]);
     },
   };
 }

@@ -37,7 +37,11 @@ export async function cancelScheduledByHand(
 ): Promise<CancelledEvent | undefined> {
   const kept = checkedReason("scheduled cancel", reason);
   return pool.transaction("cancel a scheduled event", async (sql) => {
-    const [cancelled] = await sql.query<CancelledEvent>("cancel by hand", CANCEL, [topic, key]);
+    const [cancelled] = await sql.query<CancelledEvent>(
+      "cancel a scheduled event manually",
+      CANCEL,
+      [topic, key],
+    );
     if (cancelled === undefined) return undefined;
     const { envelopeId, type, subject, dueAt } = cancelled;
     const detail = { topic, key, envelopeId, type, subject, dueAt: dueAt.toISOString() };

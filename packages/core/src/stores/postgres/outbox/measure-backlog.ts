@@ -78,7 +78,10 @@ const NOTHING_SCHEDULED = {
  */
 export async function measureBacklog(sql: Sql): Promise<Backlog> {
   const measured = await measureRows(sql);
-  const letters = await sql.query<Backlog["letters"][number]>("count open letters", LETTERS);
+  const letters = await sql.query<Backlog["letters"][number]>(
+    "count unresolved dead letters",
+    LETTERS,
+  );
   const [scheduled] = await sql.query<Backlog["scheduled"] & { readonly now: Date }>(
     "measure scheduled events",
     SCHEDULED,

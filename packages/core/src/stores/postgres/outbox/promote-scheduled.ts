@@ -81,7 +81,7 @@ async function findNextDue(sql: Sql): Promise<number | undefined> {
 
 /** @returns undefined if another worker holds the promotion lock */
 async function promote(tx: Sql, limit: number): Promise<Promoted | undefined> {
-  const [lead] = await tx.query<{ leads: boolean }>("lead promotion", LEAD);
+  const [lead] = await tx.query<{ leads: boolean }>("lock promotion", LEAD);
   if (lead?.leads !== true) return undefined;
   const [done] = await tx.query<Promoted>("promote scheduled events", PROMOTE, [limit]);
   return done;

@@ -106,7 +106,7 @@ describe("scheduled events in a caller's transaction", () => {
     const store = postgresScheduleStore(fromPgPool(counting.pool));
     expect(await store.promoteDue(250)).toMatchObject({ promoted: 250 });
     const look = ["find next scheduled event"];
-    const promotion = ["BEGIN", "lead promotion", "promote scheduled events", "COMMIT"];
+    const promotion = ["BEGIN", "lock promotion", "promote scheduled events", "COMMIT"];
     expect(counting.take()).toEqual([look, ...promotion.map((name) => [name]), look]);
     expect(await store.promoteDue(250)).toMatchObject({ promoted: 0 });
     expect(counting.take()).toEqual([look]);

@@ -35,7 +35,7 @@ export function readPipeTrend(
   span: { readonly grain: "minute" | "hour"; readonly since: Date; readonly bucketMs: number },
   pipes: readonly SampledPipe[],
 ): Promise<readonly SampledBucket[]> {
-  return sql.query<SampledBucket>("read pipe samples", READ, [
+  return sql.query<SampledBucket>("read queue samples", READ, [
     span.grain,
     span.since,
     span.bucketMs,

@@ -45,13 +45,10 @@ const DELETE_EXPIRED = `
  * @throws {StoreUnavailableError} if the store cannot be reached
  */
 export async function recordPipes(sql: Sql): Promise<void> {
-  const [existing] = await sql.query<{ isRecorded: boolean }>(
-    "look for a pipe sample",
-    IS_RECORDED,
-  );
+  const [existing] = await sql.query<{ isRecorded: boolean }>("find a queue sample", IS_RECORDED);
   if (existing?.isRecorded) return;
   const samples = samplesOf(await measureWaiting(sql), await listFeeds(sql));
-  await sql.query("record pipes", RECORD, [
+  await sql.query("record queue samples", RECORD, [
     samples.map(({ kind }) => kind),
     samples.map(({ project }) => project),
     samples.map(({ name }) => name),
@@ -66,6 +63,6 @@ export async function recordPipes(sql: Sql): Promise<void> {
  * @returns the number deleted
  */
 export async function forgetOldSamples(sql: Sql): Promise<number> {
-  const [row] = await sql.query<{ count: number }>("forget old pipe samples", DELETE_EXPIRED);
+  const [row] = await sql.query<{ count: number }>("delete old queue samples", DELETE_EXPIRED);
   return row?.count ?? 0;
 }

@@ -15,7 +15,7 @@ export async function registerObservers(
   sql: Sql,
   { name: project, observers }: Project,
 ): Promise<void> {
-  await sql.query("forget observers", DELETE_OBSERVERS, [project]);
+  await sql.query("delete observers", DELETE_OBSERVERS, [project]);
   if (observers.length === 0) return;
   await sql.query("register observers", INSERT_OBSERVERS, [
     project,

@@ -41,7 +41,7 @@ export async function registerSubscriptions(sql: Sql, project: Project): Promise
       throw foreignKeySourceError(stored.name, stored.project);
     }
   }
-  await sql.query("forget subscriptions", DELETE_SUBSCRIPTIONS, [project.name]);
+  await sql.query("delete subscriptions", DELETE_SUBSCRIPTIONS, [project.name]);
   const written = await sql.query("register subscriptions", INSERT_SUBSCRIPTIONS, [
     subscriptions.map((subscription) => subscription.topic),
     subscriptions.map((subscription) => subscription.type),

@@ -38,10 +38,10 @@ export async function advanceJob(
   decide: (job: ReplayJobRecord) => JobDecision,
 ): Promise<JobAdvance | undefined> {
   const { project } = worker;
-  const jobs = await pool.query("look for replay jobs", HAS_JOBS, [project, exceptIds]);
+  const jobs = await pool.query("find due replay jobs", HAS_JOBS, [project, exceptIds]);
   if (jobs.length === 0) return undefined;
   return pool.transaction("advance replay job", async (sql) => {
-    const [row] = await sql.query<JobRow>("take replay job", TAKE_JOB, [project, exceptIds]);
+    const [row] = await sql.query<JobRow>("claim replay job", TAKE_JOB, [project, exceptIds]);
     return row === undefined ? undefined : advance(sql, worker, row, decide);
   });
 }

@@ -77,7 +77,7 @@ export async function changeReplayJob(
       to,
       to === "paused" ? `by ${actor}` : null,
     ]);
-    if (to !== "running") await tx.query("withdraw letters", WITHDRAW, [job.no]);
+    if (to !== "running") await tx.query("withdraw job items", WITHDRAW, [job.no]);
     const entry = jobAudit({ id }, { actor, ...why, outcome: to }, { change });
     await appendAudit(tx, job.dryRun ? [] : [entry]);
     await tx.query("wake workers", WAKE, [job.project]);

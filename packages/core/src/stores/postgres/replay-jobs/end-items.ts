@@ -48,7 +48,7 @@ export async function endItems(
   const found =
     job.counts.open === 0
       ? []
-      : await sql.query<EndedRow>("list ended letters of job", LIST_ENDED, [jobNo]);
+      : await sql.query<EndedRow>("list finished items of job", LIST_ENDED, [jobNo]);
   const { ended: rows, isWaiting } =
     job.kind === "restart" && !job.dryRun
       ? await judgeRestarts(sql, jobNo, found)
@@ -60,7 +60,7 @@ export async function endItems(
     state: isSuccess(job, row) ? "succeeded" : "failed",
     isSent: job.kind === "replay" && row.source !== null && isSuccess(job, row),
   }));
-  await sql.query("end letters of job", END_ITEMS, [
+  await sql.query("finish items of job", END_ITEMS, [
     jobNo,
     ended.map(({ ordinal }) => ordinal),
     ended.map(({ state }) => state),

@@ -44,7 +44,7 @@ const COUNT_LEFT = `
 
 /** How many dead letters or instances a retry of a job would select. */
 export async function countLeftToRetry(sql: Sql, jobId: string): Promise<number> {
-  const [row] = await sql.query<{ count: number }>("count left to retry", COUNT_LEFT, [jobId]);
+  const [row] = await sql.query<{ count: number }>("count items to retry", COUNT_LEFT, [jobId]);
   return row?.count ?? 0;
 }
 

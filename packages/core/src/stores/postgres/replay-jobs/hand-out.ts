@@ -85,7 +85,7 @@ export async function handOut(
 ): Promise<Dispatched> {
   if (limit <= 0) return { job, handedOut: 0, claimed: [] };
   const text = isBulkAction(job.kind) ? DISPATCH_INSTANCES : DISPATCH_LETTERS;
-  const picked = await sql.query<PickedRow>("hand letters out", text, [
+  const picked = await sql.query<PickedRow>("dispatch job items", text, [
     jobNo,
     limit,
     Array.from({ length: limit }, () => newId()),

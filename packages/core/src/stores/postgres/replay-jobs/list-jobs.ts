@@ -205,7 +205,7 @@ export async function listReplayItems(
     readonly hasFailedAgain: boolean;
     readonly withoutConsumer: number;
   };
-  const rows = await sql.query<Row>("list letters of job", text, [jobId, afterOrdinal, limit]);
+  const rows = await sql.query<Row>("list dead letters of job", text, [jobId, afterOrdinal, limit]);
   const items = rows.map(({ hasFailedAgain, withoutConsumer, ...item }): ReplayItemView => {
     const { sentAt, consumer } = item;
     if (!job || !judge || !sentAt) return item;

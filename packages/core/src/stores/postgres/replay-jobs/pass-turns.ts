@@ -19,7 +19,7 @@ export interface Turn {
 /** Mark the item that follows each of these as ready. */
 export async function passTurns(sql: Sql, jobNo: number, turns: readonly Turn[]): Promise<void> {
   if (turns.length === 0) return;
-  await sql.query("pass turns", PASS_TURNS, [jobNo, ...columnsOf(turns)]);
+  await sql.query("unblock next job items", PASS_TURNS, [jobNo, ...columnsOf(turns)]);
 }
 
 /**
@@ -29,7 +29,7 @@ export async function passTurns(sql: Sql, jobNo: number, turns: readonly Turn[])
  */
 export async function holdBack(sql: Sql, jobNo: number, turns: readonly Turn[]): Promise<number> {
   if (turns.length === 0) return 0;
-  return (await sql.query("hold letters back", HOLD_BACK, [jobNo, ...columnsOf(turns)])).length;
+  return (await sql.query("hold job items", HOLD_BACK, [jobNo, ...columnsOf(turns)])).length;
 }
 
 function columnsOf(turns: readonly Turn[]): readonly [readonly number[], readonly number[]] {

@@ -47,9 +47,12 @@ export async function dropPartition(
     `SELECT count(*)::int AS rows FROM ${leaf}`,
   );
   await sql.query("detach partition", `ALTER TABLE sagascope.${table} DETACH PARTITION ${leaf}`);
-  await sql.query("put back", `INSERT INTO sagascope.${table} SELECT * FROM set_aside`);
+  await sql.query(
+    "restore retained rows",
+    `INSERT INTO sagascope.${table} SELECT * FROM set_aside`,
+  );
   await sql.query("drop partition", `DROP TABLE ${leaf}`);
-  await sql.query("forget what was set aside", "DROP TABLE set_aside");
+  await sql.query("drop copy of retained rows", "DROP TABLE set_aside");
   return { outcome: "dropped", rows: (counted?.rows ?? 0) - kept, kept };
 }
 
@@ -73,12 +76,12 @@ export function feedText({ project, feed }: LowestFeedCursor): string {
 /** @returns the number of rows still needed, capped at `KEPT_MAX + 1` */
 async function setAside(sql: Sql, leaf: string, isNeeded: string): Promise<number> {
   await sql.query(
-    "set aside",
+    "copy retained rows",
     `CREATE TEMPORARY TABLE set_aside ON COMMIT DROP AS
      SELECT e.* FROM ${leaf} e WHERE ${isNeeded} LIMIT ${KEPT_MAX + 1}`,
   );
   const [row] = await sql.query<{ rows: number }>(
-    "count what was set aside",
+    "count retained rows",
     "SELECT count(*)::int AS rows FROM set_aside",
   );
   return row?.rows ?? 0;

@@ -29,7 +29,7 @@ export async function inPurge<Result>(
   try {
     return await pool.transaction(operation, async (sql) => {
       await sql.query("prepare purge", SETTINGS);
-      const [lead] = await sql.query<{ leads: boolean }>("lead purge", LEAD);
+      const [lead] = await sql.query<{ leads: boolean }>("lock purge", LEAD);
       return lead?.leads === true ? await run(sql) : "busy";
     });
   } catch (error) {

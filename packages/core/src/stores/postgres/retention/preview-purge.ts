@@ -25,7 +25,7 @@ export async function previewPurge(sql: Sql, policy: RetentionPolicy): Promise<r
     const held = what === "events" && lowest !== undefined && lowest.heldSince < before;
     const count = `SELECT count(*)::int AS count FROM sagascope.${table} e WHERE ${isOver}`;
     const values = [held ? lowest.heldSince : before];
-    const [row] = await sql.query<{ count: number }>("count what is over", count, values);
+    const [row] = await sql.query<{ count: number }>("count expired rows", count, values);
     const rows = row?.count ?? 0;
     if (rows > 0) found.push({ what, kind: "rows", name: table, rows, ...NOTHING_MORE });
   }
@@ -42,7 +42,7 @@ async function previewPartition(
 ): Promise<Purged> {
   const isHeld = what === "events" && lowest !== undefined && lowest.heldSince < endsAt;
   const needed = `SELECT count(*)::int AS count FROM sagascope.${name} e WHERE ${PARTITIONED[what].isNeeded}`;
-  const [row] = isHeld ? [] : await sql.query<{ count: number }>("count what is needed", needed);
+  const [row] = isHeld ? [] : await sql.query<{ count: number }>("count rows still needed", needed);
   return {
     what,
     kind: "partition",

@@ -34,7 +34,7 @@ export async function actOnSchedule(
   { project, name, action, actor, reason }: ScheduleAction,
 ): Promise<{ readonly subject: string | undefined }> {
   const kept = checkedReason(`schedule ${action}`, reason);
-  return pool.transaction("act on a schedule", async (sql) => {
+  return pool.transaction("change schedule", async (sql) => {
     const [state] = await lockSchedules(sql, project, [name]);
     if (state?.nextAtMs === undefined)
       throw new OperationRefusedError(`project '${project}' has no schedule '${name}'`);

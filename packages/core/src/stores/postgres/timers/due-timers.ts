@@ -113,7 +113,7 @@ export async function countTimerTry(
   change: "begins" | "is over",
 ): Promise<void> {
   const by = change === "begins" ? 1 : -1;
-  await sql.query("count a timer's try", COUNT_TRY, [machineId, subject, ref, revision, by]);
+  await sql.query("count timer attempt", COUNT_TRY, [machineId, subject, ref, revision, by]);
 }
 
 /** An instance's pending timers, soonest first. */

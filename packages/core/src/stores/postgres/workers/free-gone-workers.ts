@@ -90,7 +90,7 @@ export async function freeGoneWorkers(
     readonly logger?: Logger;
   },
 ): Promise<void> {
-  const gone = await sql.query<{ id: string }>("find workers that are gone", MARK_GONE, [
+  const gone = await sql.query<{ id: string }>("find dead workers", MARK_GONE, [
     settings.project,
     settings.workerId,
     settings.leaseMs,

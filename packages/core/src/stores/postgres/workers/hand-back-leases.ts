@@ -55,7 +55,7 @@ export function handBackLeases(pool: SqlPool, request: HandBack): Promise<HeldLe
   if (!dryRun && (reason === "" || reason.length > REASON_CHARACTERS_MAX)) {
     throw refuse(`a reason of at most ${REASON_CHARACTERS_MAX} characters is required`);
   }
-  return pool.transaction("hand back leases", async (sql) => {
+  return pool.transaction("release worker's leases", async (sql) => {
     const [worker] = await sql.query<{ project: string; stopped: boolean; silentMs: number }>(
       "find worker",
       FIND_WORKER,
@@ -71,7 +71,7 @@ export function handBackLeases(pool: SqlPool, request: HandBack): Promise<HeldLe
     const target = `worker ${workerId}`;
     const entry = { actor, action: "worker hand-back", target, reason, outcome: "handed back" };
     await appendAudit(sql, [{ ...entry, detail: { project: worker.project, ...held } }]);
-    await sql.query("tell workers", NOTIFY_WORKERS, [worker.project]);
+    await sql.query("notify workers", NOTIFY_WORKERS, [worker.project]);
     return held;
   });
 }

@@ -49,9 +49,11 @@ export function postgresUpkeepStore(sql: SqlPool, project: string): UpkeepStore 
       await expireApprovals(sql);
       let deleted = 0;
       for (;;) {
-        const [row] = await sql.query<{ count: number }>("forget receipts", DELETE_RECEIPTS, [
-          RECEIPTS_MAX,
-        ]);
+        const [row] = await sql.query<{ count: number }>(
+          "delete expired receipts",
+          DELETE_RECEIPTS,
+          [RECEIPTS_MAX],
+        );
         const count = row?.count ?? 0;
         deleted += count;
         if (count < RECEIPTS_MAX) return deleted;

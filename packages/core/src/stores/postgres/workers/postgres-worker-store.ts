@@ -79,10 +79,13 @@ export function postgresWorkerStore(sql: SqlPool, settings: WorkerStoreSettings)
 
     balance: ({ release }) =>
       sql.transaction("balance shards", async (tx) => {
-        await tx.query("beat", HEARTBEAT, [workerId, settings.hasProgressed?.() ?? false]);
+        await tx.query("record heartbeat", HEARTBEAT, [
+          workerId,
+          settings.hasProgressed?.() ?? false,
+        ]);
         if (release.length > 0) {
           await tx.query("release shards", RELEASE_SHARDS, [project, workerId, release]);
-          await tx.query("tell other workers", NOTIFY_WORKERS, [project]);
+          await tx.query("notify other workers", NOTIFY_WORKERS, [project]);
         }
         const held = await tx.query<ShardFence>("renew shards", RENEW_SHARDS, [
           project,
@@ -110,9 +113,9 @@ export function postgresWorkerStore(sql: SqlPool, settings: WorkerStoreSettings)
     reportInputs: (reports) => reportInputs(sql, settings, reports),
 
     leave: async () => {
-      await sql.query("leave", LEAVE, [project, workerId]);
-      await sql.query("hint at changes", "SELECT pg_notify('sagascope_change', '{\"w\":1}')");
-      await sql.query("tell other workers", NOTIFY_WORKERS, [project]);
+      await sql.query("deregister worker", LEAVE, [project, workerId]);
+      await sql.query("notify of changes", "SELECT pg_notify('sagascope_change', '{\"w\":1}')");
+      await sql.query("notify other workers", NOTIFY_WORKERS, [project]);
     },
   };
 }
@@ -132,7 +135,7 @@ async function register(
     worker.backendPid ?? null,
     JSON.stringify(worker.missingVersions ?? {}),
   ]);
-  await sql.query("tell other workers", NOTIFY_WORKERS, [project]);
+  await sql.query("notify other workers", NOTIFY_WORKERS, [project]);
 }
 
 /** A stable order keeps the same shards surplus at each rebalance, so that they can drain. */

@@ -219,7 +219,7 @@ describe("statement counts", () => {
       throw new Error("no");
     };
     await createOutboxRelay({ storage: postgresOutbox(sql, table), publish }).runOnce();
-    expect(take().slice(1)).toEqual([["put messages off"], ["hand messages back"]]);
+    expect(take().slice(1)).toEqual([["postpone messages"], ["release messages"]]);
   });
 });
 
@@ -257,7 +257,7 @@ describe("a dead letter", () => {
 
     const { sql, take } = countingSql(fromPgPool(database.pool));
     expect(await postgresOutbox(sql, table).deadLetter([{ ...letter, isResolved: false }])).toBe(1);
-    expect(take()).toEqual([["give messages up"]]);
+    expect(take()).toEqual([["dead-letter messages"]]);
     expect(await storage().stats()).toMatchObject({ pending: 0, dead: 1 });
   });
 });

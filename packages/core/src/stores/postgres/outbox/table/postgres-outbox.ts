@@ -44,10 +44,10 @@ export function postgresOutbox(sql: TransactionalSql, table: OutboxTable): Outbo
     },
     complete: (receipts) => settle("complete messages", settlements.complete, receipts),
     handBack: (receipts, delayMs) =>
-      settle("hand messages back", settlements.handBack, receipts, delayMs),
+      settle("release messages", settlements.handBack, receipts, delayMs),
     retry: (failures) =>
       settle(
-        "put messages off",
+        "postpone messages",
         settlements.retry,
         failures.map(({ receipt }) => receipt),
         failures.map(({ delayMs }) => delayMs),
@@ -56,7 +56,7 @@ export function postgresOutbox(sql: TransactionalSql, table: OutboxTable): Outbo
       ),
     deadLetter: (letters) =>
       settle(
-        "give messages up",
+        "dead-letter messages",
         deadLetter,
         letters.map(({ receipt }) => receipt),
         letters.map(({ reason }) => reason),

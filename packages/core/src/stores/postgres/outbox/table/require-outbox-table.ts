@@ -43,7 +43,7 @@ async function requireColumns(
   table: string,
   columns: readonly string[],
 ): Promise<void> {
-  const [found] = await sql.query<Found>("look at a table of messages", COLUMNS, [table]);
+  const [found] = await sql.query<Found>("inspect outbox table", COLUMNS, [table]);
   const remedy = "run the migration that outboxTableSql prints";
   if (found?.isThere !== true) {
     throw new InvalidConfigError(setting, `${table} does not exist: ${remedy}`);
