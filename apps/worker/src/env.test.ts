@@ -30,6 +30,11 @@ describe("parseEnv", () => {
     });
   });
 
+  it("stays on loopback and in the default folder if HOST and SAGASCOPE_DATA are empty", () => {
+    expect(parseEnv({ HOST: "", SAGASCOPE_DATA: "" })).toEqual(parseEnv({}));
+    expect(parseEnv({ HOST: "" }).host).toBe("127.0.0.1");
+  });
+
   it("reads retention periods, and sets none for unset variables", () => {
     const variables = { SAGASCOPE_KEEP_EVENTS: "30d", SAGASCOPE_KEEP_RECEIPTS: "" };
     expect(parseEnv(variables).retention).toEqual({ events: 30 * 86_400_000 });

@@ -48,9 +48,9 @@ const schema = z.object({
     z.coerce.number().int().min(0).max(65_535).default(DEFAULT_PORT),
   ),
   /** The address the console listens on. */
-  HOST: z.string().default("127.0.0.1"),
+  HOST: z.preprocess(emptyIsUnset, z.string().default("127.0.0.1")),
   /** The folder for the embedded database, keys and logs. */
-  SAGASCOPE_DATA: z.string().default(".sagascope"),
+  SAGASCOPE_DATA: z.preprocess(emptyIsUnset, z.string().default(".sagascope")),
   /** The project file; see `locateProject`. */
   SAGASCOPE_PROJECT: optionalText,
   /** The console's external URL. */
