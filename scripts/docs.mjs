@@ -18,8 +18,7 @@ const samples = ["README.md", ...pages]
 const program = createProgram(new Map(samples.map(({ file, code }) => [file, code])));
 
 const problems = samples.flatMap((sample) => findTypeErrors(program, sample));
-const guides = pages.filter((page) => page.includes("how-to")).map(read);
-const reference = writeApiReference(program, guides.join("\n"));
+const reference = writeApiReference(program);
 if (!process.argv.includes("--check")) writeFileSync(fromRoot(REFERENCE), reference);
 else if (reference !== read(REFERENCE)) problems.push(`${REFERENCE} is outdated: npm run docs`);
 

@@ -33,7 +33,9 @@ function readFiles(folder, pattern) {
 }
 
 it("a new public export is documented; anything else belongs in @sagascope/core/internal", () => {
-  const code = readFiles("docs", /\.md$/).flatMap(([, text]) => text.match(/```.*?```|`[^`]+`/gs));
+  // api.md is generated from the exports, so being listed there proves nothing.
+  const pages = readFiles("docs", /\.md$/).filter(([file]) => path.basename(file) !== "api.md");
+  const code = pages.flatMap(([, text]) => text.match(/```.*?```|`[^`]+`/gs));
   const documented = new Set([
     ...code.join(" ").match(/(?<![\w.])\w+/g),
     ...EXPORTS.filter(({ entryPoint }) => MAIN_ENTRY_POINTS.includes(entryPoint)).map(

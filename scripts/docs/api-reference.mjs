@@ -5,55 +5,61 @@ const INTRODUCTION = `# API reference
 
 <!-- Generated from the doc comments. To update: npm run docs -->
 
-The functions, classes and constants of each [entry point](package.md#entry-points). The package's type declarations document
-their types, the low-level API under \`sagascope/core\`, and the parts of \`sagascope/postgres\` that no guide uses.
+The functions, classes and constants of each [entry point](package.md#entry-points). The package's type declarations document them in
+full, along with the types and the low-level API under \`sagascope/core\`.
 `;
 
-/**
- * Generate docs/reference/api.md. Most of `sagascope/postgres` is for the console, so only the exports that `guides`
- * mention are listed.
- */
-export function writeApiReference(program, guides) {
-  const words = new Set(guides.match(/\w+/g));
+/** The entry points that are listed by name only, each with the guide that explains it. */
+const GUIDES = {
+  "sagascope/client": "The [client](../how-to/use-the-client.md) over HTTP",
+  "sagascope/client/postgres": "The client over HTTP or PostgreSQL",
+  "sagascope/brokers":
+    "[Brokers](../how-to/use-a-broker.md), [dead-letter sources](../how-to/dead-letter-sources.md) and [feed sinks](../how-to/feeds.md)",
+  "sagascope/outbox": "[Table relays and queues](../how-to/transactional-outbox.md)",
+  "sagascope/postgres":
+    "Publishing in [your transaction](../how-to/use-the-client.md#join-a-transaction), outbox tables and stores",
+  "sagascope/worker": "A [worker in your process](package.md#a-worker-inside-your-application)",
+  "sagascope/testing": "The [in-memory engine](../how-to/test-a-project.md)",
+};
+
+/** The text of docs/reference/api.md. */
+export function writeApiReference(program) {
   const checker = program.getTypeChecker();
   const sections = Object.entries(ENTRY_POINTS)
     .filter(([name]) => !name.startsWith("sagascope/core"))
     .map(([name, file]) => {
-      const rows = checker
-        .getExportsOfModule(checker.getSymbolAtLocation(program.getSourceFile(file)))
-        .filter((symbol) => name !== "sagascope/postgres" || words.has(symbol.name))
-        .filter((symbol) => !symbol.declarations.some(ts.getJSDocDeprecatedTag))
-        .toSorted((one, other) => one.name.localeCompare(other.name, "en"))
-        .flatMap((symbol) => describeExport(checker, symbol));
-      return [`## \`${name}\`\n`, "| Export | Description |", "|---|---|", ...rows, ""].join("\n");
+      const values = listValues(checker, program.getSourceFile(file));
+      const body =
+        name in GUIDES
+          ? `${GUIDES[name]}:\n\n${values.map((value) => `\`${value.name}\``).join(", ")}`
+          : values.map((value) => describeValue(checker, value)).join("\n");
+      return `## \`${name}\`\n\n${body}\n`;
     });
   return [INTRODUCTION, ...sections].join("\n");
 }
 
-/** The table row for a value export; nothing for a type. */
-function describeExport(checker, exported) {
-  const isAlias = exported.flags & ts.SymbolFlags.Alias;
-  const symbol = isAlias ? checker.getAliasedSymbol(exported) : exported;
-  if (!(symbol.flags & ts.SymbolFlags.Value)) return [];
-  const signature = checker.getTypeOfSymbol(symbol).getCallSignatures().at(-1);
-  const call = signature ? `(${signature.parameters.map(nameParameter).join(", ")})` : "";
-  const kind = symbol.flags & ts.SymbolFlags.Class ? "class " : "";
-  // Do not copy a dependency's own doc comments.
+/** A module's exports by name, without types and deprecated names. */
+function listValues(checker, sourceFile) {
+  return checker
+    .getExportsOfModule(checker.getSymbolAtLocation(sourceFile))
+    .filter((exported) => !exported.declarations.some(ts.getJSDocDeprecatedTag))
+    .map((exported) => ({
+      name: exported.name,
+      symbol: exported.flags & ts.SymbolFlags.Alias ? checker.getAliasedSymbol(exported) : exported,
+    }))
+    .filter(({ symbol }) => symbol.flags & ts.SymbolFlags.Value)
+    .toSorted((one, other) => one.name.localeCompare(other.name, "en"));
+}
+
+/** A list item with the first sentence of the value's doc comment. */
+function describeValue(checker, { name, symbol }) {
+  // A dependency's comments are its own text.
   const origin = /.*node_modules\/((?:@[^/]+\/)?[^/]+)/.exec(
     symbol.valueDeclaration?.getSourceFile().fileName ?? "",
   );
-  const [summary] = origin
-    ? [`Re-exported from \`${origin[1]}\`.`]
-    : ts.displayPartsToString(symbol.getDocumentationComment(checker)).split("\n\n");
-  const text = summary
-    .replaceAll("\n", " ")
-    .replace(/ \[[A-Z]+-\d+[^\]]*\]/g, "")
-    .replaceAll("|", "\\|");
-  return [`| \`${kind}${exported.name}${call}\` | ${text} |`];
-}
-
-function nameParameter({ name, valueDeclaration: declaration }) {
-  const shown = name.startsWith("__") ? "options" : name; // destructured
-  if (declaration?.dotDotDotToken) return `...${shown}`;
-  return declaration?.questionToken || declaration?.initializer ? `${shown}?` : shown;
+  const comment = origin
+    ? `Re-exported from \`${origin[1]}\`.`
+    : ts.displayPartsToString(symbol.getDocumentationComment(checker));
+  const [summary] = comment.replaceAll("\n", " ").split(/(?<=\.) /);
+  return `- \`${name}\`: ${summary}`;
 }
