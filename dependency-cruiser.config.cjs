@@ -41,6 +41,7 @@ for (const [at, slice] of SLICES.entries()) MAY_IMPORT[slice] = SLICES.slice(0, 
 
 const PACKAGES = "(?:apps|packages|examples)/[^/]+|prisma";
 const CORE = "^packages/core/src";
+const ROUTER = "^apps/web/src/server/trpc/router\\.ts$";
 /** Shared helpers of the console's tests. `no-test-code-in-production` keeps them out of pages. */
 const WEB_TESTING = "^apps/web/src/.*testing/";
 const TESTS = "\\.(test|contract)\\.(tsx?|mjs)$";
@@ -121,7 +122,7 @@ module.exports = {
         path: `^(${PACKAGES})/`,
         pathNot: `${TESTS}|${WEB_TESTING}|^packages/sagascope/|^examples/(billing|partitioned)/`,
       },
-      to: { path: `^(${PACKAGES})/`, pathNot: "^$1/", dependencyTypes: ["local"] },
+      to: { path: `^(${PACKAGES})/`, pathNot: `^$1/|${ROUTER}`, dependencyTypes: ["local"] },
     },
     {
       name: "copied-examples-stand-alone",
@@ -147,7 +148,14 @@ module.exports = {
       severity: "error",
       comment: "console and worker meet in the database",
       from: { path: "^apps/([^/]+)/" },
-      to: { path: "^apps/", pathNot: "^apps/$1/|/cli/testing/" },
+      to: { path: "^apps/", pathNot: `^apps/$1/|/cli/testing/|${ROUTER}` },
+    },
+    {
+      name: "cli-imports-only-the-router-type",
+      severity: "error",
+      comment: "the remote CLI is typed by the console's router, and loads none of its code",
+      from: { path: "^apps/worker/" },
+      to: { path: ROUTER, dependencyTypesNot: ["type-only"] },
     },
     {
       name: "web-features-stand-alone",

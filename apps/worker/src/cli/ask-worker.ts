@@ -58,7 +58,7 @@ export function requireReason({ reason = "" }: ConsentValues): string {
 /**
  * Hand a request to the workers and wait for what comes of it.
  *
- * @throws {UsageError} if the request is malformed
+ * @throws {OperationRefusedError} if the request is malformed
  * @throws {CommandFailedError} if no worker answered in time
  */
 export async function askWorker<Request extends CommandRequest>(
@@ -66,16 +66,10 @@ export async function askWorker<Request extends CommandRequest>(
   request: Request,
   timeoutMs: number,
 ): Promise<ReportOf<Request>> {
-  const { OperationRefusedError } = await import("@sagascope/core");
   const { awaitCommand, requestCommand } = await import("@sagascope/core/postgres");
-  try {
-    const id = await requestCommand(sql, request);
-    // A letter's request is answered by a report about it, an instance's by one about that.
-    return getReport(await awaitCommand(sql, id, { timeoutMs }), timeoutMs) as ReportOf<Request>;
-  } catch (error) {
-    if (!(error instanceof OperationRefusedError)) throw error;
-    throw new UsageError(error.message, { cause: error });
-  }
+  const id = await requestCommand(sql, request);
+  // A letter's request is answered by a report about it, an instance's by one about that.
+  return getReport(await awaitCommand(sql, id, { timeoutMs }), timeoutMs) as ReportOf<Request>;
 }
 
 type ReportOf<Request extends CommandRequest> = Extract<

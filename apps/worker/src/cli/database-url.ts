@@ -9,7 +9,7 @@ type Place = Pick<Invocation, "env" | "cwd">;
 /** In order of precedence. */
 const DATABASE_VARIABLES = ["SAGASCOPE_DATABASE_URL", "DATABASE_URL", "DATABASE_URL_FILE"];
 
-/** The database that a command works on: DATABASE_URL, or the embedded one of the house that is up in this folder. */
+/** The database that a command works on: DATABASE_URL, or the embedded one of the local stack running in this folder. */
 export function findDatabaseUrl({ env, cwd }: Place): string | undefined {
   if (env.databaseUrl !== undefined) return env.databaseUrl;
   const { runningFile } = dataFolderAt(path.resolve(cwd, env.dataDir));

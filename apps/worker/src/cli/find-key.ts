@@ -1,5 +1,5 @@
 import type { InstanceSummary } from "@sagascope/core/internal";
-import type { EngineClient } from "./client/engine-client.ts";
+import type { OperatorClient } from "./client/operator-client.ts";
 import { NotFoundError, UsageError } from "./errors.ts";
 
 /**
@@ -9,7 +9,7 @@ import { NotFoundError, UsageError } from "./errors.ts";
  * @throws {UsageError} if several machines have one
  */
 export async function findByKey(
-  client: Pick<EngineClient, "listInstancesOfSubject">,
+  client: Pick<OperatorClient, "listInstancesOfSubject">,
   key: string,
 ): Promise<InstanceSummary> {
   const at = key.indexOf("/");

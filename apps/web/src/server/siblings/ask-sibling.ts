@@ -51,12 +51,14 @@ export async function askSibling(
   const input = encodeURIComponent(wire.stringify(request));
   let reply: Response | undefined;
   try {
-    reply = await fetch(`${origin}/api/trpc/search.forUser?input=${input}`, {
+    // Not inline: the CLI type-checks this file against Node's RequestInit, which has no `cache`.
+    const init = {
       headers: { authorization: `Bearer ${token}` },
       redirect: "manual",
       cache: "no-store",
       signal,
-    });
+    } as const;
+    reply = await fetch(`${origin}/api/trpc/search.forUser?input=${input}`, init);
     if (reply.status !== 200) {
       await reply.body?.cancel();
       return { failed: describeStatus(reply.status) };

@@ -1,8 +1,9 @@
 import { createServer } from "node:http";
 import type { AddressInfo } from "node:net";
-import { expect, it } from "vitest";
+import { describe, expect, it } from "vitest";
 import { CommandFailedError, UsageError } from "../errors.ts";
-import { consoleApi } from "./console-api.ts";
+import { withConsoleApi } from "./console-api.ts";
+import { consoleClient } from "./console-client.ts";
 
 it("reads a payload with a key that encoders refuse, as the console sends it", async () => {
   const payload = '{"__proto__":{"polluted":true}}';
@@ -17,8 +18,9 @@ it("reads a payload with a key that encoders refuse, as the console sends it", a
   await new Promise<void>((resolve) => server.listen(0, "127.0.0.1", resolve));
   try {
     const { port } = server.address() as AddressInfo;
-    const api = consoleApi(`http://127.0.0.1:${port}`, "sgs_x");
-    const { envelope } = await api.query<{ envelope: object }>("deadLetters.get", { id: "l-1" });
+    const { envelope } = await withConsoleApi(`http://127.0.0.1:${port}`, "sgs_x", (api) =>
+      api.deadLetters.get.query({ id: "l-1" }),
+    );
     expect(JSON.stringify(envelope)).toBe(payload);
     expect(({} as Record<string, unknown>).polluted).toBeUndefined();
   } finally {
@@ -27,8 +29,8 @@ it("reads a payload with a key that encoders refuse, as the console sends it", a
   }
 });
 
-const failure = (message: string) =>
-  JSON.stringify({ error: { json: { message, code: -32600, data: {} } } });
+const failure = (message: string, data: object = {}) =>
+  JSON.stringify({ error: { json: { message, code: -32600, data } } });
 
 it.each([
   [401, failure("no"), UsageError, "the console rejected the token"],
@@ -45,13 +47,50 @@ it.each([
   await new Promise<void>((resolve) => server.listen(0, "127.0.0.1", resolve));
   try {
     const { port } = server.address() as AddressInfo;
-    const error = await consoleApi(`http://127.0.0.1:${port}`, "sgs_x")
-      .mutate("deadLetters.replay", { id: "l-1" })
-      .catch((thrown) => thrown);
+    const error = await withConsoleApi(`http://127.0.0.1:${port}`, "sgs_x", (api) =>
+      api.deadLetters.replay.mutate({ id: "l-1", reason: "fixed" }),
+    ).catch((thrown) => thrown);
     expect(error).toBeInstanceOf(kind);
     expect(error).toHaveProperty("message", expect.stringContaining(message));
   } finally {
     server.close();
     server.closeAllConnections();
   }
+});
+
+describe.each([
+  ["findLetter", "DEAD_LETTER_NOT_FOUND"],
+  ["findJob", "REPLAY_JOB_NOT_FOUND"],
+] as const)("%s", (method, reason) => {
+  async function find(status: number, body: string): Promise<unknown> {
+    const server = createServer((_request, response) => response.writeHead(status).end(body));
+    await new Promise<void>((resolve) => server.listen(0, "127.0.0.1", resolve));
+    try {
+      const { port } = server.address() as AddressInfo;
+      return await withConsoleApi<unknown>(`http://127.0.0.1:${port}`, "sgs_x", (api) =>
+        consoleClient(api)[method]("x"),
+      );
+    } finally {
+      server.close();
+      server.closeAllConnections();
+    }
+  }
+
+  it.each(["no record has the id 'x'", "'x' is unknown"])(
+    "returns undefined for a not-found code with the message %j",
+    async (message) => {
+      expect(await find(404, failure(message, { code: "NOT_FOUND", reason }))).toBeUndefined();
+    },
+  );
+
+  it.each([
+    [403, "no permission: the role was not found", { code: "FORBIDDEN", reason: "NOT_BY_MACHINE" }],
+    [400, "no dead letter has the id 'x'", { code: "BAD_REQUEST" }],
+    [404, "No procedure found on path", { code: "NOT_FOUND" }],
+  ])(
+    "does not mistake status %i with the message %j for a missing record",
+    async (status, message, data) => {
+      await expect(find(status, failure(message, data))).rejects.toEqual(new UsageError(message));
+    },
+  );
 });

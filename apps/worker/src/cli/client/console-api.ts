@@ -1,48 +1,62 @@
 import { ODD_KEYS_NAME, oddKeys } from "@sagascope/core/internal/odd-keys";
-import { createTRPCUntypedClient, httpLink, isTRPCClientError } from "@trpc/client";
+import { createTRPCClient, httpLink, isTRPCClientError, type TRPCClient } from "@trpc/client";
 import superjson from "superjson";
+// Imported by its alias, which the package build does not follow, so that the console's sources are not shipped.
+import type { AppRouter } from "@/server/trpc/router.ts";
 import { CommandFailedError, UsageError } from "../errors.ts";
 
 superjson.registerCustom(oddKeys, ODD_KEYS_NAME); // as the console does
 
 const ASK_TIMEOUT_MS = 60_000;
 
-/** A console's procedures, called with a token. */
-export interface ConsoleApi {
-  /** @throws {UsageError} if the console refuses it @throws {CommandFailedError} if it cannot be reached or failed */
-  query<Answer>(path: string, input?: unknown): Promise<Answer>;
-  mutate<Answer>(path: string, input?: unknown): Promise<Answer>;
-}
+/** The procedures of this release's console. An older console may lack some, or omit fields. */
+export type ConsoleApi = TRPCClient<AppRouter>;
 
 /** Statuses that say that the request, not the console, is at fault. */
 const isRefusal = (status: number) =>
   status >= 400 && status < 500 && status !== 408 && status !== 429;
 
-export function consoleApi(base: string, token: string): ConsoleApi {
+/**
+ * Call a console's procedures with a token, one at a time.
+ *
+ * @throws {UsageError} if the console refuses a call
+ * @throws {CommandFailedError} if it cannot be reached, or a call fails
+ */
+export async function withConsoleApi<Result>(
+  base: string,
+  token: string,
+  use: (api: ConsoleApi) => Promise<Result>,
+): Promise<Result> {
   const url = new URL("/api/trpc", base);
-  const call = async <Answer>(kind: "query" | "mutation", path: string, input: unknown) => {
-    let status: number | undefined; // tRPC's error lacks it when the body is cut short
-    const link = httpLink({
-      url,
-      transformer: superjson,
-      headers: { authorization: `Bearer ${token}` },
-      fetch: async (to, init) => {
-        const signal = AbortSignal.timeout(ASK_TIMEOUT_MS);
-        const response = await fetch(to, { ...(init as RequestInit), signal, redirect: "error" });
-        status = response.status;
-        return response;
-      },
-    });
-    try {
-      return (await createTRPCUntypedClient({ links: [link] })[kind](path, input)) as Answer;
-    } catch (error) {
-      throw isTRPCClientError(error) ? errorOf(url, status, error) : error;
-    }
-  };
-  return {
-    query: (path, input) => call("query", path, input),
-    mutate: (path, input) => call("mutation", path, input),
-  };
+  let status: number | undefined; // of the latest call; tRPC's error lacks it when the body is cut short
+  const link = httpLink({
+    url,
+    transformer: superjson,
+    headers: { authorization: `Bearer ${token}` },
+    fetch: async (to, init) => {
+      status = undefined;
+      const signal = AbortSignal.timeout(ASK_TIMEOUT_MS);
+      const response = await fetch(to, { ...(init as RequestInit), signal, redirect: "error" });
+      status = response.status;
+      return response;
+    },
+  });
+  try {
+    return await use(createTRPCClient<AppRouter>({ links: [link] }));
+  } catch (error) {
+    throw isTRPCClientError(error) ? errorOf(url, status, error) : error;
+  }
+}
+
+/** Turns "no such record" into undefined. An unknown procedure is also NOT_FOUND, but has no `reason`, and stays an error. */
+export async function unlessNotFound<Found>(call: Promise<Found>): Promise<Found | undefined> {
+  try {
+    return await call;
+  } catch (error) {
+    const data = isTRPCClientError<AppRouter>(error) ? error.data : undefined;
+    if (data?.code === "NOT_FOUND" && data.reason) return undefined;
+    throw error;
+  }
 }
 
 function errorOf(url: URL, status: number | undefined, error: Error & { shape?: unknown }): Error {

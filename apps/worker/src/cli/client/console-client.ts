@@ -1,66 +1,92 @@
-import type { ReplayReport } from "@sagascope/core";
-import type { Erasure, ReplayJobView } from "@sagascope/core/internal";
-import type { LetterSummary, LetterView } from "@sagascope/core/postgres";
-import { UsageError } from "../errors.ts";
-import type { ConsoleApi } from "./console-api.ts";
-import { consoleEngineClient } from "./console-engine-client.ts";
-import { type CommandReply, followCommand } from "./follow-command.ts";
-import type { LetterAct, LetterListFilter, OperatorClient } from "./operator-client.ts";
+import { setTimeout as sleep } from "node:timers/promises";
+import type { InstanceReport, ReplayReport } from "@sagascope/core";
+import type { LetterSummary } from "@sagascope/core/postgres";
+import { CommandFailedError, UsageError } from "../errors.ts";
+import { type ConsoleApi, unlessNotFound } from "./console-api.ts";
+import type {
+  InstanceAct,
+  LetterAct,
+  LetterListFilter,
+  OperatorClient,
+} from "./operator-client.ts";
 
 const PAGE_ROWS = 100;
+const POLL_INTERVAL_MS = 200;
 
-/** Ask a console: it knows who the token belongs to, and what it may do. */
+/** Works through a console, which derives the actor and its permissions from the token. */
 export function consoleClient(api: ConsoleApi): OperatorClient {
+  const { commandLine, deadLetters, erasure, instanceJobs, replayJobs } = api;
+  const findJob = (id: string) => unlessNotFound(replayJobs.get.query({ id }));
   return {
-    ...consoleEngineClient(api),
+    listInstances: (filter) => commandLine.instances.query(filter),
+    listInstancesOfSubject: (subject) => commandLine.instancesOfSubject.query({ subject }),
+    findInstance: async (machineId, subject) =>
+      (await commandLine.instance.query({ machineId, subject })) ?? undefined,
+    diagnoseSubject: (subject) => api.subjects.diagnosis.query({ subject }),
+    actOnInstance: async (act) =>
+      awaitReport<InstanceReport>(
+        await requestAction(api, act),
+        api.operations.command,
+        act.timeoutMs,
+      ),
+    listFeeds: (project) => commandLine.feeds.query({ project }),
+    listFeedHolders: () => commandLine.feedHolders.query(),
+    moveFeed: (act) => commandLine.moveFeed.mutate(act),
+    forgetFeed: (act) => commandLine.forgetFeed.mutate(act),
     listLetters: (filter) => listLetters(api, filter),
-    listSources: () => api.query("deadLetters.sources", {}),
-    findLetter: (id) => findLetter(api, id),
-    act: (act) => performAct(api, act),
-    purge: (purge) => api.mutate("deadLetters.purge", purge),
-    planErasure: (target) => api.mutate("erasure.dryRun", target),
-    runErasure: (request) => api.mutate("erasure.run", request),
-    findErasure: async (id) =>
-      (await api.query<Erasure | null>("erasure.get", { id })) ?? undefined,
-    archive: ({ kind, ...request }) => api.mutate(`deadLetters.${kind}`, request),
-    unseal: (request) => api.mutate("deadLetters.unseal", request),
+    listSources: () => deadLetters.sources.query(),
+    async findLetter(id) {
+      const letter = await unlessNotFound(deadLetters.get.query({ id }));
+      return letter && { ...letter, originalKept: letter.sealKeyId !== null };
+    },
+    act: async (act) =>
+      awaitReport<ReplayReport>(
+        await requestLetterAct(api, act),
+        deadLetters.command,
+        act.timeoutMs,
+      ),
+    purge: (purge) => deadLetters.purge.mutate(purge),
+    planErasure: (target) => erasure.dryRun.mutate(writable(target)),
+    runErasure: (request) => erasure.run.mutate(request),
+    findErasure: async (id) => (await erasure.get.query({ id })) ?? undefined,
+    archive: ({ kind, ...request }) => deadLetters[kind].mutate(writable(request)),
+    unseal: (request) => deadLetters.unseal.mutate(writable(request)),
     listGroups: ({ consumer: machine, ...filter }) =>
-      api.query("deadLetters.groups", { ...filter, machine }),
-    findCare: (cause) => api.query("deadLetters.care", { cause }),
-    assign: (cause, assignee, reason) =>
-      api.mutate("deadLetters.assign", { cause, assignee, reason }),
-    note: (cause, note, reason) => api.mutate("deadLetters.note", { cause, note, reason }),
+      deadLetters.groups.query({ ...filter, machine }),
+    findCare: (cause) => deadLetters.care.query({ cause }),
+    assign: (cause, assignee, reason) => deadLetters.assign.mutate({ cause, assignee, reason }),
+    note: (cause, note, reason) => deadLetters.note.mutate({ cause, note, reason }),
     preview: (project, { consumer: machine, eventType: type, subject: q, ...filter }) =>
-      api.mutate("replayJobs.preview", { project, machine, type, q, ...filter }),
-    listFailureGroups: (machine) => api.query("failedSagas.groups", { machine }),
-    selectInstances: (filter, action) => api.mutate("instanceJobs.preview", { ...filter, action }),
-    async startJob({ dryRun = true, ...request }) {
-      const { selectionId: id } = request;
-      const ofInstances = await api.query("instanceJobs.selection", { id });
-      if (ofInstances)
-        return api.mutate(dryRun ? "instanceJobs.dryRun" : "instanceJobs.start", request);
-      return api.mutate(dryRun ? "replayJobs.rehearse" : "replayJobs.start", request);
+      replayJobs.preview.mutate({ project, machine, type, q, ...writable(filter) }),
+    listFailureGroups: (machine) => api.failedSagas.groups.query({ machine }),
+    selectInstances: (filter, action) =>
+      instanceJobs.preview.mutate({ ...writable(filter), action: writable(action) }),
+    async startJob({ dryRun = true, reason = "", ...settings }) {
+      const request = { ...settings, reason };
+      if (await instanceJobs.selection.query({ id: request.selectionId })) {
+        return instanceJobs[dryRun ? "dryRun" : "start"].mutate(request);
+      }
+      return replayJobs[dryRun ? "rehearse" : "start"].mutate(request);
     },
     async changeJob(id, change, reason) {
-      const job = await orUndefined(api.query<ReplayJobView>("replayJobs.get", { id }));
-      return api.mutate(job?.machineId ? "instanceJobs.change" : "replayJobs.change", {
-        id,
-        change,
-        reason,
-      });
+      const jobs = (await findJob(id))?.machineId ? instanceJobs : replayJobs;
+      return jobs.change.mutate({ id, change, reason });
     },
-    listJobs: (limit) => api.query("replayJobs.list", { limit }),
-    findJob: (id) => orUndefined(api.query<ReplayJobView>("replayJobs.get", { id })),
+    listJobs: (limit) => replayJobs.list.query({ limit }),
+    findJob,
     listItems: (id, all, limit) =>
-      api.query("replayJobs.items", { id, which: all ? "all" : "notThrough", limit }),
+      replayJobs.items.query({ id, which: all ? "all" : "notThrough", limit }),
     searchAudit: ({ text: q, ...filter }, page) =>
-      api.query("audit.rows", { filter: { ...filter, q }, ...page }),
+      api.audit.rows.query({ filter: { ...filter, q }, ...page }),
   };
 }
 
-interface Page {
-  readonly rows: readonly LetterSummary[];
-  readonly nextCursor: string | undefined;
+type WritableArray<Value> = Value extends readonly (infer Item)[] ? Item[] : Value;
+type Writable<Input> = { [Key in keyof Input]: WritableArray<Input[Key]> };
+
+/** The router types an input's arrays as mutable, although a call only serializes them. */
+function writable<Input>(input: Input): Writable<Input> {
+  return input as Writable<Input>;
 }
 
 async function listLetters(
@@ -68,49 +94,65 @@ async function listLetters(
   { all, machineId, cause, archived, limit }: LetterListFilter,
 ): Promise<readonly LetterSummary[]> {
   const state = archived ? "archived" : all ? "all" : "open";
-  const filter = { state, machine: machineId, cause };
+  const filter = { state, machine: machineId, cause } as const;
   const rows: LetterSummary[] = [];
   let cursor: string | undefined;
   do {
     const rest = Math.min(PAGE_ROWS, limit - rows.length);
-    const page: Page = await api.query("deadLetters.list", { filter, cursor, limit: rest });
+    const page = await api.deadLetters.list.query({ filter, cursor, limit: rest });
     rows.push(...page.rows);
     cursor = page.nextCursor;
   } while (cursor !== undefined && rows.length < limit);
   return rows.reverse(); // a console lists the newest first
 }
 
-type Shown = LetterView & { readonly sealKeyId: string | null };
-
-async function findLetter(api: ConsoleApi, id: string): Promise<LetterView | undefined> {
-  const letter = await orUndefined(api.query<Shown>("deadLetters.get", { id }));
-  if (letter === undefined) return undefined;
-  return { ...letter, originalKept: letter.sealKeyId !== null };
+/** The state of an operator command. */
+interface CommandReply<Report> {
+  readonly commandId: string;
+  readonly status: string;
+  readonly report?: Report;
 }
 
-async function performAct(
+function requestAction(
   api: ConsoleApi,
-  { kind, letterId: id, dryRun, force, reason, edit, timeoutMs }: LetterAct,
-): Promise<ReplayReport> {
-  if (kind === "resolve" && dryRun) {
+  { action, project: _project, timeoutMs: _timeoutMs, ...target }: InstanceAct,
+): Promise<CommandReply<InstanceReport>> {
+  const { kind, ...parameters } = action;
+  // TypeScript cannot relate the procedure to the parameters of the same kind.
+  return api.operations[kind].mutate({ ...target, ...parameters } as never);
+}
+
+async function requestLetterAct(
+  { deadLetters }: ConsoleApi,
+  { kind, letterId: id, dryRun, force, reason, edit }: LetterAct,
+): Promise<CommandReply<ReplayReport>> {
+  const required = { id, reason: reason ?? "" }; // only a dry run may lack one
+  if (kind === "resolve") {
+    if (!dryRun) return deadLetters.resolve.mutate(required);
     throw new UsageError("resolve has no dry run with --console: add --no-dry-run --yes --reason");
   }
-  const own = kind === "resolve" ? "resolve" : dryRun ? "dryRun" : "replay";
-  const path = kind === "put-back" ? "putBack" : edit === undefined ? own : "editAndReplay";
-  const input =
-    kind === "resolve"
-      ? { id, reason }
-      : { id, force, reason, ...(path === own ? {} : { edit, dryRun }) };
-  const asked = await api.mutate<CommandReply<ReplayReport>>(`deadLetters.${path}`, input);
-  return followCommand(api, "deadLetters.command", asked, timeoutMs);
+  const input = { id, force, reason };
+  if (kind === "put-back") return deadLetters.putBack.mutate({ ...input, dryRun });
+  if (edit !== undefined)
+    return deadLetters.editAndReplay.mutate(writable({ ...input, edit, dryRun }));
+  return deadLetters[dryRun ? "dryRun" : "replay"].mutate({ ...required, force });
 }
 
-/** What is not there is not an error of the caller's here. */
-async function orUndefined<Found>(asked: Promise<Found>): Promise<Found | undefined> {
-  try {
-    return await asked;
-  } catch (error) {
-    if (error instanceof UsageError && error.message.startsWith("no ")) return undefined;
-    throw error;
+/** Poll until the command has ended. @throws {CommandFailedError} if no worker answered in time */
+async function awaitReport<Report>(
+  first: CommandReply<Report>,
+  procedure: { query(input: { id: string }): Promise<CommandReply<Report>> },
+  timeoutMs: number,
+): Promise<Report> {
+  const deadline = performance.now() + timeoutMs;
+  let reply = first;
+  while (reply.status === "waiting" || reply.status === "running") {
+    if (performance.now() > deadline) {
+      throw new CommandFailedError(`no worker answered within ${timeoutMs / 1_000} s`);
+    }
+    await sleep(POLL_INTERVAL_MS);
+    reply = await procedure.query({ id: reply.commandId });
   }
+  if (reply.report === undefined) throw new CommandFailedError("the response contains no report");
+  return reply.report;
 }

@@ -4,33 +4,41 @@ import {
   assignLetterGroup,
   changeReplayJob,
   chooseLetterProject,
+  diagnoseSubject,
   findErasure,
   findLetterCare,
   findReplayJob,
+  forgetFeed,
   freezeInstances,
   freezeSelection,
   listFailureGroups,
+  listFeedHolders,
+  listFeeds,
+  listInstances,
+  listInstancesOfSubject,
   listInstanceTargets,
   listLetterGroups,
   listLetterSources,
   listReplayItems,
   listReplayJobs,
+  maskKeptErrors,
   maskLetter,
+  moveFeedCursor,
   noteLetterGroup,
   planErasure,
   purgeLetters,
   type ReplayJobView,
   readDisplayRedaction,
   recordExport,
+  requireVersion,
   runErasure,
   searchAudit,
   startReplayJob,
   unsealLetter,
 } from "@sagascope/core/internal";
-import { findLetterView, listLetters, type SqlPool } from "@sagascope/core/postgres";
+import { findInstance, findLetterView, listLetters, type SqlPool } from "@sagascope/core/postgres";
 import { askWorker } from "../ask-worker.ts";
 import { UsageError } from "../errors.ts";
-import { databaseEngineClient } from "./database-engine-client.ts";
 import type { OperatorClient } from "./operator-client.ts";
 
 /** Work on the database itself. */
@@ -40,7 +48,38 @@ export function databaseClient(
   findKeys: () => Promise<SealKeyRing | undefined>,
 ): OperatorClient {
   return {
-    ...databaseEngineClient(sql, actor),
+    listInstances: (filter) => listInstances(sql, filter),
+    listInstancesOfSubject: (subject) => listInstancesOfSubject(sql, subject),
+    async findInstance(machineId, subject) {
+      const found = await findInstance(sql, machineId, subject);
+      if (found === undefined) return undefined;
+      const { snapshot, ...instance } = found;
+      const redaction = await readDisplayRedaction(sql);
+      const { value: context } = redaction
+        .of(machineId)
+        .redact(maskKeptErrors(found.context, snapshot));
+      return { ...instance, context };
+    },
+    diagnoseSubject: (subject) => diagnoseSubject(sql, subject),
+    async actOnInstance({ machineId, subject, timeoutMs, ...request }) {
+      const { action } = request;
+      // A worker would refuse it too, but none may be running.
+      if (action.kind === "migrate" && action.version !== undefined) {
+        await requireVersion(sql, machineId, action.version);
+      }
+      const asked = {
+        ...request,
+        kind: "instance" as const,
+        target: { machineId, subject },
+        actor,
+      };
+      return askWorker(sql, asked, timeoutMs);
+    },
+    listFeeds: (project) => listFeeds(sql, { project }),
+    listFeedHolders: () => listFeedHolders(sql),
+    moveFeed: (act) => moveFeedCursor(sql, { ...act, actor }),
+    forgetFeed: (act) => forgetFeed(sql, { ...act, actor }),
+
     listLetters: (filter) => listLetters(sql, filter),
     listSources: () => listLetterSources(sql),
     async findLetter(id) {

@@ -35,9 +35,9 @@ export async function withClient<Result>(
   }
   if (!isHttpUrl(base)) throw new UsageError("--console must be an http:// or https:// URL");
   if (env.token === undefined) throw new UsageError("--console needs a token in SAGASCOPE_TOKEN");
-  const { consoleApi } = await import("./console-api.ts");
+  const { withConsoleApi } = await import("./console-api.ts");
   const { consoleClient } = await import("./console-client.ts");
-  return use(consoleClient(consoleApi(base, env.token)));
+  return withConsoleApi(base, env.token, (api) => use(consoleClient(api)));
 }
 
 /** What core refuses is wrongly asked for: exit code 2. */

@@ -1,8 +1,8 @@
 import { parseTagged, stringifyTagged } from "@sagascope/core/internal/json-text";
-import type { LetterSummary, LetterView } from "@sagascope/core/postgres";
+import type { LetterSummary } from "@sagascope/core/postgres";
 import { plural } from "../../services/plural.ts";
 import { ACT_OPTIONS, readConsent, throwUnlessDone } from "../ask-worker.ts";
-import type { LetterAct, OperatorClient } from "../client/operator-client.ts";
+import type { LetterAct, OperatorClient, ShownLetter } from "../client/operator-client.ts";
 import { CLIENT_OPTIONS, withClient } from "../client/with-client.ts";
 import { defineCommand, type Invocation } from "../command.ts";
 import { UsageError } from "../errors.ts";
@@ -77,7 +77,7 @@ export const dlqResolve = defineCommand({
 });
 
 /** @throws {UsageError} if there is no such letter */
-async function getLetter(client: OperatorClient, id: string): Promise<LetterView> {
+async function getLetter(client: OperatorClient, id: string): Promise<ShownLetter> {
   const letter = await client.findLetter(id);
   if (letter === undefined) throw new UsageError(`no dead letter with id '${id}'`);
   return letter;
@@ -137,7 +137,7 @@ function lettersText(letters: readonly LetterSummary[]): string {
   );
 }
 
-function letterText(letter: LetterView): string {
+function letterText(letter: ShownLetter): string {
   const fields = fieldsText([
     ["id", letter.id],
     ["reason", letter.reason],
@@ -171,12 +171,12 @@ function errorText({
   name,
   code,
   message,
-}: Pick<LetterView["errors"][number], "name" | "code" | "message">): string {
+}: Pick<ShownLetter["errors"][number], "name" | "code" | "message">): string {
   return `${name}${code === undefined ? "" : ` [${code}]`}: ${message}`;
 }
 
 /** What to do about an open dead letter that is not a plain failure. */
-function nextSteps(letter: LetterView): readonly (readonly [string, string])[] {
+function nextSteps(letter: ShownLetter): readonly (readonly [string, string])[] {
   const { id, reason, machineId, subject, callId, resolvedAt } = letter;
   if (resolvedAt !== null) return [];
   switch (reason) {

@@ -1,4 +1,4 @@
-import { existsSync, readFileSync } from "node:fs";
+import { readFileSync } from "node:fs";
 import path from "node:path";
 import { CONSOLE_SECRET_SETTINGS, SECRET_SETTINGS } from "../../env.ts";
 import type { Finding } from "../../services/doctor/finding.ts";
@@ -89,9 +89,9 @@ async function brokers(
 
 function secretIn(file: string): string | undefined {
   try {
-    return existsSync(file) ? readFileSync(file, "utf8").trim() : undefined;
+    return readFileSync(file, "utf8").trim();
   } catch {
-    return undefined; // its rights are a finding of their own
+    return undefined; // missing, or unreadable, which is a separate finding
   }
 }
 

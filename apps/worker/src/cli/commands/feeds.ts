@@ -1,8 +1,7 @@
-import type { FeedStart } from "@sagascope/core";
 import type { FeedHolder, FeedView } from "@sagascope/core/internal";
 import { ageText } from "../age-text.ts";
 import { NEEDS_YES, REASON, requireReason } from "../ask-worker.ts";
-import type { EngineClient } from "../client/engine-client.ts";
+import type { FeedTarget, OperatorClient } from "../client/operator-client.ts";
 import { CLIENT_OPTIONS, withClient } from "../client/with-client.ts";
 import { defineCommand } from "../command.ts";
 import { NotFoundError, UsageError } from "../errors.ts";
@@ -86,7 +85,7 @@ export const feedsDelete = defineCommand({
 });
 
 /** @throws {UsageError} unless it is a start */
-export function readStart({ to }: { readonly to?: string }): FeedStart {
+export function readStart({ to }: { readonly to?: string }): FeedTarget {
   if (to === undefined) throw new UsageError("--to is missing");
   if (to === "earliest" || to === "latest") return to;
   if (POSITION.test(to)) return { position: to };
@@ -104,7 +103,7 @@ export function readReason(options: { readonly reason?: string; readonly yes?: b
 
 /** @throws {NotFoundError | UsageError} unless exactly one project has such a feed */
 async function findProject(
-  client: Pick<EngineClient, "listFeeds">,
+  client: Pick<OperatorClient, "listFeeds">,
   feed: string,
   options: { readonly project?: string },
 ): Promise<string> {

@@ -1,7 +1,7 @@
 import type { ListedInstance } from "@sagascope/core/internal";
 import { DISPLAY_STATUSES, type DisplayStatus } from "@sagascope/core/internal/status";
 import { argumentsOf } from "../arguments.ts";
-import type { ShownInstance } from "../client/engine-client.ts";
+import type { ShownInstance } from "../client/operator-client.ts";
 import { CLIENT_OPTIONS, withClient } from "../client/with-client.ts";
 import { defineCommand } from "../command.ts";
 import { NotFoundError, UsageError } from "../errors.ts";

@@ -23,9 +23,9 @@ export function checkFiles(dir: string): readonly Finding[] {
     folder.ingestTokenFile,
     folder.runningFile,
   ];
-  const open = secrets.filter((file) => ((modeOf(file) ?? 0) & OTHERS) !== 0);
+  const open = secrets.filter(isOpen);
   const logs = path.dirname(folder.logFile("x"));
-  const openLogs = ((modeOf(logs) ?? 0) & OTHERS) !== 0 ? filesIn(logs).filter(isOpen) : [];
+  const openLogs = isOpen(logs) ? filesIn(logs).filter(isOpen) : [];
   return [
     open.length === 0
       ? ok("secret files", "readable only by their owner")

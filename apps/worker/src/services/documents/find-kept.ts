@@ -1,5 +1,9 @@
-import type { DocumentKind } from "@sagascope/core/internal";
-import { findDocument, listDocumentVersions, type StoredDocument } from "@sagascope/core/internal";
+import {
+  type DocumentKind,
+  findDocument,
+  listDocumentVersions,
+  type StoredDocument,
+} from "@sagascope/core/internal";
 import type { SqlPool } from "@sagascope/core/postgres";
 import { NotFoundError } from "../../cli/errors.ts";
 

@@ -1,3 +1,4 @@
+import { once } from "node:events";
 import net from "node:net";
 
 /** Everything listens on this address unless configured otherwise. */
@@ -22,12 +23,10 @@ export async function isPortFree(port: number, host?: string): Promise<boolean> 
   }
 }
 
-function listen(port: number, host: string | undefined): Promise<net.Server> {
-  return new Promise((resolve, reject) => {
-    const server = net.createServer();
-    server.once("error", reject);
-    server.listen({ port, host, exclusive: true }, () => resolve(server));
-  });
+async function listen(port: number, host: string | undefined): Promise<net.Server> {
+  const server = net.createServer().listen({ port, host, exclusive: true });
+  await once(server, "listening");
+  return server;
 }
 
 function close(server: net.Server): Promise<void> {

@@ -1,3 +1,4 @@
+import { once } from "node:events";
 import { type GivenUp, type KeptPart, keepRunning, type RunningPart } from "./keep-running.ts";
 
 /** The handle through which `build` starts the stack's parts. */
@@ -61,7 +62,7 @@ export async function supervise(
   try {
     await build(stack);
     isBuilt = true;
-    await untilAborted(down.signal);
+    if (!down.signal.aborted) await once(down.signal, "abort");
   } catch (error) {
     if (!down.signal.aborted) throw error;
   } finally {
@@ -79,11 +80,4 @@ async function stopInReverse(parts: readonly KeptPart[]): Promise<void> {
     await part.stop().catch((error: unknown) => errors.push(error));
   }
   if (errors.length > 0) throw errors[0];
-}
-
-function untilAborted(signal: AbortSignal): Promise<void> {
-  return new Promise((resolve) => {
-    if (signal.aborted) resolve();
-    else signal.addEventListener("abort", () => resolve(), { once: true });
-  });
 }
