@@ -31,7 +31,7 @@ const notice = (over: Partial<Notice>): Notice => ({
   ...over,
 });
 
-describe("a rule in words", () => {
+describe("formatRuleCondition", () => {
   it.each([
     [{}, "at least 3 dead letters per consumer in 5 min"],
     [{ threshold: 1 }, "at least 1 dead letter per consumer in 5 min"],
@@ -44,7 +44,7 @@ describe("a rule in words", () => {
   });
 });
 
-describe("a notice in words", () => {
+describe("formatNoticeStatus", () => {
   it.each([
     [{}, "will notify on call", false],
     [{ outcome: "sent", attempts: 1 }, "notified on call", false],
@@ -58,8 +58,8 @@ describe("a notice in words", () => {
   });
 });
 
-describe("what an alert is about", () => {
-  it("is listed where its link leads", () => {
+describe("alertSubjectPath", () => {
+  it("links to the page that lists the alert's subject", () => {
     expect(placeOf({ signal: "overdue", subject: "fulfil" })).toBe(
       "/instances?machine=fulfil&attention=overdue",
     );

@@ -9,7 +9,7 @@ export type RuleDraft = RouterInputs["alerts"]["saveRule"];
 export type Channel = RouterOutputs["alerts"]["channels"][number];
 export type Signal = RuleDraft["signal"];
 
-/** What each signal is called, what its threshold counts, and what it is unless somebody says otherwise. */
+/** Each signal's label, the unit of its threshold, and its default threshold. */
 export const SIGNALS = {
   "new-letter": { label: "New dead letters", unit: "dead letters per consumer in 5 min", from: 1 },
   "stuck-compensation": { label: "Stuck compensation", unit: "instances per machine", from: 1 },
@@ -29,7 +29,7 @@ export const SIGNALS = {
   },
 } as const satisfies Record<Signal, { label: string; unit: string; from: number }>;
 
-/** A signal's name; one that this version does not know is shown as it is. */
+/** Falls back to the raw name for a signal that this version does not know. */
 export function signalLabel(signal: string): string {
   return isSignal(signal) ? SIGNALS[signal].label : signal;
 }
@@ -38,7 +38,7 @@ export function isSignal(signal: string): signal is Signal {
   return Object.hasOwn(SIGNALS, signal);
 }
 
-/** A rule in one line: `from 3 letters of a consumer in 5 min, of mail only`. */
+/** For example, `at least 3 dead letters per consumer in 5 min, for mail only`. */
 export function ruleWords({ signal, threshold, machineId }: Rule): string {
   if (!isSignal(signal)) return `at least ${threshold}`;
   const only = machineId === undefined ? "" : `, for ${machineId} only`;
@@ -50,7 +50,7 @@ export function ruleWords({ signal, threshold, machineId }: Rule): string {
   return `at least ${formatCount(threshold)} ${unit}${only}`;
 }
 
-/** Where what an alert is about is listed. */
+/** The page that lists what the alert was raised for. */
 export function placeOf({ signal, subject }: Pick<Alert, "signal" | "subject">): string {
   switch (signal) {
     case "new-letter":
@@ -70,7 +70,6 @@ export function placeOf({ signal, subject }: Pick<Alert, "signal" | "subject">):
   }
 }
 
-/** How telling a channel stands, in words. */
 export function noticeWords({ channel, kind, outcome, attempts, lastError }: Notice): string {
   const what = kind === "recovered" ? `${channel} (recovery)` : channel;
   if (outcome === "sent") return `notified ${what}`;
@@ -80,7 +79,7 @@ export function noticeWords({ channel, kind, outcome, attempts, lastError }: Not
   return `retrying ${what} after ${formatPlural(attempts, "attempt")}: ${lastError ?? "no response yet"}`;
 }
 
-/** Whether telling went wrong so far. */
+/** Whether the notification failed permanently or is being retried after an error. */
 export function isFailing({ outcome, lastError }: Notice): boolean {
   return outcome === "gave up" || (outcome === undefined && lastError !== undefined);
 }

@@ -64,7 +64,7 @@ describe("AlertsPage", () => {
       .toMatchObject([{ input: { signal: "no-worker", threshold: 1, enabled: true } }]);
     expect(screen.queryByRole("button", { name: "Add New dead letters" })).toBeNull();
   });
-  it("shows a rule that somebody else made, without a reload", async () => {
+  it("shows a rule that another user created, without a reload", async () => {
     let rules: readonly object[] = [];
     const { hint } = drawWithAnswers(<AlertsPage />, {
       "session.me": () => ({ permissions: [], role: "viewer" }),

@@ -17,10 +17,9 @@ import { SealedChannelsNote } from "./components/sealed-channels-note.tsx";
 import { SuggestedRules } from "./components/suggested-rules.tsx";
 import { isEvaluated, WatchLine } from "./components/watch-line.tsx";
 
-/** Alerts are evaluated every five seconds; a notice goes out with the look after it. */
+/** Matches the interval at which alert rules are evaluated and notifications are sent. */
 const REFRESH_MS = 5_000;
 
-/** What is wrong now and what was, whom it was told, and by which rules. */
 export function AlertsPage() {
   const trpc = useTRPC();
   const mayEdit = useMe().data?.permissions.includes("administer");
@@ -54,7 +53,7 @@ export function AlertsPage() {
               title="Active"
               alerts={list.open}
               leftOut={list.openLeftOut}
-              {...whenEmpty(rules.data, isEvaluated(list.watch.evaluatedAt, list.at))}
+              {...describeEmptyAlerts(rules.data, isEvaluated(list.watch.evaluatedAt, list.at))}
               checkedAt={list.watch.evaluatedAt}
             />
             <QueryView
@@ -86,7 +85,7 @@ export function AlertsPage() {
 }
 
 /** What an empty list of active alerts means. It is good news only while enabled rules are being evaluated. */
-function whenEmpty(
+function describeEmptyAlerts(
   rules: readonly Rule[] | undefined,
   isWatched: boolean,
 ): { readonly empty: string; readonly isMonitored: boolean } {

@@ -13,7 +13,7 @@ import type { Channel } from "./alert-words.ts";
 import { ChannelDialog } from "./components/channel-dialog.tsx";
 import { ChannelRow } from "./components/channel-row.tsx";
 
-/** Where alerts go. Secrets are never shown, not even to whoever set them. */
+/** Channel secrets are never shown, even to the user who set them. */
 export function ChannelsPage() {
   const [edited, setEdited] = useState<Channel | "new">();
   return (

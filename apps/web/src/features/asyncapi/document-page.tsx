@@ -30,9 +30,9 @@ import {
 } from "./document.ts";
 import { useHash } from "./use-hash.ts";
 
-const REFRESH_MS = 2_000; // counts over a day do not change faster than one can read
+const REFRESH_MS = 2_000; // daily counts do not need to update faster than this
 
-/** What a machine, a system or a service takes and sends: its AsyncAPI document, with what really came and went beside it. */
+/** The AsyncAPI document of a machine, system or external service, with its recorded traffic. */
 export function DocumentPage(props: { readonly kind: DocumentKind; readonly name: string }) {
   const { kind, name } = props;
   const trpc = useTRPC();
@@ -50,7 +50,7 @@ export function DocumentPage(props: { readonly kind: DocumentKind; readonly name
   return (
     <QueryView query={document} what="the document" consequence="It may still exist." rows={12}>
       {(read) => (
-        <Shown
+        <DocumentView
           document={read}
           changes={changes.data}
           traffic={traffic.data}
@@ -68,13 +68,13 @@ interface ShownProps {
   readonly trafficError: boolean;
 }
 
-function Shown({ document, changes, traffic, trafficError }: ShownProps) {
+function DocumentView({ document, changes, traffic, trafficError }: ShownProps) {
   const url = useUrlParams();
   const hash = useHash();
   const text = url.get("q") ?? "";
   const found = findMessages(document.messages, text);
-  const opening = useOpening(found, traffic);
-  const other = partAt(document, hash);
+  const opening = useInitialMessage(found, traffic);
+  const other = renderPartForHash(document, hash);
   const message = document.messages.find(({ key }) => key === hash) ?? opening;
   return (
     <>
@@ -120,8 +120,8 @@ function Shown({ document, changes, traffic, trafficError }: ShownProps) {
   );
 }
 
-/** What the address names besides a message: a schema, a channel or a server. */
-function partAt(document: Document, hash: string): ReactNode {
+/** The card for the schema, channel or server that the URL hash names, if any. */
+function renderPartForHash(document: Document, hash: string): ReactNode {
   const dot = hash.indexOf(".");
   const name = hash.slice(dot + 1);
   const part = hash.slice(0, Math.max(0, dot));
@@ -134,8 +134,14 @@ function partAt(document: Document, hash: string): ReactNode {
   return part === "server" && server ? <ServerCard server={server} /> : undefined;
 }
 
-/** The message to open on. It stays the one that it was when traffic was first known: nothing moves under a reader. */
-function useOpening(found: readonly Message[], traffic: Traffic | undefined): Message | undefined {
+/**
+ * The initially selected message. It is fixed once traffic first loads, so that the selection does not change while the
+ * user reads.
+ */
+function useInitialMessage(
+  found: readonly Message[],
+  traffic: Traffic | undefined,
+): Message | undefined {
   const [kept, setKept] = useState<string>();
   const opening = openingMessage(found, traffic);
   if (kept === undefined && traffic && opening) setKept(opening.key);

@@ -63,7 +63,7 @@ const trafficFrom = (types: Traffic["types"]): Traffic => ({
 });
 
 describe("trafficOf", () => {
-  it("takes the type on the message's own topic and way, and no other", () => {
+  it("matches the message's type, topic and direction", () => {
     const others = [type({ direction: "receives" }), type({ topic: "money" }), type({ type: "x" })];
     expect(trafficOf(MESSAGE, trafficFrom(others))).toBeUndefined();
     expect(trafficOf(MESSAGE, trafficFrom([...others, type({ count: 7 })]))).toMatchObject({
@@ -72,10 +72,10 @@ describe("trafficOf", () => {
   });
 });
 
-describe("openingMessage", () => {
+describe("defaultMessage", () => {
   const silent: Message = { ...MESSAGE, key: "publish.payment.declined", type: "payment.declined" };
 
-  it("is the first with traffic, else the first", () => {
+  it("picks the first message with traffic, or else the first message", () => {
     const messages = [silent, MESSAGE];
     expect(openingMessage(messages, undefined)).toBe(silent);
     expect(openingMessage(messages, trafficFrom([]))).toBe(silent);
@@ -106,13 +106,13 @@ describe("changesOf", () => {
     ],
   };
 
-  it("takes those of the message on its own way, and of a field where one is named", () => {
+  it("filters by the message's type and direction, and by field if one is given", () => {
     expect(changesOf(MESSAGE, changes)).toHaveLength(2);
     expect(changesOf(MESSAGE, changes, "data.note")).toHaveLength(1);
     expect(changesOf(MESSAGE, undefined)).toEqual([]);
   });
 
-  it("tells the worst of them", () => {
+  it("provides changes from which the most severe class is picked", () => {
     expect(worstOf(changesOf(MESSAGE, changes))).toBe("breaking");
     expect(worstOf(changesOf(MESSAGE, changes, "data.note"))).toBe("compatible");
     expect(worstOf([])).toBeUndefined();
@@ -120,7 +120,7 @@ describe("changesOf", () => {
 });
 
 describe("findMessages", () => {
-  it("looks in type, event and topic, whatever the case", () => {
+  it("searches type, event and topic, ignoring case", () => {
     const pay: Message = {
       ...MESSAGE,
       key: "c",
@@ -138,7 +138,7 @@ describe("findMessages", () => {
   });
 });
 
-describe("when a message is published", () => {
+describe("describePublication", () => {
   it.each([
     ["done.invoke.charge", "on done.charge in paying"],
     ["error.platform.charge", "on error.charge in paying"],

@@ -1,22 +1,18 @@
 import { triggerWords } from "@/lib/event-words.ts";
 import type { RouterOutputs } from "@/trpc/react.tsx";
 
-/** A document, taken apart. */
+/** A parsed AsyncAPI document. */
 export type Document = RouterOutputs["asyncapi"]["get"];
-/** What a document is of. */
 export type DocumentKind = Document["kind"];
-/** One message of it. */
 export type Message = Document["messages"][number];
-/** What went in and out lately. */
+/** Recent counts of sent and received events. */
 export type Traffic = RouterOutputs["asyncapi"]["traffic"];
-/** The same of one type. */
 export type TypeTraffic = Traffic["types"][number];
-/** What changed since an earlier version. */
+/** The changes since an earlier version. */
 export type Changes = RouterOutputs["asyncapi"]["changes"];
-/** One of the changes. */
 export type Change = Changes["changes"][number];
 
-/** The traffic of a message: what its channel carried of its type. Messages that nothing brings have none. */
+/** The traffic of the message's type on its topic. Undefined for a message that no route delivers. */
 export function trafficOf(message: Message, traffic: Traffic | undefined): TypeTraffic | undefined {
   return traffic?.types.find(
     ({ type, direction, topic }) =>
@@ -24,7 +20,7 @@ export function trafficOf(message: Message, traffic: Traffic | undefined): TypeT
   );
 }
 
-/** The message that a document opens on: the first that came or went lately, else the first. */
+/** The first message with recent traffic, or else the first message. */
 export function openingMessage(
   messages: readonly Message[],
   traffic: Traffic | undefined,
@@ -33,13 +29,13 @@ export function openingMessage(
   return moved ?? messages[0];
 }
 
-/** The worst that a change of a message means to others; undefined where nothing changed that matters. */
+/** Undefined if there are no changes. */
 export function worstOf(changes: readonly Change[]): Change["class"] | undefined {
   const order = ["breaking", "unclear", "compatible"] as const;
   return order.find((found) => changes.some((change) => change.class === found));
 }
 
-/** The changes of a message, those of one field or all. */
+/** The message's changes, limited to one field if `path` is given. */
 export function changesOf(
   message: Message,
   changes: Changes | undefined,
@@ -53,7 +49,7 @@ export function changesOf(
   );
 }
 
-/** Messages whose type, event, topic, summary or party holds the text. */
+/** Case-insensitive search in type, event, topic, title and parties. */
 export function findMessages(messages: readonly Message[], text: string): readonly Message[] {
   const wanted = text.trim().toLowerCase();
   if (wanted === "") return messages;
@@ -62,12 +58,11 @@ export function findMessages(messages: readonly Message[], text: string): readon
   );
 }
 
-/** Where and when the chart publishes a message, in words. */
+/** Describes the state and trigger at which the chart publishes a message. */
 export function publishedWords({ from, event }: Message["publishedAt"][number]): string {
   return event === null ? `on entering ${from}` : `${triggerWords(event)} in ${from}`;
 }
 
-/** A value of a change in a line. */
 export function valueText(value: unknown): string {
   return typeof value === "string" ? value : JSON.stringify(value);
 }

@@ -23,7 +23,6 @@ const GROUPS = [
   { kind: "import", title: "External services", none: "No document was imported." },
 ] as const;
 
-/** Every document: of each machine, of whole projects, and of other people's services. */
 export function DocumentsPage() {
   const trpc = useTRPC();
   const query = useLiveQuery(

@@ -5,7 +5,7 @@ function subscribe(listener: () => void): () => void {
   return () => window.removeEventListener("hashchange", listener);
 }
 
-/** What the address names after its `#`; nothing on the server. */
+/** The decoded URL hash. Empty during server rendering. */
 export function useHash(): string {
   return useSyncExternalStore(
     subscribe,
@@ -14,7 +14,6 @@ export function useHash(): string {
   );
 }
 
-/** A link to a part of this page. */
 export function hashLink(name: string): string {
   return `#${encodeURIComponent(name)}`;
 }

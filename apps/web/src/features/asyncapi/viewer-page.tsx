@@ -7,8 +7,8 @@ import { PageTitle } from "@/ui/page-title.tsx";
 import type { DocumentKind } from "./document.ts";
 
 /**
- * A document in the official viewer of AsyncAPI, for people who know it from elsewhere. It runs in a frame without an origin:
- * see `viewer-frame.ts`.
+ * Shows a document in the official AsyncAPI viewer, for users who are familiar with it. The viewer runs in a frame with
+ * an opaque origin; see `viewer-frame.ts`.
  */
 export function ViewerPage({ kind, name }: { readonly kind: DocumentKind; readonly name: string }) {
   const url = useUrlParams();

@@ -6,8 +6,8 @@ const urlOf = (query: string) => {
   return { get: (name: string) => params.get(name) ?? undefined };
 };
 
-describe("the filter of the audit", () => {
-  it("reads a span of time from the URL as instants", () => {
+describe("audit filter", () => {
+  it("parses a time range from the URL into dates", () => {
     const query = "actor=mara&from=2026-11-30T08:00:00.000Z&before=2026-11-30T09:30:00.000Z";
     expect(filterOf(urlOf(query))).toEqual({
       actor: "mara",
@@ -18,11 +18,11 @@ describe("the filter of the audit", () => {
     });
   });
 
-  it("passes over what is no instant", () => {
+  it("ignores values that are not valid timestamps", () => {
     expect(isNarrowed(filterOf(urlOf("from=yesterday&before=")))).toBe(false);
   });
 
-  it("can be said in words", () => {
+  it("is formatted as readable text", () => {
     const from = new Date("2026-11-30T08:00:00Z");
     expect(filterWords({ action: "replay", from })).toBe(
       "action replay, from 2026-11-30 08:00 UTC",

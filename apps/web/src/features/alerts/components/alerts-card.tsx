@@ -8,7 +8,6 @@ import { Glyph } from "@/ui/glyph.tsx";
 import { Time } from "@/ui/time.tsx";
 import { type Alert, isFailing, noticeWords, placeOf, signalLabel } from "../alert-words.ts";
 
-/** Alerts, the newest first, each with whom it was told. */
 export function AlertsCard(props: {
   readonly title: string;
   readonly alerts: readonly Alert[];

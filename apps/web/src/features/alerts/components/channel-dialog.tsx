@@ -40,7 +40,6 @@ const FIELDS: Readonly<Record<Kind, readonly FieldSpec[]>> = {
   ],
 };
 
-/** Makes a channel, or changes one. */
 export function ChannelDialog(props: {
   readonly edited: Channel | "new" | undefined;
   readonly onClose: () => void;

@@ -5,9 +5,8 @@ import { Button } from "@/ui/button.tsx";
 import { Chip } from "@/ui/chip.tsx";
 import { type Channel, isFailing, noticeWords } from "../alert-words.ts";
 
-const LOOK_MS = 1_000;
+const POLL_INTERVAL_MS = 1_000;
 
-/** One channel, and a way to find out whether it works. */
 export function ChannelRow(props: {
   readonly channel: Channel;
   readonly onEdit: (channel: Channel) => void;
@@ -20,7 +19,7 @@ export function ChannelRow(props: {
       { id: test.data?.noticeId ?? "0" },
       {
         enabled: test.data !== undefined,
-        refetchInterval: (query) => (query.state.data?.endedAt ? false : LOOK_MS),
+        refetchInterval: (query) => (query.state.data?.endedAt ? false : POLL_INTERVAL_MS),
       },
     ),
   );
@@ -28,7 +27,7 @@ export function ChannelRow(props: {
     <li className="flex min-h-12 flex-wrap items-center gap-3 border-line px-3.5 py-2 not-last:border-b">
       <div className="min-w-0 flex-1">
         <b className="font-strong">{channel.name}</b> <Chip>{channel.kind}</Chip>
-        <div className="mono truncate text-12 text-ink-3">{placeWords(channel)}</div>
+        <div className="mono truncate text-12 text-ink-3">{describeDestination(channel)}</div>
         {channel.problem !== undefined && (
           <div className="text-12 text-red">The console cannot send to it: {channel.problem}.</div>
         )}
@@ -55,7 +54,7 @@ export function ChannelRow(props: {
   );
 }
 
-function placeWords({ kind, settings }: Channel): string {
+function describeDestination({ kind, settings }: Channel): string {
   if (kind === "webhook") return String(settings.url);
   if (kind === "slack") return "its address is a secret";
   return `${String(settings.host)}:${String(settings.port)} to ${String(settings.to)}`;

@@ -6,7 +6,7 @@ import { Button } from "@/ui/button.tsx";
 import { Dialog, DialogFooter } from "@/ui/dialog.tsx";
 import { TextField } from "@/ui/field.tsx";
 
-/** The dialog a channel or a rule is made or changed in; its form is new with each opening. */
+/** Creates or edits a channel or rule. The form is remounted each time the dialog opens, which resets it. */
 export function EditDialog<Edited>(props: {
   readonly what: "channel" | "rule";
   readonly edited: Edited | "new" | undefined;
@@ -22,21 +22,20 @@ export function EditDialog<Edited>(props: {
   );
 }
 
-/** How a change goes. */
-interface Change {
+interface MutationState {
   readonly isPending: boolean;
   readonly error: unknown;
 }
 
-/** The name, what else there is to say, why a change failed, and the buttons. */
+/** The parts that the channel and rule forms share: the name field, the error message and the buttons. */
 export function EditForm(props: {
   readonly what: "channel" | "rule";
   readonly name: string;
   readonly onName: (name: string) => void;
-  readonly save: Change;
+  readonly save: MutationState;
   readonly onSave: () => void;
-  readonly remove: Change;
-  /** Absent where there is nothing to delete yet. */
+  readonly remove: MutationState;
+  /** Undefined for an item that has not been saved yet. */
   readonly onRemove: (() => void) | undefined;
   readonly onClose: () => void;
   readonly children: ReactNode;
@@ -78,7 +77,7 @@ export function EditForm(props: {
   );
 }
 
-/** What follows a change: everything about alerts is read again, and the dialog closes. */
+/** Returns a mutation callback that refetches all alert queries and then closes the dialog. */
 export function useAfterChange(onClose: () => void): () => Promise<void> {
   const trpc = useTRPC();
   const refresh = useReadAgain(trpc.alerts.pathFilter());

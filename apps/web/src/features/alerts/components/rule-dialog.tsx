@@ -6,7 +6,6 @@ import { Checkbox, Select, TextField } from "@/ui/field.tsx";
 import { isSignal, type Rule, SIGNALS, type Signal } from "../alert-words.ts";
 import { EditDialog, EditForm, useAfterChange } from "./edit-dialog.tsx";
 
-/** Makes a rule, or changes one. */
 export function RuleDialog(props: {
   readonly edited: Rule | "new" | undefined;
   readonly onClose: () => void;

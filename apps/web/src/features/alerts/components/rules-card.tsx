@@ -5,10 +5,9 @@ import { EmptyState } from "@/ui/empty-state.tsx";
 import { Table, TableHead, Td, Th, Tr } from "@/ui/table.tsx";
 import { type Rule, ruleWords, signalLabel } from "../alert-words.ts";
 
-/** Every rule: what it watches, whom it tells, and when it is quiet. */
 export function RulesCard(props: {
   readonly rules: readonly Rule[];
-  /** Absent for those who may not. */
+  /** Undefined if the user is not allowed to edit rules. */
   readonly onEdit: ((rule: Rule) => void) | undefined;
 }) {
   const { rules, onEdit } = props;

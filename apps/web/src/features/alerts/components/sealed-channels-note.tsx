@@ -1,7 +1,6 @@
 import { Note } from "@/ui/note.tsx";
 import type { Rule } from "../alert-words.ts";
 
-/** Warns of the channels whose secrets the console cannot decrypt. */
 export function SealedChannelsNote({ channels }: { readonly channels: Rule["channels"] }) {
   const problems = new Set(
     channels.flatMap(({ name, problem }) => (problem === undefined ? [] : `${name}: ${problem}.`)),

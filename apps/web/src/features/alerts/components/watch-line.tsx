@@ -1,10 +1,10 @@
 import { Glyph } from "@/ui/glyph.tsx";
 import { Time } from "@/ui/time.tsx";
 
-/** Several evaluations missed: nobody watches. */
-const SILENT_MS = 30_000;
+/** After this long, several evaluations have been missed, so the rules count as not being evaluated. */
+const STALE_AFTER_MS = 30_000;
 
-/** Who evaluates the rules, and when it last did. */
+/** Shows which process evaluates the rules, and when it last did. */
 export function WatchLine(props: {
   readonly watch: { readonly owner: string | undefined; readonly evaluatedAt: Date | undefined };
   readonly at: Date;
@@ -28,5 +28,5 @@ export function WatchLine(props: {
 
 /** Whether the rules were evaluated recently enough for an empty list of alerts to mean anything. */
 export function isEvaluated(evaluatedAt: Date | undefined, now: Date): boolean {
-  return evaluatedAt !== undefined && now.getTime() - evaluatedAt.getTime() <= SILENT_MS;
+  return evaluatedAt !== undefined && now.getTime() - evaluatedAt.getTime() <= STALE_AFTER_MS;
 }

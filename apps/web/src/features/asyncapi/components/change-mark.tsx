@@ -4,7 +4,6 @@ import type { GlyphName } from "@/ui/glyph-shapes.tsx";
 import type { Tone } from "@/ui/state-table.ts";
 import type { Change } from "../document.ts";
 
-/** How each class of change looks and what it is called. */
 export const CHANGE_LOOKS = {
   breaking: { glyph: "alert", tone: "red", text: "text-red", label: "breaking change" },
   unclear: { glyph: "info", tone: "amber", text: "text-amber", label: "unclear change" },
@@ -14,7 +13,7 @@ export const CHANGE_LOOKS = {
   { glyph: GlyphName; tone: Tone; text: string; label: string }
 >;
 
-/** The worst that happened to something since the version it is compared with; nothing where nothing did. */
+/** An icon for the most severe change since the compared version. Renders nothing if there is no change. */
 export function ChangeMark(props: {
   readonly worst: Change["class"] | undefined;
   readonly className?: string;

@@ -6,13 +6,16 @@ import { type Change, type Changes, type Document, valueText } from "../document
 import { hashLink } from "../use-hash.ts";
 import { CHANGE_LOOKS } from "./change-mark.tsx";
 
-/** What changed since an earlier version, the worst first. */
+/** Lists the changes since an earlier version, most severe first. */
 export function ChangesCard(props: { readonly changes: Changes; readonly document: Document }) {
   const { since, counts, changes, isCut } = props.changes;
   if (!since) return null;
   return (
     <Card label="Changes" className="flex flex-none flex-col overflow-hidden">
-      <CardHeader title={`Since version ${since.version}`} sub={restWords(props.changes)}>
+      <CardHeader
+        title={`Since version ${since.version}`}
+        sub={formatNonBreakingCounts(props.changes)}
+      >
         {counts.breaking > 0 && (
           <ToneChip tone="red" glyph="alert">
             {counts.breaking} breaking
@@ -37,7 +40,7 @@ export function ChangesCard(props: { readonly changes: Changes; readonly documen
   );
 }
 
-function restWords({ counts }: Changes): string {
+function formatNonBreakingCounts({ counts }: Changes): string {
   const parts = [
     counts.unclear > 0 ? `${counts.unclear} unclear` : "",
     counts.compatible > 0 ? `${counts.compatible} compatible` : "",

@@ -3,7 +3,6 @@ import { JsonView } from "@/ui/json-view.tsx";
 import type { Document } from "../document.ts";
 import { hashLink } from "../use-hash.ts";
 
-/** One channel: what passes through it, which way, and how it stands on its broker. */
 export function ChannelCard(props: {
   readonly channel: Document["channels"][number];
   readonly document: Document;
@@ -37,7 +36,7 @@ export function ChannelCard(props: {
   );
 }
 
-/** How something stands on a broker, by protocol; nothing where the document does not say. */
+/** Broker bindings by protocol. Renders nothing if the document declares none. */
 export function Bindings({
   bindings,
 }: {

@@ -9,7 +9,7 @@ import { ImportDialog } from "./import-dialog.tsx";
 
 const PUBLIC_INDEX = "/public/asyncapi/index.html";
 
-/** What may be done about documents as a whole: import one, open them to the public. Only an admin may. */
+/** Admin actions on the document list: importing a document, and enabling or disabling the public pages. */
 export function DocumentActions() {
   const trpc = useTRPC();
   const [isImporting, setImporting] = useState(false);

@@ -14,9 +14,9 @@ import { PageTitle } from "@/ui/page-title.tsx";
 import type { Document } from "../document.ts";
 import { ForgetButton } from "./forget-button.tsx";
 
-const HASH_SHOWN = 8; // enough to tell two structures apart at a glance
+const HASH_SHOWN = 8; // enough to distinguish two structure hashes at a glance
 
-/** Name, version and validity of a document, and the ways to take it along. */
+/** A document's name, version and validity, with its copy and download buttons. */
 export function DocumentTitle(props: { readonly document: Document; readonly url: UrlParams }) {
   const { document, url } = props;
   const { kind, name, title, shown, json, yaml } = document;
@@ -45,7 +45,7 @@ export function DocumentTitle(props: { readonly document: Document; readonly url
         }
       >
         <VersionSelect document={document} url={url} />
-        <ValidityWords validity={validity} asyncapi={document.asyncapi} />
+        <ValidityStatus validity={validity} asyncapi={document.asyncapi} />
         <span className="whitespace-nowrap text-ink-3">
           <Origin document={document} />
         </span>
@@ -80,14 +80,13 @@ function VersionSelect({
           version {version}
           {isCurrent
             ? ""
-            : `, ${versionsNamed(versions, version) > 1 ? `#${documentId}` : "older"}`}
+            : `, ${countWithVersion(versions, version) > 1 ? `#${documentId}` : "older"}`}
         </option>
       ))}
     </Select>
   );
 }
 
-/** Where the document comes from. */
 function Origin({ document }: { readonly document: Document }) {
   const { kind, shown, project } = document;
   if (kind === "import") return <>imported</>;
@@ -108,11 +107,14 @@ function Origin({ document }: { readonly document: Document }) {
   );
 }
 
-function versionsNamed(versions: Document["versions"], version: string): number {
+function countWithVersion(versions: Document["versions"], version: string): number {
   return versions.filter((each) => each.version === version).length;
 }
 
-/** Asked for once the document is there and by itself, so that nothing else on the page waits for the validator. */
+/**
+ * Requested after the document has loaded, and outside any batch, so that nothing else on the page waits for the
+ * validator.
+ */
 function useValidity({ kind, name, shown }: Document) {
   const trpc = useTRPC();
   return useQuery(
@@ -123,7 +125,7 @@ function useValidity({ kind, name, shown }: Document) {
   );
 }
 
-function ValidityWords(props: {
+function ValidityStatus(props: {
   readonly validity: ReturnType<typeof useValidity>;
   readonly asyncapi: string;
 }) {
@@ -149,7 +151,7 @@ function ValidityWords(props: {
   );
 }
 
-/** Patch versions of the specification change words only. */
+/** Patch versions of the specification only change its wording. */
 function shortVersion(asyncapi: string): string {
   return asyncapi.replace(/\.0$/, "");
 }

@@ -11,7 +11,7 @@ const ORIGINS = {
   any: "any object: no fields are declared",
 } as const satisfies Record<Message["data"]["origin"], string>;
 
-/** What a message carries, field by field, with what changed since the version it is compared with. */
+/** A message's fields, with their changes since the compared version. */
 export function FieldsTable(props: {
   readonly message: Message;
   readonly changes: Changes | undefined;
@@ -45,7 +45,7 @@ export function FieldsTable(props: {
               : undefined
           }
           renderMeaning={({ path, meaning }) => (
-            <Meaning meaning={meaning} changes={changesOf(message, changes, path)} />
+            <DescriptionCell meaning={meaning} changes={changesOf(message, changes, path)} />
           )}
         />
       )}
@@ -54,18 +54,18 @@ export function FieldsTable(props: {
   );
 }
 
-function Meaning(props: { readonly meaning: string; readonly changes: readonly Change[] }) {
+function DescriptionCell(props: { readonly meaning: string; readonly changes: readonly Change[] }) {
   const { meaning, changes } = props;
   const worst = worstOf(changes);
-  const look = worst && CHANGE_LOOKS[worst];
+  const style = worst && CHANGE_LOOKS[worst];
   return (
     <Td className="w-full max-w-0 whitespace-normal!">
       <span className="flex items-center gap-2">
         <span className="min-w-0 flex-1 wrap-anywhere text-ink-2">{meaning}</span>
-        {look && (
+        {style && (
           <Chip
-            tone={look.tone}
-            glyph={look.glyph}
+            tone={style.tone}
+            glyph={style.glyph}
             title={changes.map(({ what }) => what).join("; ")}
           >
             {changes[0]?.what}

@@ -11,38 +11,42 @@ import { Button } from "@/ui/button.tsx";
 import { Dialog, DialogFooter } from "@/ui/dialog.tsx";
 import { Note } from "@/ui/note.tsx";
 
-interface ForgetProps {
-  /** Of the imported service. */
+interface DeleteImportProps {
+  /** The imported service's name. */
   readonly name: string;
   readonly versions: number;
 }
 
-/** Forgets an imported document once it was confirmed. Only an admin sees it. */
-export function ForgetButton(props: ForgetProps) {
-  const [isAsking, setAsking] = useState(false);
+/** Deletes an imported document after confirmation. Shown only to admins. */
+export function ForgetButton(props: DeleteImportProps) {
+  const [isConfirming, setConfirming] = useState(false);
   if (!useMay("administer")) return null;
   return (
     <>
-      <Button glyph="x" onClick={() => setAsking(true)}>
+      <Button glyph="x" onClick={() => setConfirming(true)}>
         Delete this import…
       </Button>
       <Dialog
-        open={isAsking}
-        onClose={() => setAsking(false)}
+        open={isConfirming}
+        onClose={() => setConfirming(false)}
         label="Delete this import"
         title={`Delete ${props.name}`}
       >
-        <ForgetForm {...props} onClose={() => setAsking(false)} />
+        <DeleteImportForm {...props} onClose={() => setConfirming(false)} />
       </Dialog>
     </>
   );
 }
 
-function ForgetForm({ name, versions, onClose }: ForgetProps & { readonly onClose: () => void }) {
+function DeleteImportForm({
+  name,
+  versions,
+  onClose,
+}: DeleteImportProps & { readonly onClose: () => void }) {
   const trpc = useTRPC();
   const refresh = useReadAgain(trpc.asyncapi.list.queryFilter());
   const router = useRouter();
-  const forget = useMutation(
+  const deleteImport = useMutation(
     trpc.asyncapi.forget.mutationOptions({
       onSuccess: async () => {
         router.push(paths.asyncapi());
@@ -61,16 +65,20 @@ function ForgetForm({ name, versions, onClose }: ForgetProps & { readonly onClos
           Envelopes are unchanged. The document can be imported again; the audit log records the
           deletion.
         </p>
-        {forget.isError && (
+        {deleteImport.isError && (
           <Note kind="bad" title="Nothing was deleted.">
-            {messageOf(forget.error)}
+            {messageOf(deleteImport.error)}
           </Note>
         )}
       </div>
       <DialogFooter>
         <Button onClick={onClose}>Keep it</Button>
-        <Button kind="danger" disabled={forget.isPending} onClick={() => forget.mutate({ name })}>
-          {forget.isPending ? "Deleting…" : `Delete ${formatPlural(versions, "version")}`}
+        <Button
+          kind="danger"
+          disabled={deleteImport.isPending}
+          onClick={() => deleteImport.mutate({ name })}
+        >
+          {deleteImport.isPending ? "Deleting…" : `Delete ${formatPlural(versions, "version")}`}
         </Button>
       </DialogFooter>
     </>

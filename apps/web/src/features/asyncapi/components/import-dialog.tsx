@@ -9,7 +9,7 @@ import { Button } from "@/ui/button.tsx";
 import { Dialog, DialogFooter } from "@/ui/dialog.tsx";
 import { TextArea, TextField } from "@/ui/field.tsx";
 
-/** Takes the AsyncAPI file of somebody else's service, chosen or pasted. */
+/** Imports an external service's AsyncAPI document from a file or pasted text. */
 export function ImportDialog(props: { readonly open: boolean; readonly onClose: () => void }) {
   return (
     <Dialog
@@ -29,7 +29,7 @@ function ImportForm({ onClose }: { readonly onClose: () => void }) {
   const router = useRouter();
   const [name, setName] = useState("");
   const [text, setText] = useState("");
-  const keep = useMutation(
+  const importDocument = useMutation(
     trpc.asyncapi.import.mutationOptions({
       onSuccess: (answer) =>
         refresh().then(() => router.push(paths.asyncapiDocument("import", answer.name))),
@@ -37,7 +37,7 @@ function ImportForm({ onClose }: { readonly onClose: () => void }) {
   );
   const submit = (event: FormEvent) => {
     event.preventDefault();
-    keep.mutate({ text, name });
+    importDocument.mutate({ text, name });
   };
   return (
     <form onSubmit={submit} className="flex min-h-0 flex-col">
@@ -56,7 +56,7 @@ function ImportForm({ onClose }: { readonly onClose: () => void }) {
           value={text}
           onChange={(event) => setText(event.target.value)}
           spellCheck={false}
-          error={keep.isError ? messageOf(keep.error) : undefined}
+          error={importDocument.isError ? messageOf(importDocument.error) : undefined}
         />
         <TextField
           label="Name of the service"
@@ -67,8 +67,12 @@ function ImportForm({ onClose }: { readonly onClose: () => void }) {
       </div>
       <DialogFooter>
         <Button onClick={onClose}>Cancel</Button>
-        <Button kind="solid" type="submit" disabled={text.trim() === "" || keep.isPending}>
-          {keep.isPending ? "Importing…" : "Import"}
+        <Button
+          kind="solid"
+          type="submit"
+          disabled={text.trim() === "" || importDocument.isPending}
+        >
+          {importDocument.isPending ? "Importing…" : "Import"}
         </Button>
       </DialogFooter>
     </form>

@@ -26,7 +26,7 @@ const hrefOn = (document: Pick<Document, "kind" | "name">) => {
 afterEach(cleanup);
 
 describe("LiveCard", () => {
-  it("leads from the letters of a type to these and no others", () => {
+  it("links to the dead letters of the message's type only", () => {
     expect(hrefOn({ kind: "machine", name: "mail" })).toBe(
       "/dead-letters?machine=mail&type=payment.captured",
     );

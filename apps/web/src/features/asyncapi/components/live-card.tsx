@@ -16,11 +16,11 @@ interface LiveProps {
   readonly hasFailed: boolean;
 }
 
-/** How often a message came or went lately, who takes it, and what failed at it. */
+/** A message's recent traffic, consumers and open dead letters. */
 export function LiveCard({ message, document, traffic, hasFailed }: LiveProps) {
   return (
     <Card label="Live" className="flex-none">
-      <CardHeader title="Live" sub={traffic && <SpanWords traffic={traffic} />} />
+      <CardHeader title="Live" sub={traffic && <CountedPeriod traffic={traffic} />} />
       {traffic ? (
         <Counts message={message} document={document} traffic={traffic} />
       ) : (
@@ -32,7 +32,7 @@ export function LiveCard({ message, document, traffic, hasFailed }: LiveProps) {
   );
 }
 
-function SpanWords({ traffic }: { readonly traffic: Traffic }) {
+function CountedPeriod({ traffic }: { readonly traffic: Traffic }) {
   return traffic.isCut ? (
     <>
       since <Time at={traffic.since} />: only the newest are counted
@@ -107,7 +107,7 @@ function Counts({
   );
 }
 
-/** What is counted is what is listed there. */
+/** The link's filter must match the dead letters that the card counts. */
 function lettersHref({ kind, name }: Document, type: string): string {
   return paths.deadLetters({ machine: kind === "machine" ? name : undefined, type });
 }

@@ -14,7 +14,6 @@ import { Bindings } from "./channel-card.tsx";
 import { FieldsTable } from "./fields-table.tsx";
 import { MessageExample } from "./message-example.tsx";
 
-/** One message: what it is, what its data holds, and a real one. */
 export function MessageCard(props: {
   readonly message: Message;
   readonly document: Document;
@@ -39,7 +38,7 @@ export function MessageCard(props: {
             <CopyLink name={message.key} />
           </span>
         </div>
-        <Meaning message={message} isMachine={document.kind === "machine"} />
+        <MessageDescription message={message} isMachine={document.kind === "machine"} />
       </div>
       <div className="min-h-0 flex-1 overflow-y-auto">
         <FieldsTable message={message} changes={changes} />
@@ -60,11 +59,11 @@ function CopyLink({ name }: { readonly name: string }) {
   return <CopyButton iconOnly glyph="link" label="Copy a link to this message" text={address} />;
 }
 
-function Meaning(props: { readonly message: Message; readonly isMachine: boolean }) {
+function MessageDescription(props: { readonly message: Message; readonly isMachine: boolean }) {
   const { summary, topic, parties, contentType, data, plainJson } = props.message;
   return (
     <p className="mt-0.5 text-12 leading-[19px] text-ink-2">
-      {props.isMachine ? <ChartWords message={props.message} /> : summary && <>{summary} </>}
+      {props.isMachine ? <ChartUsage message={props.message} /> : summary && <>{summary} </>}
       {parties.length > 0 && <>By {parties.join(", ")}. </>}
       {topic !== null && (
         <>
@@ -81,7 +80,7 @@ function Meaning(props: { readonly message: Message; readonly isMachine: boolean
   );
 }
 
-function ChartWords({ message }: { readonly message: Message }) {
+function ChartUsage({ message }: { readonly message: Message }) {
   const { direction, event, publishedAt, topic } = message;
   if (direction === "sends") return <>Published {publishedAt.map(publishedWords).join("; ")}. </>;
   if (topic === null) return <>The chart accepts it, but no route delivers it. </>;

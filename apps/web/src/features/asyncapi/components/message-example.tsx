@@ -86,7 +86,7 @@ function Generated({ example }: { readonly example: Example }) {
 function Payload(props: {
   readonly value: unknown;
   readonly warning?: ReactNode;
-  /** Where it comes from. */
+  /** A caption that names the example's source. */
   readonly children: ReactNode;
 }) {
   const { value } = props;

@@ -28,12 +28,12 @@ interface OperationsProps {
   readonly current: string | undefined;
 }
 
-const WAYS = { receives: "in", sends: "out" } as const satisfies Record<
+const DIRECTION_LABELS = { receives: "in", sends: "out" } as const satisfies Record<
   Message["direction"],
   string
 >;
 
-/** Everything a document names, to choose from: messages by direction, schemas, channels, servers. */
+/** The document's navigation: messages by direction, schemas, channels and servers. */
 export function OperationsCard(props: OperationsProps) {
   const { document, changes, found, traffic, text, onText, current } = props;
   const receives = found.filter(({ direction }) => direction === "receives");
@@ -87,7 +87,7 @@ export function OperationsCard(props: OperationsProps) {
               name={address ?? "no topic yet"}
               href={hashLink(`channel.${key}`)}
               isCurrent={current === `channel.${key}`}
-              aside={directions.map((way) => WAYS[way]).join(" and ")}
+              aside={directions.map((way) => DIRECTION_LABELS[way]).join(" and ")}
             />
           ))}
         </Group>
@@ -109,7 +109,7 @@ export function OperationsCard(props: OperationsProps) {
   );
 }
 
-/** `j` and `k` go from message to message, as through the rows of any list. */
+/** `j` and `k` select the next and previous message, as in other lists. */
 function useMessageKeys(found: readonly Message[], current: string | undefined): void {
   const move = (step: 1 | -1) => {
     const at = found.findIndex(({ key }) => key === current);

@@ -2,7 +2,6 @@ import { Card, CardHeader } from "@/ui/card.tsx";
 import { CopyButton } from "@/ui/copy-button.tsx";
 import { JsonView } from "@/ui/json-view.tsx";
 
-/** One schema that messages share. */
 export function SchemaCard(props: { readonly name: string; readonly schema: unknown }) {
   const { name, schema } = props;
   return (

@@ -1,7 +1,6 @@
 import { Card, CardHeader } from "@/ui/card.tsx";
 import type { Document } from "../document.ts";
 
-/** One server of a document. */
 export function ServerCard({ server }: { readonly server: Document["servers"][number] }) {
   const { name, host, pathname, protocol, description } = server;
   return (

@@ -9,10 +9,10 @@ import type { Document } from "../document.ts";
 
 const HASH_SHOWN = 8;
 
-/** Every kept version of the document, the present one first; any of them can be compared with. */
+/** The document's stored versions, current first, each with a link to compare against it. */
 export function VersionsCard(props: {
   readonly document: Document;
-  /** The version that is compared with. */
+  /** The document id of the compared version. */
   readonly since: number | undefined;
 }) {
   const { versions, moreVersions, shown, kind, name } = props.document;
