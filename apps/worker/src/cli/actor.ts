@@ -1,6 +1,6 @@
 import { userInfo } from "node:os";
 
-/** Who the audit says it was: the operating system's user, `unknown` where there is none. */
+/** The actor for the audit log: `cli:` plus the OS user name, or `cli:unknown` if there is no name. */
 export function currentActor(): string {
   try {
     return `cli:${userInfo().username || "unknown"}`;

@@ -5,7 +5,7 @@ const UNITS = [
   ["s", 1_000],
 ] as const;
 
-/** The largest whole unit of a length of time. */
+/** Format a duration in its largest whole unit, such as `3h`. */
 export function ageText(ms: number): string {
   const [unit, unitMs] = UNITS.find(([, length]) => ms >= length) ?? ["s", 1_000];
   return `${Math.max(0, Math.floor(ms / unitMs))}${unit}`;

@@ -50,7 +50,7 @@ describe("instantOf", () => {
 });
 
 describe("rowLimit", () => {
-  it("takes a whole number of at least 1, or what is given instead of none [CLI-06]", () => {
+  it("accepts an integer of at least 1 and falls back to the default [CLI-06]", () => {
     expect(rowLimit(50).read("--limit", "7")).toBe(7);
     expect(rowLimit(50).read("--limit", undefined)).toBe(50);
   });
@@ -63,7 +63,7 @@ describe("rowLimit", () => {
 });
 
 describe("argumentsOf", () => {
-  it("names what is missing and what is too much", () => {
+  it("reports missing and unexpected arguments", () => {
     expect(argumentsOf(["a", "b"], ["TOPIC", "FILE"])).toEqual({ TOPIC: "a", FILE: "b" });
     expect(() => argumentsOf(["a"], ["TOPIC", "FILE"])).toThrow("FILE is missing");
     expect(() => argumentsOf(["a", "b"], ["ID"])).toThrow("unexpected argument 'b'");
@@ -71,7 +71,7 @@ describe("argumentsOf", () => {
 });
 
 describe("oneOf", () => {
-  it("refuses other words and says which there are", () => {
+  it("rejects other values and lists the allowed ones", () => {
     expect(oneOf("--phase", "failed", ["running", "failed"])).toBe("failed");
     expect(() => oneOf("--phase", "stuck", ["running", "failed"])).toThrow(UsageError);
     expect(() => oneOf("--phase", "stuck", ["running", "failed"])).toThrow(

@@ -12,9 +12,9 @@ const UNIT_MS: Readonly<Record<string, number>> = {
 };
 
 /**
- * Exactly the arguments a command takes, by their names in its usage.
+ * Map the positionals to the names in the command's usage.
  *
- * @throws {UsageError} if one is missing or there are more
+ * @throws {UsageError} if an argument is missing or there are too many
  */
 export function argumentsOf<Name extends string>(
   positionals: readonly string[],
@@ -31,11 +31,7 @@ export function argumentsOf<Name extends string>(
   >;
 }
 
-/**
- * How many rows a list shows.
- *
- * @throws {UsageError} unless it is a whole number of at least 1
- */
+/** @throws {UsageError} unless `--limit` is an integer of at least 1 */
 export function limitOf(text: string): number {
   const limit = Number(text);
   if (!/^\d+$/.test(text) || limit < 1 || !Number.isSafeInteger(limit)) {
@@ -44,32 +40,24 @@ export function limitOf(text: string): number {
   return limit;
 }
 
-/**
- * A whole number of at least 1.
- *
- * @throws {UsageError} if it is none
- */
+/** @throws {UsageError} unless `text` is an integer of at least 1 */
 export function wholeNumberOf(name: string, text: string): number {
   const number = Number(text);
   if (/^\d+$/.test(text) && number >= 1 && Number.isSafeInteger(number)) return number;
   throw new UsageError(`${name} must be a whole number >= 1, got '${text}'`);
 }
 
-/**
- * A number that need not be whole, of at least a least.
- *
- * @throws {UsageError} if it is none
- */
-export function numberOf(name: string, text: string, least: number): number {
+/** @throws {UsageError} unless `text` is a decimal number of at least `min` */
+export function numberOf(name: string, text: string, min: number): number {
   const number = Number(text);
-  if (/^\d+(\.\d+)?$/.test(text) && number >= least) return number;
-  throw new UsageError(`${name} must be a number >= ${least}, got '${text}'`);
+  if (/^\d+(\.\d+)?$/.test(text) && number >= min) return number;
+  throw new UsageError(`${name} must be a number >= ${min}, got '${text}'`);
 }
 
 /**
- * An instant in ISO 8601, such as `2026-11-30T06:00:00Z`.
+ * Parse an ISO 8601 timestamp such as `2026-11-30T06:00:00Z`.
  *
- * @throws {UsageError} if it is none
+ * @throws {UsageError} if it is invalid
  */
 export function instantOf(name: string, text: string): Date {
   const at = new Date(text);
@@ -81,11 +69,7 @@ export function instantOf(name: string, text: string): Date {
   throw new UsageError(`${name} must be a time such as 2026-11-30T06:00:00Z, got '${text}'`);
 }
 
-/**
- * One of the words an option may be.
- *
- * @throws {UsageError} if it is another
- */
+/** @throws {UsageError} unless `text` is one of `words` */
 export function oneOf<Word extends string>(
   name: string,
   text: string,
@@ -97,9 +81,9 @@ export function oneOf<Word extends string>(
 }
 
 /**
- * A length of time such as `500ms`, `90s`, `1h30m`, `1.5d` or `2w`, in ms.
+ * Parse a duration such as `500ms`, `90s`, `1h30m`, `1.5d` or `2w` into milliseconds.
  *
- * @throws {UsageError} if it is none
+ * @throws {UsageError} if it is invalid
  */
 export function durationMsOf(name: string, text: string): number {
   const parts = [...text.matchAll(DURATION_PART)];
@@ -114,7 +98,11 @@ export function durationMsOf(name: string, text: string): number {
   );
 }
 
-/** A TCP port; 0 asks for any free one. @throws {UsageError} if the option's value is not a port */
+/**
+ * Parse a TCP port; 0 means any free port.
+ *
+ * @throws {UsageError} if it is invalid
+ */
 export function portOf(name: string, text: string): number {
   if (/^\d+$/.test(text) && Number(text) <= 65_535) return Number(text);
   throw new UsageError(`${name} must be an integer from 0 to 65535, got '${text}'`);

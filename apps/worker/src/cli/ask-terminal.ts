@@ -1,7 +1,7 @@
 import { stderr, stdin } from "node:process";
 import { createInterface } from "node:readline";
 
-/** Whether a person can be asked. */
+/** Whether the CLI can prompt the user. */
 export function hasTerminal(): boolean {
   return stdin.isTTY && stderr.isTTY;
 }

@@ -22,7 +22,7 @@ const report = (change: Partial<ReplayReport>): ReplayReport => ({
 });
 
 describe("readConsent", () => {
-  it("is a dry run unless all is said that a real one needs [CLI-05]", () => {
+  it("defaults to a dry run, and is real only with --no-dry-run, --yes and --reason [CLI-05]", () => {
     expect(readConsent({})).toEqual({ dryRun: true });
     expect(readConsent({ "no-dry-run": true, yes: true, reason: "card is back" })).toEqual({
       dryRun: false,
@@ -44,26 +44,26 @@ describe("readConsent", () => {
 
 describe("throwUnlessDone", () => {
   it.each(["processed", "duplicate"] as const)(
-    "is content with a real one that was %s",
+    "accepts a real run with the outcome %s",
     (outcome) => {
       expect(() => throwUnlessDone("replay", report({ outcome }))).not.toThrow();
     },
   );
 
-  it("is content with a dry run whatever it foretells", () => {
+  it("accepts a dry run whatever outcome it predicts", () => {
     expect(() =>
       throwUnlessDone("replay", report({ dryRun: true, outcome: "dead_lettered" })),
     ).not.toThrow();
   });
 
-  it("says why a real one could not be carried out", () => {
+  it("reports why a real run could not be executed", () => {
     const failed = report({ refusals: ["the instance changed during every attempt: try again"] });
     expect(() => throwUnlessDone("skip", { ...failed, outcome: "ignored" })).toThrow(
       "the skip ended as ignored: the instance changed during every attempt: try again",
     );
   });
 
-  it("fails a real one that came out as anything else", () => {
+  it("throws if a real run has any other outcome", () => {
     const failed = report({ outcome: "dead_lettered", error: { name: "E", message: "boom" } });
     expect(() => throwUnlessDone("replay", failed)).toThrow(CommandFailedError);
     expect(() => throwUnlessDone("replay", failed)).toThrow(
@@ -71,7 +71,7 @@ describe("throwUnlessDone", () => {
     );
   });
 
-  it("says of a refusal that force would lift that it would", () => {
+  it("suggests --force only if it would override the refusal", () => {
     const checks = [
       { name: "Structure", ok: false, detail: "structure changed", forcible: true as const },
     ];

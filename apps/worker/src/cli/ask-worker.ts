@@ -6,7 +6,6 @@ import { flag, type Option, type OptionValues, text } from "./options.ts";
 
 const DEFAULT_WAIT = "30s";
 
-/** The refusal of every command that needs `--yes`. */
 export const NEEDS_YES = "cannot proceed without --yes: add it to confirm";
 
 export const REASON = text("reason for the audit log");
@@ -24,15 +23,15 @@ const WAIT: Option<number> = {
   read: (name, given = DEFAULT_WAIT) => durationMsOf(name, String(given)),
 };
 
-/** Options of every command that a worker carries out. */
+/** Options of every command that a worker executes. */
 export const ACT_OPTIONS = { ...CONSENT_OPTIONS, wait: WAIT };
 
 type ConsentValues = Partial<OptionValues<typeof CONSENT_OPTIONS>>;
 
 /**
- * A dry run unless all is said that a real one needs.
+ * Defaults to a dry run. A real run needs `--no-dry-run`, `--yes` and `--reason`.
  *
- * @throws {UsageError} naming what is missing
+ * @throws {UsageError} naming the missing option
  */
 export function readConsent(options: ConsentValues): {
   readonly dryRun: boolean;
@@ -56,7 +55,7 @@ export function requireReason({ reason = "" }: ConsentValues): string {
 }
 
 /**
- * Hand a request to the workers and wait for what comes of it.
+ * Store an operator command and wait for a worker's report.
  *
  * @throws {OperationRefusedError} if the request is malformed
  * @throws {CommandFailedError} if no worker answered in time
@@ -68,7 +67,7 @@ export async function askWorker<Request extends CommandRequest>(
 ): Promise<ReportOf<Request>> {
   const { awaitCommand, requestCommand } = await import("@sagascope/core/postgres");
   const id = await requestCommand(sql, request);
-  // A letter's request is answered by a report about it, an instance's by one about that.
+  // The report's type follows from the request's kind: a dead letter report or an instance report.
   return getReport(await awaitCommand(sql, id, { timeoutMs }), timeoutMs) as ReportOf<Request>;
 }
 
@@ -93,10 +92,9 @@ function getReport(command: CommandView | undefined, timeoutMs: number): Command
   );
 }
 
-/** What came out as an operator wants it. */
-const CONTENT: ReadonlySet<string> = new Set(["processed", "duplicate", "requested"]);
+const SUCCESS_OUTCOMES: ReadonlySet<string> = new Set(["processed", "duplicate", "requested"]);
 
-/** @throws {UsageError | CommandFailedError} unless it came out as an operator wants it */
+/** @throws {UsageError | CommandFailedError} if the command was refused, or a real run did not succeed */
 export function throwUnlessDone(kind: string, report: CommandReport): void {
   if (report.outcome === "refused") {
     const forcible = report.checks.some((check) => !check.ok && check.forcible === true);
@@ -104,7 +102,7 @@ export function throwUnlessDone(kind: string, report: CommandReport): void {
     throw new UsageError(`refused: ${report.refusals.join("; ")}${hint}`);
   }
   const why = report.error === undefined ? "" : `: ${report.error.message}`;
-  if (report.dryRun || CONTENT.has(report.outcome)) return;
+  if (report.dryRun || SUCCESS_OUTCOMES.has(report.outcome)) return;
   const reasons = report.refusals.length > 0 ? `: ${report.refusals.join("; ")}` : why;
   const hasLetter = reasons === "" && report.outcome === "dead_lettered" && "letterId" in report;
   const next = hasLetter ? `; sagascope dlq show ${report.letterId} has the error` : "";

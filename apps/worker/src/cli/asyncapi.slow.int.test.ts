@@ -49,8 +49,8 @@ async function run(...argv: string[]) {
   return { code, stdout: stdout.join("\n"), stderr: stderr.join("\n") };
 }
 
-describe("sagascope asyncapi on what is registered", () => {
-  it("prints a machine's present document, an older one, and the whole system's", async () => {
+describe("sagascope asyncapi with registered projects", () => {
+  it("prints a machine's current document, an older version, and the system's document", async () => {
     const infoOf = async (...argv: string[]) => JSON.parse((await run(...argv)).stdout).info;
     expect(await infoOf("--machine", "till")).toMatchObject({ title: "till events", version: "2" });
     expect(await infoOf("--machine", "till", "--version", "1")).toMatchObject({ version: "1" });
@@ -73,7 +73,7 @@ describe("sagascope asyncapi on what is registered", () => {
     expect(await run("diff", "--service", "mail")).toMatchObject({ code: 1 });
   });
 
-  it("imports somebody else's document, lists it, prints it, audits it and forgets it", async () => {
+  it("imports, lists, prints, audits and deletes an external service's document", async () => {
     writeFileSync(
       path.join(dir, "mail.yaml"),
       "asyncapi: 3.0.0\ninfo: {title: Mail, version: '7'}\nchannels: {sent: {address: mail.sent, messages: {m: {name: mail.sent, payload: {$ref: 'http://127.0.0.1:9/x'}}}}}\noperations: {o: {action: send, channel: {$ref: '#/channels/sent'}}}\n",
@@ -107,7 +107,7 @@ describe("sagascope asyncapi on what is registered", () => {
     ]);
   });
 
-  it("refuses what is no document with exit code 2, naming the field", async () => {
+  it("rejects an invalid document with exit code 2, naming the field", async () => {
     writeFileSync(
       path.join(dir, "bad.yaml"),
       "asyncapi: 3.0.0\ninfo: {title: Mail}\nchannels: {}\n",
@@ -134,7 +134,7 @@ describe("sagascope docs", () => {
     expect(existsSync(path.join(dir, "site/docs/system/shop.yaml"))).toBe(true);
   });
 
-  it("reads a project without a database, and refuses a folder that is a file", async () => {
+  it("reads a project without a database, and rejects an --out path that is a file", async () => {
     const config = path.resolve(
       import.meta.dirname,
       "../../../../examples/fulfilment/sagascope.config.ts",

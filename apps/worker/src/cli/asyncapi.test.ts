@@ -16,7 +16,7 @@ interface ChartCase {
 }
 
 const [ORDER] = readGolden<ChartCase[]>("charts").filter((each) => !each.known_upstream_defect);
-/** Names of logic that exists nowhere: the document does not need it. */
+/** References logic that is not implemented; generating the document must not need it. */
 const LONELY = {
   id: "lonely",
   initial: "a",
@@ -76,7 +76,7 @@ describe("sagascope asyncapi FILE", () => {
     });
   });
 
-  it("takes broker, topics, title and version, writes YAML, and can be held to the official parser [CLI-09]", async () => {
+  it("accepts broker, topic, title and version options, writes YAML, and validates with the official parser [CLI-09]", async () => {
     const options = [
       "--server",
       "broker:9092",
@@ -139,7 +139,7 @@ describe("sagascope asyncapi FILE", () => {
 });
 
 describe("requireValid", () => {
-  it("names each field of a document that is not valid [CLI-09]", async () => {
+  it("names each invalid field of a document [CLI-09]", async () => {
     const notes: string[] = [];
     const checking = requireValid(
       { asyncapi: "3.0.0", info: { title: "t" }, channels: {} },
@@ -150,7 +150,7 @@ describe("requireValid", () => {
     expect(notes.join()).toContain("info: ");
   });
 
-  it("names the package to install where the validator is missing [CLI-09][TRB-32]", async () => {
+  it("names the package to install if the validator is missing [CLI-09] [TRB-32]", async () => {
     const checking = requireValid(
       {},
       () => undefined,
@@ -178,7 +178,7 @@ describe("sagascope asyncapi diff", () => {
     }
   });
 
-  it("exits with 0 where nobody breaks, and says what changed", async () => {
+  it("exits with 0 and lists the changes if none is breaking", async () => {
     expect(await run("diff", "one.yaml", "two.yaml")).toEqual({
       code: 0,
       stdout: "compatible  xsm.m.WAIT is now received",
@@ -187,7 +187,7 @@ describe("sagascope asyncapi diff", () => {
     expect((await run("diff", "one.yaml", "one.yaml")).stdout).toBe("no difference");
   });
 
-  it("exits with 1 where others break, unless told not to", async () => {
+  it("exits with 1 on breaking changes, unless --fail-on allows them", async () => {
     const found = await run("diff", "one.yaml", "three.yaml");
     expect(found).toMatchObject({
       code: 1,

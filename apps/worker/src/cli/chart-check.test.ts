@@ -7,7 +7,7 @@ import { main } from "./main.ts";
 
 const SAMPLES = path.join(import.meta.dirname, "testing/charts");
 
-/** Run the command on a file, without a database: it needs none. */
+/** `chart check` needs no database, so none is configured. */
 async function check(...args: readonly string[]) {
   const stdout: string[] = [];
   const stderr: string[] = [];
@@ -23,7 +23,7 @@ async function check(...args: readonly string[]) {
 }
 
 describe("sagascope chart check", () => {
-  it("reads a chart in the spellings of XState v4", async () => {
+  it("reads a chart in XState v4 syntax", async () => {
     const { code, stdout, stderr } = await check("heater-v4.json", "--json");
 
     expect([code, stderr]).toEqual([0, []]);
@@ -38,7 +38,7 @@ describe("sagascope chart check", () => {
     });
   });
 
-  it("gives the older spellings the hash of the newer ones", async () => {
+  it("gives v4 syntax the same hash as the equivalent v5 syntax", async () => {
     const { stdout } = await check("heater-v4.json", "--json");
     const old = JSON.parse(readFileSync(path.join(SAMPLES, "heater-v4.json"), "utf8"));
     const { burning, idle, igniting, locked } = old.states;
@@ -90,7 +90,7 @@ describe("sagascope chart check", () => {
     expect(JSON.parse(stdout).hash).toBe(structureHashOf(parseChart(newer)));
   });
 
-  it("says of everything that is wrong where it stands", async () => {
+  it("reports the path of every problem", async () => {
     const { code, stdout, stderr } = await check("heater-broken.json");
 
     expect([code, stdout]).toEqual([1, ""]);

@@ -3,14 +3,14 @@ import type { OptionTable, OptionValues } from "./options.ts";
 
 type NoOptions = Record<never, never>;
 
-/** What a command may use of the process it runs in. */
+/** A command's parsed arguments and its access to the process. */
 export interface Invocation<Table extends OptionTable = NoOptions, Name extends string = never> {
   readonly options: OptionValues<Table>;
-  /** The positionals by the names that the command declares. */
+  /** The positionals, keyed by the names that the command declares. */
   readonly args: Readonly<Record<Name, string>>;
   readonly positionals: readonly string[];
   readonly env: Env;
-  /** The whole environment, for programs that are started; settings are read from `env`. */
+  /** The whole environment, to pass to child processes. Read settings from `env` instead. */
   readonly variables: Readonly<Record<string, string | undefined>>;
   /** The names in `variables` that came from `.env`. */
   readonly envFileNames?: readonly string[];
@@ -20,15 +20,13 @@ export interface Invocation<Table extends OptionTable = NoOptions, Name extends 
   readonly output: Output;
 }
 
-/** Where a command's results and remarks go. */
 export interface Output {
-  /** The result, once: as text for people, or as one line of JSON under `--json`. */
+  /** Print the result, once per command: `text`, or `value` as one line of JSON with `--json`. */
   result(value: unknown, text: string): void;
-  /** A remark for people, on stderr. */
+  /** Print a human-readable message to stderr. */
   note(text: string): void;
 }
 
-/** One command of `sagascope`. */
 export interface Command<Table extends OptionTable = OptionTable, Name extends string = string> {
   /** One line for the overview. */
   readonly summary: string;
@@ -38,14 +36,14 @@ export interface Command<Table extends OptionTable = OptionTable, Name extends s
   readonly usage?: string;
   /** The names of its positionals, which are all required; none by default. With "any", the command checks them itself. */
   readonly arguments?: readonly Name[] | "any";
-  /** Besides `--json` and `--help`, which every command has. */
+  /** In addition to `--json` and `--help`, which every command has. */
   readonly options: Table;
   /** The command uses no settings, so invalid ones must not stop it. */
   readonly ignoresEnv?: boolean;
   /**
-   * Do it. Loads what it needs itself, so that `--help` stays quick.
+   * Imports its dependencies lazily, so that `--help` stays fast.
    *
-   * @throws {UsageError} if the arguments cannot be used
+   * @throws {UsageError} if the arguments are invalid
    */
   run(invocation: Invocation<Table, Name>): Promise<void>;
 }

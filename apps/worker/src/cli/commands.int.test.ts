@@ -15,7 +15,7 @@ import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { runCli } from "./testing/run-cli.ts";
 import { runHere } from "./testing/run-here.ts";
 
-/** What the machine of these tests does with money it does not know; mended in the middle. */
+/** Whether the test machine accepts the currency "crowns". A test enables it to simulate a bug fix. */
 const bank = { knowsCrowns: false };
 
 const CHART = {
@@ -95,7 +95,7 @@ const count = async (table: string): Promise<number> => {
 };
 
 describe("sagascope token", () => {
-  it("prints the token alone on its last line, and it is good for its scope until revoked", async () => {
+  it("prints the token alone on the last line; the token is valid for its scope until revoked", async () => {
     const { code, stdout } = await cli("token", "create", "--scope", "ingest", "--expires", "30d");
     expect(code).toBe(0);
     const token = stdout.split("\n").at(-1) ?? "";
@@ -122,7 +122,7 @@ describe("sagascope token", () => {
     expect((await create("")).stderr).toContain("at least one name");
   });
 
-  it("gives id and token as JSON, and refuses scopes that there are not", async () => {
+  it("prints the id and token as JSON, and rejects unknown scopes", async () => {
     const made = await cli("token", "create", "--scope", "read,ingest", "--name", "ci", "--json");
     expect(json(made.stdout)).toEqual({
       id: expect.any(String),
@@ -139,7 +139,7 @@ describe("sagascope token", () => {
 });
 
 describe("sagascope publish and instances", () => {
-  it("publishes a file and shows where the instance stands, its secrets masked", async () => {
+  it("publishes a file and shows the instance's state with secrets masked", async () => {
     const { code, stdout } = await cli("publish", "commands", file("one.json", event("e1")));
     expect({ code, stdout }).toEqual({ code: 0, stdout: "e1" });
 
@@ -173,13 +173,13 @@ describe("sagascope publish and instances", () => {
     });
   });
 
-  it("reads one event a line from stdin", async () => {
+  it("reads one event per line from stdin", async () => {
     const stdin = [event("e2"), event("e3")].map((line) => JSON.stringify(line)).join("\n");
     const run = await runCli(database.url, ["publish", "commands", "-", "--json"], { stdin });
     expect(json(run.stdout)).toEqual({ topic: "commands", ids: ["e2", "e3"], deliveries: 2 });
   });
 
-  it("publishes nothing unless every event is fine, and names each that is not [CLI-03]", async () => {
+  it("publishes nothing if any event is invalid, and names each invalid event [CLI-03]", async () => {
     const before = await count("event");
     const events = [event("x1"), event("x2", { subject: undefined }), event("x3", { id: "" })];
     const run = await cli("publish", "commands", file("three.json", events));
@@ -211,7 +211,7 @@ describe("sagascope publish and instances", () => {
 });
 
 describe("sagascope dlq", () => {
-  it("lists, shows, foretells and replays a dead letter, and says by its exit code how it went [CLI-02][CLI-07]", async () => {
+  it("lists, shows, dry-runs and replays a dead letter, with exit codes that reflect the outcome [CLI-02] [CLI-07]", async () => {
     const data = { amount: 3, currency: "crowns", card: "4111 1111 1111 1111" };
     await publish(database.pool, "commands", "pay", "purse-2", data);
     const letter = await eventually("the letter", async () => {
@@ -246,7 +246,7 @@ describe("sagascope dlq", () => {
     expect(json(again.stdout)).toMatchObject({ outcome: "duplicate" });
   });
 
-  it("resolves a letter that was dealt with another way", async () => {
+  it("resolves a dead letter without replaying it", async () => {
     await publish(database.pool, "commands", "no.such.type", "purse-3");
     const letter = await eventually("the letter", async () => {
       const { rows } = await database.pool.query(
@@ -268,7 +268,7 @@ describe("sagascope dlq", () => {
     });
   });
 
-  it("says that no worker answered, and fails", async () => {
+  it("fails with an error if no worker answers", async () => {
     const idle = defineProject({ name: "idle", topics: ["silence"], routes: [], machines: [] });
     await registerProject(fromPgPool(database.pool), idle);
     await database.pool.query(
@@ -285,7 +285,7 @@ describe("sagascope dlq", () => {
 });
 
 describe("sagascope audit", () => {
-  it("lists what operators did and proves the chain whole", async () => {
+  it("lists operator actions and verifies the hash chain", async () => {
     const list = json((await cli("audit", "list", "--json")).stdout);
     expect(list.audit).toContainEqual(
       expect.objectContaining({ action: "replay", reason: "mended?", outcome: "processed" }),
@@ -294,7 +294,7 @@ describe("sagascope audit", () => {
     expect(verified).toEqual({ intact: true, rows: await count("audit") });
   });
 
-  it("names the first row that does not fit", async () => {
+  it("names the first row that breaks the hash chain", async () => {
     await database.pool.query("ALTER TABLE sagascope.audit DISABLE TRIGGER USER");
     await database.pool.query("UPDATE sagascope.audit SET reason = 'forged' WHERE seq = 2");
     expect(await cli("audit", "verify")).toEqual({
@@ -306,7 +306,7 @@ describe("sagascope audit", () => {
 });
 
 describe("sagascope chart check", () => {
-  it("prints what a sound chart is", async () => {
+  it("prints a summary of a valid chart", async () => {
     const { code, stdout } = await cli("chart", "check", file("purse.json", CHART), "--json");
     expect(code).toBe(0);
     expect(json(stdout)).toEqual({
@@ -317,7 +317,7 @@ describe("sagascope chart check", () => {
     });
   });
 
-  it("names the place of what is wrong with one", async () => {
+  it("reports the path of the error in an invalid chart", async () => {
     const bad = { ...CHART, states: { open: { on: { PAY: "nowhere" } } } };
     const { code, stderr } = await cli("chart", "check", file("bad.json", bad));
     expect(code).toBe(1);
@@ -326,8 +326,8 @@ describe("sagascope chart check", () => {
   });
 });
 
-describe("a database that cannot be used", () => {
-  it("is one line, whether it is absent, empty or of another kind [CLI-04][TRB-17][OPS-05]", async () => {
+describe("an unusable database", () => {
+  it("is reported in one line, whether it is missing, unmigrated or not PostgreSQL [CLI-04] [TRB-17] [OPS-05]", async () => {
     const missing = new URL(database.url);
     missing.pathname = "/no_such_database";
     expect(await runCli(missing.href, ["dlq", "list"])).toMatchObject({
@@ -356,7 +356,7 @@ it.each([
   "asyncapi list",
   "migrate",
 ])(
-  "runs '%s' while SAGASCOPE_CONSOLE is set only on an explicit database, with a warning",
+  "with SAGASCOPE_CONSOLE set, runs '%s' only on an explicit database, and warns",
   async (command) => {
     const SAGASCOPE_CONSOLE = "http://127.0.0.1:1";
     const run = (variables: Record<string, string>) => runHere(variables, command.split(" "), dir);

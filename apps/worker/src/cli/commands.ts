@@ -64,7 +64,7 @@ import { verify } from "./commands/verify.ts";
 import { worker } from "./commands/worker.ts";
 import { workersList, workersRelease } from "./commands/workers.ts";
 
-/** Every command by its name, which may be several words: `token create`. */
+/** Keyed by command name, which may have several words (`token create`). */
 export const COMMANDS: Readonly<Record<string, Command>> = {
   init,
   dev,

@@ -5,7 +5,7 @@ import { CommandFailedError, UsageError } from "../errors.ts";
 import { withConsoleApi } from "./console-api.ts";
 import { consoleClient } from "./console-client.ts";
 
-it("reads a payload with a key that encoders refuse, as the console sends it", async () => {
+it("decodes a payload with a __proto__ key as the console encodes it", async () => {
   const payload = '{"__proto__":{"polluted":true}}';
   const data = {
     json: { id: "l-1", envelope: [payload] },

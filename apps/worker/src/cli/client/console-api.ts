@@ -5,14 +5,14 @@ import superjson from "superjson";
 import type { AppRouter } from "@/server/trpc/router.ts";
 import { CommandFailedError, UsageError } from "../errors.ts";
 
-superjson.registerCustom(oddKeys, ODD_KEYS_NAME); // as the console does
+superjson.registerCustom(oddKeys, ODD_KEYS_NAME); // must match the console's registration
 
-const ASK_TIMEOUT_MS = 60_000;
+const REQUEST_TIMEOUT_MS = 60_000;
 
 /** The procedures of this release's console. An older console may lack some, or omit fields. */
 export type ConsoleApi = TRPCClient<AppRouter>;
 
-/** Statuses that say that the request, not the console, is at fault. */
+/** Whether the status blames the request rather than the console. */
 const isRefusal = (status: number) =>
   status >= 400 && status < 500 && status !== 408 && status !== 429;
 
@@ -35,7 +35,7 @@ export async function withConsoleApi<Result>(
     headers: { authorization: `Bearer ${token}` },
     fetch: async (to, init) => {
       status = undefined;
-      const signal = AbortSignal.timeout(ASK_TIMEOUT_MS);
+      const signal = AbortSignal.timeout(REQUEST_TIMEOUT_MS);
       const response = await fetch(to, { ...(init as RequestInit), signal, redirect: "error" });
       status = response.status;
       return response;
@@ -44,7 +44,7 @@ export async function withConsoleApi<Result>(
   try {
     return await use(createTRPCClient<AppRouter>({ links: [link] }));
   } catch (error) {
-    throw isTRPCClientError(error) ? errorOf(url, status, error) : error;
+    throw isTRPCClientError(error) ? toCliError(url, status, error) : error;
   }
 }
 
@@ -59,7 +59,11 @@ export async function unlessNotFound<Found>(call: Promise<Found>): Promise<Found
   }
 }
 
-function errorOf(url: URL, status: number | undefined, error: Error & { shape?: unknown }): Error {
+function toCliError(
+  url: URL,
+  status: number | undefined,
+  error: Error & { shape?: unknown },
+): Error {
   if (status === undefined) {
     const { cause } = error;
     return new CommandFailedError(`the console at ${url.origin} cannot be reached`, { cause });
@@ -70,11 +74,11 @@ function errorOf(url: URL, status: number | undefined, error: Error & { shape?: 
   return isRefusal(status) ? new UsageError(message) : new CommandFailedError(message);
 }
 
-/** Input that does not fit is told as zod's list of issues: the first of them, with its field. */
-function inputProblem(said: string): string | undefined {
-  if (!said.startsWith("[")) return undefined;
+/** Invalid input is reported as a JSON list of zod issues. Returns the first issue with its field path. */
+function inputProblem(message: string): string | undefined {
+  if (!message.startsWith("[")) return undefined;
   try {
-    const [issue] = JSON.parse(said) as { path?: string[]; message?: string }[];
+    const [issue] = JSON.parse(message) as { path?: string[]; message?: string }[];
     return issue && `${issue.path?.join(".")}: ${issue.message}`;
   } catch {
     return undefined;

@@ -106,7 +106,6 @@ async function listLetters(
   return rows.reverse(); // a console lists the newest first
 }
 
-/** The state of an operator command. */
 interface CommandReply<Report> {
   readonly commandId: string;
   readonly status: string;

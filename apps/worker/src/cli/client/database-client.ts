@@ -41,7 +41,7 @@ import { askWorker } from "../ask-worker.ts";
 import { UsageError } from "../errors.ts";
 import type { OperatorClient } from "./operator-client.ts";
 
-/** Work on the database itself. */
+/** Works directly on the database, without a console. */
 export function databaseClient(
   sql: SqlPool,
   actor: string,

@@ -34,7 +34,6 @@ import type {
   LetterView,
 } from "@sagascope/core/postgres";
 
-/** What is asked of one instance. */
 export interface InstanceAct {
   readonly machineId: string;
   readonly subject: string;
@@ -45,7 +44,7 @@ export interface InstanceAct {
   readonly timeoutMs: number;
 }
 
-/** An instance as it may be shown: secrets in its context are masked. */
+/** An instance for display, with the secrets in its context masked. */
 export type ShownInstance = Omit<InstanceView, "snapshot" | "context"> & {
   readonly context: unknown;
 };
@@ -77,21 +76,18 @@ export interface ShownLetter
   readonly envelope: unknown;
 }
 
-/** Where a feed is moved to. */
 export type FeedTarget =
   | "earliest"
   | "latest"
   | { readonly position: string }
   | { readonly time: Date };
 
-/** What is done to a feed. */
 interface FeedAct {
   readonly project: string;
   readonly feed: string;
   readonly reason: string;
 }
 
-/** What a list of letters is narrowed to. */
 export interface LetterListFilter {
   readonly all: boolean;
   readonly machineId?: string;
@@ -100,7 +96,6 @@ export interface LetterListFilter {
   readonly limit: number;
 }
 
-/** What is asked of one letter. */
 export interface LetterAct {
   readonly kind: "replay" | "resolve" | "put-back";
   readonly letterId: string;
@@ -112,8 +107,8 @@ export interface LetterAct {
 }
 
 /**
- * What commands about letters, bulk replays, instances, feeds and the audit need of wherever they work: the database, or a console that is asked
- * with a token. Who acts is known to the client.
+ * The operations behind the dead letter, replay job, instance, feed and audit commands. Implemented directly on the
+ * database, and over a console's API with a token. The client supplies the actor.
  */
 export interface OperatorClient {
   listInstances(filter: {
@@ -138,14 +133,14 @@ export interface OperatorClient {
   /** @throws {CommandFailedError} if no worker answered in time */
   act(act: LetterAct): Promise<ReplayReport>;
   purge(purge: Omit<LetterPurge, "actor">): Promise<{ readonly letters: number }>;
-  /** @returns the ids that moved, or in a dry run would */
+  /** @returns the ids that were archived or restored, or would be in a dry run */
   archive(request: {
     readonly kind: "archive" | "restore";
     readonly ids: readonly string[];
     readonly dryRun: boolean;
     readonly reason?: string;
   }): Promise<readonly string[]>;
-  /** Fields of a sealed original; audited with its fields and reason. */
+  /** Read fields of a sealed original. The audit log records the fields and the reason. */
   unseal(
     request: Omit<UnsealRequest, "actor"> & { readonly reason: string },
   ): Promise<readonly UnsealedField[]>;

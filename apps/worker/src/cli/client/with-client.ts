@@ -13,10 +13,10 @@ export const CLIENT_OPTIONS = {
 };
 
 /**
- * Work wherever the command is told to: on the console of `--console` or SAGASCOPE_CONSOLE with the token of SAGASCOPE_TOKEN,
- * else on the database. A token on the command line would show to everybody on the machine.
+ * Run `use` against the console given by `--console` or SAGASCOPE_CONSOLE, or else against the database. The token
+ * comes only from SAGASCOPE_TOKEN, because other users of the machine can see command-line arguments.
  *
- * @throws {UsageError} if the address is no URL, there is no token, or there is no database
+ * @throws {UsageError} if the URL is invalid, the token is missing, or there is no database
  */
 export async function withClient<Result>(
   invocation: Invocation<typeof CLIENT_OPTIONS>,
@@ -40,7 +40,7 @@ export async function withClient<Result>(
   return withConsoleApi(base, env.token, (api) => use(consoleClient(api)));
 }
 
-/** What core refuses is wrongly asked for: exit code 2. */
+/** Convert core's refusals to usage errors (exit code 2). */
 async function refusalsAsUsage<Result>(run: () => Promise<Result>): Promise<Result> {
   const { OperationRefusedError, ReplayRefusedError } = await import("@sagascope/core");
   try {

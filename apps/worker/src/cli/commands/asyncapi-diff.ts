@@ -23,7 +23,6 @@ const OPTIONS = {
   ),
 };
 
-/** `sagascope asyncapi diff` */
 export const asyncapiDiff = defineCommand({
   summary: "Compare two AsyncAPI documents; exit with 1 on breaking changes.",
   usage: "BEFORE AFTER | --machine ID | --system PROJECT | --service NAME [--from V] [--to V]",
@@ -82,7 +81,6 @@ const MARKS: Readonly<Record<ChangeClass, string>> = {
   compatible: "compatible",
 };
 
-/** One line a change. */
 function changesText(changes: readonly DocumentChange[]): string {
   if (changes.length === 0) return "no difference";
   return changes

@@ -8,7 +8,6 @@ import { tableText, timeText } from "../table-text.ts";
 
 const DOCUMENTS_MAX = 1_000;
 
-/** `sagascope asyncapi list` */
 export const asyncapiList = defineCommand({
   summary: "List the stored AsyncAPI documents of machines, projects and imported services.",
   run: async (invocation) => {
@@ -35,7 +34,6 @@ export const asyncapiList = defineCommand({
   },
 });
 
-/** `sagascope asyncapi import` */
 export const asyncapiImport = defineCommand({
   summary: "Import the AsyncAPI document of an external service, so the console shows it by name.",
   usage: "FILE [--name NAME]",
@@ -62,7 +60,6 @@ export const asyncapiImport = defineCommand({
   },
 });
 
-/** `sagascope asyncapi delete` */
 export const asyncapiDelete = defineCommand({
   aliases: ["asyncapi forget"],
   summary: "Delete the imported document of a service.",
