@@ -1,4 +1,4 @@
--- A table as it may be there already: made by hand, with names of its own.
+-- An example of an existing table, with its own column names.
 
 CREATE TABLE purchase (
   id       integer PRIMARY KEY,
@@ -14,7 +14,7 @@ CREATE TABLE notification (
   hints         jsonb NOT NULL DEFAULT '{}',
   state         text NOT NULL DEFAULT 'waiting' CHECK (state IN ('waiting', 'sent', 'failed', 'dismissed')),
   try_after     timestamptz NOT NULL DEFAULT clock_timestamp(),
-  claim         uuid,                           -- a new one each time somebody takes it
+  claim         uuid,                           -- a new token for each claim
   claimed_by    text,
   tries         integer NOT NULL DEFAULT 0,
   handed_out    integer NOT NULL DEFAULT 0,

@@ -51,7 +51,7 @@ const jobs = {
     return lineCounter.linePos(pair.key.range[0]).line;
   },
   convert({ convert }, text) {
-    console.warn = () => {}; // it warns about every parameter type, which AsyncAPI 3 has no place for
+    console.warn = () => {}; // it warns about every parameter type, which AsyncAPI 3 does not support
     return JSON.stringify(convert(JSON.parse(text), "3.0.0"));
   },
   validate: async (library, text) => errorsOf(await getParser(library).validate(text)),

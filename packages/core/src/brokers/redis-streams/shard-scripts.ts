@@ -11,7 +11,7 @@ export const TAKE = `
 local stream, group, me = KEYS[1], ARGV[1], ARGV[2]
 local lease, room, held = tonumber(ARGV[3]), tonumber(ARGV[4]), ARGV[5]
 local taken = {}
--- Far enough to pass every held entry: one that stayed unseen would be overtaken by the new entries read below.
+-- Scan past every in-flight entry. A pending entry that is missed here would be overtaken by the new entries read below.
 local _, commas = string.gsub(held, ',', ',')
 local pendingMax = room + commas + 300
 local pending = redis.call('XPENDING', stream, group, '-', '+', pendingMax)
@@ -19,15 +19,15 @@ redis.call('XGROUP', 'CREATECONSUMER', stream, group, me) -- marks the group as 
 for _, entry in ipairs(pending) do
   local id, owner, idle, times = entry[1], entry[2], entry[3], entry[4]
   if owner == me and string.find(held, ',' .. id .. ',', 1, true) then
-    -- in hand
+    -- already in flight in this consumer
   elseif (owner ~= me and idle < lease) or #taken == room then
-    return taken -- what follows it has to wait
+    return taken -- later entries must wait, to keep the order
   else
     local claimed = redis.call('XCLAIM', stream, group, me, 0, id)
     if claimed[1] then
       taken[#taken + 1] = {id, times, claimed[1][2]}
     else
-      redis.call('XACK', stream, group, id) -- trimmed away: there is nothing left to hand out
+      redis.call('XACK', stream, group, id) -- the entry was trimmed, so there is nothing to deliver
     end
   end
 end

@@ -36,7 +36,7 @@ const SCHEDULE = `
           correlation_id = excluded.correlation_id, causation_id = excluded.causation_id,
           machine_id = excluded.machine_id, machine_version = excluded.machine_version,
           direction = excluded.direction, envelope = excluded.envelope
-    RETURNING s.xmax <> 0 AS replaced -- set by the lock that an update takes; a row put in has none
+    RETURNING s.xmax <> 0 AS replaced -- an update's row lock sets xmax; it is 0 for an inserted row
   )
   SELECT count(*) FILTER (WHERE replaced)::int AS replaced FROM set`;
 

@@ -35,20 +35,20 @@ export function outboxTableSql(outbox: OutboxTable): string {
   return `CREATE TABLE ${table} (
   ${c.id} ${ID_COLUMNS[idType]},
   ${c.topic} text NOT NULL,
-  ${c.key} text, -- messages of one key stay in order; null: this one stands alone
+  ${c.key} text, -- messages with the same key stay in order; null means unordered
   ${c.payload} ${payloadType} NOT NULL,
   ${c.headers} jsonb NOT NULL DEFAULT '{}',
   ${c.status} text NOT NULL DEFAULT 'pending' CHECK (${c.status} IN ('pending', 'delivered', 'dead')),
-  ${c.availableAt} timestamptz NOT NULL DEFAULT clock_timestamp(), -- not before: the end of a lease, a wait or a delay
-  ${c.token} uuid, -- of the claim that holds it
+  ${c.availableAt} timestamptz NOT NULL DEFAULT clock_timestamp(), -- earliest claim time: when a lease, backoff or delay ends
+  ${c.token} uuid, -- identifies the current claim
   ${c.owner} text,
-  ${c.attempts} integer NOT NULL DEFAULT 0, -- tries that failed
-  ${c.deliveries} integer NOT NULL DEFAULT 0, -- claims
+  ${c.attempts} integer NOT NULL DEFAULT 0, -- failed attempts
+  ${c.deliveries} integer NOT NULL DEFAULT 0, -- number of claims
   ${c.firstFailedAt} timestamptz,
   ${c.lastError} text,
   ${c.createdAt} timestamptz NOT NULL DEFAULT clock_timestamp(),
   ${c.settledAt} timestamptz,
-  ${c.timerId} text, -- its name on the topic, under which it is replaced or cancelled
+  ${c.timerId} text, -- timer name within the topic, used to replace or cancel the message
   CHECK ((${c.token} IS NULL) = (${c.owner} IS NULL))
 );
 CREATE INDEX ${index(IN_ORDER)} ON ${table} (${c.id}) WHERE ${c.status} = 'pending';
@@ -64,7 +64,7 @@ function deadLetterSql({ deadLetterTable, columns: c, idType, payloadType }: Out
   if (deadLetterTable === undefined) return "";
   const messageId = { ...ID_COLUMNS, bigint: "bigint", integer: "integer" }[idType];
   return `CREATE TABLE ${deadLetterTable} (
-  ${c.id} ${messageId.replace(" PRIMARY KEY", "")} PRIMARY KEY, -- the message's
+  ${c.id} ${messageId.replace(" PRIMARY KEY", "")} PRIMARY KEY, -- the message's id
   ${c.topic} text NOT NULL,
   ${c.key} text,
   ${c.payload} ${payloadType} NOT NULL,
