@@ -14,7 +14,7 @@ import { describeMachine, writeResults } from "./comparison/write-results.ts";
 
 const { DATABASE_URL, REDIS_URL, ABSURD_SQL, RESTATE_SERVER, TEMPORAL_CLI } = process.env;
 if (DATABASE_URL === undefined)
-  throw new Error("set DATABASE_URL to a server to make databases on");
+  throw new Error("set DATABASE_URL to a server on which databases can be created");
 const options = parseOptions(process.argv.slice(2));
 const given: Readonly<Record<Need, string | undefined>> = {
   REDIS_URL,
@@ -35,7 +35,7 @@ function isEntered({ name, need }: Entrant): boolean {
   const isAsked = options.only.length === 0 || options.only.some(isChosenBy);
   if (!isAsked) return false;
   if (need === undefined || given[need] !== undefined) return true;
-  console.error(`${name} is left out: ${need} is not set`);
+  console.error(`${name} is skipped: ${need} is not set`);
   return false;
 }
 

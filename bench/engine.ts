@@ -26,7 +26,7 @@ const BACKLOG = 20_000;
 const QUEUE = 100_000;
 
 const databaseUrl = process.env.DATABASE_URL;
-if (databaseUrl === undefined) throw new Error("set DATABASE_URL to a database of its own");
+if (databaseUrl === undefined) throw new Error("set DATABASE_URL to a dedicated database");
 const run = randomUUID().slice(0, 8);
 const engine = await openBenchEngine(
   databaseUrl,
@@ -40,7 +40,7 @@ let serverAt = serverCpu();
 function report(what: string, figure: string): void {
   const { user, system } = process.cpuUsage(cpu);
   const server = (serverCpu() ?? 0) - (serverAt ?? 0);
-  const seconds = `${((user + system) / 1e6).toFixed(2)} s here, ${server.toFixed(2)} s in the server`;
+  const seconds = `${((user + system) / 1e6).toFixed(2)} s in this process, ${server.toFixed(2)} s in the server`;
   console.log(what.padEnd(42), figure.padEnd(40), seconds);
   restartCpu();
 }

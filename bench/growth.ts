@@ -10,7 +10,7 @@ import { measureCase, type Readings } from "./growth/measure-case.ts";
 
 const { DATABASE_URL } = process.env;
 if (DATABASE_URL === undefined)
-  throw new Error("set DATABASE_URL to a server to make databases on");
+  throw new Error("set DATABASE_URL to a server on which databases can be created");
 const asked = process.argv.slice(2);
 const unknown = asked.find((start) => !CASES.some(({ name }) => name.startsWith(start)));
 if (unknown !== undefined) {

@@ -39,7 +39,7 @@ interface Run {
 
 const { DATABASE_URL } = process.env;
 if (DATABASE_URL === undefined)
-  throw new Error("set DATABASE_URL to a server to create a database on");
+  throw new Error("set DATABASE_URL to a server on which a database can be created");
 const text = { type: "string" } as const;
 const { values } = parseArgs({
   options: { rounds: text, seconds: text, connections: text, "no-worker": { type: "boolean" } },

@@ -58,7 +58,7 @@ interface Run {
 
 const { DATABASE_URL } = process.env;
 if (DATABASE_URL === undefined)
-  throw new Error("set DATABASE_URL to a server to create a database on");
+  throw new Error("set DATABASE_URL to a server on which a database can be created");
 const text = { type: "string" } as const;
 const { values, positionals } = parseArgs({
   allowPositionals: true,

@@ -28,10 +28,10 @@ const INSTANCES = 500;
 const POLL_INTERVAL_MS = 100;
 const OPENED_AT_ONCE = 5;
 const WARM_UP_MS = 2_000; // long enough for the initial page loads to finish
-const SECRET = "a secret of the benchmark, which opens nothing else";
+const SECRET = "a secret that is used only by this benchmark";
 
 const databaseUrl = process.env.DATABASE_URL;
-if (databaseUrl === undefined) throw new Error("set DATABASE_URL to a database of its own");
+if (databaseUrl === undefined) throw new Error("set DATABASE_URL to a dedicated database");
 Object.assign(process.env, { BETTER_AUTH_SECRET: SECRET, PORT: "4101" });
 await migrate(databaseUrl);
 const writer = new pg.Client({ connectionString: databaseUrl });

@@ -65,10 +65,10 @@ async function measure(rows: number, what: string, request: ClaimRequest): Promi
   const looks = plans.length;
   figures.push({ rows, what, looks, buffers, medianMs: at(0.5), p95Ms: at(0.95) });
   for (const [look, plan] of plans.entries()) {
-    report.push(`## ${rows.toLocaleString("en")} rows, ${what}, look ${look + 1}`, "", plan, "");
+    report.push(`## ${rows.toLocaleString("en")} rows, ${what}, scan ${look + 1}`, "", plan, "");
   }
   console.log(
-    `${rows} rows, ${what}: ${looks} looks, ${buffers} buffers, median ${at(0.5)} ms, p95 ${at(0.95)} ms`,
+    `${rows} rows, ${what}: ${looks} scans, ${buffers} buffers, median ${at(0.5)} ms, p95 ${at(0.95)} ms`,
   );
 }
 

@@ -99,7 +99,7 @@ for (const read of reads) {
   const server = figure.serverMs === undefined ? "" : `${figure.serverMs} ms in the server, `;
   console.log(
     `${figure.kind} ${figure.what}`.padEnd(70),
-    `median ${figure.medianMs} ms, p95 ${figure.p95Ms} ms (${server}${figure.hereMs} ms here)`,
+    `median ${figure.medianMs} ms, p95 ${figure.p95Ms} ms (${server}${figure.hereMs} ms in this process)`,
   );
 }
 // Every list's facet counts use the same statements, so explain only one of them.

@@ -47,12 +47,12 @@ const sizes: SeedSizes = {
 };
 
 const databaseUrl = process.env.DATABASE_URL;
-if (databaseUrl === undefined) throw new Error("set DATABASE_URL to a database of its own");
+if (databaseUrl === undefined) throw new Error("set DATABASE_URL to a dedicated database");
 await migrate(databaseUrl);
 const client = new pg.Client({ connectionString: databaseUrl });
 await client.connect();
 const { rows: filled } = await client.query("SELECT FROM sagascope.instance LIMIT 1");
-if (filled.length > 0) throw new Error("the database has instances already");
+if (filled.length > 0) throw new Error("the database already contains instances");
 await client.query(
   "SET synchronous_commit = off; SET maintenance_work_mem = '512MB'; SET jit = off",
 );

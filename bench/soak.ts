@@ -37,7 +37,7 @@ const [minutes, rate] = [Number(values.minutes), Number(values.rate)];
 if (!(minutes >= 1 && rate > 0)) throw new Error("--minutes and --rate must be positive numbers");
 const { DATABASE_URL } = process.env;
 if (DATABASE_URL === undefined)
-  throw new Error("set DATABASE_URL to a server to make databases on");
+  throw new Error("set DATABASE_URL to a server on which databases can be created");
 const interrupt = new AbortController();
 const { signal } = interrupt;
 for (const name of ["SIGINT", "SIGTERM"]) process.once(name, () => interrupt.abort());

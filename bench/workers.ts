@@ -35,7 +35,7 @@ const BALANCED = `
 
 const { DATABASE_URL } = process.env;
 if (DATABASE_URL === undefined)
-  throw new Error("set DATABASE_URL to a server to create databases on");
+  throw new Error("set DATABASE_URL to a server on which databases can be created");
 const text = { type: "string" } as const;
 const { values } = parseArgs({ options: { workers: text, transitions: text } });
 const sizes = (values.workers ?? "1,4,16").split(",").map((size) => countOf("workers", size));

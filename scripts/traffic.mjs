@@ -8,7 +8,9 @@ const { findRunningStack } = await import("./steps/running-stack.mjs");
 await ensureInstalled();
 const found = process.env.SAGASCOPE_URL ? {} : findRunningStack();
 if (found === undefined) {
-  console.error("sagascope: nothing is running here: `npm start` first, or set SAGASCOPE_URL");
+  console.error(
+    "sagascope: no local stack is running: run `npm start` first, or set SAGASCOPE_URL",
+  );
   process.exit(1);
 }
 Object.assign(process.env, found);

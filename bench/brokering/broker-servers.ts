@@ -29,7 +29,7 @@ export const BROKER_SERVERS: readonly BrokerServer[] = [
     name: "postgres",
     async open() {
       const server = process.env.DATABASE_URL;
-      if (server === undefined) throw new Error("set DATABASE_URL to a server of PostgreSQL");
+      if (server === undefined) throw new Error("set DATABASE_URL to a PostgreSQL server");
       const databases = openDatabases(server);
       const { name, url } = await databases.create();
       await createBrokerTable(url);

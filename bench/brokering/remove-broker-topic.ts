@@ -9,7 +9,7 @@ export async function removeBrokerTopic(
   if (protocol === "nats:" || protocol === "tls:") return removeStream(url, `sagascope_${topic}`);
   if (protocol.startsWith("amqp")) return removeQueues(url, `sagascope.${topic}`, shards);
   if (protocol.startsWith("postgres")) return; // dropped with its database
-  if (protocol !== "memory:") console.error(`left at the broker: topic '${topic}'`);
+  if (protocol !== "memory:") console.error(`topic '${topic}' was not deleted from the broker`);
 }
 
 async function removeRedisKeys(url: string, pattern: string): Promise<void> {

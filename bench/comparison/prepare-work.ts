@@ -30,7 +30,7 @@ export async function prepareWork(contender: Contender, task: Task): Promise<Wor
 }
 
 function offered<Method>(method: Method | undefined, { figure }: Task): Method {
-  if (method === undefined) throw new Error(`the contender does not offer '${figure}'`);
+  if (method === undefined) throw new Error(`the contender does not support '${figure}'`);
   return method;
 }
 

@@ -29,7 +29,7 @@ export async function runTrial(order: TrialOrder, signal: AbortSignal): Promise<
     child.once("error", reject);
     child.once("exit", (code, by) => {
       if (received !== undefined) return resolve(received);
-      reject(new Error(`the trial ended without an answer (${by ?? `exit code ${code}`})`));
+      reject(new Error(`the trial exited without a result (${by ?? `exit code ${code}`})`));
     });
   });
   if (answer.kind === "failed") throw new Error(answer.problem);

@@ -33,7 +33,9 @@ function sendOnConnection({ port, token }: Load, endsAtMs: number): Promise<numb
     const socket = connect({ port, host: "127.0.0.1", noDelay: true }).setEncoding("latin1");
     let accepted = 0;
     let received = "";
-    socket.on("error", reject).on("close", () => reject(new Error("the server hung up")));
+    socket
+      .on("error", reject)
+      .on("close", () => reject(new Error("the server closed the connection")));
     socket.on("data", (part: string) => {
       received += part;
       if (received.includes("chunked"))

@@ -34,7 +34,7 @@ const READ_TIMES = `
 const FIND_ENDED = `SELECT 1 FROM ${RUNS} WHERE run_id = $1 AND state = 'completed'`;
 
 export const openContender: OpenContender = async ({ databaseUrl, absurdSql }) => {
-  if (absurdSql === undefined) throw new Error("absurd needs the file that makes its tables");
+  if (absurdSql === undefined) throw new Error("absurd needs its SQL schema file");
   const pool = new pg.Pool({ connectionString: databaseUrl, max: CONNECTIONS_MAX });
   await pool.query(await readFile(absurdSql, "utf8"));
   const absurd = await openAbsurd(pool);

@@ -13,7 +13,7 @@ import { contenderOfQueue, type Message } from "../contenders/message-queue.ts";
 import { bullmqQueue, QUEUE, WORKER_OPTIONS } from "./bullmq-queue.ts";
 
 export const openContender: OpenContender = async ({ name, redisUrl }) => {
-  if (redisUrl === undefined) throw new Error("bullmq needs a Redis");
+  if (redisUrl === undefined) throw new Error("bullmq needs a Redis server");
   const redis = new Redis(redisUrl);
   const options = { connection: { url: redisUrl, maxRetriesPerRequest: null }, prefix: name };
   const queue = new Queue<Message>(QUEUE, options);

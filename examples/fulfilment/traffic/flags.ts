@@ -3,11 +3,11 @@ import { parseArgs } from "node:util";
 const HELP = `Places orders as CloudEvents over HTTP, at \${SAGASCOPE_URL}/api/events/commands
 with the token in SAGASCOPE_INGEST_TOKEN.
 
-  --rate <n>         orders a second (default 0.7)
+  --rate <n>         orders per second (default 0.7)
   --orders <n>       stop after this many (default: never)
-  --seed <n>         draw customers and stories from this number (default 1)
-  --concurrency <n>  posts under way at once (default 4)
-  --first <n>        number of the first order (default: 40, or the next one that no run has used)`;
+  --seed <n>         random seed for customers and scenarios (default 1)
+  --concurrency <n>  maximum concurrent requests (default 4)
+  --first <n>        number of the first order (default: 40, or the next unused number)`;
 
 export interface TrafficFlags {
   readonly rate: number;

@@ -72,6 +72,6 @@ function line(elapsedMs: number, counts: TrafficCounts): string {
   return (
     `traffic: ${seconds} s, ${counts.orders} orders, ${counts.accepted} events accepted, ` +
     `${counts.retried} retried, ${counts.refused} refused, ` +
-    `${counts.waiting} waiting, ${counts.inFlight} posts in flight`
+    `${counts.waiting} queued, ${counts.inFlight} requests in flight`
   );
 }

@@ -3,11 +3,11 @@ import { whenAskedToStop } from "../when-asked-to-stop.ts";
 import { serveWorld } from "./serve-world.ts";
 import { createWorld } from "./world.ts";
 
-const HELP = `The world around the shop: card company, warehouse, carrier and mail, in one process.
+const HELP = `Simulates the shop's external services in one process: card company, warehouse, carrier and mail.
 
-  --seed <n>   draw all luck from this number (default 1)
-  --port <n>   port on 127.0.0.1 (default WORLD_PORT, or else 4290)
-  --calm       no mishaps by chance: no failures, outages or declines that nobody asked for`;
+  --seed <n>   random seed (default 1)
+  --port <n>   port on 127.0.0.1 (default: WORLD_PORT, or 4290)
+  --calm       disable random failures, outages and declines`;
 
 const { values } = parseArgs({
   options: {
@@ -23,7 +23,7 @@ const port = Number(values.port);
 if (values.help) {
   console.log(HELP);
 } else if (!Number.isInteger(seed) || !Number.isInteger(port) || port < 0 || port > 65_535) {
-  console.error("world: --seed must be a whole number and --port one from 0 to 65535");
+  console.error("world: --seed must be an integer, and --port an integer from 0 to 65535");
   process.exitCode = 1;
 } else {
   start(seed, port, values.calm);

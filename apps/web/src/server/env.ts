@@ -86,7 +86,10 @@ const schema = z
   .refine(
     (all) =>
       (all.SAGASCOPE_OIDC_ISSUER === undefined) === (all.SAGASCOPE_OIDC_CLIENT_ID === undefined),
-    { path: ["SAGASCOPE_OIDC_ISSUER"], message: "and SAGASCOPE_OIDC_CLIENT_ID belong together" },
+    {
+      path: ["SAGASCOPE_OIDC_ISSUER"],
+      message: "and SAGASCOPE_OIDC_CLIENT_ID must be set together",
+    },
   )
   .superRefine((all, context) => {
     const refuse = (name: string, message: string): void =>

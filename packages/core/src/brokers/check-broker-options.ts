@@ -27,6 +27,6 @@ export function shardMismatch(
 ): InvalidConfigError {
   return new InvalidConfigError(
     "shards",
-    `of topic '${topic}' is ${existing} already, got ${shards}`,
+    `of topic '${topic}' must match its existing shard count (${existing}), got ${shards}`,
   );
 }

@@ -72,7 +72,9 @@ describe("lost calls", () => {
     const set = setUp();
     await loseResponse(set, commitOf("o-1"));
     set.answers.commit = () => Promise.reject(new CommitConflictError("instance", 1, 0));
-    await expect(set.lost.stores.lanes.commit([calling("o-2")])).rejects.toThrow("no longer fits");
+    await expect(set.lost.stores.lanes.commit([calling("o-2")])).rejects.toThrow(
+      "conflicts with the stored state",
+    );
     expect(await set.lost.find([])).toEqual([]);
     expect([set.searches, set.doubts()]).toEqual([[], 0]);
   });

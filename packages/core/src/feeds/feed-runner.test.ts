@@ -175,7 +175,7 @@ describe("the feeds of a project", () => {
     await settle();
     expect(scene.lines).toEqual([
       "a feed runs without a lease: two workers would deliver duplicates",
-      "feeds poll",
+      "feeds have no notification source; polling for new events",
     ]);
     await runner.stop(STOP_MS);
   });

@@ -115,7 +115,8 @@ async function listen(
     feedSettingsOf(feed, `feeds[${index}]`).pollMs,
   ]);
   const everyMs = Object.fromEntries(polled) as Record<string, number>;
-  if (feeds.length > 0 && hints === undefined) logger.info("feeds poll", { everyMs });
+  if (feeds.length > 0 && hints === undefined)
+    logger.info("feeds have no notification source; polling for new events", { everyMs });
   try {
     return await hints?.listen(onHint);
   } catch (error) {

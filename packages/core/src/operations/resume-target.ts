@@ -39,7 +39,7 @@ function onlyFailure(situation: Situation<ResumeAction>): ResumeTarget {
   const stuck = letters.filter(({ source }) => source === "state");
   const names = [
     ...dead.map(({ ref }) => `call '${ref}'`),
-    ...stuck.map(({ id }) => `letter '${id}'`),
+    ...stuck.map(({ id }) => `dead letter '${id}'`),
   ];
   if (names.length === 0)
     return none(

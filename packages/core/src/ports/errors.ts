@@ -6,7 +6,9 @@ export class CommitConflictError extends SagascopeError {
   readonly fault = "infrastructure";
 
   constructor(what: string, expected: number, found: number) {
-    super(`commit: ${what} no longer fits, expected ${expected} row(s), found ${found}`);
+    super(
+      `commit: ${what} conflicts with the stored state, expected ${expected} row(s), found ${found}`,
+    );
   }
 }
 

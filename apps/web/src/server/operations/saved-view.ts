@@ -14,7 +14,7 @@ export class SavedViewNotFoundError extends SagascopeError {
   readonly fault = "caller";
 
   constructor(id: string) {
-    super(`no view of yours has the id '${id}'`);
+    super(`you have no saved view with the id '${id}'`);
   }
 }
 

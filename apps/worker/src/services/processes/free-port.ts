@@ -9,7 +9,7 @@ export async function findFreePort(): Promise<number> {
   const server = await listen(0, LOOPBACK);
   const address = server.address();
   await close(server);
-  if (address === null || typeof address === "string") throw new Error("no TCP port was given");
+  if (address === null || typeof address === "string") throw new Error("no TCP port was assigned");
   return address.port;
 }
 

@@ -100,7 +100,7 @@ describe.skipIf(isMissing)(
         await open().createTopics(["two"]);
         const other = open(options);
         other.subscribe("two");
-        const problem = `shards of topic 'two' is 2 already, got ${options.shards}`;
+        const problem = `shards of topic 'two' must match its existing shard count (2), got ${options.shards}`;
         expect(await eventually("a report", async () => other.health().problem)).toBe(problem);
         await expect(other.publish("two", envelopeOf("a", 1))).rejects.toThrow(problem);
       },

@@ -54,7 +54,7 @@ describe.skipIf(isMissing)(
           const health = other.health();
           return !health.healthy && health;
         });
-        expect(problem).toBe("shards of topic 't' is 1 already, got 2");
+        expect(problem).toBe("shards of topic 't' must match its existing shard count (1), got 2");
       } finally {
         await Promise.all([creator.close(), other.close()]);
       }

@@ -7,7 +7,7 @@ export class SealKeyUnknownError extends SagascopeError {
   readonly keyId: string;
 
   constructor(keyId: string) {
-    super(`seal key '${keyId}' is not in the key ring, add it to open what it sealed`);
+    super(`seal key '${keyId}' is not in the key ring; add it to decrypt the data that it sealed`);
     this.keyId = keyId;
   }
 }
@@ -18,6 +18,6 @@ export class SealBrokenError extends SagascopeError {
   readonly fault = "caller";
 
   constructor(problem: string) {
-    super(`sealed bytes cannot be opened: ${problem}`);
+    super(`sealed data cannot be decrypted: ${problem}`);
   }
 }

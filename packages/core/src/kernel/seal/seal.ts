@@ -99,11 +99,11 @@ export function sealedKeyId(sealed: Uint8Array): string {
 
 function unpack(sealed: Uint8Array): SealedParts {
   const bytes = Buffer.from(sealed.buffer, sealed.byteOffset, sealed.byteLength);
-  if (bytes[0] !== VERSION) throw new SealBrokenError("they have no known version");
+  if (bytes[0] !== VERSION) throw new SealBrokenError("the format version is unknown");
   const nonceAt = KEY_ID_AT + (bytes[1] ?? 0);
   const tagAt = nonceAt + NONCE_BYTES;
   const ciphertextAt = tagAt + TAG_BYTES;
-  if (bytes.byteLength < ciphertextAt) throw new SealBrokenError("they are cut off");
+  if (bytes.byteLength < ciphertextAt) throw new SealBrokenError("the data is truncated");
   return {
     header: bytes.subarray(0, nonceAt),
     keyId: bytes.toString("utf8", KEY_ID_AT, nonceAt),

@@ -204,7 +204,7 @@ export function createQueueSubscriber<Body>(
       };
       running ??= loop().catch((error: unknown) => {
         isAlive = false;
-        logger.error("a subscriber ended", { owner, topics, error });
+        logger.error("a subscriber stopped after an unexpected error", { owner, topics, error });
       });
     },
     wake() {

@@ -115,7 +115,7 @@ export function createOutboxRelay<Body = unknown>(options: OutboxRelayOptions<Bo
     start() {
       running ??= loop().catch((error: unknown) => {
         hasCrashed = true;
-        logger.error("a relay ended", { owner, error });
+        logger.error("a relay stopped after an unexpected error", { owner, error });
       });
     },
     async stop(deadlineMs) {

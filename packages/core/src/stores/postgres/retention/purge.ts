@@ -11,7 +11,7 @@ import { BITE_ROWS, purgeRows } from "./purge-rows.ts";
 import type { RowPurge } from "./row-purge.ts";
 import { ROW_PURGES } from "./row-purges.ts";
 
-const BUSY = "a transaction that is open, or another purge";
+const BUSY = "an open transaction or another purge";
 
 /** Delete the data that has expired under a policy; see `RetentionStore`. */
 export async function purge(
