@@ -62,7 +62,7 @@ describe.concurrent.each(KINDS)("the shop on $name, with faults", ({ isMissing, 
           );
           return complete === orders.length;
         });
-        await eventually("everything to have come twice, and to be done with", async () => {
+        await eventually("everything to arrive twice and be processed", async () => {
           const came = await count(
             "SELECT count(*) AS n FROM sagascope.event WHERE type = 'shop.order.place'",
           );

@@ -63,7 +63,7 @@ async function seeEverything(): Promise<string> {
   const { id: selectionId, hash } = selection;
   const job = await caller.replayJobs.rehearse({ selectionId, hash });
   await eventually(
-    "the rehearsal",
+    "the dry run",
     async () => (await caller.replayJobs.get({ id: job.id })).state === "done",
   );
   await keep(caller.replayJobs.items({ id: job.id, which: "all" }));
@@ -96,7 +96,7 @@ describe("sixty secrets of various kinds and locations", () => {
     expect(seen).toContain("'***' was refused, sent Bearer ***");
     expect(seen).toContain('"password":"***"');
     expect(leaksIn(seen)).toEqual([]);
-    await eventually("the subscribers to be told", async () => notifications.length > 3);
+    await eventually("the subscribers to be notified", async () => notifications.length > 3);
     expect(leaksIn(JSON.stringify(notifications))).toEqual([]);
     await listening.stop();
   });

@@ -70,7 +70,7 @@ async function deadLettered(makeProject: (destination: FakeDestination) => Proje
   await engine.runUntilQuiet();
   await engine.runFeeds();
   const [letter] = await engine.openLetters();
-  if (letter === undefined) throw new Error("it was not given up");
+  if (letter === undefined) throw new Error("it was not dead-lettered");
   far.problem = undefined;
   return {
     engine,

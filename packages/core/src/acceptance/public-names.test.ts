@@ -59,7 +59,7 @@ const rows: readonly NameRow[] = read("docs/reference/xstate-statemachine-api.md
 /** The source code of a package entry point, which names its exports. */
 function sourceOf(door: string): string {
   const file = entryPoints[door.replace("@sagascope/core", ".")];
-  if (file === undefined) throw new Error(`'${door}' is no door of the package`);
+  if (file === undefined) throw new Error(`'${door}' is not an entry point of the package`);
   return read(`packages/core/${file}`);
 }
 

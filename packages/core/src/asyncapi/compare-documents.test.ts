@@ -63,14 +63,14 @@ describe("compareDocuments", () => {
     ["a message that is no longer received", { takes: ["pay"] }, "cancel is no longer received"],
     ["a message that is no longer sent", { sends: [] }, "paid is no longer sent"],
     ["a message on another topic", { outboundTopic: "money" }, "paid moved to another topic"],
-    ["a server that is gone", { servers: {} }, "server main was removed"],
+    ["a removed server", { servers: {} }, "server main was removed"],
     [
       "a server with another protocol",
       { servers: { main: { ...server, protocol: "amqp" } } },
       "server main uses a different protocol",
     ],
     [
-      "a server elsewhere",
+      "a server on another host",
       { servers: { main: { ...server, host: "b:1" } } },
       "server main has a different host",
     ],
@@ -90,7 +90,7 @@ describe("compareDocuments", () => {
       "pay data.note changed type from string to integer",
     ],
     [
-      "a value that is no longer taken",
+      "a value that is no longer accepted",
       pay(money({ currency: { type: "string", enum: ["EUR"] } })),
       'pay data.currency no longer allows "USD"',
     ],
@@ -100,17 +100,17 @@ describe("compareDocuments", () => {
       "pay data.total now has 'minimum' 1",
     ],
     [
-      "further fields that are no longer taken",
+      "additional fields that are no longer accepted",
       pay({ ...MONEY, additionalProperties: false }),
       "pay data no longer allows additional properties",
     ],
     [
-      "a field that readers always had and is gone",
+      "a required field for readers that was removed",
       paid({ ...MONEY, required: ["total"], properties: withoutCurrency }),
       "paid data.currency was removed; it was required",
     ],
     [
-      "a field that readers can no longer count on",
+      "a field for readers that became optional",
       paid({ ...MONEY, required: ["total"] }),
       "paid data.currency is no longer required",
     ],
@@ -148,12 +148,12 @@ describe("compareDocuments", () => {
       "paid data.who was added and is required",
     ],
     [
-      "a new value that is taken",
+      "a newly accepted value",
       pay(money({ currency: { type: "string", enum: ["EUR", "USD", "GBP"] } })),
       'pay data.currency now allows "GBP"',
     ],
     [
-      "a field that senders may leave out now",
+      "a field for senders that became optional",
       pay({ ...MONEY, required: ["total"] }),
       "pay data.currency is no longer required",
     ],
@@ -174,12 +174,12 @@ describe("compareDocuments", () => {
 
   it.each<[string, Change, string]>([
     [
-      "a pattern that became another",
+      "a changed pattern",
       pay(money({ note: { type: "string", maxLength: 80, pattern: "^b" } })),
       "pay data.note has a different 'pattern'",
     ],
     [
-      "an optional field that readers may miss",
+      "an optional field for readers that was removed",
       paid({
         ...MONEY,
         properties: {
@@ -190,7 +190,7 @@ describe("compareDocuments", () => {
       "paid data.note was removed",
     ],
     [
-      "a topic that stands otherwise on its broker",
+      "a topic with different broker bindings",
       { withBindings: true },
       "topic commands has different broker bindings",
     ],

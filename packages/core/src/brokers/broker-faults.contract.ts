@@ -57,7 +57,7 @@ export function brokerFaultsContract(can: FaultAbilities, open: () => BrokerFaul
     await runThrough(connect, async () => open().cut());
   });
 
-  const unless = can.restarts === true ? "" : `; it is not killed, since ${can.restarts}`;
+  const unless = can.restarts === true ? "" : `; the server is not killed, because ${can.restarts}`;
   it(`loses nothing and keeps each subject's order while the server is unreachable${unless} [ORD-03]`, async () => {
     const [watching, topic] = [connect(), newTopic()];
     await watching.createTopics([topic]);
@@ -128,7 +128,7 @@ export function brokerFaultsContract(can: FaultAbilities, open: () => BrokerFaul
   it("ping succeeds while the server is reachable and fails while it is not", async () => {
     const { away } = open();
     const broker = connect();
-    if (broker.ping === undefined) throw new Error("has a server, and cannot ask it");
+    if (broker.ping === undefined) throw new Error("has a server, but no way to check it");
     await broker.ping();
     expect(broker.health()).toEqual({ healthy: true, inFlight: 0 });
     away(true);
@@ -169,7 +169,8 @@ export function brokerFaultsContract(can: FaultAbilities, open: () => BrokerFaul
 function restartCases(connect: () => Broker, open: () => BrokerFaults): void {
   const restart = async (): Promise<void> => {
     const { restart: killAndRestart } = open();
-    if (killAndRestart === undefined) throw new Error("says that it restarts, and not how");
+    if (killAndRestart === undefined)
+      throw new Error("declares that it restarts, but provides no restart function");
     await killAndRestart();
   };
 

@@ -74,7 +74,7 @@ describe("compileChart", () => {
     ],
     ["a negative delay", { delays: { later: -1 } }, "logic.delays.later"],
     ["an async guard", { guards: { may: (async () => true) as never } }, "logic.guards.may"],
-    ["a service that is no function", { services: { work: 5 as never } }, "logic.services.work"],
+    ["a service that is not a function", { services: { work: 5 as never } }, "logic.services.work"],
   ])("rejects %s", (_what, part, expected) => {
     expect(() => compileChart(CHART, { ...LOGIC, ...part })).toThrow(expected);
   });

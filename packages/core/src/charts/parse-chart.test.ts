@@ -44,7 +44,7 @@ describe("parseChart", () => {
     ["a relative target from the root", { ...BASE, on: { E: "a" } }, "on.E[0].target"],
     ["no initial state", { id: "m", states: { a: {} } }, "initial"],
     [
-      "an initial state that is not there",
+      "an initial state that does not exist",
       { ...BASE, initial: "z" },
       "initial: 'z' is not a state",
     ],
@@ -53,7 +53,7 @@ describe("parseChart", () => {
     ["guard beside cond", withA({ on: { E: { guard: "x", cond: "y" } } }), "states.a.on.E[0].cond"],
     ["a built-in action", withA({ entry: "xstate.log" }), "states.a.entry[0]"],
     ["a negative delay", withA({ after: { "-1": "b" } }), "states.a.after"],
-    ["an endless delay", withA({ after: { Infinity: "b" } }), "states.a.after.Infinity"],
+    ["an infinite delay", withA({ after: { Infinity: "b" } }), "states.a.after.Infinity"],
     ["a dot in a state name", { ...BASE, states: { a: {}, "b.c": {} } }, 'states["b.c"]'],
     ["a final state with children", withA({ type: "final", states: { x: {} } }), "states.a.states"],
     ["an id used twice", { ...BASE, states: { a: { id: "x" }, b: { id: "x" } } }, "states.b.id"],
@@ -77,7 +77,7 @@ describe("parseChart", () => {
       "states.a.states.h.target",
     ],
     [
-      "an initial state that remembers nothing and has no default",
+      "an initial history state without a default",
       withA({ initial: "h", states: { x: {}, h: { history: true } } }),
       "states.a.initial: 'h' is a history state without a target",
     ],

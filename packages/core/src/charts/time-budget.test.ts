@@ -77,9 +77,9 @@ describe("timeBudgetMs", () => {
       "a state waits for an event in the middle",
       graphOf({ a: { after: { 10: "b" } }, b: { on: { GO: "end" } }, ...END }),
     ],
-    ["nothing but an event is waited for", graphOf({ a: { on: { GO: "end" } }, ...END })],
+    ["it only waits for an event", graphOf({ a: { on: { GO: "end" } }, ...END })],
     [
-      "a state can be come back to",
+      "a state can be entered again",
       graphOf({ a: { after: { 10: "b" } }, b: { after: { 10: "a" } } }),
     ],
     [
@@ -94,7 +94,7 @@ describe("timeBudgetMs", () => {
       "a call has no limit",
       graphOf({ a: { invoke: { id: "a", src: "A", onDone: "end" } }, ...END }),
     ],
-    ["it would be decades", graphOf({ a: { after: { 10000000000000: "end" } }, ...END })],
+    ["the budget would be decades", graphOf({ a: { after: { 10000000000000: "end" } }, ...END })],
   ])("returns no bound when %s", (_name, graph) => {
     expect(timeBudgetMs(graph, NONE)).toBeUndefined();
   });

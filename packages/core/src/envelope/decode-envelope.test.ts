@@ -180,7 +180,7 @@ describe("decodeEnvelope", () => {
     ["a C1 control character", { correlationid: "a\u0085" }],
     ["half a surrogate pair", { id: "\ud83d" }],
     ["a noncharacter", { source: "a\uffff" }],
-    ["a line end in an extension", { tenant: "a\nb" }],
+    ["a line break in an extension", { tenant: "a\nb" }],
   ])("rejects %s in an attribute (CloudEvents 1.0 type system)", (_name, members) => {
     expect(failureOf(() => decodeEnvelope(wire(members))).attribute).toBe(Object.keys(members)[0]);
   });
@@ -263,9 +263,9 @@ describe("decodeEnvelope", () => {
   });
 
   it.each([
-    ["that stands beside data", { data: 1, data_base64: "AAEC" }],
+    ["that is set together with data", { data: 1, data_base64: "AAEC" }],
     ["that is not base64", { data_base64: "a?" }],
-    ["that is no text", { data_base64: 7 }],
+    ["that is not a string", { data_base64: 7 }],
   ])("rejects data_base64 %s", (_name, members) => {
     expect(failureOf(() => decodeEnvelope(wire(members))).attribute).toBe("data_base64");
   });

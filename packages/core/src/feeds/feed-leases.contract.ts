@@ -66,7 +66,7 @@ export function feedLeasesContract(options: FeedContractOptions): void {
     it("is available immediately after a release, and a repeated release does not affect the new leader [LEA-18]", async () => {
       const { leases } = bench();
       const first = await acquire("first");
-      if (first === undefined) throw new Error("nobody led, and yet it was refused");
+      if (first === undefined) throw new Error("the lease was refused although it had no holder");
       await leases.release(all, first);
       const second = await acquire("second");
       await leases.release(all, first);
@@ -87,7 +87,8 @@ export function feedLeasesContract(options: FeedContractOptions): void {
       await lapse();
       const third = await acquire("third");
       expect(third?.suspectTries).toBe(0);
-      if (third === undefined || second === undefined) throw new Error("nobody led");
+      if (third === undefined || second === undefined)
+        throw new Error("no worker acquired the lease");
       const attempt = { after: 0n, tries: 1 };
       expect(await cursors.noteTry(all, { ...attempt, fence: second })).toBe("fenced");
       expect(await cursors.noteTry(all, { ...attempt, fence: third })).toBe("noted");
@@ -107,7 +108,7 @@ export function feedLeasesContract(options: FeedContractOptions): void {
       await acquire("first");
       await under.passTime(LEASE_MS + 1);
       const fence = await acquire("second");
-      if (fence === undefined) throw new Error("nobody led");
+      if (fence === undefined) throw new Error("no worker acquired the lease");
       await cursors.noteTry(all, { after: 0n, tries: 1, fence });
       const error = { name: "Error", message: "no", at: "2026-01-01T00:00:00Z", attempt: 1 };
       await cursors.noteFailure(all, { after: 0n, error, counts: true, fence });

@@ -165,7 +165,7 @@ describe("a feed with several workers", () => {
       });
     }
     const { committed } = await raceProducers({ ...RACE, pool, topic: "events" });
-    await eventually("all mortals to die", async () => deaths === crashingWorkers);
+    await eventually("all crashing workers to exit", async () => deaths === crashingWorkers);
     await startRunner({ ...SHORT_LEASE, sink: async (batch) => destination.take(batch) });
     await untilDone();
     await stopAll();
@@ -194,7 +194,7 @@ describe("a feed with several workers", () => {
     // Simulates a suspended process: its timers never fire, so it notices neither the timeout nor the expired lease.
     const first = await makeRunner("sleeper", fields, { after: () => () => undefined });
     const asleep = first.runOnce();
-    await eventually("the first leader to fall asleep", async () => slept);
+    await eventually("the first leader to stall", async () => slept);
 
     const second = await makeRunner("second", fields);
     await eventually("the second to take over and finish", async () => {

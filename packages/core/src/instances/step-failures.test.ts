@@ -63,7 +63,7 @@ describe("a failed step", () => {
       { guards: { may: (() => Promise.resolve(false)) as never } },
       "must be synchronous",
     ],
-    ["a context that is no JSON", { actions: { act: assign(() => ({ n: Number.NaN })) } }, "NaN"],
+    ["a context that is not JSON", { actions: { act: assign(() => ({ n: Number.NaN })) } }, "NaN"],
     [
       "spawn inside assign",
       { actions: { act: assign(({ spawn }) => ({ kid: spawn("s") })) } },

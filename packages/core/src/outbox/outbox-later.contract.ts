@@ -130,7 +130,7 @@ export function outboxLaterContract(makeStorage: () => Promise<OutboxLaterUnderT
     it.each<[string, Partial<OutgoingTimer>, string]>([
       ["a negative delay", { delayMs: -1 }, "delayMs"],
       ["a delay and a time", { deliverAt: new Date() }, "delayMs"],
-      ["a key, whose messages would wait with it", { key: "order-42" }, "key"],
+      ["a key, whose later messages it would block", { key: "order-42" }, "key"],
       ["an empty name", { timerId: "" }, "timerId"],
     ])(
       "is rejected with %s, and the call writes nothing [OBX-35]",

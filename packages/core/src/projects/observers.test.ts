@@ -60,7 +60,7 @@ describe("a project with observers", () => {
       "'carrier' observes 'parcels' twice",
     ],
     [
-      "two that cannot be told apart",
+      "two that cannot be distinguished",
       [carrier, { ...carrier, name: "courier" }],
       "observers[1].source must distinguish 'courier' from 'carrier'",
     ],

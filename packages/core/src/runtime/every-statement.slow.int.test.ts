@@ -39,7 +39,7 @@ const withoutSecondArrivals = ({ events, ...story }: SubjectStory) => {
 const withoutOffers = ({ calls }: FaultTelling) => calls.filter((call) => call !== "copy");
 const offersOf = ({ calls }: FaultTelling) => calls.filter((call) => call === "copy").length;
 
-describe.each(Object.entries(FAULT_STORIES))("the story of %s", (name, story) => {
+describe.each(Object.entries(FAULT_STORIES))("fault story: %s", (name, story) => {
   it(
     "has the same outcome and service calls whichever of its statements fails [DSP-09] [OBX-13]",
     async () => {

@@ -124,7 +124,7 @@ describe.each<StatementFault>(["refused", "answer lost"])("a statement that is %
 describe("a call that returns after its state was exited", () => {
   it("is recorded on its row and does not step the instance [SAG-19] [LIM-07]", async () => {
     await publish(database.pool, "commands", "wait", "o-1");
-    await eventually("patience to end", async () => {
+    await eventually("the wait to time out", async () => {
       const { rows } = await database.pool.query(
         "SELECT 1 FROM sagascope.instance WHERE subject = 'o-1' AND revision = 2",
       );

@@ -43,10 +43,10 @@ it("a worker deletes expired data by its policy, and logs what it deleted and wh
       },
     },
   );
-  await eventually("what stays to be told", async () => told.some(({ heldBy }) => heldBy));
+  await eventually("a report of retained data", async () => told.some(({ heldBy }) => heldBy));
   await holder.query("ROLLBACK");
   holder.release();
-  await eventually("what went to be told", async () =>
+  await eventually("a report of deleted data", async () =>
     told.some(({ name, rows, heldBy }) => name === "event_old" && rows === 1 && !heldBy),
   );
   await engine.stop();

@@ -19,7 +19,7 @@ const exporter = new InMemorySpanExporter();
 it("does no work when tracing is off", async () => {
   expect(isTracing()).toBe(false);
   const factsOf = () => {
-    throw new Error("nobody is to ask");
+    throw new Error("must not be called");
   };
   expect(await inSpan(factsOf, async () => 1)).toBe(1);
   expect(openSpan(factsOf)).toBeUndefined();
@@ -110,7 +110,7 @@ describe("with an SDK", () => {
   }
 
   it.each([
-    ["that a sender began", { traceparent: TRACEPARENT }],
+    ["that a sender started", { traceparent: TRACEPARENT }],
     ["that begins with an envelope without one", {}],
   ])(
     "keeps one trace %s across a machine, its service call, its timer and its relayed event",

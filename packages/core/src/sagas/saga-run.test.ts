@@ -88,7 +88,7 @@ function eventFor(
 ) {
   if (effect === undefined || answered === "late") {
     const [timer] = result.timers;
-    if (timer === undefined) throw new Error("nothing is left to happen");
+    if (timer === undefined) throw new Error("no call or timer is pending");
     delaysMs.push(timer.delayMs);
     return timerFired(timer);
   }

@@ -30,11 +30,15 @@ describe("toJsonSchema", () => {
     ["nothing", undefined, "schema must be a JSON Schema, got undefined"],
     ["a list", [], "schema must be a JSON Schema, got an array"],
     [
-      "a reference to elsewhere",
+      "an external reference",
       { properties: { a: { $ref: "https://example.com/a.json" } } },
       "schema: properties.a.$ref must refer to a part of the same schema",
     ],
-    ["what zod cannot say", z.bigint(), "schema cannot be expressed as JSON Schema"],
+    [
+      "a zod type without a JSON Schema equivalent",
+      z.bigint(),
+      "schema cannot be expressed as JSON Schema",
+    ],
     ["a circle", cyclicSchema(), "schema is not JSON"],
   ])("rejects %s", (_name, source, problem) => {
     expect(() => toJsonSchema(source)).toThrow(InvalidSchemaError);

@@ -61,7 +61,7 @@ describe("verify raises no alarm for", () => {
       ),
     ],
     [
-      "a guard that is asked twice about the same input",
+      "a guard that is evaluated twice on the same input",
       projectOf(
         chartOf({
           deciding: { always: [{ guard: "isInsured", target: "charging" }, "shipping"] },

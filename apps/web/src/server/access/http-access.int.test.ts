@@ -129,7 +129,7 @@ describe("HTTP routes", () => {
     "admit only the callers that HTTP_ROUTES lists: $path",
     async ({ path: at, methods, may }) => {
       const probe = PROBES[at];
-      if (probe === undefined) throw new Error(`${at} is not asked: give it a probe`);
+      if (probe === undefined) throw new Error(`${at} is not covered: add a probe for it`);
       const handlers = await handlersOf(at);
       for (const method of methods) {
         const found = await statuses((who) =>

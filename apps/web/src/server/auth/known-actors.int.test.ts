@@ -80,12 +80,9 @@ describe("createKnownActors", () => {
   });
 
   it.each([
+    ["a revoked session", () => database.prisma.session.delete({ where: { id: "person-1" } })],
     [
-      "a session that was ended",
-      () => database.prisma.session.delete({ where: { id: "person-1" } }),
-    ],
-    [
-      "a session that ran out",
+      "an expired session",
       () =>
         database.prisma.session.update({
           where: { id: "person-1" },
@@ -109,7 +106,7 @@ describe("createKnownActors", () => {
         }),
     ],
     [
-      "a role of one's own that means something else now",
+      "a custom role that was redefined",
       () =>
         database.prisma.role.update({
           where: { name: "night-watch" },

@@ -5,13 +5,13 @@ describe("isDatabaseUnavailable", () => {
   it.each([
     ["a refused connection", Object.assign(new Error("connect"), { code: "ECONNREFUSED" })],
     ["a server that is shutting down", Object.assign(new Error("terminating"), { code: "57P01" })],
-    ["a pool without a connection in time", new Error("timeout exceeded when trying to connect")],
+    ["a pool connection timeout", new Error("timeout exceeded when trying to connect")],
     [
       "every address refused",
       new AggregateError([Object.assign(new Error(), { code: "ECONNREFUSED" })]),
     ],
     [
-      "Prisma's wrapping of it",
+      "the same error wrapped by Prisma",
       Object.assign(new Error("P1001"), {
         meta: { driverAdapterError: { cause: { originalCode: "08006" } } },
       }),
@@ -21,8 +21,8 @@ describe("isDatabaseUnavailable", () => {
   });
 
   it.each([
-    ["a wrong query", Object.assign(new Error("syntax"), { code: "42601" })],
-    ["a doubled key", Object.assign(new Error("unique"), { code: "P2002" })],
+    ["an invalid query", Object.assign(new Error("syntax"), { code: "42601" })],
+    ["a duplicate key", Object.assign(new Error("unique"), { code: "P2002" })],
     ["no error", undefined],
   ])("returns false for %s", (_name, error) => {
     expect(isDatabaseUnavailable(error)).toBe(false);

@@ -63,7 +63,7 @@ describe("a server with untrusted clients", () => {
         const answer = await fetch(`http://127.0.0.1:${port}/`).catch(() => undefined);
         return answer?.status === 200;
       });
-      await eventually("all to be let go", async () => slow.every(({ seen }) => seen.isClosed));
+      await eventually("all to be released", async () => slow.every(({ seen }) => seen.isClosed));
     } finally {
       clearInterval(drip);
     }
@@ -78,7 +78,7 @@ describe("a server with untrusted clients", () => {
     socket.write("POST / HTTP/1.1\r\nhost: x\r\ncontent-length: 1000000\r\n\r\n");
     const drip = setInterval(() => socket.writable && socket.write("x"), 20);
     try {
-      await eventually("it to be let go", async () => seen.isClosed);
+      await eventually("it to be released", async () => seen.isClosed);
     } finally {
       clearInterval(drip);
     }

@@ -24,7 +24,7 @@ describe("isSameOrigin", () => {
     ["another port", { host, origin: "http://localhost:4000" }],
     ["a sandboxed page", { host, origin: "null" }],
     ["another site without an origin", { host, "sec-fetch-site": "cross-site" }],
-    ["a sister site", { host, "sec-fetch-site": "same-site" }],
+    ["a same-site origin", { host, "sec-fetch-site": "same-site" }],
   ])("refuses %s", (_name, headers) => {
     expect(isSameOrigin(new Headers(headers), undefined)).toBe(false);
   });

@@ -157,7 +157,7 @@ describe("ingestEvents", () => {
 
   it.each([
     ["no token", {}, 401],
-    ["something that is no token", { authorization: "Bearer nonsense" }, 401],
+    ["a malformed token", { authorization: "Bearer nonsense" }, 401],
     ["another scheme", { authorization: "Basic dXNlcjpwYXNz" }, 401],
   ])("refuses %s", async (_name, headers, status) => {
     expect(await send(EVENT, { headers: { authorization: "", ...headers } })).toMatchObject({

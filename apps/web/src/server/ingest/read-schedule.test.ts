@@ -18,15 +18,15 @@ describe("readSchedule", () => {
 
   it.each([
     ["an unknown parameter", "delay=5", "delay"],
-    ["one given twice", "delayMs=1&delayMs=2", "delayMs"],
-    ["both ways at once", "delayMs=1&deliverAt=2026-03-01T10:00:00Z", "deliverAt"],
+    ["a repeated parameter", "delayMs=1&delayMs=2", "delayMs"],
+    ["both a delay and a time", "delayMs=1&deliverAt=2026-03-01T10:00:00Z", "deliverAt"],
     ["a fraction", "delayMs=1.5", "delayMs"],
     ["a negative delay", "delayMs=-1", "delayMs"],
     ["an age", "delayMs=999999999999", "delayMs"],
     ["a time without its zone", "deliverAt=2026-03-01T10:00:00", "deliverAt"],
-    ["a time that is none", "deliverAt=2026-13-01T10:00:00Z", "deliverAt"],
+    ["an invalid time", "deliverAt=2026-13-01T10:00:00Z", "deliverAt"],
     ["a day that does not exist", "deliverAt=2027-02-30T10:00:00Z", "deliverAt"],
-    ["a key alone", "key=a", "key"],
+    ["a key without a delay or time", "key=a", "key"],
     ["an empty key", "delayMs=1&key=", "key"],
     ["a key with a control character", "delayMs=1&key=a%00b", "key"],
   ])("refuses %s, naming the parameter", (_case, query, field) => {

@@ -18,13 +18,13 @@ function stream(later: () => Promise<Actor | undefined>, request = new AbortCont
 
 describe("whileEntitled", () => {
   it.each<[string, Actor | undefined]>([
-    ["the session is over", undefined],
-    ["somebody else has it", { ...ADA, id: "user-bo" }],
-    ["it is another session", { ...ADA, sessionId: "s-2" }],
-    ["the role is another", { ...ADA, role: "responder" }],
-    ["the role lost something", { ...ADA, permissions: [] }],
-    ["only some machines are left", { ...ADA, machines: ["order"] }],
-    ["a second factor is owed", { ...ADA, mustEnrol: true }],
+    ["the session has ended", undefined],
+    ["the user has changed", { ...ADA, id: "user-bo" }],
+    ["the session has changed", { ...ADA, sessionId: "s-2" }],
+    ["the role has changed", { ...ADA, role: "responder" }],
+    ["the role lost a permission", { ...ADA, permissions: [] }],
+    ["the role is now limited to some machines", { ...ADA, machines: ["order"] }],
+    ["a second factor must be set up", { ...ADA, mustEnrol: true }],
   ])("aborts once %s", async (_what, actor) => {
     const { signal } = stream(async () => actor);
     await vi.advanceTimersByTimeAsync(EVERY_MS - 1);

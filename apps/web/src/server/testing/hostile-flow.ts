@@ -62,7 +62,7 @@ const acceptingStore: Sql = {
       "publish events": { events: 1, deliveries: 1 },
     };
     const row = rows[operation];
-    if (row === undefined) throw new Error(`the door asked for more: ${operation}`);
+    if (row === undefined) throw new Error(`unexpected database operation: ${operation}`);
     return [row as Row];
   },
 };

@@ -161,7 +161,7 @@ describe("checkBrokers", () => {
 
   it.each([
     ["throws", `throw new Error("${PASSWORD}")`, "Error"],
-    ["is no project", "export default 1", "USAGE"],
+    ["is not a project", "export default 1", "USAGE"],
     ["lacks a package", 'import "no-such-package"', "ERR_MODULE_NOT_FOUND"],
   ])("reports a project that %s without quoting its error message", async (_what, code, name) => {
     const findings = await checkBrokers(projectFile(code), LIMITS);

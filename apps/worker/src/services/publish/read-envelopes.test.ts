@@ -34,7 +34,7 @@ describe("readEnvelopes", () => {
     ["an empty array", "[]", []],
     ["an empty file", "\n", []],
     [
-      "one event a line",
+      "one event per line",
       `${JSON.stringify(event("a"))}\n\n${JSON.stringify(event("b"))}\n`,
       ["a", "b"],
     ],

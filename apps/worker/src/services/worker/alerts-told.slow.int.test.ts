@@ -72,7 +72,11 @@ describe("an alert from a real worker", () => {
     const worker = await scene.startWorker(SETTINGS);
     await scene.send("nobody.takes.this", "order-1");
 
-    await eventually("the webhook to be told", async () => messagesOf("crash").length > 0, WAIT_MS);
+    await eventually(
+      "the webhook to be notified",
+      async () => messagesOf("crash").length > 0,
+      WAIT_MS,
+    );
 
     expect(messagesOf("crash")).toMatchObject([
       {
@@ -109,7 +113,7 @@ describe("an alert from a real worker", () => {
        VALUES ('late', 'crash', 'ledger', 'late', 'envelope', 'max_attempts', 'ledger-1', 'entry', 5, '[]', 'f', 'no ledger')`,
     );
     await eventually(
-      "the webhook to be told",
+      "the webhook to be notified",
       async () => messagesOf("ledger").length > 0,
       WAIT_MS,
     );

@@ -20,7 +20,7 @@ it("a worker publishes to its project's direct sinks, and waits for them when it
   try {
     await worker.started;
     await publish(database.pool, "commands", "ring", "tower");
-    await eventually("the sink to be told", async () => services.calls.length === 1);
+    await eventually("the sink to be notified", async () => services.calls.length === 1);
     expect(services.callsOf("tower")).toEqual(["bell.rung"]);
     worker.terminate();
     await eventually("the worker to give up its subjects", async () => {

@@ -112,7 +112,7 @@ describe("a worker killed in the middle of a bulk replay", () => {
     // Started first: the previous test's worker could otherwise finish the job meanwhile.
     const worker = await scene.startWorker();
     const job = await startReplayJob(sql, { selectionId: frozen.id, hash: frozen.hash, ...real });
-    await eventually("some to be handed on", async () => (await resolved("told-%")) >= LETTERS / 3);
+    await eventually("some to be delivered", async () => (await resolved("told-%")) >= LETTERS / 3);
     await worker.kill();
     expect(await resolved("told-%")).toBeLessThan(LETTERS);
     await scene.startWorker();

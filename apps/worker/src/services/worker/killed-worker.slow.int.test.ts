@@ -89,8 +89,8 @@ describe("a worker killed in mid-saga", () => {
     ["during the first call", "first", { service: "reserve" }],
     ["during a later call", "later", { service: "charge" }],
     ["just after a call was answered", "answered", { service: "charge", answered: true }],
-    ["while it undoes a saga", "undoing", { service: "refund" }],
-    ["just after an undoing call was answered", "undone", { service: "release", answered: true }],
+    ["while it compensates a saga", "undoing", { service: "refund" }],
+    ["just after a compensation was answered", "undone", { service: "release", answered: true }],
   ] as const)(
     "loses and duplicates no step, and repeats at most the in-flight call: %s [SAG-25] [TRB-26] [SAG-30]",
     async (_when, test, moment) => {

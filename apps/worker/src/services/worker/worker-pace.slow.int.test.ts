@@ -65,7 +65,7 @@ describe("a worker with concurrency limits", () => {
 
 describe("a stopping worker", () => {
   it.each([
-    ["0", "hands back a call at once", "pending"],
+    ["0", "releases a call immediately", "pending"],
     ["60000", "waits for a call and keeps its result", "done"],
   ])("with SAGASCOPE_STOP_MS=%s %s", async (stopMs, _what, status) => {
     let answer: () => void = () => undefined;

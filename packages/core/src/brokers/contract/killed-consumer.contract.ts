@@ -33,7 +33,7 @@ export function killedConsumerCase(connect: () => Broker, elsewhere: () => Broke
       doomed.kill();
 
       const firstOf = (subject: string) => (subject === doomed.settled ? 1 : 0);
-      await eventually("everything else to have come", async () =>
+      await eventually("everything else to arrive", async () =>
         subjects.every((subject) => seen.get(subject)?.length === 2 * EACH - firstOf(subject)),
       );
       await successor.close({ drainMs: 0 });

@@ -33,7 +33,7 @@ export async function runThrough(
     if (BREAKS_BEFORE.includes(n)) await injectFault();
     for (let s = 0; s < SUBJECTS; s += 1) await publishSurely(publisher, topic, `order-${s}`, n);
   }
-  await eventually("everything to have come", async () => {
+  await eventually("everything to arrive", async () => {
     const counts = [...seen.values()].map((numbers) => numbers.length);
     return counts.length === SUBJECTS && counts.every((count) => count === EACH);
   });

@@ -92,7 +92,7 @@ export function settlingCases(bench: ContractBench): void {
     await broker.publish(topic, envelopeOf("order-1", 1));
     const subscription = broker.subscribe(topic);
     const [delivery] = await subscription.take(1);
-    if (delivery === undefined) throw new Error("nothing came");
+    if (delivery === undefined) throw new Error("nothing was received");
     await bench.connect().ack(delivery);
     await bench.connect().nack(delivery);
     expect(broker.health().inFlight).toBe(1);

@@ -15,7 +15,7 @@ import { kafkaBroker } from "./kafka-broker.ts";
 const LEASE_MS = 3_000;
 const TIMEOUT_MS = 3_000;
 /** The last case in this file covers a restart that loses this state. */
-const NO_PERSISTENCE = "the server of the tests has logs, offsets and groups in memory";
+const NO_PERSISTENCE = "the test server keeps logs, offsets and groups in memory";
 
 /** The fault cases on the Kafka stand-in. */
 export function kafkaFaults(groupProtocol: "classic" | "consumer"): void {

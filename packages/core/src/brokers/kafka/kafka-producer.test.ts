@@ -126,9 +126,9 @@ describe("Kafka topic creation", () => {
   });
 
   it.each([
-    ["is there already", 36, false],
-    ["may not be made and is there", 29, true],
-    ["cannot be made by request and is there", -165, true],
+    ["already exists", 36, false],
+    ["exists, and the account may not create topics", 29, true],
+    ["exists, and the server does not support creating topics", -165, true],
   ])("accepts a topic that %s", async (_, code, has) => {
     const { client } = fakeKafka({ create: kafkaError(code), has });
     await brokerOn(client).createTopics(["orders"]);

@@ -94,7 +94,7 @@ describe.skipIf(await isServerMissing(TEST_RABBITMQ_URL)).concurrent("a RabbitMQ
     context.expect((await rabbit.next(work)).fields.routingKey).toBe(key);
     await rabbit.channel.deleteQueue(work);
     await eventually(
-      "no exchange",
+      "the exchange to be deleted",
       async () => !(await rabbit.exists("exchange", fields.exchange)),
     );
   });
@@ -165,7 +165,7 @@ describe.skipIf(await isServerMissing(TEST_RABBITMQ_URL)).concurrent("a RabbitMQ
     await expect(queue.planReplay(expired, work, "marker")).rejects.toThrow("would discard");
     await rabbit.channel.deleteQueue(work);
     await eventually(
-      "no exchange",
+      "the exchange to be deleted",
       async () => !(await rabbit.exists("exchange", fields.exchange)),
     );
   });

@@ -67,7 +67,7 @@ describe.skipIf(isMissing)(
       }
     };
     const untilSeen = (seen: Map<string, number[]>, count: number) =>
-      eventually("everything to have come", async () =>
+      eventually("everything to arrive", async () =>
         subjects.every((subject) => seen.get(subject)?.length === count),
       );
     const inOrder = (count: number) =>
@@ -144,7 +144,7 @@ describe.skipIf(isMissing)(
       await publishAll(staying, 1);
 
       // The unsettled message blocks one of the two shards.
-      await eventually("others to have come", async () => [...seen.values()].length > 0);
+      await eventually("the others to arrive", async () => [...seen.values()].length > 0);
       expect(seen.has("order-0")).toBe(false);
       await held?.ack();
       await eventually("the rest", async () => seen.get("order-0")?.length === EACH);

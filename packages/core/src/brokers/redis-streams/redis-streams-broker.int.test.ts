@@ -50,7 +50,7 @@ describe.skipIf(isMissing)(
       try {
         await creator.createTopics(["t"]);
         other.subscribe("t");
-        const { problem } = await eventually("a word of it", async () => {
+        const { problem } = await eventually("an unhealthy status", async () => {
           const health = other.health();
           return !health.healthy && health;
         });

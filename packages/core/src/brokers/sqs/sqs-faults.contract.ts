@@ -5,7 +5,7 @@ import { brokerFaultsContract } from "../broker-faults.contract.ts";
 import { sqsBroker } from "./sqs-broker.ts";
 
 /** Unlike the real service, which persists its queues. */
-const IN_MEMORY = "the server of the tests has its queues in memory";
+const IN_MEMORY = "the test server keeps its queues in memory";
 
 export function sqsFaults(): void {
   const app = buildApp({ logger: false });

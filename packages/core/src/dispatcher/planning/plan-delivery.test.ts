@@ -147,7 +147,7 @@ describe("planDelivery", () => {
     ["is not JSON", "{"],
     ["has no subject", encodeEnvelope(envelope("xsm.counter.ADD", { n: 1 }, ""))],
     ["has an array as data", encodeEnvelope(envelope("xsm.counter.ADD", [1]))],
-    ["names an event of the engine", encodeEnvelope(envelope("xsm.counter.done.invoke.x"))],
+    ["names a reserved event", encodeEnvelope(envelope("xsm.counter.done.invoke.x"))],
   ])("dead-letters an envelope that %s as corrupt on the first attempt [DSP-14]", (_case, text) => {
     const result = plan(text);
     expect(result).toMatchObject({ outcome: "dead_lettered", reason: "corrupt" });

@@ -77,7 +77,7 @@ describe("decodeHttpEvents, binary mode", () => {
   it.each([
     ["percent-encoded", "Euro%20%E2%82%AC%20%F0%9F%98%80", "Euro € 😀"],
     ["in lower-case hex", "%e2%82%ac", "€"],
-    ["encoded twice, once", "%2541", "%41"],
+    ["encoded twice, decoding it once", "%2541", "%41"],
     ["quoted, as older senders do", '"a \\"b\\" c"', 'a "b" c'],
     ["with a percent sign of its own", "100%", "100%"],
   ])("reads a header that is %s", (_name, value, subject) => {
@@ -121,7 +121,13 @@ describe("decodeHttpEvents, binary mode", () => {
     ["a header twice", { ...CE, "ce-subject": ["a", "b"] }, "", 400, "ce-subject"],
     ["a header twice in two cases", { ...CE, "CE-ID": "2" }, "", 400, "ce-id"],
     ["escapes that are not UTF-8", { ...CE, "ce-subject": "%ff" }, "", 400, "ce-subject"],
-    ["a control character in disguise", { ...CE, "ce-subject": "a%0Ab" }, "", 400, "ce-subject"],
+    [
+      "a percent-encoded control character",
+      { ...CE, "ce-subject": "a%0Ab" },
+      "",
+      400,
+      "ce-subject",
+    ],
     [
       "its content type in a ce- header",
       { ...CE, "ce-datacontenttype": "x" },
@@ -163,8 +169,8 @@ describe("decodeHttpEvents, structured and batched mode", () => {
   });
 
   it.each([
-    ["a batch that is no array", BATCH, EVENT, 400, "body"],
-    ["an event that is no object", STRUCTURED, "[]", 400, "body"],
+    ["a batch that is not an array", BATCH, EVENT, 400, "body"],
+    ["an event that is not an object", STRUCTURED, "[]", 400, "body"],
     ["text that is not JSON", STRUCTURED, "{", 400, "body"],
     ["a missing attribute", STRUCTURED, { ...EVENT, type: undefined }, 400, "type"],
     ["a batch that is too long", BATCH, Array.from({ length: 101 }, () => EVENT), 413, "body"],

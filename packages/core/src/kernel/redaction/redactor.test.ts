@@ -116,7 +116,7 @@ describe("redact by pattern", () => {
       "-----BEGIN RSA PRIVATE KEY-----\nMIIE\n-----END RSA PRIVATE KEY-----\nrest",
       "***\nrest",
     ],
-    ["a private key that is cut off", "x -----BEGIN PRIVATE KEY-----\nMIIE", "x ***"],
+    ["a truncated private key", "x -----BEGIN PRIVATE KEY-----\nMIIE", "x ***"],
     ["a JSON document", '{"password":"x","n":1}', '{"password":"***","n":1}'],
   ])("masks %s inside a string", (_name, text, masked) => {
     expect(redact({ note: text })).toEqual({ value: { note: masked }, paths: ["/note"] });

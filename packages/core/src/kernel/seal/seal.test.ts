@@ -92,11 +92,11 @@ describe("parseSealKeys", () => {
     ["no entry", ""],
     ["no id", newKey],
     ["an empty id", `:${newKey}`],
-    ["an id with a blank", `a b:${newKey}`],
+    ["an id with a space", `a b:${newKey}`],
     ["a key that is too short", `k1:${Buffer.alloc(16, 7).toString("base64")}`],
     ["a key that is not base64", "k1:???"],
     ["a key twice", `k1:${newKey},k1:${newKey}`],
-    ["id and key the wrong way round", `${newKey}:k1`],
+    ["id and key swapped", `${newKey}:k1`],
   ])("rejects %s without quoting a key", (_name, keys) => {
     expect(() => parseSealKeys(keys)).toThrow(InvalidConfigError);
     try {

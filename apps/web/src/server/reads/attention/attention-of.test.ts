@@ -25,12 +25,12 @@ describe("attentionOf", () => {
     ["waits for an event", facts],
     ["waits for a timer", { ...facts, timers: [{ dueAt: at(30) }] }],
     [
-      "has a call under way",
+      "has a call in flight",
       { ...facts, effects: [{ ...call, dueAt: at(-60), leasedUntil: at(10) }] },
     ],
-    ["waits for another try", { ...facts, effects: [{ ...call, dueAt: at(10) }] }],
+    ["waits for a retry", { ...facts, effects: [{ ...call, dueAt: at(10) }] }],
     ["has ended", { ...facts, status: "done" }],
-    ["is late by no more than the pace of polling", { ...facts, timers: [{ dueAt: at(-4) }] }],
+    ["is late by no more than the polling interval", { ...facts, timers: [{ dueAt: at(-4) }] }],
   ])("does not flag an instance that %s", (_name, each) => {
     expect(attentionOf(each, now)).toBeUndefined();
   });

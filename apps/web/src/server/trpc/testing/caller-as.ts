@@ -41,7 +41,7 @@ export function callerAs(role: Role | undefined, parts: Partial<Context> = {}) {
 function missing<T extends object>(name: string): T {
   return new Proxy({} as T, {
     get: (_target, key) => {
-      throw new Error(`the test gave no ${name}, but ${name}.${String(key)} was used`);
+      throw new Error(`the test provided no ${name}, but ${name}.${String(key)} was used`);
     },
   });
 }

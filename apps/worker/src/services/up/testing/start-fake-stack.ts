@@ -65,6 +65,6 @@ function whenReady(stack: ChildProcess, ended: Promise<StackEnd>): Promise<Ready
   return new Promise((resolve, reject) => {
     if (stack.stdout === null) return reject(new Error("the stack has no output"));
     createInterface({ input: stack.stdout }).once("line", (line) => resolve(JSON.parse(line)));
-    void ended.then(({ stderr }) => reject(new Error(`the stack did not come up: ${stderr}`)));
+    void ended.then(({ stderr }) => reject(new Error(`the stack did not start: ${stderr}`)));
   });
 }

@@ -15,11 +15,11 @@ describe("a Redis stream's settings", () => {
       "both",
       { url: NOWHERE, client: { call: async () => undefined, callBuffer: async () => undefined } },
     ],
-    ["a url of another kind", { url: "http://127.0.0.1" }],
+    ["a url with another scheme", { url: "http://127.0.0.1" }],
     ["a blank prefix", { url: NOWHERE, keyPrefix: " " }],
     ["a blank stream", { url: NOWHERE, stream: "" }],
     ["a length of 0", { url: NOWHERE, maxLength: 0 }],
-    ["half an entry", { url: NOWHERE, maxLength: 1.5 }],
+    ["a fractional length", { url: NOWHERE, maxLength: 1.5 }],
   ])("are rejected with %s [CFG-11]", (_case, options) => {
     expect(() => toRedisStream(options)).toThrow(InvalidConfigError);
   });

@@ -125,7 +125,7 @@ describe("retention concurrent with producers, a dispatcher and a feed", () => {
 
     const race = { producers: 6, transactionsEach: 80, subjects: 15 };
     const { committed } = await raceProducers({ ...race, pool, topic: "events" });
-    await eventually("everything to be handed on", async () => {
+    await eventually("everything to be delivered", async () => {
       const [one, two] = [relayed, fed].map((seen) => Object.values(bySubject(seen)).flat().length);
       return one === committed && two === committed;
     });

@@ -353,7 +353,7 @@ describe("retention of everything else", () => {
   it.each([
     ["less than a day", { events: 3_600_000 }],
     ["no number", { events: Number.NaN }],
-    ["a name it does not know", { evnets: 30 * DAY_MS }],
+    ["an unknown name", { evnets: 30 * DAY_MS }],
   ])("refuses %s", (_case, policy) => {
     expect(() => checkRetention(policy as RetentionPolicy)).toThrow(InvalidConfigError);
   });

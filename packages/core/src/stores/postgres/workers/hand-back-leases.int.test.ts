@@ -59,12 +59,12 @@ describe("releasing a dead worker's leases", () => {
 
   it.each([
     [
-      "a worker that lives",
+      "a live worker",
       {},
       "UPDATE sagascope.worker SET heartbeat_at = clock_timestamp() + interval '1 hour'",
     ],
     ["no reason", { reason: "  " }, "SELECT 1"],
-    ["a worker that nobody knows", { workerId: "x" }, "SELECT 1"],
+    ["an unknown worker", { workerId: "x" }, "SELECT 1"],
   ])("is refused for %s", async (_what, over, setUp) => {
     await database.pool.query(setUp);
     const before = await state();

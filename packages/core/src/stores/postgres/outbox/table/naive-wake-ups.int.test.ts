@@ -82,11 +82,11 @@ describe("a notification", () => {
     await publish("heard");
     await eventually("the first message", async () => seen.length === 1);
     await database.pool.query(`INSERT INTO sagascope.outbox_message (topic, payload, headers)
-      VALUES ('orders', '"told to nobody"', '{"content-type": "application/json"}')`);
+      VALUES ('orders', '"not notified"', '{"content-type": "application/json"}')`);
     expect(await terminateListeners()).toBe(1);
-    await eventually("what nobody told of", async () => seen.length === 2);
+    await eventually("the work that had no notification", async () => seen.length === 2);
     await relay.stop();
-    expect(seen).toEqual(["heard", "told to nobody"]);
+    expect(seen).toEqual(["heard", "not notified"]);
   });
 
   it("never arrives behind a pooler that resets sessions, but polling finds the message", async () => {

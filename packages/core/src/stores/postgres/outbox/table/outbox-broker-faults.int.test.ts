@@ -18,7 +18,7 @@ import {
 import { outboxTableSql } from "./outbox-table-sql.ts";
 
 /** The worker's tests, which can start PostgreSQL, kill a dedicated server. */
-const SHARED = "the server of the tests is everybody's";
+const SHARED = "the test server is shared";
 /** Users must set these to survive an unresponsive server, because `pg` waits forever by default. */
 const TIMEOUTS = { connectionTimeoutMillis: 2_000, query_timeout: 2_000 };
 const LEASE = { leaseMs: 3_000 };
