@@ -51,7 +51,7 @@ describe("seal", () => {
       const changed = Buffer.from(sealed);
       changed[at] = (changed[at] ?? 0) ^ 1;
 
-      expect(() => unseal(ring, changed, "letter-1")).toThrow(/^seal(ed bytes| key)/);
+      expect(() => unseal(ring, changed, "letter-1")).toThrow(/^seal(ed data| key)/);
     }
   });
 
