@@ -23,12 +23,12 @@ export function getDatabaseUrl(place: Place): string {
   throw new UsageError("no database: set DATABASE_URL, or start Sagascope first");
 }
 
-/** What a command needs to choose its database. */
 export type DatabaseInvocation = Place & Pick<Invocation, "envFileNames" | "variables" | "output">;
 
 /**
- * For commands that cannot go through a console. A database that the environment names is used with a warning. The local stack's, or
- * one from `.env`, is unlikely to be that console's.
+ * For commands that cannot go through a console. If SAGASCOPE_CONSOLE is set, a database named in the environment is
+ * used with a warning. A database from the local stack or `.env` is refused, because it is unlikely to be that
+ * console's.
  *
  * @throws {UsageError} if SAGASCOPE_CONSOLE is set and the environment names no database
  */

@@ -35,7 +35,7 @@ async function serviceWithTwoFailures() {
   return { ...service, waiting };
 }
 
-/** What doctor finds about a project with one broker, after the broker itself. */
+/** Doctor's findings for a project with one broker, omitting the first, which is about the broker itself. */
 async function doctor(project: string): Promise<readonly string[]> {
   const findings = await checkBrokers(projectFile(project), LIMITS);
   return findings.slice(1).map(({ state, found }) => `${state}: ${found}`);
@@ -65,7 +65,7 @@ it.skipIf(await isServerMissing(TEST_NATS_URL))(
 );
 
 describe.skipIf(await isServerMissing(url))("with a RabbitMQ dead-letter queue", () => {
-  it("doctor says that importing removes messages, finds missing queues and namesakes, and takes nothing", async () => {
+  it("doctor warns that importing removes messages, finds missing queues and name clashes, and consumes nothing", async () => {
     const { dlq, origin, waiting } = await serviceWithTwoFailures();
     const findings = await doctor(
       `import { defineProject, rabbitMqBroker } from ${JSON.stringify(CORE)};
@@ -88,7 +88,7 @@ describe.skipIf(await isServerMissing(url))("with a RabbitMQ dead-letter queue",
     expect(await waiting()).toBe(2);
   });
 
-  it("doctor reports other consumers and permissions; it and project check name a renamed source", async () => {
+  it("doctor reports other consumers and permissions, and both doctor and project check report a renamed source", async () => {
     const database = await createTestDatabase();
     onTestFinished(() => database.drop());
     const { dlq: queue, origin, channel } = await serviceWithTwoFailures();
@@ -134,7 +134,7 @@ describe.skipIf(await isServerMissing(url))("with a RabbitMQ dead-letter queue",
     });
   });
 
-  it("a worker under dev takes nothing before the answer, and runs a declined source paused", async () => {
+  it("a worker under dev imports nothing until the prompt is answered, and pauses a declined source", async () => {
     const database = await createTestDatabase();
     onTestFinished(() => database.drop());
     const { dlq: queue, waiting } = await serviceWithTwoFailures();
@@ -175,7 +175,7 @@ describe.skipIf(await isServerMissing(url))("with a RabbitMQ dead-letter queue",
     expect(await waiting()).toBe(2);
   });
 
-  it("doctor and a worker under up name the copy queue, also once 'copy' is removed", async () => {
+  it("doctor and a worker under up name the copy queue, even after 'copy' is removed", async () => {
     const database = await createTestDatabase();
     onTestFinished(() => database.drop());
     const rabbit = await rabbitTopology();
@@ -246,7 +246,7 @@ describe.skipIf(await isServerMissing(url))("with a RabbitMQ dead-letter queue",
     );
     await second.stop();
 
-    // No request to drain, so no advice to back up the wrong key.
+    // The worker does not ask to drain, so the user is not advised to back up the wrong key.
     expect((await runUntil(draining, "refusal", createSealKeys())).messages).toEqual([
       { refusal: expect.stringContaining("the seal key does not match") },
     ]);

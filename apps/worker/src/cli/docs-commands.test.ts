@@ -13,22 +13,22 @@ const PAGES = [
 
 const read = (page: string) => readFileSync(path.join(ROOT, page), "utf8");
 
-/** The commands that a text tells readers to run: as far as their words are the names of commands. */
+/** The first one or two words after each `npx sagascope` in a text. */
 function commandsIn(text: string): readonly string[] {
   return [...text.matchAll(/npx sagascope ([a-z][a-z-]*(?: [a-z][a-z-]*)?)/g)].map(
     ([, words = ""]) => words,
   );
 }
 
-/** A command may be one word or two; what follows a command of one word is an argument of it. */
+/** A command's name has one or two words. After a one-word name, the second word is an argument. */
 const isCommand = (words: string) => words in COMMANDS || (words.split(" ")[0] ?? "") in COMMANDS;
 
-describe("commands that the documentation tells readers to run", () => {
+describe("commands in the documentation", () => {
   it.each(PAGES)("exist: %s", (page) => {
     expect(commandsIn(read(page)).filter((words) => !isCommand(words))).toEqual([]);
   });
 
-  it("are told for every symptom that has one, and each symptom has a cause and a cure [OPS-08]", () => {
+  it("appear in the troubleshooting table, where each symptom has a cause and a fix [OPS-08]", () => {
     const rows = read("docs/how-to/troubleshooting.md")
       .split("\n")
       .filter((line) => line.startsWith("| "))
@@ -45,7 +45,7 @@ describe("commands that the documentation tells readers to run", () => {
     );
   });
 
-  it("are looked for in a way that would notice", () => {
+  it("are flagged by this check if they do not exist", () => {
     const text =
       "`npx sagascope no-such thing`, `npx sagascope dlq list`, npx sagascope chart draw";
     expect(commandsIn(text).filter((words) => !isCommand(words))).toEqual([

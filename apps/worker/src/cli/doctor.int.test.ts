@@ -37,7 +37,7 @@ async function examine(variables: Record<string, string>) {
   return { code, of, stdout };
 }
 
-/** Something that answers every request with 200 and what is told. */
+/** Start a server that responds to every request with 200 and the result of `answer`. */
 async function serve(answer: (address: string, authorization: string | undefined) => object) {
   const server = createServer((request, response) => {
     response.writeHead(200, { "content-type": "application/json" });
@@ -53,7 +53,7 @@ async function serve(answer: (address: string, authorization: string | undefined
 }
 
 describe("sagascope doctor", () => {
-  it("finds nothing wrong with what is well, and says what is missing without calling it a failure", async () => {
+  it("passes a healthy setup, and only warns that no worker is running", async () => {
     const { code, of } = await examine({
       SAGASCOPE_SEAL_KEYS: createSealKeys(),
       BETTER_AUTH_SECRET: "a secret of a test that is long enough",
@@ -68,7 +68,7 @@ describe("sagascope doctor", () => {
     });
   });
 
-  it("asks the brokers of the project that it is told of, and of none where there is none", async () => {
+  it("checks the configured project's brokers, and none without a project", async () => {
     const file = path.join(dir, "sagascope.config.mjs");
     writeFileSync(
       file,
@@ -86,7 +86,7 @@ describe("sagascope doctor", () => {
     expect((await examine({})).stdout).not.toContain("broker");
   });
 
-  it("fails where the schema lacks something, and names it", async () => {
+  it("fails if a schema object is missing, and names it", async () => {
     const own = await createTestDatabase();
     await own.pool.query("DROP INDEX sagascope.timer_due_idx");
     const { code, of } = await examine({ DATABASE_URL: own.url });
@@ -96,7 +96,7 @@ describe("sagascope doctor", () => {
     await own.drop();
   });
 
-  it("says that an empty database is not migrated, and what a missing seal key prevents", async () => {
+  it("reports an unmigrated database, and what a missing seal key prevents", async () => {
     const own = await createTestDatabase({ migrated: false });
     const { of } = await examine({ DATABASE_URL: own.url });
     await own.drop();
@@ -107,7 +107,7 @@ describe("sagascope doctor", () => {
     expect(of("seal keys")?.found).toContain("refuses to start");
   });
 
-  it("fails where the database does not answer, without telling its password", async () => {
+  it("fails if the database is unreachable, without printing its password", async () => {
     const { code, of, stdout } = await examine({
       DATABASE_URL: `postgresql://me:${SECRET}@127.0.0.1:1/none`,
     });
@@ -116,7 +116,7 @@ describe("sagascope doctor", () => {
     expect(stdout).not.toContain(SECRET);
   });
 
-  it("fails for keys and secrets that cannot work, without telling them", async () => {
+  it("fails for invalid keys and secrets, without printing them", async () => {
     const { code, of, stdout } = await examine({
       SAGASCOPE_SEAL_KEYS: `k1:${SECRET}`,
       BETTER_AUTH_SECRET: "hunter2",
@@ -127,7 +127,7 @@ describe("sagascope doctor", () => {
     expect(stdout).not.toContain("hunter2");
   });
 
-  it("fails where others may read a secret file, and says how to mend it; made by us, they are 0600 [SEC-06]", async () => {
+  it("fails if a secret file is readable by other users, and suggests the fix; generated files are 0600 [SEC-06]", async () => {
     const home = path.join(dir, "stack");
     mkdirSync(home);
     const { authSecretFile, sealKeysFile } = dataFolderAt(home);
@@ -145,7 +145,7 @@ describe("sagascope doctor", () => {
     });
   });
 
-  it("looks at secrets that stand in files of their own", async () => {
+  it("checks secrets given as _FILE variables", async () => {
     const file = path.join(dir, "secret");
     writeFileSync(file, SECRET, { mode: 0o644 });
     chmodSync(file, 0o644);
@@ -155,7 +155,7 @@ describe("sagascope doctor", () => {
     expect(stdout).not.toContain(SECRET);
   });
 
-  it("says what is otherwise than this version makes it, which is no failure", async () => {
+  it("only warns about schema drift", async () => {
     const own = await createTestDatabase();
     await own.pool.query("ALTER TABLE sagascope.topic ADD COLUMN by_hand text");
     const { code, of } = await examine({ DATABASE_URL: own.url });
@@ -165,7 +165,7 @@ describe("sagascope doctor", () => {
     await own.drop();
   });
 
-  it("looks at the file of the console's own secret, which no worker reads", async () => {
+  it("checks the OIDC client secret file, which only the console reads", async () => {
     const file = path.join(dir, "oidc-secret");
     writeFileSync(file, SECRET);
     chmodSync(file, 0o644);
@@ -177,7 +177,7 @@ describe("sagascope doctor", () => {
     expect((await examine({ [name]: file })).of(name)).toMatchObject({ state: "ok" });
   });
 
-  it("asks the company's sign-in whether it is the issuer that is set", async () => {
+  it("checks that the OIDC provider reports the configured issuer", async () => {
     const issuer = await serve((address) => ({ issuer: address }));
     const found = async (address: string) =>
       (await examine({ SAGASCOPE_OIDC_ISSUER: address })).of("OIDC issuer");
@@ -190,7 +190,7 @@ describe("sagascope doctor", () => {
     expect(await found(issuer.address)).toMatchObject({ state: "problem" });
   });
 
-  it("asks whether somebody collects traces: if nobody does, only they are lost", async () => {
+  it("checks the trace collector, and only warns if it is unreachable", async () => {
     const collector = await serve(() => ({}));
     const asked = { OTEL_EXPORTER_OTLP_ENDPOINT: collector.address };
     expect((await examine(asked)).of("trace collector")).toMatchObject({ state: "ok" });
@@ -200,7 +200,7 @@ describe("sagascope doctor", () => {
     expect(of("trace collector")).toMatchObject({ state: "warning" });
   });
 
-  it("tells no password or token of an address, whether it answers or not", async () => {
+  it("never prints a URL's password or token, whether or not it is reachable", async () => {
     const seen: (string | undefined)[] = [];
     const there = await serve((_address, authorization) => {
       seen.push(authorization);
@@ -224,7 +224,7 @@ describe("sagascope doctor", () => {
     expect(asked.stdout + none.stdout).not.toContain(SECRET);
   });
 
-  it("asks the console how it is", async () => {
+  it("checks the console's health", async () => {
     const console = createServer((_request, response) => {
       response.writeHead(503, { "content-type": "application/json" });
       response.end(JSON.stringify({ status: "unavailable", missing: "worker" }));
@@ -242,7 +242,7 @@ describe("sagascope doctor", () => {
     expect(of("console")).toMatchObject({ state: "problem" });
   });
 
-  it("warns of a console that others reach without https", async () => {
+  it("warns if the console is exposed without https", async () => {
     expect((await examine({ HOST: "0.0.0.0" })).of("public address")).toMatchObject({
       state: "warning",
     });
@@ -251,15 +251,15 @@ describe("sagascope doctor", () => {
   });
 });
 
-describe("the clock", () => {
+describe("judgeClock", () => {
   it.each([
     [1_000, 900, 1_100, "ok"],
-    [10_000, 1_000, 8_000, "warning"], // at least 2 s late, whatever the answer took
-    [1_000, 1_000, 90_000, "ok"], // a slow answer is no wrong clock
+    [10_000, 1_000, 8_000, "warning"], // at least 2 s ahead, however long the response took
+    [1_000, 1_000, 90_000, "ok"], // a slow response is not clock skew
     [0, 100_000, 100_010, "problem"],
     [200_000, 100_000, 100_010, "problem"],
   ] as const)(
-    "of the database at %i, asked at %i and answered at %i, is %s",
+    "database time %i, with the request at %i and the response at %i, is %s",
     (at, asked, answered, state) => {
       expect(judgeClock(at, asked, answered).state).toBe(state);
     },

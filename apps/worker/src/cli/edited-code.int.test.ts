@@ -9,7 +9,7 @@ import { runHere } from "./testing/run-here.ts";
 
 const FILE = fileURLToPath(new URL("testing/edited-project.ts", import.meta.url));
 
-it("the check finds edits that source text does not show, or says that it cannot", async () => {
+it("project check detects edits that source text does not show, or reports that it cannot", async () => {
   const database = await createTestDatabase();
   const { pool, url } = database;
   const deployed = projectWith(false);

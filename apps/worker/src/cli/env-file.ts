@@ -5,10 +5,11 @@ import { CONSOLE_SECRET_SETTINGS, SECRET_SETTINGS } from "../env.ts";
 import { isPostgresUrl } from "../postgres-url.ts";
 
 /**
- * The variables that `.env` in a folder adds to an environment. The environment wins, also where one sets a secret and the
- * other its `_FILE` form. The file often belongs to an application, so what cannot be read or decoded is skipped.
+ * Read the variables that a folder's `.env` adds to `environment`. The environment takes precedence, even if one sets a
+ * secret and the other its `_FILE` form. The file often belongs to an application, so unreadable or undecodable content
+ * is skipped.
  *
- * @param warn - receives a message for each such problem; it never holds a value
+ * @param warn - receives a message for each such problem; messages never contain a value
  */
 export function readEnvFile(
   folder: string,

@@ -46,7 +46,7 @@ afterAll(async () => {
 const sagascope = (...argv: readonly string[]) => runInProcess(database.url, argv);
 
 describe("sagascope feeds", () => {
-  it("lists feeds for people and for programs", async () => {
+  it("lists feeds as text and as JSON", async () => {
     const listed = await eventually("the cursor to be noted", async () => {
       const { code, out } = await sagascope("feeds", "list", "--json");
       const { feeds } = JSON.parse(out);
@@ -59,7 +59,7 @@ describe("sagascope feeds", () => {
     expect((await sagascope("feeds", "list", "--project", "none")).out).toBe("no feeds");
   });
 
-  it("moves a feed with a reason, once it is told to, and hands history on again", async () => {
+  it("moves a feed only with --yes, audits the reason, and redelivers earlier events", async () => {
     const move = ["feeds", "move", "far", "--to", "earliest", "--reason", "index lost"];
     expect(await sagascope(...move)).toMatchObject({ code: 2, remarks: /without --yes/ });
     expect(seen).toHaveLength(1);
@@ -74,7 +74,7 @@ describe("sagascope feeds", () => {
     expect((await sagascope("audit", "verify")).code).toBe(0);
   });
 
-  it("asks which feed is meant, and says when there is none", async () => {
+  it("asks for --project if the name is ambiguous, and reports an unknown feed", async () => {
     const other = await startTestEngine(database, project("store"));
     await other.stop();
     const forget = ["feeds", "forget", "far", "--reason", "gone", "--yes"];

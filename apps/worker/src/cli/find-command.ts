@@ -1,7 +1,6 @@
 import type { Command } from "./command.ts";
 import { UsageError } from "./errors.ts";
 
-/** A command and the arguments after its name. */
 export interface FoundCommand {
   readonly name: string;
   readonly command: Command;
@@ -9,7 +8,7 @@ export interface FoundCommand {
 }
 
 /**
- * The command whose name or alias the arguments begin with.
+ * Find the command whose name or alias starts `argv`.
  *
  * @throws {UsageError} if there is none
  */

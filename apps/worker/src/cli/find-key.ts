@@ -3,10 +3,10 @@ import type { OperatorClient } from "./client/operator-client.ts";
 import { NotFoundError, UsageError } from "./errors.ts";
 
 /**
- * The instance a key names: `MACHINE/SUBJECT`, or the subject alone where only one machine has an instance for it.
+ * Find an instance by `MACHINE/SUBJECT`, or by subject alone if only one machine has an instance for it.
  *
- * @throws {NotFoundError} if there is none
- * @throws {UsageError} if several machines have one
+ * @throws {NotFoundError} if no instance matches
+ * @throws {UsageError} if the subject is ambiguous
  */
 export async function findByKey(
   client: Pick<OperatorClient, "listInstancesOfSubject">,

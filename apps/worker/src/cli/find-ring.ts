@@ -5,9 +5,9 @@ import { dataFolderAt } from "../services/up/data-folder.ts";
 import type { Invocation } from "./command.ts";
 
 /**
- * The keys of SAGASCOPE_SEAL_KEYS, or of the local stack in this folder.
+ * The seal key ring from SAGASCOPE_SEAL_KEYS, or else from the local stack in this folder.
  *
- * @throws {InvalidConfigError} if they are malformed
+ * @throws {InvalidConfigError} if the keys are malformed
  */
 export async function findRing({
   env,

@@ -1,6 +1,5 @@
 import type { Command } from "./command.ts";
 
-/** The overview: one line a command. */
 export function overviewText(commands: Readonly<Record<string, Command>>): string {
   const rows = Object.entries(commands).map(([name, { summary }]) => [name, summary] as const);
   return [
@@ -14,7 +13,6 @@ export function overviewText(commands: Readonly<Record<string, Command>>): strin
   ].join("\n");
 }
 
-/** How one command is used. */
 export function commandText(name: string, command: Command): string {
   const rows = Object.entries(command.options).map(([option, { type, help }]) => {
     const value = type === "string" ? " VALUE" : "";

@@ -21,7 +21,7 @@ import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { main } from "./main.ts";
 import { runCli } from "./testing/run-cli.ts";
 
-/** Whether the bank of these tests answers. */
+/** Switches the fake bank's outage on and off. */
 const bank = { isDown: false };
 
 const CHART = {
@@ -54,7 +54,7 @@ const machine = (chart: object) => ({
   },
 });
 
-/** What the services of the saga `trip` did. */
+/** The calls made to the services of the saga `trip`. */
 const ledger: string[] = [];
 const logged = (name: string) => async () => void ledger.push(name);
 
@@ -139,7 +139,7 @@ const parcelIn = async (subject: string, state: string) => {
 };
 
 describe("sagascope instances send", () => {
-  it("foretells by default, and sends when all is said that a real one needs [CLI-05]", async () => {
+  it("is a dry run by default, and sends with --no-dry-run, --yes and --reason [CLI-05]", async () => {
     await parcelIn("p-1", "packed");
 
     const dry = await runCli(database.url, ["instances", "send", "parcel/p-1", "SEND", "--json"]);
@@ -160,7 +160,7 @@ describe("sagascope instances send", () => {
     expect(await stateOf("p-1")).toMatchObject({ states: ["sent"], status: "done" });
   });
 
-  it("reads what the event carries from a file", async () => {
+  it("reads the payload from a file", async () => {
     await parcelIn("p-2", "packed");
     writeFileSync(path.join(dir, "payload.json"), '{"by":"van"}');
     const file = ["--payload-file", "payload.json"];
@@ -174,7 +174,7 @@ describe("sagascope instances send", () => {
     });
   });
 
-  it("is refused with exit code 2 and one line, and fails with 1 when nothing moved", async () => {
+  it("exits with 2 and one line if refused, and with 1 if the event causes no transition", async () => {
     await parcelIn("p-3", "packed");
     expect(await run("send", "parcel/p-3", "done.invoke.charge", ...REAL)).toMatchObject({
       code: 2,
@@ -197,7 +197,7 @@ describe("sagascope instances send", () => {
 });
 
 describe("sagascope instances skip and resume", () => {
-  it("answers a call that gave up, or has it made again", async () => {
+  it("supplies the result of a dead-lettered call, or retries it", async () => {
     bank.isDown = true;
     await parcelIn("q-1", "paying");
     await parcelIn("q-2", "paying");
@@ -286,7 +286,7 @@ describe("a saga on the command line", () => {
   });
 
   it.each(["terminate", "cancel"])(
-    "is ended by %s, which says that it does not compensate",
+    "is ended by %s, which reports that it does not compensate",
     async (command) => {
       await waiting(command);
       expect((await run(command, command, ...REAL)).stdout).toContain(
@@ -306,7 +306,7 @@ describe("a saga on the command line", () => {
       expect(again.stdout).toMatch(/warning +'book' has already succeeded/);
   });
 
-  it("with an unknown outcome says that a replay compensates", async () => {
+  it("with an unknown outcome explains that a replay compensates", async () => {
     await start("t-3", "reset");
     const id = await letterOf("t-3");
     for (const argv of [
@@ -319,7 +319,7 @@ describe("a saga on the command line", () => {
 });
 
 describe("sagascope instances cancel, rewind and migrate", () => {
-  it("ends an instance, and takes that back", async () => {
+  it("ends an instance, and rewinds to undo that", async () => {
     await parcelIn("r-1", "packed");
     expect(await run("cancel", "parcel/r-1", ...REAL)).toMatchObject({ code: 0 });
     expect(await stateOf("r-1")).toMatchObject({ status: "cancelled" });
@@ -332,7 +332,7 @@ describe("sagascope instances cancel, rewind and migrate", () => {
     });
   });
 
-  it("moves an instance to another version, by a mapping where it has to", async () => {
+  it("migrates an instance to another version, with a state mapping if needed", async () => {
     await parcelIn("m-1", "packed");
     const { packed, ...states } = CHART.states;
     const chart = {
@@ -371,7 +371,7 @@ describe("sagascope instances cancel, rewind and migrate", () => {
 });
 
 describe("the chart version of an instance", () => {
-  it("is the one that it runs on in show and list, whichever is current", async () => {
+  it("is shown by show and list even if another version is current", async () => {
     const { rows } = await database.pool.query<{ version: string; chartId: number }>(
       `SELECT version, id AS "chartId" FROM sagascope.machine_version WHERE machine_id = 'parcel' ORDER BY id`,
     );
@@ -417,7 +417,7 @@ describe("the chart version of an instance", () => {
 });
 
 describe("the key of an instance", () => {
-  it("may be the subject alone, where only one machine knows it", async () => {
+  it("may be the subject alone if only one machine has an instance for it", async () => {
     await parcelIn("k-1", "packed");
     await eventually("the twin", async () => {
       const { rows } = await database.pool.query(

@@ -16,7 +16,7 @@ import { runHere } from "./testing/run-here.ts";
 
 const shop = { isBroken: false };
 
-/** One machine that takes coins unless it is broken, and gives up in a state of its own when it is told to. */
+/** One machine. PAY throws while `shop.isBroken` is set, and DROP enters a dead-letter state. */
 const shopProject = (version: string, extra: object = {}) =>
   defineProject({
     name: "shop",
@@ -74,7 +74,7 @@ const rows = async <Row>(text: string, ...values: unknown[]) =>
   (await database.pool.query(text, values)).rows as Row[];
 const REAL = ["--no-dry-run", "--yes", "--reason", "mended"];
 
-/** Publish something that fails, and wait for its letter. */
+/** Publish an event that fails, and wait for its dead letter. */
 async function letterOf(subject: string, type = "pay"): Promise<string> {
   shop.isBroken = true;
   await publish(database.pool, "commands", type, subject, { n: 1 });
@@ -102,7 +102,7 @@ const ids = async (...argv: string[]) => {
 };
 
 describe("sagascope dlq", () => {
-  it("goes from a list to a purge as the example session does [EXA-06][CLI-01][AUD-02]", async () => {
+  it("runs the example session from list to purge [EXA-06] [CLI-01] [AUD-02]", async () => {
     const id = await letterOf("session-1");
     expect(json((await cli("dlq", "list", "--json")).stdout)).toMatchObject({
       count: 1,
@@ -139,7 +139,7 @@ describe("sagascope dlq", () => {
     expect(run.stderr).not.toContain("\n");
   });
 
-  it("purges what is resolved and old enough, open letters only when asked, and says how many [CLI-11][AUD-01][AUD-03][DLQ-14][OPS-04]", async () => {
+  it("purges old resolved dead letters, open ones only with --unresolved, and prints the count [CLI-11] [AUD-01] [AUD-03] [DLQ-14] [OPS-04]", async () => {
     const resolved = await letterOf("purge-1");
     const open = await letterOf("purge-2");
     await cli("dlq", "resolve", resolved, ...REAL);
@@ -163,7 +163,7 @@ describe("sagascope dlq", () => {
     ]);
   });
 
-  it("refuses what has no envelope to replay [TRB-14][RPL-08][CLI-08][AUD-04]", async () => {
+  it("refuses to replay a dead letter that has no envelope [TRB-14] [RPL-08] [CLI-08] [AUD-04]", async () => {
     await publish(database.pool, "commands", "drop", "state-1");
     const id = await letterOf("state-1");
     expect(await cli("dlq", "replay", id, ...REAL)).toMatchObject({
@@ -173,7 +173,7 @@ describe("sagascope dlq", () => {
     expect((await auditOf(`dead letter ${id}`)).at(-1)).toMatchObject({ outcome: "refused" });
   });
 
-  it("refuses what no machine takes [TRB-13][RPL-04][CLI-08]", async () => {
+  it("refuses to replay an event type that no machine handles [TRB-13] [RPL-04] [CLI-08]", async () => {
     const id = await letterOf("unknown-1", "no.such.type");
     expect(await cli("dlq", "replay", id)).toMatchObject({
       code: 2,
@@ -181,7 +181,7 @@ describe("sagascope dlq", () => {
     });
   });
 
-  it("exits with 1 when a replay fails again, and the letter stays open [TRB-16][CLI-02]", async () => {
+  it("exits with 1 when a replay fails again, and the dead letter stays open [TRB-16] [CLI-02]", async () => {
     const id = await letterOf("again-1");
     shop.isBroken = true;
     expect(await cli("dlq", "replay", id, ...REAL)).toMatchObject({ code: 1 });
@@ -192,7 +192,7 @@ describe("sagascope dlq", () => {
     });
   });
 
-  it("replays other data than was sent as a new event, and keeps nothing of it but what may be seen", async () => {
+  it("replays edited data as a new event, and stores the edit only in masked form", async () => {
     const id = await letterOf("edit-1");
     const edit = JSON.stringify([{ op: "add", path: "/data/password", value: "hunter2" }]);
     const run = (...argv: string[]) => cli("dlq", "replay", id, "--edit", edit, "--json", ...argv);
@@ -221,7 +221,7 @@ describe("sagascope dlq", () => {
     expect(await cli("dlq", "replay", id, "--edit", "{")).toMatchObject({ code: 2 });
   });
 
-  it("lists open letters by capture, resolved ones when asked; a limit or age that is none means nothing at all [DLQ-07][DLQ-08]", async () => {
+  it("lists open dead letters by capture time and resolved ones with --all; an invalid limit or age matches nothing [DLQ-07] [DLQ-08]", async () => {
     const [first, second] = [await letterOf("order-1"), await letterOf("order-2")];
     await cli("dlq", "resolve", first, ...REAL);
     const open = await ids();
@@ -241,7 +241,7 @@ describe("sagascope dlq", () => {
     expect(await ids("--all")).toEqual(all);
   });
 
-  it("groups letters by cause, with an assignee and notes whose secrets are masked", async () => {
+  it("groups dead letters by cause, with an assignee and notes whose secrets are masked", async () => {
     await letterOf("group-1");
     await letterOf("group-2");
     const listed = json((await cli("dlq", "groups", "--json")).stdout).groups as {
@@ -278,7 +278,7 @@ describe("sagascope dlq", () => {
     expect(await cli("dlq", "group", "nothing", "--note", "x", ...REAL)).toMatchObject({ code: 2 });
   });
 
-  it("puts resolved letters out of sight and back", async () => {
+  it("archives and restores resolved dead letters", async () => {
     const [open, closed] = [await letterOf("archive-1"), await letterOf("archive-2")];
     await cli("dlq", "resolve", closed, ...REAL);
     const both = `${open},${closed}`;
@@ -308,7 +308,7 @@ describe("sagascope replay-job", () => {
       letters: number;
     };
 
-  it("previews, rehearses and replays a selection, and says by its exit code how it went", async () => {
+  it("previews, dry-runs and replays a selection, with exit codes that reflect the outcome", async () => {
     for (const n of [1, 2, 3]) await letterOf(`job-${n}`);
     const { id, hash, letters } = await preview("--subject", "job-");
     expect(letters).toBe(3);
@@ -336,7 +336,7 @@ describe("sagascope replay-job", () => {
     ]);
   });
 
-  it("exits with 1 when it pauses by itself, goes on when told to, and can be ended", async () => {
+  it("exits with 1 if the job pauses itself, and can resume and cancel it", async () => {
     for (const n of [1, 2, 3]) await letterOf(`stuck-${n}`);
     const { id, hash } = await preview("--subject", "stuck-");
     shop.isBroken = true;
@@ -387,7 +387,7 @@ describe("sagascope replay-job", () => {
 });
 
 describe("sagascope audit", () => {
-  it("exports what a filter finds as CSV and as JSON, for its owner only [AUD-02][SEC-06]", async () => {
+  it("exports filtered rows as CSV and JSON to a file that only its owner can read [AUD-02] [SEC-06]", async () => {
     const filter = ["--action", "purge", "--text", "PURGED"];
     expect((await cli("audit", "export", "audit.csv", ...filter)).code).toBe(0);
     const csv = readFileSync(path.join(dir, "audit.csv"), "utf8").trimEnd().split("\n");
@@ -412,7 +412,7 @@ describe("sagascope audit", () => {
 });
 
 describe("after a deployment", () => {
-  it("a letter of another chart needs --force, which is warned of and audited [TRB-12][RPL-04][RPL-05][CLI-08]", async () => {
+  it("a dead letter from a changed chart needs --force, which is audited and prints a warning [TRB-12] [RPL-04] [RPL-05] [CLI-08]", async () => {
     const id = await letterOf("chart-1");
     await engine.stop();
     engine = await startTestEngine(database, shopProject("2", { closed: { type: "final" } }));

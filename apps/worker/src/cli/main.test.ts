@@ -33,7 +33,7 @@ async function run(...argv: string[]) {
 }
 
 describe("sagascope", () => {
-  it("finds a command of several words and hands it options and arguments", async () => {
+  it("finds a multi-word command and passes it options and arguments", async () => {
     expect(await run("say", "hello", "Ada", "--loud")).toEqual({
       code: 0,
       stdout: "HELLO Ada",
@@ -41,13 +41,13 @@ describe("sagascope", () => {
     });
   });
 
-  it("prints the result as one line of JSON when asked to", async () => {
+  it("prints the result as one line of JSON with --json", async () => {
     expect(await run("say", "hello", "Ada", "--json")).toMatchObject({
       stdout: '{"greeting":"hello Ada"}',
     });
   });
 
-  it("explains itself and each command", async () => {
+  it("prints the overview and each command's help", async () => {
     expect((await run()).stdout).toMatch(/ {2}say hello {2}Greet somebody\./);
     expect(await run("say", "hello", "--help")).toMatchObject({
       code: 0,
@@ -77,7 +77,7 @@ describe("sagascope", () => {
     );
   });
 
-  it("reports a failure as JSON when asked to", async () => {
+  it("reports a failure as JSON with --json", async () => {
     expect((await run("say", "hello", "nobody", "--json")).stderr).toBe(
       `{"error":{"code":"NOT_FOUND","message":"'nobody' is not here"}}`,
     );

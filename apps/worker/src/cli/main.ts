@@ -11,7 +11,7 @@ import { HistoryDiffersError, UsageError } from "./errors.ts";
 import { findCommand } from "./find-command.ts";
 import { commandText, overviewText } from "./help.ts";
 
-/** What the command line needs of the process that it runs in. */
+/** The parts of the process that the CLI uses. */
 export interface Host {
   /** Without the program's own name. */
   readonly argv: readonly string[];
@@ -31,8 +31,8 @@ const EXIT = { done: 0, failed: 1, usage: 2, differs: 3 } as const;
 const COMMON_OPTIONS = { json: { type: "boolean" }, help: { type: "boolean" } } as const;
 
 /**
- * Run one command and return the exit code: 0 done, 1 failed, 2 wrongly called, 3 history differs. An error is one line on
- * stderr; under `--json` it is `{"error": {"code", "message"}}`.
+ * Run one command and return the exit code: 0 success, 1 failure, 2 invalid usage, 3 history differs. An error is one
+ * line on stderr; with `--json` it is `{"error": {"code", "message"}}`.
  */
 export async function main(
   host: Host,

@@ -24,7 +24,6 @@ const OPTIONS = {
   version: text("a registered version, or 'previous' (default: the current one)"),
 };
 
-/** `sagascope asyncapi` */
 export const asyncapi = defineCommand({
   summary:
     "Print the AsyncAPI document of a chart file or a registered machine, project or service.",
@@ -40,7 +39,7 @@ export const asyncapi = defineCommand({
     const file = options.output;
     const isYaml = /\.ya?ml$/.test(file ?? "");
     const format = oneOf("--format", options.format ?? (isYaml ? "yaml" : "json"), FORMATS);
-    const document = await documentOf(invocation);
+    const document = await loadDocument(invocation);
     if (options.validate) await requireValid(document, output.note);
     const text = documentText(document, format);
     if (file === undefined) return output.result(document, text.trimEnd());
@@ -49,18 +48,18 @@ export const asyncapi = defineCommand({
   },
 });
 
-/** @throws {UsageError} unless exactly one thing is named */
-async function documentOf(invocation: Invocation<typeof OPTIONS>): Promise<JsonObject> {
+/** @throws {UsageError} unless exactly one of FILE, `--machine`, `--system` and `--service` is given */
+async function loadDocument(invocation: Invocation<typeof OPTIONS>): Promise<JsonObject> {
   const { options, positionals } = invocation;
   const named = NAMED.filter((name) => options[name] !== undefined);
   if (named.length + positionals.length !== 1) {
     throw new UsageError("specify one of: a FILE, --machine, --system or --service");
   }
   const [kind] = named;
-  return kind === undefined ? ofFile(invocation) : ofRegistered(invocation, kind);
+  return kind === undefined ? documentFromFile(invocation) : registeredDocument(invocation, kind);
 }
 
-async function ofRegistered(
+async function registeredDocument(
   invocation: Invocation<typeof OPTIONS>,
   named: (typeof NAMED)[number],
 ): Promise<JsonObject> {
@@ -73,7 +72,7 @@ async function ofRegistered(
   return found.document;
 }
 
-async function ofFile({
+async function documentFromFile({
   options,
   positionals,
   cwd,
@@ -92,7 +91,7 @@ async function ofFile({
   });
 }
 
-/** An option that is there and empty is a variable of a script that was never set. */
+/** An empty option value usually comes from an unset shell variable. */
 function requireNotEmpty(options: Invocation<typeof OPTIONS>["options"]): void {
   for (const [name, value] of Object.entries(options)) {
     if (typeof value === "string" && value.trim() === "") {

@@ -15,7 +15,7 @@ import { tableText } from "../table-text.ts";
 
 const LIST_LIMIT = 50;
 const PAGE_ROWS = 1_000;
-/** Only their owner may read what is exported. */
+/** Only the owner may read an exported file. */
 const FILE_MODE = 0o600;
 
 const FILTER_OPTIONS = {
@@ -29,7 +29,6 @@ const FILTER_OPTIONS = {
 const FILTER_USAGE =
   "[--actor WHO] [--action WHAT] [--text PART] [--from T] [--before T] [--limit N]";
 
-/** `sagascope audit list` */
 export const auditList = defineCommand({
   summary: "List audit log entries, newest first.",
   usage: FILTER_USAGE,
@@ -45,7 +44,6 @@ export const auditList = defineCommand({
   },
 });
 
-/** `sagascope audit export` */
 export const auditExport = defineCommand({
   summary: "Export the audit log as CSV or JSON Lines, newest first.",
   usage: `FILE [--format csv|json] ${FILTER_USAGE}`,
@@ -67,7 +65,6 @@ export const auditExport = defineCommand({
   },
 });
 
-/** `sagascope audit verify` */
 export const auditVerify = defineCommand({
   summary: "Verify the audit log's hash chain: no row was changed, removed or inserted.",
   run: async (invocation) => {

@@ -4,7 +4,6 @@ import { fieldsText } from "../table-text.ts";
 
 const CHART_BYTES_MAX = 4 * 1_048_576;
 
-/** `sagascope chart check` */
 export const chartCheck = defineCommand({
   summary: "Check a chart strictly, as a worker would when it loads it.",
   usage: "FILE",

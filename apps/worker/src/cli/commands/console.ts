@@ -8,7 +8,6 @@ import { readPublicUrl } from "../public-url.ts";
 
 const SECRET_LENGTH_MIN = 32;
 
-/** `sagascope console` */
 export const consoleCommand = defineCommand({
   summary: "Serve the web console and the HTTP endpoint for events, without a worker.",
   usage: "[--port N] [--host ADDRESS]",

@@ -5,7 +5,6 @@ import { defineCommand } from "../command.ts";
 import { NotFoundError } from "../errors.ts";
 import { tableText, timeText } from "../table-text.ts";
 
-/** `sagascope diagnose` */
 export const diagnose = defineCommand({
   summary: "Show where a subject is in every machine, and the root cause if it is not moving.",
   usage: "SUBJECT",

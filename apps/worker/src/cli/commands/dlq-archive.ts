@@ -6,7 +6,6 @@ import { defineCommand, type Invocation } from "../command.ts";
 const OPTIONS = { ...CLIENT_OPTIONS, ...CONSENT_OPTIONS };
 const USAGE = "ID[,ID] [--no-dry-run --yes --reason TEXT]";
 
-/** `sagascope dlq archive` */
 export const dlqArchive = defineCommand({
   summary: "Archive resolved dead letters: hide them from lists without deleting them.",
   usage: USAGE,
@@ -15,7 +14,6 @@ export const dlqArchive = defineCommand({
   run: (invocation) => move(invocation, "archive"),
 });
 
-/** `sagascope dlq restore` */
 export const dlqRestore = defineCommand({
   summary: "Restore archived dead letters to the lists.",
   usage: USAGE,
@@ -33,9 +31,9 @@ async function move(
   const consent = readConsent(options);
   const moved = await withClient(invocation, (client) => client.archive({ kind, ids, ...consent }));
   const word = kind === "archive" ? "archived" : "restored";
-  const says = consent.dryRun ? `would be ${word}` : word;
+  const verb = consent.dryRun ? `would be ${word}` : word;
   output.result(
     { dry_run: consent.dryRun, [word]: moved },
-    `${moved.length} of ${plural(ids.length, "dead letter")} ${says}`,
+    `${moved.length} of ${plural(ids.length, "dead letter")} ${verb}`,
   );
 }

@@ -8,7 +8,6 @@ import { fieldsText, tableText, timeText } from "../table-text.ts";
 
 const LIST_LIMIT = 100;
 
-/** `sagascope dlq groups` */
 export const dlqGroups = defineCommand({
   summary: "List dead letters grouped by cause, most recent first.",
   usage: "[--all] [--machine ID] [--limit N]",
@@ -26,7 +25,6 @@ export const dlqGroups = defineCommand({
   },
 });
 
-/** `sagascope dlq group` */
 export const dlqGroup = defineCommand({
   summary: "Show a cause's assignee and notes, assign it, or add a note.",
   usage:
@@ -61,7 +59,7 @@ export const dlqGroup = defineCommand({
       : {};
     output.result(
       { fingerprint: cause, ...care, ...(dryRun ? { dry_run: true, would } : { dry_run: false }) },
-      [careText(care), ...wouldLines(would)].join("\n"),
+      [triageText(care), ...wouldLines(would)].join("\n"),
     );
   },
 });
@@ -92,7 +90,7 @@ function groupsText(groups: readonly LetterGroup[]): string {
   );
 }
 
-function careText({ assignee, notes }: LetterCare): string {
+function triageText({ assignee, notes }: LetterCare): string {
   const lines = notes.map(({ at, author, note }) => `${timeText(at)} ${author}: ${note}`);
   return [fieldsText([["assignee", assignee ?? "-"]]), ...lines].join("\n");
 }

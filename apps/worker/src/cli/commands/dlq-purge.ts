@@ -6,7 +6,6 @@ import { defineCommand } from "../command.ts";
 import { UsageError } from "../errors.ts";
 import { flag, parsed, text } from "../options.ts";
 
-/** `sagascope dlq purge` */
 export const dlqPurge = defineCommand({
   summary: "Permanently delete one dead letter, or resolved dead letters by age.",
   usage: "(--id ID | --older-than 30d) [--unresolved] (--dry-run | --yes --reason TEXT)",

@@ -12,7 +12,6 @@ const PAGE = 1_000;
 
 type PutBack = Omit<LetterAct, "letterId">;
 
-/** `sagascope dlq put-back` */
 export const dlqPutBack = defineCommand({
   summary: "Return imported dead letters to the queue they came from. Pause their source first.",
   usage: "(ID | --source NAME) [--no-dry-run --yes --reason TEXT] [--force] [--wait 30s]",
@@ -48,7 +47,7 @@ export const dlqPutBack = defineCommand({
   },
 });
 
-/** Stops at the first that is refused. Those before it are resolved, so the command can be run again. */
+/** Stops at the first refusal. The dead letters before it are already resolved, so the command can be run again. */
 async function putBackAll(client: OperatorClient, source: string, act: PutBack): Promise<number> {
   const filter = { all: false, archived: false, machineId: source, limit: PAGE };
   const done = new Set<string>();

@@ -5,7 +5,6 @@ import { CLIENT_OPTIONS, withClient } from "../client/with-client.ts";
 import { defineCommand } from "../command.ts";
 import { commaList, flag } from "../options.ts";
 
-/** `sagascope dlq unseal` */
 export const dlqUnseal = defineCommand({
   summary:
     "Show the original values of a dead letter's masked fields. The audit log records who, why and which fields.",

@@ -12,7 +12,6 @@ import { fieldsText, tableText, timeText } from "../table-text.ts";
 
 const LIST_LIMIT = 1_000;
 
-/** `sagascope dlq list` */
 export const dlqList = defineCommand({
   summary: "List open dead letters, oldest first.",
   usage: "[--all] [--machine ID] [--cause FINGERPRINT] [--archived] [--limit N]",
@@ -33,7 +32,6 @@ export const dlqList = defineCommand({
   },
 });
 
-/** `sagascope dlq show` */
 export const dlqShow = defineCommand({
   summary: "Show one dead letter: its errors, and its envelope and snapshot with secrets masked.",
   usage: "ID",
@@ -45,7 +43,6 @@ export const dlqShow = defineCommand({
   },
 });
 
-/** `sagascope dlq replay` */
 export const dlqReplay = defineCommand({
   summary: "Replay a dead letter (dry run by default).",
   usage: "ID [--no-dry-run --yes --reason TEXT] [--force] [--edit JSON] [--wait 30s]",
@@ -56,7 +53,7 @@ export const dlqReplay = defineCommand({
     force: flag("replay even if the chart changed or only the redacted payload is stored"),
     edit: parsed(
       'edit the data first, with JSON Patch: [{"op":"replace","path":"/data/amount","value":5}]; in an imported message, paths begin with /body, or remove /headers/NAME',
-      editOf,
+      parseEdit,
     ),
   },
   run: (invocation) =>
@@ -67,7 +64,6 @@ export const dlqReplay = defineCommand({
     }),
 });
 
-/** `sagascope dlq resolve` */
 export const dlqResolve = defineCommand({
   summary: "Mark a dead letter as resolved without replaying it.",
   usage: "ID [--no-dry-run --yes --reason TEXT] [--wait 30s]",
@@ -76,14 +72,14 @@ export const dlqResolve = defineCommand({
   run: (invocation) => act(invocation, { kind: "resolve", force: false }),
 });
 
-/** @throws {UsageError} if there is no such letter */
+/** @throws {UsageError} if the dead letter does not exist */
 async function getLetter(client: OperatorClient, id: string): Promise<ShownLetter> {
   const letter = await client.findLetter(id);
   if (letter === undefined) throw new UsageError(`no dead letter with id '${id}'`);
   return letter;
 }
 
-/** Ask a worker, wait for its answer, print it, and fail unless it is what was asked for. */
+/** Send the command to a worker and print its report. Throws if it was refused or did not succeed. */
 async function act(
   invocation: Invocation<typeof CLIENT_OPTIONS & typeof ACT_OPTIONS, "ID">,
   { kind, force, edit }: Pick<LetterAct, "kind" | "force" | "edit">,
@@ -99,8 +95,8 @@ async function act(
   throwUnlessDone(kind, report);
 }
 
-/** What is to be changed; its steps are checked where they are used. */
-function editOf(name: string, json: string): LetterAct["edit"] {
+/** Only parses the JSON. The patch steps are validated when they are applied. */
+function parseEdit(name: string, json: string): LetterAct["edit"] {
   try {
     return parseTagged(json) as unknown as LetterAct["edit"];
   } catch (cause) {

@@ -7,7 +7,6 @@ import { flag, text } from "../options.ts";
 
 const DOCUMENTS_MAX = 5_000;
 
-/** `sagascope docs` */
 export const docs = defineCommand({
   summary: "Generate a static site of all AsyncAPI pages except hidden ones.",
   usage: "--out DIR [--config FILE] [--title TEXT] [--with-traffic]",

@@ -12,22 +12,22 @@ import { findRing } from "../find-ring.ts";
 
 const MARKS = { ok: "ok     ", warning: "warning", problem: "PROBLEM" } as const;
 
-/** `sagascope doctor`: exit code 0 if nothing is wrong, warnings included; 1 if something does not work. */
+/** Exits with 1 if there is a problem. Warnings alone exit with 0. */
 export const doctor = defineCommand({
   summary:
     "Check permissions, keys, database, clock, schema, held instances, console, sign-in, trace collector and brokers, and suggest fixes.",
   run: async (invocation) => {
-    const findings = await examine(invocation);
+    const findings = await runChecks(invocation);
     const count = (state: Finding["state"]) =>
       findings.filter((each) => each.state === state).length;
     const problems = count("problem");
     const result = { problems, warnings: count("warning"), findings };
-    invocation.output.result(result, findings.map(lineOf).join("\n"));
+    invocation.output.result(result, findings.map(findingText).join("\n"));
     if (problems > 0) throw new CommandFailedError(`${plural(problems, "problem")} found`);
   },
 });
 
-async function examine(invocation: Invocation): Promise<readonly Finding[]> {
+async function runChecks(invocation: Invocation): Promise<readonly Finding[]> {
   const { checkFiles, checkSecretFile } = await import("../../services/doctor/check-files.ts");
   const { checkAuthSecret, checkPublicUrl, checkSealKeys } = await import(
     "../../services/doctor/check-secrets.ts"
@@ -42,8 +42,8 @@ async function examine(invocation: Invocation): Promise<readonly Finding[]> {
   return [
     ...checkFiles(dir),
     ...files,
-    checkSealKeys(env.sealKeys ?? secretIn(folder.sealKeysFile)),
-    checkAuthSecret(env.authSecret ?? secretIn(folder.authSecretFile)),
+    checkSealKeys(env.sealKeys ?? readSecretFile(folder.sealKeysFile)),
+    checkAuthSecret(env.authSecret ?? readSecretFile(folder.authSecretFile)),
     checkPublicUrl(variables.SAGASCOPE_PUBLIC_URL || undefined, env.host),
     ...(await reachable(invocation)),
   ];
@@ -56,7 +56,7 @@ async function reachable(invocation: Invocation): Promise<readonly Finding[]> {
   const { problem } = await import("../../services/doctor/finding.ts");
   const { env, variables } = invocation;
   const databaseUrl = findDatabaseUrl(invocation);
-  const ring = await findRing(invocation).catch(() => undefined); // malformed keys are a finding of their own
+  const ring = await findRing(invocation).catch(() => undefined); // malformed keys are reported as a separate finding
   const address = env.askedConsole ?? env.consoleUrl;
   const database =
     databaseUrl === undefined
@@ -74,11 +74,11 @@ async function reachable(invocation: Invocation): Promise<readonly Finding[]> {
     ...(issuer === undefined ? [] : [checkIssuer(issuer)]),
     ...(env.otlpEndpoint === undefined ? [] : [checkCollector(env.otlpEndpoint)]),
   ]);
-  return [...database, ...services, ...(await brokers(invocation, databaseUrl))];
+  return [...database, ...services, ...(await checkProjectBrokers(invocation, databaseUrl))];
 }
 
-/** Of the project that a worker would run from here. */
-async function brokers(
+/** Check the brokers of the project that a worker started in this folder would run. */
+async function checkProjectBrokers(
   { env, cwd }: Invocation,
   databaseUrl: string | undefined,
 ): Promise<readonly Finding[]> {
@@ -87,7 +87,7 @@ async function brokers(
   return file === undefined ? [] : checkBrokers(path.resolve(cwd, file), LIMITS, databaseUrl);
 }
 
-function secretIn(file: string): string | undefined {
+function readSecretFile(file: string): string | undefined {
   try {
     return readFileSync(file, "utf8").trim();
   } catch {
@@ -95,7 +95,7 @@ function secretIn(file: string): string | undefined {
   }
 }
 
-function lineOf({ what, state, found, mend }: Finding): string {
+function findingText({ what, state, found, mend }: Finding): string {
   const line = `${MARKS[state]}  ${what}: ${found}`;
   return mend === undefined ? line : `${line}\n         → ${mend}`;
 }

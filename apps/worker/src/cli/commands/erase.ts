@@ -7,7 +7,6 @@ import { UsageError } from "../errors.ts";
 import { flag, text } from "../options.ts";
 import { tableText } from "../table-text.ts";
 
-/** `sagascope erase dry-run` */
 export const eraseDryRun = defineCommand({
   summary: "Find and freeze one customer's data for erasure. Nothing is deleted.",
   usage: "[SUBJECT...] [--field NAME --value TEXT] [--include-mentions] [--end-running]",
@@ -32,7 +31,6 @@ export const eraseDryRun = defineCommand({
   },
 });
 
-/** `sagascope erase run` */
 export const eraseRun = defineCommand({
   summary: "Permanently erase what a dry run found.",
   usage: "ID --hash HASH --yes --reason TEXT",
@@ -55,7 +53,6 @@ export const eraseRun = defineCommand({
   },
 });
 
-/** `sagascope erase show` */
 export const eraseShow = defineCommand({
   summary: "Show the dry run of an erasure, or its result.",
   usage: "ID",

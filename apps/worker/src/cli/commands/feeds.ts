@@ -17,7 +17,6 @@ const CHANGE_OPTIONS = {
   project: text("required if several projects have a feed with this name"),
 };
 
-/** `sagascope feeds list` */
 export const feedsList = defineCommand({
   summary: "List feeds with each partition's position, leader and errors.",
   usage: "[--project NAME]",
@@ -33,7 +32,6 @@ export const feedsList = defineCommand({
   },
 });
 
-/** `sagascope feeds move` */
 export const feedsMove = defineCommand({
   summary:
     "Move a feed's cursors. Events after the new position are delivered, including any already delivered.",
@@ -64,7 +62,6 @@ export const feedsMove = defineCommand({
   },
 });
 
-/** `sagascope feeds delete` */
 export const feedsDelete = defineCommand({
   aliases: ["feeds forget"],
   summary: "Delete the cursors of a feed that is no longer declared.",
@@ -84,7 +81,7 @@ export const feedsDelete = defineCommand({
   },
 });
 
-/** @throws {UsageError} unless it is a start */
+/** @throws {UsageError} if `--to` is missing or invalid */
 export function readStart({ to }: { readonly to?: string }): FeedTarget {
   if (to === undefined) throw new UsageError("--to is missing");
   if (to === "earliest" || to === "latest") return to;
@@ -94,14 +91,14 @@ export function readStart({ to }: { readonly to?: string }): FeedTarget {
   throw new UsageError(`--to must be earliest, latest, a position or a time, got '${to}'`);
 }
 
-/** @throws {UsageError} unless all is said that the operation needs */
+/** @throws {UsageError} if `--reason` or `--yes` is missing */
 export function readReason(options: { readonly reason?: string; readonly yes?: boolean }): string {
   const reason = requireReason(options);
   if (!options.yes) throw new UsageError(NEEDS_YES);
   return reason;
 }
 
-/** @throws {NotFoundError | UsageError} unless exactly one project has such a feed */
+/** @throws {NotFoundError | UsageError} unless exactly one project has a feed with this name */
 async function findProject(
   client: Pick<OperatorClient, "listFeeds">,
   feed: string,

@@ -1,7 +1,6 @@
 import { defineCommand } from "../command.ts";
 import { flag } from "../options.ts";
 
-/** `sagascope init` */
 export const init = defineCommand({
   summary: "Create a small saga, its test and sagascope.config.ts here; overwrites nothing.",
   usage: "[--docker]",

@@ -15,10 +15,9 @@ const OPTIONS = {
   ...ACT_OPTIONS,
   "if-revision": parsed("refuse unless the instance is at this revision", wholeNumberOf),
 };
-/** As much as an envelope may hold. */
+/** The maximum size of an envelope. */
 const JSON_BYTES_MAX = 1_048_576;
 
-/** `sagascope instances send` */
 export const instancesSend = defineCommand({
   summary: "Send an event to an instance (dry run by default).",
   usage: `KEY EVENT [--payload JSON | --payload-file FILE] ${CONSENT}`,
@@ -34,7 +33,6 @@ export const instancesSend = defineCommand({
   },
 });
 
-/** `sagascope instances skip` */
 export const instancesSkip = defineCommand({
   summary: "Skip the service call an instance is waiting for, and supply its result.",
   usage: `KEY [--call ID] [--output JSON] ${CONSENT}`,
@@ -42,7 +40,7 @@ export const instancesSkip = defineCommand({
   options: {
     ...OPTIONS,
     call: text("the call to skip, if several are pending"),
-    output: parsed("the result to use, as JSON (default: null)", jsonOf),
+    output: parsed("the result to use, as JSON (default: null)", parseJsonOption),
   },
   run: async (invocation) => {
     const { call, output } = invocation.options;
@@ -50,7 +48,6 @@ export const instancesSkip = defineCommand({
   },
 });
 
-/** `sagascope instances resume` */
 export const instancesResume = defineCommand({
   summary: "Retry an instance's failed call, compensation or timer.",
   usage: `KEY [--letter ID] [--call ID] [--revision N] ${CONSENT}`,
@@ -70,7 +67,6 @@ export const instancesResume = defineCommand({
   },
 });
 
-/** `sagascope instances compensate` */
 export const instancesCompensate = defineCommand({
   summary:
     "Cancel an instance with compensation: a saga lets running calls settle, then compensates in reverse.",
@@ -80,7 +76,6 @@ export const instancesCompensate = defineCommand({
   run: (invocation) => act(invocation, { kind: "compensate" }),
 });
 
-/** `sagascope instances terminate` */
 export const instancesTerminate = defineCommand({
   summary:
     "End an instance at once, without compensation. To compensate, use instances compensate.",
@@ -90,18 +85,15 @@ export const instancesTerminate = defineCommand({
   run: (invocation) => act(invocation, { kind: "cancel" }),
 });
 
-/** `sagascope instances cancel` */
 export const instancesCancel: Command = {
   ...instancesTerminate,
   summary:
     "Same as instances terminate: it does not compensate. To compensate, use instances compensate.",
 };
 
-/** Help for `--repeat`. */
 export const REPEAT_HELP =
   "steps without a compensation that are safe to run twice, comma-separated";
 
-/** `sagascope instances restart` */
 export const instancesRestart = defineCommand({
   summary: "Run a failed saga again from its first step, with new idempotency keys.",
   usage: `KEY [--repeat STEP,…] ${CONSENT}`,
@@ -110,7 +102,6 @@ export const instancesRestart = defineCommand({
   run: (invocation) => act(invocation, { kind: "restart", repeat: invocation.options.repeat }),
 });
 
-/** `sagascope instances rewind` */
 export const instancesRewind = defineCommand({
   summary: "Restore an instance to an earlier revision.",
   usage: `KEY REVISION ${CONSENT}`,
@@ -122,7 +113,6 @@ export const instancesRewind = defineCommand({
   },
 });
 
-/** `sagascope instances migrate` */
 export const instancesMigrate = defineCommand({
   summary: "Move a running instance to another version of its chart.",
   usage: `KEY [--to VERSION] [--states OLD=NEW,…] ${CONSENT}`,
@@ -138,7 +128,7 @@ export const instancesMigrate = defineCommand({
   },
 });
 
-/** Ask a worker, wait for its answer, print it, and fail unless it is what was asked for. */
+/** Send the command to a worker and print its report. Throws if it was refused or did not succeed. */
 async function act(
   invocation: Invocation<typeof OPTIONS, "KEY">,
   asked: InstanceAction,
@@ -161,14 +151,15 @@ export async function readPayload({
   cwd,
 }: Invocation<Record<"payload" | "payload-file", Option<string | undefined>>>) {
   const { payload, "payload-file": file } = options;
-  if (file === undefined) return payload === undefined ? undefined : jsonOf("--payload", payload);
+  if (file === undefined)
+    return payload === undefined ? undefined : parseJsonOption("--payload", payload);
   if (payload !== undefined) throw new UsageError("give --payload or --payload-file, not both");
   const { readText } = await import("../read-text.ts");
-  return jsonOf("--payload-file", await readText(file, cwd, JSON_BYTES_MAX));
+  return parseJsonOption("--payload-file", await readText(file, cwd, JSON_BYTES_MAX));
 }
 
 /** @throws {UsageError} if the text is not JSON */
-function jsonOf(option: string, json: string) {
+function parseJsonOption(option: string, json: string) {
   try {
     return parseExact(json);
   } catch (cause) {
@@ -177,9 +168,9 @@ function jsonOf(option: string, json: string) {
 }
 
 /**
- * `a=b,c=d` as a mapping.
+ * Parse `a=b,c=d`.
  *
- * @throws {UsageError} if a part of it is none
+ * @throws {UsageError} if a pair is malformed
  */
 export function mappingOf(name: string, given: string): Readonly<Record<string, string>> {
   const pairs = given.split(",").map((pair) => {

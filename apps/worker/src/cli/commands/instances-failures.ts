@@ -4,7 +4,6 @@ import { defineCommand } from "../command.ts";
 import { text } from "../options.ts";
 import { tableText, timeText } from "../table-text.ts";
 
-/** `sagascope instances failures` */
 export const instancesFailures = defineCommand({
   summary: "List failed sagas grouped by failed step and error.",
   usage: "[--machine ID]",

@@ -59,7 +59,6 @@ const OPTIONS = {
 
 type Options = OptionValues<typeof OPTIONS>;
 
-/** `sagascope instances select` */
 export const instancesSelect = defineCommand({
   summary:
     "Freeze a selection of instances that match a filter, for a bulk action. Run it with replay-job start. cancel is the same as terminate: it does not compensate.",

@@ -23,7 +23,6 @@ export const PHASES = [
   "cancelled",
 ] as const;
 
-/** `sagascope instances show` */
 export const instancesShow = defineCommand({
   summary: "Show an instance's current state and its diagnosis; secrets in its context are masked.",
   usage: "KEY | MACHINE SUBJECT",
@@ -50,7 +49,6 @@ export const instancesShow = defineCommand({
   },
 });
 
-/** `sagascope instances list` */
 export const instancesList = defineCommand({
   summary: "List instances, most recently started first.",
   usage: "[--machine ID] [--status STATUS] [--phase PHASE] [--limit N]",
@@ -78,7 +76,7 @@ function namesOf({ MACHINE, SUBJECT }: Readonly<Record<"MACHINE" | "SUBJECT", st
   return { machineId: MACHINE, subject: SUBJECT };
 }
 
-/** The state as scripts want it: its path, or all of them where several are active at once. */
+/** For `--json`: the state's path, or an array of paths if several states are active. */
 function stateOf(states: readonly string[]): string | readonly string[] {
   const [only, ...others] = states;
   return only !== undefined && others.length === 0 ? only : states;

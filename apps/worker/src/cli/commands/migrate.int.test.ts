@@ -9,7 +9,7 @@ describe("sagascope migrate", () => {
   });
   afterAll(() => database.drop());
 
-  it("applies what is missing and says what that was", async () => {
+  it("applies pending migrations and lists them", async () => {
     const [first] = (await migrate(database.url)).stdout;
     expect(JSON.parse(first ?? "").applied).toContain("20261129220000_first_tables");
 
@@ -20,7 +20,7 @@ describe("sagascope migrate", () => {
     });
   });
 
-  it("says how to name a database where there is none", async () => {
+  it("explains how to configure a database if there is none", async () => {
     const { code, stderr } = await migrate(undefined);
 
     expect(code).toBe(2);

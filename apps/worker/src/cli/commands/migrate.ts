@@ -1,7 +1,6 @@
 import { defineCommand } from "../command.ts";
 import { checkIgnoredConsole, getDatabaseUrl } from "../database-url.ts";
 
-/** `sagascope migrate` */
 export const migrate = defineCommand({
   summary: "Apply pending database migrations.",
   arguments: "any",

@@ -7,7 +7,6 @@ import { tableText } from "../table-text.ts";
 
 const LIST_LIMIT = 100;
 
-/** `sagascope outbox dead-letters` */
 export const outboxLetters = defineCommand({
   aliases: ["outbox letters"],
   summary: "List the dead letters of table relays and queues, newest first.",

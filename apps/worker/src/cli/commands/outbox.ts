@@ -10,7 +10,6 @@ import { withDatabase } from "../open-database.ts";
 import { flag, parsed } from "../options.ts";
 import { tableText } from "../table-text.ts";
 
-/** `sagascope outbox stats` */
 export const outboxStats = defineCommand({
   summary: "Show the outbox backlog, its age and storage use.",
   run: async (invocation) => {
@@ -25,7 +24,6 @@ export const outboxStats = defineCommand({
 
 const AGES = ["events", "history", "instances", "receipts", "operations"] as const;
 
-/** `sagascope outbox purge` */
 export const outboxPurge = defineCommand({
   summary:
     "Delete data that is older than the given ages and no longer needed (dry run by default).",
@@ -70,7 +68,7 @@ function readPolicy(
   return Object.fromEntries(given);
 }
 
-/** What retention keeps at least. */
+/** The minimum retention. */
 const DAY_MS = 86_400_000;
 
 function purgedText(purged: readonly Purged[], dryRun: boolean): string {

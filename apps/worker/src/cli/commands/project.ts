@@ -8,7 +8,6 @@ import { PROJECT_FILE } from "../options.ts";
 import { PREVIEW_OPTIONS, previewRequestOf } from "../preview-options.ts";
 import { tableText } from "../table-text.ts";
 
-/** `sagascope project check` */
 export const projectCheck = defineCommand({
   summary:
     "Before a deploy, count the running instances that this code could not continue or may not be meant for, by chart version, and name removed sources that have open dead letters.",

@@ -8,10 +8,9 @@ import { withDatabase } from "../open-database.ts";
 import { text } from "../options.ts";
 
 const FILE_BYTES_MAX = 32 * 1_048_576;
-/** More in one transaction would hold up everybody else. */
+/** A larger transaction would block other clients for too long. */
 const EVENTS_MAX = 10_000;
 
-/** `sagascope publish` */
 export const publish = defineCommand({
   summary: "Publish a file of CloudEvents to a topic atomically, now or later.",
   usage: "TOPIC FILE [--delay AGE | --at TIME] [--key KEY]",
@@ -74,7 +73,7 @@ async function publishLater(
   return { keys, replaced };
 }
 
-/** @throws {UsageError} unless the key names one event that is published later */
+/** @throws {UsageError} if `--key` is given for several events, or without `--delay` or `--at` */
 function checkKey(key: string | undefined, time: ScheduleTime | undefined, total: number): void {
   if (key === undefined) return;
   if (time === undefined) throw new UsageError("--key needs --delay or --at");

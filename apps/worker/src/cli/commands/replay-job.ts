@@ -13,7 +13,6 @@ const LIST_LIMIT = 50;
 const ITEMS_LIMIT = 100;
 const POLL_INTERVAL_MS = 500;
 
-/** `sagascope replay-job preview` */
 export const replayJobPreview = defineCommand({
   summary:
     "Freeze a selection of open dead letters that match a filter, and summarize it. Replays nothing.",
@@ -58,7 +57,6 @@ export const replayJobPreview = defineCommand({
   },
 });
 
-/** `sagascope replay-job start` */
 export const replayJobStart = defineCommand({
   summary: "Run a frozen selection of dead letters or instances (dry run by default).",
   usage:
@@ -101,14 +99,13 @@ export const replayJobStart = defineCommand({
       pauseShare: percent === undefined ? undefined : percent / 100,
     };
     const job = await withClient(invocation, async (client) =>
-      followed(client, invocation, await client.startJob(request), wait ?? 0),
+      waitForJob(client, invocation, await client.startJob(request), wait ?? 0),
     );
     show(invocation, job);
-    if (wait !== undefined) throwUnlessThrough(job);
+    if (wait !== undefined) throwUnlessSucceeded(job);
   },
 });
 
-/** `sagascope replay-job pause`, `resume`, `cancel` */
 export const replayJobPause = changeCommand(
   "pause",
   "Pause a job; replays already in flight finish.",
@@ -122,7 +119,6 @@ export const replayJobCancel = changeCommand(
   "Cancel a job permanently; the remaining dead letters stay open.",
 );
 
-/** `sagascope replay-job show` */
 export const replayJobShow = defineCommand({
   summary: "Show a job's progress and the dead letters that did not succeed.",
   usage: "JOB [--all] [--limit N]",
@@ -145,7 +141,6 @@ export const replayJobShow = defineCommand({
   },
 });
 
-/** `sagascope replay-job list` */
 export const replayJobList = defineCommand({
   summary: "List bulk replay jobs, newest first.",
   usage: "[--limit N]",
@@ -177,8 +172,8 @@ function show({ output }: Invocation, job: ReplayJobView): void {
   output.result(job, jobText(job));
 }
 
-/** The job as it stands when it ends, pauses, or the time is up. */
-async function followed(
+/** Poll the job until it ends or pauses, or `waitMs` passes. Returns its latest state. */
+async function waitForJob(
   client: OperatorClient,
   { signal }: Invocation,
   started: ReplayJobView,
@@ -186,19 +181,19 @@ async function followed(
 ): Promise<ReplayJobView> {
   const deadline = performance.now() + waitMs;
   let job = started;
-  while (isMoving(job) && performance.now() < deadline && !signal.aborted) {
+  while (isInProgress(job) && performance.now() < deadline && !signal.aborted) {
     await sleep(POLL_INTERVAL_MS);
     job = (await client.findJob(job.id)) ?? job;
   }
   return job;
 }
 
-function isMoving({ state, open, waitsUntil }: ReplayJobView): boolean {
+function isInProgress({ state, open, waitsUntil }: ReplayJobView): boolean {
   return state === "running" || open > 0 || waitsUntil !== undefined;
 }
 
 /** @throws {CommandFailedError} unless every dead letter succeeded, or was sent to a consumer and has not failed again within the wait */
-function throwUnlessThrough(job: ReplayJobView): void {
+function throwUnlessSucceeded(job: ReplayJobView): void {
   const { state, letters, succeeded, skipped, failedAgain = 0, waitsUntil } = job;
   const isUnproven = waitsUntil || (!job.dryRun && job.canaryWaitMs && job.withoutConsumer);
   if (state === "done" && succeeded + skipped - failedAgain === letters && !isUnproven) return;

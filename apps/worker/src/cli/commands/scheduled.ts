@@ -10,7 +10,6 @@ import { tableText } from "../table-text.ts";
 
 const LIST_LIMIT = 50;
 
-/** `sagascope scheduled list` */
 export const scheduledList = defineCommand({
   summary: "List scheduled events, soonest first.",
   usage: "[--topic NAME] [--limit N]",
@@ -25,7 +24,6 @@ export const scheduledList = defineCommand({
   },
 });
 
-/** `sagascope scheduled cancel` */
 export const scheduledCancel = defineCommand({
   summary: "Cancel a scheduled event.",
   usage: "TOPIC KEY --reason TEXT",

@@ -7,7 +7,6 @@ import { NotFoundError, UsageError } from "../errors.ts";
 import { withDatabase } from "../open-database.ts";
 import { tableText } from "../table-text.ts";
 
-/** `sagascope schedules list` */
 export const schedulesList = defineCommand({
   summary: "List recurring schedules with their next and last runs.",
   run: async (invocation) => {
@@ -17,16 +16,13 @@ export const schedulesList = defineCommand({
   },
 });
 
-/** `sagascope schedules pause` */
 export const schedulesPause: Command = actionCommand(
   "pause",
   "Pause a recurring schedule. Its occurrences are skipped until it is resumed.",
 );
 
-/** `sagascope schedules resume` */
 export const schedulesResume: Command = actionCommand("resume", "Resume a paused schedule.");
 
-/** `sagascope schedules run` */
 export const schedulesRun: Command = actionCommand(
   "run",
   "Run a schedule now, in addition to its occurrences.",

@@ -15,7 +15,6 @@ const CONSENT = {
   options: { ...CONFIRMATION, reason },
 };
 
-/** `sagascope seal-keys list` */
 export const sealKeysList = defineCommand({
   summary:
     "List seal keys, how many original payloads and alert channels each encrypted, and whether it is in the key ring.",
@@ -81,7 +80,6 @@ export const sealKeysList = defineCommand({
   },
 });
 
-/** `sagascope seal-keys new` */
 export const sealKeysNew = defineCommand({
   summary: "Generate a key for SAGASCOPE_SEAL_KEYS; list it before the existing keys.",
   usage: "[--id k2]",
@@ -96,7 +94,6 @@ export const sealKeysNew = defineCommand({
   },
 });
 
-/** `sagascope seal-keys reseal` */
 export const sealKeysReseal = defineCommand({
   summary:
     "Re-encrypt all original payloads and alert channels with the current key, so older keys can be removed.",
@@ -136,7 +133,6 @@ export const sealKeysReseal = defineCommand({
   },
 });
 
-/** `sagascope seal-keys accept-loss` */
 export const sealKeysAcceptLoss = defineCommand({
   summary: "Let workers import again although the key of some original payloads is lost.",
   ...CONSENT,

@@ -9,7 +9,6 @@ import { tableText, timeText } from "../table-text.ts";
 
 const LIST_LIMIT = 1_000;
 
-/** `sagascope token create` */
 export const tokenCreate = defineCommand({
   summary: "Create an API token; it is shown once, on the last line.",
   usage: "--scope SCOPE[,SCOPE] [--name NAME] [--expires 30d] [--machines A,B] [--topics A,B]",
@@ -57,7 +56,6 @@ export const tokenCreate = defineCommand({
   },
 });
 
-/** `sagascope token list` */
 export const tokenList = defineCommand({
   summary: "List API tokens, without their secret values.",
   usage: "[--limit N]",
@@ -70,7 +68,6 @@ export const tokenList = defineCommand({
   },
 });
 
-/** `sagascope token revoke` */
 export const tokenRevoke = defineCommand({
   summary: "Revoke an API token.",
   usage: "ID",

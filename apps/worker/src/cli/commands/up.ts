@@ -18,7 +18,7 @@ const OPTIONS = {
   project: PROJECT_FILE,
 };
 
-/** `sagascope up`, which is also `npm start` */
+/** Also run by `npm start`. */
 export const up = defineCommand({
   summary:
     "Start the console, a worker and, unless DATABASE_URL is set, a database; stop with Ctrl-C.",
@@ -36,7 +36,6 @@ export const up = defineCommand({
   },
 });
 
-/** `sagascope dev` */
 export const dev = defineCommand({
   summary: "Run a database, the console and a worker that reloads when you save a file.",
   usage: "[--port N] [--data DIR] [--project FILE] [--yes]",
@@ -76,7 +75,7 @@ async function runStack(
   ) {
     note(`using DATABASE_URL from .env; ${OWN_DATABASE_ADVICE}`);
   }
-  // A project outside the current folder runs in its own, with its own .env and tsconfig.json.
+  // A project outside the current folder runs in its own folder, with its own .env and tsconfig.json.
   const isBelow = settings.project.startsWith(path.join(cwd, path.sep));
   const reports = createWorkerReports(note);
   const answerDrains = createDrainNotice({ settings, folder, consent, print: output.note });

@@ -15,7 +15,6 @@ const LEGEND: Readonly<Record<Severity, string>> = {
   dead_letter: "[dead letter]: a dead letter would report it to an operator",
 };
 
-/** `sagascope verify` */
 export const verify = defineCommand({
   summary:
     "Explore every failure path of the project's machines, without a database or a service call. Exits with 1 if a finding is silent or a search was bounded.",
@@ -84,7 +83,6 @@ function boundedText({ machine }: MachineVerification): string {
   return `the search of '${machine}' was bounded and may have missed findings`;
 }
 
-/** Explains the labels that the output uses. */
 function legendOf(machines: readonly MachineVerification[]): readonly string[] {
   const open = machines.flatMap((one) => one.findings).filter((one) => one.accepted === undefined);
   const lines = Object.entries(LEGEND)

@@ -4,7 +4,6 @@ import { defineCommand } from "../command.ts";
 import { getDatabaseUrl } from "../database-url.ts";
 import { PROJECT_FILE, parsed } from "../options.ts";
 
-/** `sagascope worker` */
 export const worker = defineCommand({
   summary: "Run the project's machines, effects and timers until stopped.",
   usage: "[--project FILE] [--health-port N]",

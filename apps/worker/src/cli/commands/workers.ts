@@ -7,7 +7,6 @@ import { withDatabase } from "../open-database.ts";
 import { flag } from "../options.ts";
 import { tableText } from "../table-text.ts";
 
-/** `sagascope workers list` */
 export const workersList = defineCommand({
   summary:
     "List workers with their leases and last heartbeat, and the status of sources and intakes.",
@@ -27,7 +26,6 @@ export const workersList = defineCommand({
   },
 });
 
-/** `sagascope workers release` */
 export const workersRelease = defineCommand({
   aliases: ["workers hand-back"],
   summary: "Release a dead worker's leases so other workers take over immediately.",
