@@ -2,10 +2,9 @@ import { exactRangeWords } from "@/lib/time-range.ts";
 import type { UrlParams } from "@/lib/use-url-params.ts";
 import type { RouterInputs } from "@/trpc/react.tsx";
 
-/** What the audit is narrowed to. */
 export type AuditFilter = RouterInputs["audit"]["list"]["filter"];
 
-/** Takes every filter off the URL. */
+/** URL parameters that clear every filter and the page cursor. */
 export const NO_FILTER = {
   actor: undefined,
   action: undefined,
@@ -15,34 +14,33 @@ export const NO_FILTER = {
   after: undefined,
 } as const;
 
-/** Read a filter from the URL; what is no instant is passed over. */
+/** Invalid timestamps in the URL are ignored. */
 export function filterOf(url: Pick<UrlParams, "get">): AuditFilter {
   return {
     actor: url.get("actor"),
     action: url.get("action"),
     q: url.get("q"),
-    from: instantOf(url.get("from")),
-    before: instantOf(url.get("before")),
+    from: parseTimestamp(url.get("from")),
+    before: parseTimestamp(url.get("before")),
   };
 }
 
-/** Whether anything is left out by a filter. */
 export function isNarrowed(filter: AuditFilter): boolean {
   return Object.values(filter).some((value) => value !== undefined);
 }
 
-/** The filter in words, for when it leaves nothing. */
+/** Describes the filter for the empty state. */
 export function filterWords({ actor, action, q, from, before }: AuditFilter): string {
-  const words = [
+  const parts = [
     actor && `actor ${actor}`,
     action && `action ${action}`,
     q && `text “${q}”`,
     ...exactRangeWords({ from: from?.toISOString(), before: before?.toISOString() }),
   ];
-  return words.filter(Boolean).join(", ");
+  return parts.filter(Boolean).join(", ");
 }
 
-function instantOf(text: string | undefined): Date | undefined {
+function parseTimestamp(text: string | undefined): Date | undefined {
   if (!text) return undefined;
   const at = new Date(text);
   return Number.isNaN(at.getTime()) ? undefined : at;

@@ -18,13 +18,13 @@ const answers = {
 afterEach(cleanup);
 
 describe("AuditPage", () => {
-  it("says that there is nothing yet on its first page only", async () => {
+  it("shows that there are no entries yet on an empty first page", async () => {
     address.search = "";
     drawWithAnswers(<AuditPage />, answers);
     expect(await screen.findByText("No audit entries yet.")).toBeDefined();
   });
 
-  it("leads back to the first page from an empty one further on", async () => {
+  it("offers to return to the first page from an empty later page", async () => {
     address.search = "after=1";
     drawWithAnswers(<AuditPage />, answers);
     expect(await screen.findByText(/^No older results/)).toBeDefined();

@@ -23,7 +23,7 @@ import { LastCheck } from "./components/last-check.tsx";
 const PAGE_ROWS = 50;
 const REFRESH_MS = 500;
 
-/** Who did what and why, the newest first, and whether the record is whole. */
+/** The audit log, newest first, with the verification status of its hash chain. */
 export function AuditPage() {
   const trpc = useTRPC();
   const url = useUrlParams();
@@ -91,7 +91,7 @@ export function AuditPage() {
   );
 }
 
-/** A row's number as the URL has it; anything else is the first page. */
+/** Returns the URL's cursor if it is a valid sequence number. Any other value selects the first page. */
 function readSeq(text: string | undefined): string | undefined {
   return text !== undefined && /^\d{1,18}$/.test(text) ? text : undefined;
 }
@@ -99,7 +99,7 @@ function readSeq(text: string | undefined): string | undefined {
 function NoRows(props: {
   readonly filter: AuditFilter;
   readonly onClear: () => void;
-  /** Back to the first page; absent on it. */
+  /** Returns to the first page. Undefined on the first page. */
   readonly onNewest: (() => void) | undefined;
 }) {
   const { filter, onClear, onNewest } = props;

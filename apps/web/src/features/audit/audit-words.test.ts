@@ -3,20 +3,20 @@ import { actionWords, checkWords, outcomeOf, targetOf, verificationWords } from 
 
 const CHECKED = { checked: 5, isPartial: false, brokenSeq: undefined, checkedAt: new Date(0) };
 
-describe("actionWords", () => {
+describe("auditActionLabel", () => {
   it.each([
     ["user.create_first_admin", "create the first admin"],
     ["token revoke", "revoke a token"],
     ["feed move", "move a feed"],
     ["audit.check", "verify the audit log"],
     ["something new", "something new"],
-  ])("says %s as '%s'", (action, words) => {
+  ])("labels %s as '%s'", (action, words) => {
     expect(actionWords(action)).toBe(words);
   });
 });
 
-describe("targetOf", () => {
-  it("leads to the letter a row is about, and names its subject", () => {
+describe("describeAuditTarget", () => {
+  it("links to the row's dead letter and names its subject", () => {
     const detail = { value: { subject: "order-42" }, masked: 0 };
     expect(targetOf({ target: "dead letter l/1", detail })).toEqual({
       kind: "dead letter of order-42",
@@ -25,7 +25,7 @@ describe("targetOf", () => {
     });
   });
 
-  it("leads to the job a row is about", () => {
+  it("links to the row's replay job", () => {
     const detail = { value: null, masked: 0 };
     expect(targetOf({ target: "replay job j-1", detail })).toEqual({
       kind: "replay job",
@@ -34,7 +34,7 @@ describe("targetOf", () => {
     });
   });
 
-  it("takes a named target apart, and shows any other as it is", () => {
+  it("splits a kind:name target, and shows other targets unchanged", () => {
     expect(targetOf({ target: "user:64", detail: { value: null, masked: 0 } })).toMatchObject({
       kind: "user",
       name: "64",
@@ -50,30 +50,30 @@ describe("targetOf", () => {
   });
 });
 
-describe("outcomeOf", () => {
+describe("describeAuditOutcome", () => {
   it.each([
     ["processed", "processed", "green"],
     ["dead_lettered", "failed again", "red"],
     ["whole", "intact", "green"],
     ["broken", "broken", "red"],
     ["something new", "something new", "plain"],
-  ])("says %s as '%s'", (outcome, words, tone) => {
+  ])("labels %s as '%s'", (outcome, words, tone) => {
     expect(outcomeOf(outcome)).toEqual({ words, tone });
   });
 });
 
-describe("checkWords", () => {
+describe("describeManualCheck", () => {
   it.each([
     [{ ...CHECKED, checked: 4_812 }, "4,812 records, intact"],
     [{ ...CHECKED, checked: 1 }, "1 record, intact"],
     [{ ...CHECKED, checked: 200_000, isPartial: true }, "the newest 200,000 records, intact"],
     [{ ...CHECKED, brokenSeq: "3" }, "5 records, row 3 fails verification"],
-  ])("says what came out: %j", (check, words) => {
+  ])("describes the result %j", (check, words) => {
     expect(checkWords(check)).toBe(words);
   });
 });
 
-describe("verificationWords", () => {
+describe("describeChainVerification", () => {
   it.each([
     [CHECKED, true, "All 5 rows verified"],
     [{ ...CHECKED, checked: 1 }, true, "1 row verified"],
@@ -83,11 +83,11 @@ describe("verificationWords", () => {
       true,
       "The newest 20,000 rows verified; older rows were not checked",
     ],
-  ])("tells how much was checked: %j", (verification, isSound, words) => {
+  ])("reports how many rows were checked: %j", (verification, isSound, words) => {
     expect(verificationWords(verification)).toEqual({ isSound, words });
   });
 
-  it("names the first row that does not fit", () => {
+  it("names the first row that fails verification", () => {
     expect(verificationWords({ ...CHECKED, brokenSeq: "3" })).toMatchObject({
       isSound: false,
       words: expect.stringContaining("Row 3 fails verification"),

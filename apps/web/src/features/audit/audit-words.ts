@@ -2,9 +2,8 @@ import { formatPlural } from "@/lib/format-number.ts";
 import { paths } from "@/lib/paths.ts";
 import type { RouterOutputs } from "@/trpc/react.tsx";
 
-/** A row of the audit. */
 export type AuditRow = RouterOutputs["audit"]["list"]["rows"][number];
-/** What checking the chain came to. */
+/** The result of verifying the audit log's hash chain. */
 export type Verification = RouterOutputs["audit"]["verification"];
 
 const ACTIONS: Readonly<Record<string, string>> = {
@@ -61,7 +60,7 @@ const ACTIONS: Readonly<Record<string, string>> = {
   "worker hand-back": "release leases",
 };
 
-/** An action in words; one that this version does not know is shown as it is. */
+/** Falls back to the raw name for an action that this version does not know. */
 export function actionWords(action: string): string {
   return ACTIONS[action] ?? action;
 }
@@ -72,7 +71,7 @@ const ERASURE_TARGET = /^erasure (.+)$/;
 const NAMED_TARGET = /^([a-z_]+):(.+)$/;
 const CALL_TARGET = /^(service call|approval) (.+)$/;
 
-/** What a row is about, with a way there where the console has one. */
+/** A row's target, with a link if the console has a page for it. */
 export function targetOf(row: Pick<AuditRow, "target" | "targetEmail" | "detail">): {
   readonly kind: string;
   readonly name: string;
@@ -98,7 +97,7 @@ export function targetOf(row: Pick<AuditRow, "target" | "targetEmail" | "detail"
   return { kind: `dead letter${subject}`, name: letterId, href: paths.deadLetter(letterId) };
 }
 
-/** The outcome in words, and whether it is one that somebody should look at. */
+/** An outcome's label and colour. */
 export function outcomeOf(
   outcome: string,
   row?: Pick<AuditRow, "action" | "detail">,
@@ -137,7 +136,7 @@ export function outcomeOf(
   }
 }
 
-/** What came out of a check that somebody asked for: `4,812 records, whole`. */
+/** For example, `4,812 records, intact`. */
 export function checkWords({
   checked,
   isPartial,
@@ -147,7 +146,6 @@ export function checkWords({
   return `${records}, ${brokenSeq === undefined ? "intact" : `row ${brokenSeq} fails verification`}`;
 }
 
-/** The state of the chain in one sentence. */
 export function verificationWords({ checked, isPartial, brokenSeq }: Verification): {
   readonly isSound: boolean;
   readonly words: string;

@@ -1,4 +1,4 @@
-/** What the rest of the console may use of this feature. */
+/** The chart-drawing feature's exports for the rest of the console. */
 export { prepareElk as prepareLayouts } from "../../lib/elk/elk-engine.ts";
 export { NO_MARKS } from "./marks/chart-marks.ts";
 export { marksOf } from "./marks/marks-of.ts";

@@ -13,13 +13,12 @@ import { type AuditRow, actionWords, outcomeOf, targetOf } from "../audit-words.
 
 const COLUMNS = 7;
 
-/** One row an entry; its details unfold under it. */
 export function AuditTable({ rows }: { readonly rows: readonly AuditRow[] }) {
   const { rowProps, current } = useRowKeys(
     rows.map((row) => ({ id: row.seq, href: targetOf(row).href ?? "#" })),
   );
-  const [unfolded, setUnfolded] = useState<string>();
-  const toggle = (seq: string) => setUnfolded(unfolded === seq ? undefined : seq);
+  const [expanded, setExpanded] = useState<string>();
+  const toggle = (seq: string) => setExpanded(expanded === seq ? undefined : seq);
   useKeys([
     {
       keys: "x",
@@ -48,11 +47,11 @@ export function AuditTable({ rows }: { readonly rows: readonly AuditRow[] }) {
               <Tr {...rowProps(row.seq)}>
                 <AuditCells
                   row={row}
-                  isUnfolded={unfolded === row.seq}
+                  isUnfolded={expanded === row.seq}
                   onToggle={() => toggle(row.seq)}
                 />
               </Tr>
-              {unfolded === row.seq && <Details row={row} />}
+              {expanded === row.seq && <Details row={row} />}
             </Fragment>
           ))}
         </tbody>

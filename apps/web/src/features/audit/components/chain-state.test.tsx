@@ -4,30 +4,30 @@ import { drawWithAnswers, refusal } from "@/trpc/testing/draw-with-answers.tsx";
 import { ChainState } from "./chain-state.tsx";
 import { LastCheck } from "./last-check.tsx";
 
-const gone = () => {
+const failWithDatabaseError = () => {
   throw refusal("INTERNAL_SERVER_ERROR", "the database did not answer");
 };
-const WHOLE = { checked: 12, isPartial: false, brokenSeq: undefined, checkedAt: new Date(0) };
+const INTACT = { checked: 12, isPartial: false, brokenSeq: undefined, checkedAt: new Date(0) };
 
 afterEach(cleanup);
 
 describe("ChainState", () => {
-  it("says beside what it knew that it could not be checked since", async () => {
-    let answer = (): unknown => WHOLE;
+  it("keeps the last result and shows the error when a later verification fails", async () => {
+    let answer = (): unknown => INTACT;
     const { readAgain } = drawWithAnswers(<ChainState />, {
       "audit.verification": () => answer(),
     });
     await screen.findByText(/All 12 rows verified/);
     expect(screen.queryByText(/not since/)).toBeNull();
-    answer = gone;
+    answer = failWithDatabaseError;
     await readAgain();
     expect(await screen.findByText(/not since: the database did not answer/)).toBeDefined();
   });
 });
 
 describe("LastCheck", () => {
-  it("tells a check that could not be read from none", async () => {
-    drawWithAnswers(<LastCheck />, { "audit.lastCheck": gone });
+  it("shows an error when the last check cannot be loaded", async () => {
+    drawWithAnswers(<LastCheck />, { "audit.lastCheck": failWithDatabaseError });
     expect(
       await screen.findByText(/could not be loaded: the database did not answer/),
     ).toBeDefined();
@@ -39,7 +39,7 @@ describe("LastCheck", () => {
         <ChainState />
         <LastCheck />
       </>,
-      { "audit.verification": () => WHOLE, "audit.lastCheck": () => null },
+      { "audit.verification": () => INTACT, "audit.lastCheck": () => null },
     );
     await screen.findByText(/All 12 rows verified/);
     expect(document.body.textContent).toMatch(

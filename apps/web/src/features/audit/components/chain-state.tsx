@@ -6,13 +6,13 @@ import { Glyph } from "@/ui/glyph.tsx";
 import { Time } from "@/ui/time.tsx";
 import { verificationWords } from "../audit-words.ts";
 
-const REFRESH_MS = 5_000; // every row is hashed again
+const REFRESH_MS = 5_000; // each verification hashes the rows again
 
-/** Whether the rows still fit the hashes they were written with. */
+/** Shows whether the audit log's rows still match their stored hashes. */
 export function ChainState() {
   const trpc = useTRPC();
   const query = useLiveQuery(
-    // The server makes it once in five seconds: the list is not to wait for that.
+    // The server verifies at most once per five seconds. An unbatched request keeps the list from waiting for it.
     trpc.audit.verification.queryOptions(undefined, { trpc: ASKED_ALONE }),
     { audit: true },
     { intervalMs: REFRESH_MS },

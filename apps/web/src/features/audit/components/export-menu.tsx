@@ -8,10 +8,10 @@ import type { AuditFilter } from "../audit-filter.ts";
 
 type Format = "csv" | "json";
 
-/** A browser holds a file in memory; more is for `sagascope audit export`. */
+/** The browser builds the file in memory. Use `sagascope audit export` for more rows. */
 const ROWS_MAX = 100_000;
 
-/** Everything that the filter finds, as a file. Said afterwards: how much it was, and whether there is more. */
+/** Downloads the rows that match the filter, then shows the row count and whether the export was truncated. */
 export function ExportMenu({ filter }: { readonly filter: AuditFilter }) {
   const trpc = useTRPC();
   const client = useQueryClient();
@@ -28,7 +28,7 @@ export function ExportMenu({ filter }: { readonly filter: AuditFilter }) {
         lines.push(...page.lines);
         beforeSeq = page.nextSeq;
       } while (beforeSeq !== undefined && lines.length < ROWS_MAX);
-      saveFile(fileOf(format, heading, lines), `audit.${format}`);
+      saveFile(createExportBlob(format, heading, lines), `audit.${format}`);
       return { rows: lines.length, isCut: beforeSeq !== undefined };
     },
   });
@@ -50,7 +50,11 @@ export function ExportMenu({ filter }: { readonly filter: AuditFilter }) {
   );
 }
 
-function fileOf(format: Format, heading: string | undefined, lines: readonly string[]): Blob {
+function createExportBlob(
+  format: Format,
+  heading: string | undefined,
+  lines: readonly string[],
+): Blob {
   return format === "csv"
     ? new Blob([[heading, ...lines, ""].join("\n")], { type: "text/csv" })
     : new Blob([`[\n${lines.join(",\n")}\n]\n`], { type: "application/json" });

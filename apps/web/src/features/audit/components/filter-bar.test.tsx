@@ -19,15 +19,15 @@ const optionsOf = (name: string) =>
     ({ textContent, disabled }) => (disabled ? `(${textContent})` : textContent),
   );
 
-describe("the filters of the audit", () => {
-  it("say where a choice stops before the end, as something that cannot be chosen", () => {
+describe("audit FilterBar", () => {
+  it("ends a truncated list with a disabled option that says there are more", () => {
     drawWith(true);
     expect(optionsOf("Actor")).toEqual([
       ...["Any actor", "jonas", "mara", "(the first 2 actors; there are more)"],
     ]);
   });
 
-  it("offer nothing else where all are listed", () => {
+  it("adds no such option when the list is complete", () => {
     drawWith(false);
     expect(optionsOf("Actor")).toEqual(["Any actor", "jonas", "mara"]);
   });

@@ -15,7 +15,7 @@ const LAST_MINUTES = [
   { value: "1440", label: "Last 24 hours" },
 ] as const;
 
-/** What the audit is narrowed to. Every change begins at the first page. */
+/** Every filter change returns to the first page. */
 export function FilterBar(props: {
   readonly filter: AuditFilter;
   readonly url: UrlParams;

@@ -10,7 +10,7 @@ import { checkWords } from "../audit-words.ts";
 
 const REFRESH_MS = 5_000;
 
-/** Who had the chain checked last and what came out, and a button that checks it: that is an entry of the audit itself. */
+/** The last manual check of the hash chain, and a button to run one. Each manual check is itself an audit entry. */
 export function LastCheck() {
   const trpc = useTRPC();
   const refresh = useReadAgain(trpc.audit.pathFilter());

@@ -25,7 +25,10 @@ export function buildDrawing(graph: ChartGraph): Drawing {
   };
 }
 
-/** The root is a box only if something is said about it that no child says: regions, services, transitions from anywhere. */
+/**
+ * The root gets its own box only if it has something to show: regions, services or transitions that apply in every
+ * state.
+ */
 function rootIsDrawn(graph: ChartGraph): boolean {
   const root = graph.states[0];
   return (
@@ -63,7 +66,10 @@ function buildNode(
   };
 }
 
-/** The leaf, or parallel state, that is active first when `path` is entered, and the containers entered on the way. */
+/**
+ * Follows initial states from `path` down to a leaf or parallel state. Returns that state and the containers entered on
+ * the way.
+ */
 function defaultEntry(
   path: string,
   byPath: ReadonlyMap<string, Pick<GraphState, "kind" | "initial">>,
@@ -107,8 +113,8 @@ function bareEdge(
   return { id, from, to: leaf, enters, transitions: [], lines: [], labelWidth: 0, labelHeight: 0 };
 }
 
-/** The order in which the transitions of one arrow are named. */
-const KINDS: readonly GraphTransition["kind"][] = [
+/** The order of transitions in an arrow's label. */
+const LABEL_ORDER: readonly GraphTransition["kind"][] = [
   "event",
   "done",
   "error",
@@ -123,7 +129,9 @@ function labelled(
   all: readonly GraphTransition[],
 ): DrawingEdge {
   const siblings = all.filter((other) => other.from === edge.from);
-  const inOrder = [...transitions].sort((a, b) => KINDS.indexOf(a.kind) - KINDS.indexOf(b.kind));
+  const inOrder = [...transitions].sort(
+    (a, b) => LABEL_ORDER.indexOf(a.kind) - LABEL_ORDER.indexOf(b.kind),
+  );
   const words = inOrder.map((one) => transitionWords(one, siblings));
   const lines = joinedWords(words);
   const whole = wholeWords(words, lines);
@@ -137,7 +145,7 @@ function labelled(
   };
 }
 
-/** A dot for the chart, one for each region, and one for each container that is also entered past its default child. */
+/** Start dots: one for the chart, and one for each region that no arrow enters through its initial state. */
 function buildStarts(
   graph: ChartGraph,
   byPath: ReadonlyMap<string, GraphState>,

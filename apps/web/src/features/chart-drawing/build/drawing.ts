@@ -1,33 +1,33 @@
 import type { GraphInvoke, GraphState } from "@sagascope/core/internal/charts";
 
-/** A state with the room it needs. */
+/** A state and its size. */
 export interface DrawingNode {
   readonly path: string;
-  /** What the box is called; for states that the saga builder generates, in terms of their step. */
+  /** The displayed name. States that the saga builder generates are named after their step. */
   readonly name: string;
   readonly kind: GraphState["kind"];
   readonly history: GraphState["history"];
-  /** The container it is drawn in; `undefined` at the top. */
+  /** The enclosing container's path; `undefined` at the top level. */
   readonly parent: string | undefined;
   readonly children: readonly string[];
   readonly isContainer: boolean;
-  /** A child of a parallel state: it has no box of its own, only a dashed line to its neighbour. */
+  /** A child of a parallel state. It has no outline, only a dashed line that separates it from the next region. */
   readonly isRegion: boolean;
   readonly invokes: readonly GraphInvoke[];
-  /** The lines under its name: the services that it calls, unless they only repeat the name. */
+  /** The names of invoked services, shown under the state's name. Those that only repeat that name are omitted. */
   readonly services: readonly string[];
   readonly hasTimer: boolean;
   readonly width: number;
   readonly height: number;
 }
 
-/** One arrow: every transition between the same two ends. */
+/** An arrow, which combines all transitions with the same source and target. */
 export interface DrawingEdge {
   readonly id: string;
   readonly from: string;
-  /** Where the arrow ends: containers are entered at the child that is entered by default. */
+  /** The state at which the arrow ends. A transition to a container ends at the container's initial descendant. */
   readonly to: string;
-  /** Containers whose default entry this is; a dot marks where the arrow crosses their outline. */
+  /** Containers that the arrow enters through their initial state. A dot marks where it crosses each outline. */
   readonly enters: readonly string[];
   /** Its role in a saga, which decides where it attaches. */
   readonly course?:
@@ -41,22 +41,22 @@ export interface DrawingEdge {
     | "exhausted"
     | "undoFail";
   readonly transitions: readonly string[];
-  /** What its label says; long names are cut, and many transitions counted. */
+  /** The label's lines. Long names are truncated, and surplus transitions are replaced by a count. */
   readonly lines: readonly string[];
-  /** All of it, where the lines leave something out. */
+  /** The full label, if `lines` is truncated. */
   readonly whole?: string;
   readonly labelWidth: number;
   readonly labelHeight: number;
 }
 
-/** Where something starts: the filled dot of the chart, or of a region. */
+/** The start dot of the chart or of a region. */
 export interface DrawingStart {
   readonly parent: string | undefined;
   readonly to: string;
   readonly enters: readonly string[];
 }
 
-/** A chart reduced to boxes and arrows, before anything has a place. */
+/** A chart reduced to boxes and arrows, before layout. */
 export interface Drawing {
   readonly id: string;
   /** Containers before their children. */

@@ -4,7 +4,7 @@ import { textWidth } from "../../../lib/text-width.ts";
 /** Height of a line of an arrow's label. */
 export const LABEL_LINE = 14;
 
-/** Where the words of a node begin, after its glyph. */
+/** The left offset of a node's text, after its icon. */
 const TEXT_LEFT = 29;
 
 const NAME_PX = 12;
@@ -22,7 +22,7 @@ const FINAL_RIGHT = 12;
 const INVOKE_LINE = 16;
 const INVOKES_SHOWN = 2;
 
-/** The room that a state's name, services and one line of fact need. Containers get theirs from what is inside. */
+/** The size needed for a state's name, services and one status line. Containers are sized by their contents instead. */
 export function nodeSize(
   state: Pick<GraphState, "kind" | "name" | "invokes" | "afters">,
   services: readonly string[],
@@ -46,7 +46,6 @@ export function nodeSize(
   };
 }
 
-/** The width of one line of an arrow's label. */
 export function labelWidth(line: string): number {
   return Math.ceil(textWidth(line, "label", LABEL_PX)) + 2;
 }

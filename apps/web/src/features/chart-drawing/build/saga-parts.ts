@@ -29,7 +29,7 @@ function ownerOf(state: GraphState, suffix: string, graph: ChartGraph): string |
     : undefined;
 }
 
-/** The name of a saga's state in terms of the steps that the user declared. */
+/** Names a generated saga state after the step that the user declared. */
 export function sagaStateName(state: GraphState, graph: ChartGraph): string {
   if (state.parent === "compensating") return `undo ${state.name}`;
   if (state.path === "compensationFailed") return "compensation failed";

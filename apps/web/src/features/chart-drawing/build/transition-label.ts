@@ -2,7 +2,7 @@ import type { GraphTransition } from "@sagascope/core/internal/charts";
 import { formatDuration } from "../../../lib/format-duration.ts";
 
 /** The engine's events in plain words: `done`, `error`, `after 5 s`. Other names are unchanged. */
-function eventWords({ kind, event, publishes }: GraphTransition): string {
+function eventLabel({ kind, event, publishes }: GraphTransition): string {
   if (kind === "done" || kind === "stateDone") return "done";
   if (kind === "error") return "error";
   if (kind === "always") return publishes?.dataFrom ? `send ${publishes.type}` : "immediately";
@@ -17,7 +17,7 @@ export function afterWords(label: string): string {
   return `after ${/^\d+$/.test(delay) ? formatDuration(Number(delay)) : delay}`;
 }
 
-/** A service as a state names it; `undefined` for an inline function, which is named after its step. */
+/** The label of an invoked service. `undefined` for an inline function, whose name would repeat its step's. */
 export function serviceWords(src: string, step: string): string | undefined {
   const service = src.replace(/^forEach_/, "");
   const isInline = service === step || service === `compensate_${step}`;
@@ -25,7 +25,10 @@ export function serviceWords(src: string, step: string): string | undefined {
   return isInline ? "for each item" : `${service} for each item`;
 }
 
-/** The words of one transition among those of its source: the event, and the guard that decides it. */
+/**
+ * A transition's label: its event and guard. An unguarded transition with a guarded sibling is labelled as the
+ * fallback.
+ */
 export function transitionWords(
   transition: GraphTransition,
   siblings: readonly GraphTransition[],
@@ -33,16 +36,16 @@ export function transitionWords(
   const { from, event, guard, kind } = transition;
   const deciding =
     guard ?? siblings.find((it) => it.from === from && it.event === event && it.guard)?.guard;
-  const words = eventWords(transition);
+  const words = eventLabel(transition);
   if (deciding === undefined) return words;
-  const generated = generatedGuardWords(deciding, transition);
+  const generated = generatedGuardLabels(deciding, transition);
   if (generated) return guard ? generated[0] : (generated[1] ?? words);
   const condition = guard ? `if ${guard}` : "otherwise";
   return kind === "always" ? condition : `${words} ${condition}`;
 }
 
-/** For a guard that the saga builder generates: the words for when it holds, and for when it does not. */
-function generatedGuardWords(
+/** For a guard that the saga builder generates, returns the labels for when it passes and for when it fails. */
+function generatedGuardLabels(
   guard: string,
   { kind, from }: GraphTransition,
 ): readonly [string, string?] | undefined {
@@ -55,53 +58,55 @@ function generatedGuardWords(
   return isChoice && guard.endsWith("When") ? ["yes", "no"] : undefined;
 }
 
-/** The transitions of one arrow: `error, or after 5 s`, on several lines when that would be long. */
+/** Joins the labels of one arrow's transitions, as in `error, or after 5 s`, and wraps long results. */
 export function joinedWords(words: readonly string[]): readonly string[] {
   const unique = [...new Set(words)];
-  if (unique.length <= 1) return unique.flatMap(brokenName);
-  const one = listed(unique);
+  if (unique.length <= 1) return unique.flatMap(wrapLabel);
+  const one = joinWithOr(unique);
   if (one.length <= ONE_LINE_MAX) return [one];
   const lines = unique.map((word, at) => {
-    return cutLine(at === unique.length - 1 ? `or ${word}` : `${word},`);
+    return truncateLine(at === unique.length - 1 ? `or ${word}` : `${word},`);
   });
   return lines.length <= LINES_MAX
     ? lines
     : [...lines.slice(0, LINES_MAX - 1), `or ${lines.length - LINES_MAX + 1} more`];
 }
 
-/** All that the lines of an arrow stand for, if they leave some of it out. */
+/** The full label, or `undefined` if `lines` already shows all of it. */
 export function wholeWords(words: readonly string[], lines: readonly string[]): string | undefined {
-  const whole = listed([...new Set(words)]);
+  const whole = joinWithOr([...new Set(words)]);
   const letters = (text: string) => text.replaceAll(" ", "");
   return letters(lines.join("")) === letters(whole) ? undefined : whole;
 }
 
-function listed(words: readonly string[]): string {
+function joinWithOr(words: readonly string[]): string {
   return words.length > 1 ? `${words.slice(0, -1).join(", ")}, or ${words.at(-1)}` : words.join("");
 }
 
 const LINES_MAX = 3;
 
-/** Longer lines are cut in the middle; the whole name is said with the arrow, in the table and in search. */
+/**
+ * Longer lines are truncated in the middle. The full name remains available on the arrow, in the table and in search.
+ */
 const LINE_MAX = 26;
 
-/** Longer words are broken into lines, since labels make up much of a chart's width. */
+/** Longer labels are wrapped, since labels make up much of a chart's width. */
 const ONE_LINE_MAX = 11;
 
 /** Breaks before a condition, and otherwise at the dot or space nearest to the middle. */
-function brokenName(words: string): readonly string[] {
+function wrapLabel(words: string): readonly string[] {
   if (words.length <= ONE_LINE_MAX) return [words];
   const [, event, condition] = /^(.+?) (if .+|otherwise)$/.exec(words) ?? [];
-  if (event && condition) return [...brokenName(event), cutLine(condition)];
+  if (event && condition) return [...wrapLabel(event), truncateLine(condition)];
   const middle = words.length / 2;
   const [at] = [...words.matchAll(/[. ](?=.)/g)]
     .map(({ index }) => index + 1)
     .sort((a, b) => Math.abs(a - middle) - Math.abs(b - middle));
   const lines = at === undefined ? [words] : [words.slice(0, at).trimEnd(), words.slice(at)];
-  return lines.map(cutLine);
+  return lines.map(truncateLine);
 }
 
-function cutLine(line: string): string {
+function truncateLine(line: string): string {
   if (line.length <= LINE_MAX) return line;
   const half = LINE_MAX / 2 - 1;
   return `${line.slice(0, half)}…${line.slice(-half)}`;

@@ -1,17 +1,17 @@
 /**
- * A computed colour as viewers of SVG files know it: `rgb(…)` with its opacity apart. Browsers answer mixed colours as
- * `color(srgb …)`, which few viewers read. What cannot be read is left as it is.
+ * Converts a computed colour to `rgb(…)` and a separate opacity. Browsers compute mixed colours as `color(srgb …)`,
+ * which few SVG viewers support. Other formats are returned unchanged.
  */
 export function svgColour(computed: string): { readonly colour: string; readonly opacity: number } {
   const text = computed.trim();
-  const numbers = (text.match(/-?\d*\.?\d+(e-?\d+)?%?/g) ?? []).map(numberOf);
+  const numbers = (text.match(/-?\d*\.?\d+(e-?\d+)?%?/g) ?? []).map(parseComponent);
   if (text.startsWith("color(srgb"))
     return fromParts(numbers.map((part, at) => (at < 3 ? part * 255 : part)));
   if (text.startsWith("rgb")) return fromParts(numbers);
   return { colour: text, opacity: 1 };
 }
 
-function numberOf(text: string): number {
+function parseComponent(text: string): number {
   return text.endsWith("%") ? Number(text.slice(0, -1)) / 100 : Number(text);
 }
 

@@ -2,14 +2,14 @@ import { svgColour } from "./css-colour.ts";
 
 const SVG = "http://www.w3.org/2000/svg";
 
-/** Places on the page as places in the drawing, which may be zoomed and moved. */
+/** The drawing's pan and zoom, for converting page coordinates to drawing coordinates. */
 export interface Frame {
   readonly left: number;
   readonly top: number;
   readonly zoom: number;
 }
 
-/** Turns one element of the drawing, and all that is in it, into plain SVG with every style as an attribute. */
+/** Converts an element and its descendants to plain SVG, with all styles as attributes. */
 export function partsOf(element: Element, frame: Frame): readonly SVGElement[] {
   if (element.classList.contains("sr-only")) return [];
   if (element instanceof SVGSVGElement) return [svgPart(element, frame)];
@@ -23,7 +23,7 @@ export function partsOf(element: Element, frame: Frame): readonly SVGElement[] {
   return [...boxPart(element, style, frame), ...children];
 }
 
-function placeOf(rect: DOMRect, { left, top, zoom }: Frame) {
+function toDrawingBox(rect: DOMRect, { left, top, zoom }: Frame) {
   return {
     x: (rect.left - left) / zoom,
     y: (rect.top - top) / zoom,
@@ -32,7 +32,10 @@ function placeOf(rect: DOMRect, { left, top, zoom }: Frame) {
   };
 }
 
-function make(name: string, attributes: Readonly<Record<string, string | number>>): SVGElement {
+function createSvgElement(
+  name: string,
+  attributes: Readonly<Record<string, string | number>>,
+): SVGElement {
   const element = document.createElementNS(SVG, name) as SVGElement;
   for (const [key, value] of Object.entries(attributes)) {
     element.setAttribute(
@@ -43,7 +46,7 @@ function make(name: string, attributes: Readonly<Record<string, string | number>
   return element;
 }
 
-/** An element's background and outline; nothing if it has neither. */
+/** Converts an element's background and border. Returns no elements if it has neither. */
 function boxPart(element: HTMLElement, style: CSSStyleDeclaration, frame: Frame): SVGElement[] {
   const fill = svgColour(style.backgroundColor);
   const line = svgColour(style.borderTopColor);
@@ -51,7 +54,7 @@ function boxPart(element: HTMLElement, style: CSSStyleDeclaration, frame: Frame)
     style.borderTopStyle === "none" ? 0 : Number.parseFloat(style.borderTopWidth) || 0;
   const isHatched = element.classList.contains("hatched");
   if (fill.opacity === 0 && lineWidth === 0 && !isHatched) return [];
-  const { x, y, width, height } = placeOf(element.getBoundingClientRect(), frame);
+  const { x, y, width, height } = toDrawingBox(element.getBoundingClientRect(), frame);
   if (width === 0 || height === 0) return [];
   const round = style.borderTopLeftRadius;
   const radius = round.endsWith("%") ? width / 2 : Number.parseFloat(round) || 0;
@@ -62,7 +65,7 @@ function boxPart(element: HTMLElement, style: CSSStyleDeclaration, frame: Frame)
     height: height - lineWidth,
     rx: Math.min(radius, width / 2, height / 2),
   };
-  const rect = make("rect", {
+  const rect = createSvgElement("rect", {
     ...box,
     fill: fill.colour,
     "fill-opacity": fill.opacity,
@@ -73,7 +76,7 @@ function boxPart(element: HTMLElement, style: CSSStyleDeclaration, frame: Frame)
   });
   const halo = element.classList.contains("token")
     ? [
-        make("circle", {
+        createSvgElement("circle", {
           cx: x + width / 2,
           cy: y + height / 2,
           r: width / 2 + HALO,
@@ -82,11 +85,11 @@ function boxPart(element: HTMLElement, style: CSSStyleDeclaration, frame: Frame)
         }),
       ]
     : [];
-  const hatch = isHatched ? [make("rect", { ...box, fill: "url(#hatch)" })] : [];
+  const hatch = isHatched ? [createSvgElement("rect", { ...box, fill: "url(#hatch)" })] : [];
   return [...halo, rect, ...hatch];
 }
 
-/** As wide as the shadow around a token in `chart.css`. */
+/** Matches the width of the token's shadow in `chart.css`. */
 const HALO = 5;
 
 function dashes(style: string): Record<string, string> {
@@ -95,7 +98,7 @@ function dashes(style: string): Record<string, string> {
 }
 
 const ELLIPSIS = "…";
-/** From the middle of a line of text down to where its letters stand, in shares of their size. */
+/** The distance from the middle of a text line to its baseline, as a fraction of the font size. */
 const BASELINE = 0.35;
 
 function textPart(
@@ -108,18 +111,18 @@ function textPart(
   if (text === "") return [];
   const range = document.createRange();
   range.selectNodeContents(node);
-  const place = placeOf(range.getBoundingClientRect(), frame);
-  const room = placeOf(parent.getBoundingClientRect(), frame);
+  const place = toDrawingBox(range.getBoundingClientRect(), frame);
+  const room = toDrawingBox(parent.getBoundingClientRect(), frame);
   const size = Number.parseFloat(style.fontSize);
   const { colour, opacity } = svgColour(style.color);
-  const element = make("text", {
+  const element = createSvgElement("text", {
     x: place.x,
     y: place.y + place.height / 2 + size * BASELINE,
     fill: colour,
     "fill-opacity": opacity,
     ...fontOf(style),
   });
-  element.textContent = cut(
+  element.textContent = truncateOverflow(
     text,
     place.x + place.width - (room.x + room.width),
     place.width,
@@ -128,8 +131,13 @@ function textPart(
   return [element];
 }
 
-/** As the page cuts it: a name that is too long for its state ends in an ellipsis. */
-function cut(text: string, over: number, width: number, style: CSSStyleDeclaration): string {
+/** Truncates overflowing text with an ellipsis, as CSS does on the page. */
+function truncateOverflow(
+  text: string,
+  over: number,
+  width: number,
+  style: CSSStyleDeclaration,
+): string {
   if (over <= 1 || style.overflow === "visible") return text;
   const kept = Math.max(1, Math.floor(text.length * (1 - over / width)) - 1);
   return text.slice(0, kept) + ELLIPSIS;
@@ -144,14 +152,14 @@ function fontOf(style: CSSStyleDeclaration): Record<string, string> {
   };
 }
 
-/** A drawing inside the drawing, at its place, with computed styles as attributes: nothing of a stylesheet is needed. */
+/** Copies a nested SVG at its position, with computed styles as attributes so that it needs no stylesheet. */
 function svgPart(svg: SVGSVGElement, frame: Frame): SVGElement {
-  const { x, y, width } = placeOf(svg.getBoundingClientRect(), frame);
+  const { x, y, width } = toDrawingBox(svg.getBoundingClientRect(), frame);
   const scale = svg.viewBox.baseVal.width > 0 ? width / svg.viewBox.baseVal.width : 1;
-  const group = make("g", {
+  const group = createSvgElement("g", {
     transform: `translate(${round(x)} ${round(y)}) scale(${round(scale)})`,
   });
-  for (const child of svg.children) group.append(...styled(child));
+  for (const child of svg.children) group.append(...cloneWithStyles(child));
   return group;
 }
 
@@ -160,13 +168,14 @@ function round(value: number): number {
 }
 
 /** The geometry attributes of the SVG shapes that charts and icons use. */
-const KEPT = "d x y x1 y1 x2 y2 cx cy r rx ry points width height transform pathLength".split(" ");
+const GEOMETRY_ATTRIBUTES =
+  "d x y x1 y1 x2 y2 cx cy r rx ry points width height transform pathLength".split(" ");
 
-function styled(element: Element): Element[] {
+function cloneWithStyles(element: Element): Element[] {
   if (element.tagName === "title") return [element.cloneNode(true) as Element];
   const style = getComputedStyle(element);
   const copy = document.createElementNS(SVG, element.tagName);
-  for (const name of KEPT) {
+  for (const name of GEOMETRY_ATTRIBUTES) {
     const value = element.getAttribute(name);
     if (value !== null) copy.setAttribute(name, value);
   }
@@ -175,7 +184,7 @@ function styled(element: Element): Element[] {
     for (const [name, value] of Object.entries(fontOf(style))) copy.setAttribute(name, value);
   }
   for (const child of element.childNodes) {
-    if (child instanceof Element) copy.append(...styled(child));
+    if (child instanceof Element) copy.append(...cloneWithStyles(child));
     else if (child instanceof Text) copy.append(child.data);
   }
   return [copy];

@@ -1,11 +1,11 @@
-/** What a file may carry of fonts; a larger one is left out, and viewers take another. */
+/** Larger fonts are not embedded, so viewers use a fallback font. */
 const FONT_BYTES_MAX = 400_000;
 
 /**
- * The page's own fonts as a stylesheet that carries them, so that a file looks the same elsewhere. A font that cannot be
- * read is left out: the text is there all the same.
+ * Builds `@font-face` rules with the page's fonts as data URLs, so that an exported file looks the same elsewhere. A
+ * font that cannot be loaded is skipped, and its text uses a fallback font.
  *
- * @param families names as computed styles have them
+ * @param families font family names from computed styles
  */
 export async function embeddedFonts(families: ReadonlySet<string>): Promise<string> {
   const rules = [...document.styleSheets].flatMap(fontRules);
@@ -16,7 +16,7 @@ export async function embeddedFonts(families: ReadonlySet<string>): Promise<stri
   return texts.filter((text) => text !== undefined).join("\n");
 }
 
-/** The first name of a list of families, without quotes. */
+/** The first name in a `font-family` list, without quotes. */
 export function nameOf(families: string): string {
   return (families.split(",")[0] ?? "").trim().replace(/^["']|["']$/g, "");
 }
@@ -25,7 +25,7 @@ function fontRules(sheet: CSSStyleSheet): CSSFontFaceRule[] {
   try {
     return [...sheet.cssRules].filter((rule) => rule instanceof CSSFontFaceRule);
   } catch {
-    return []; // of another origin
+    return []; // cross-origin stylesheet
   }
 }
 

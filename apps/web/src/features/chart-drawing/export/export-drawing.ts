@@ -2,24 +2,22 @@ import { partsOf } from "./drawn-parts.ts";
 import { embeddedFonts, nameOf } from "./embed-fonts.ts";
 
 const SVG = "http://www.w3.org/2000/svg";
-/** Pixels for each one of the drawing, for screens of today; large charts get fewer, since browsers bound a picture's size. */
+/** The scale for high-density screens. Large charts are scaled less, because browsers limit the size of a canvas. */
 const PNG_SCALE = 2;
 const PNG_SIDE_MAX = 8_192;
-/** In the order in which they lie on each other. */
+/** In paint order, bottom first. */
 const LAYERS = [".placed-container", ".react-flow__edges > svg", ".placed-leaf", ".token"];
 
-/** A drawing that can be written to a file. */
 export interface DrawnChart {
-  /** The element that holds the drawing. */
   readonly root: HTMLElement;
   readonly title: string;
 }
 
 /**
- * The drawing as it stands on the page, whole, as an SVG that needs nothing else: no stylesheet, no font, no page. It holds
- * shapes and text only, which every viewer knows.
+ * Exports the whole rendered chart as a self-contained SVG, with styles and fonts embedded. It contains only shapes and
+ * text, which every viewer supports.
  *
- * @throws {Error} if nothing is drawn
+ * @throws {Error} if no chart is rendered
  */
 export async function drawingAsSvg({ root, title }: DrawnChart): Promise<string> {
   const viewport = root.querySelector<HTMLElement>(".react-flow__viewport");
@@ -51,7 +49,7 @@ export async function drawingAsSvg({ root, title }: DrawnChart): Promise<string>
   return new XMLSerializer().serializeToString(svg);
 }
 
-function token(name: string): string {
+function cssVariable(name: string): string {
   return getComputedStyle(document.documentElement).getPropertyValue(name).trim();
 }
 
@@ -59,11 +57,11 @@ function background(width: number, height: number): SVGElement {
   const rect = document.createElementNS(SVG, "rect");
   rect.setAttribute("width", String(width));
   rect.setAttribute("height", String(height));
-  rect.setAttribute("fill", token("--surface"));
+  rect.setAttribute("fill", cssVariable("--surface"));
   return rect;
 }
 
-/** The hatching of states that cannot be reached, as `drawing.css` has it. */
+/** The hatching of unreachable states. Matches `drawing.css`. */
 function hatchPattern(): SVGElement {
   const pattern = document.createElementNS(SVG, "pattern");
   const line = document.createElementNS(SVG, "path");
@@ -77,7 +75,7 @@ function hatchPattern(): SVGElement {
     pattern.setAttribute(key, value);
   }
   line.setAttribute("d", "M0 0V6");
-  line.setAttribute("stroke", token("--hatch"));
+  line.setAttribute("stroke", cssVariable("--hatch"));
   line.setAttribute("stroke-width", "2.5");
   pattern.append(line);
   return pattern;

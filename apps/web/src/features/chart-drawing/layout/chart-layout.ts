@@ -1,28 +1,25 @@
 import type { Box, Point } from "../../../lib/geometry.ts";
 import type { DrawingEdge, DrawingNode } from "../build/drawing.ts";
 
-/** A state in its place. */
 export interface PlacedNode extends DrawingNode {
   readonly box: Box;
-  /** How many containers it stands in; they are drawn in this order. */
+  /** The number of enclosing containers, which determines the paint order. */
   readonly depth: number;
 }
 
-/** A label in its place. */
 export interface PlacedLabel {
   readonly box: Box;
   readonly lines: readonly string[];
 }
 
-/** An arrow in its place. */
 export interface PlacedEdge extends DrawingEdge {
   readonly points: readonly Point[];
   readonly label: PlacedLabel | undefined;
-  /** Where it crosses the outline of a container that it enters by default. */
+  /** The points at which the arrow crosses the outlines of the containers in `enters`. */
   readonly dots: readonly Point[];
 }
 
-/** A filled dot and the line from it to what is entered first. */
+/** A start dot and its line to the initial state. */
 export interface PlacedStart {
   readonly at: Point;
   readonly to: string;
@@ -30,7 +27,7 @@ export interface PlacedStart {
   readonly dots: readonly Point[];
 }
 
-/** A chart with a place for everything, independent of any instance; it depends only on the chart's structure. */
+/** The positions of all states, arrows and labels. It depends only on the chart's structure, not on any instance. */
 export interface ChartLayout {
   readonly id: string;
   readonly width: number;
@@ -39,8 +36,8 @@ export interface ChartLayout {
   readonly nodes: readonly PlacedNode[];
   readonly edges: readonly PlacedEdge[];
   readonly starts: readonly PlacedStart[];
-  /** Which engine laid it out. */
+  /** The layout engine that produced it. */
   readonly by: "elk" | "tracks";
-  /** The same chart from top to bottom, for canvases that it fits better. */
+  /** An alternative top-to-bottom layout, used on canvases where it fits better. */
   readonly vertical?: ChartLayout;
 }

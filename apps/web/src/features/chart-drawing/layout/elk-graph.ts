@@ -3,12 +3,12 @@ import type { Drawing, DrawingEdge, DrawingNode, DrawingStart } from "../build/d
 import { TITLE_LEFT, titleWidth } from "./fixed-words.ts";
 import { portOf } from "./saga-ports.ts";
 
-/** The diameter of the filled dot where a chart starts. */
+/** The diameter of the start dot. */
 export const START_SIZE = 9;
-/** Room after the dot for its arrow's head, since layers are closer than that. */
+/** Extra space after the start dot for its arrowhead, since the gap between layers is too small for one. */
 const START_ROOM = 5;
 
-/** Room for a container's name over its children, and around them. */
+/** A container's padding. The top padding holds its title. */
 const CONTAINER_TOP = 38;
 const CONTAINER_SIDE = 10;
 const REGION_TOP = 30;
@@ -23,7 +23,7 @@ const ROOT_OPTIONS: LayoutOptions = {
   "elk.padding": "[top=14,left=6,bottom=14,right=11]",
 };
 
-const CARE: LayoutOptions = {
+const QUALITY_OPTIONS: LayoutOptions = {
   "elk.layered.nodePlacement.strategy": "NETWORK_SIMPLEX",
   "elk.layered.nodePlacement.favorStraightEdges": "true",
   "elk.layered.thoroughness": "10",
@@ -53,10 +53,9 @@ const SAGA: LayoutOptions = {
   "elk.layered.spacing.nodeNodeBetweenLayers": "14",
 };
 
-/** Which way a chart flows. */
 export type Direction = "RIGHT" | "DOWN";
 
-/** Labels stand beside vertical arrows and space the layers by themselves. */
+/** Labels are placed beside vertical arrows, so they add no space between layers and the gaps must be wider. */
 const BY_DIRECTION: Readonly<Record<Direction, LayoutOptions>> = {
   RIGHT: {},
   DOWN: {
@@ -65,24 +64,24 @@ const BY_DIRECTION: Readonly<Record<Direction, LayoutOptions>> = {
   },
 };
 
-/** ELK's name for a state; the root's path is empty, which ELK does not take. */
+/** Prefixed because the root's path is empty, and ELK rejects empty ids. */
 export function nodeId(path: string): string {
   return `state:${path}`;
 }
 
-/** ELK's name for the dot in a container, or at the top. */
+/** The ELK id of the start dot in a container or at the top level. */
 export function startId(parent: string | undefined): string {
   return `start:${parent ?? "top"}`;
 }
 
-/** The drawing as ELK wants it; coordinates come back from the drawing's corner, for arrows too. */
+/** Builds ELK's input graph. ELK returns all coordinates, including those of arrows, relative to the root. */
 export function elkGraph(drawing: Drawing, direction: Direction = "RIGHT"): ElkNode {
   return {
     id: "drawing",
     layoutOptions: {
       ...ROOT_OPTIONS,
       ...SPACING,
-      ...CARE,
+      ...QUALITY_OPTIONS,
       ...BY_DIRECTION[direction],
       "elk.direction": direction,
       ...(drawing.edges.some(({ course }) => course) ? SAGA : NARROWEST),
@@ -118,7 +117,7 @@ function leaf(drawing: Drawing, node: DrawingNode, direction: Direction): ElkNod
   return { ...box, ports, layoutOptions: { "elk.portConstraints": "FIXED_POS" } };
 }
 
-/** The ports of a saga's state, first the one at which a step or the start arrives. */
+/** The ports of a saga state. The first is the entry port for the previous step or the start dot. */
 function portsOf(drawing: Drawing, node: DrawingNode, direction: Direction): ElkPort[] {
   const ports = drawing.edges.flatMap((edge) => portOf(node, edge) ?? []);
   const entry = portOf(node, { from: "", to: node.path, course: "step" });
@@ -138,7 +137,7 @@ function container(drawing: Drawing, node: DrawingNode, direction: Direction): E
     id: nodeId(node.path),
     layoutOptions: {
       ...SPACING,
-      ...CARE,
+      ...QUALITY_OPTIONS,
       ...BY_DIRECTION[direction],
       "elk.padding": node.kind === "parallel" ? REGIONS_PADDING : padding,
       "elk.spacing.nodeNode": node.kind === "parallel" ? "6" : "28",
@@ -149,7 +148,7 @@ function container(drawing: Drawing, node: DrawingNode, direction: Direction): E
   };
 }
 
-/** Regions fill their container up to its outline; only its name needs room. */
+/** Regions extend to their container's outline, so only the title needs padding. */
 const REGIONS_PADDING = "[top=30,left=0,bottom=6,right=0]";
 
 /** ELK is given the arrows that run against a saga's steps reversed, which puts each compensation beside its step. */

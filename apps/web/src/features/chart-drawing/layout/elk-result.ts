@@ -4,7 +4,10 @@ import type { Drawing, DrawingEdge, DrawingNode } from "../build/drawing.ts";
 import type { ChartLayout, PlacedEdge, PlacedNode, PlacedStart } from "./chart-layout.ts";
 import { isReversed, nodeId, START_SIZE, startId } from "./elk-graph.ts";
 
-/** Reads what ELK found and finishes what it cannot do: regions of one width, dots where containers are entered. */
+/**
+ * Converts ELK's result to a layout and adds what ELK cannot do: regions of equal width, and dots where arrows enter
+ * containers.
+ */
 export function readElk(drawing: Drawing, result: ElkNode): ChartLayout {
   const boxes = boxesOf(result);
   const boxOf = (id: string): Box => boxes.get(id) ?? { x: 0, y: 0, width: 0, height: 0 };
@@ -50,7 +53,10 @@ function placeNodes(drawing: Drawing, boxOf: (id: string) => Box): readonly Plac
   return [...placed.values()];
 }
 
-/** A region with its siblings above and below; arrows between regions may have put them side by side. */
+/**
+ * Whether all of a region's siblings are above or below it. Arrows between regions can make ELK place them side by
+ * side.
+ */
 function isStacked(drawing: Drawing, node: DrawingNode, boxOf: (id: string) => Box): boolean {
   const own = boxOf(nodeId(node.path));
   return (
