@@ -3,13 +3,13 @@ import { textWidth } from "../../../lib/text-width.ts";
 import type { DrawingNode } from "../build/drawing.ts";
 import type { ChartLayout, PlacedNode } from "./chart-layout.ts";
 
-/** Words that a drawing has besides labels, with the room that is kept for them. */
+/** The area reserved for text other than arrow labels. */
 export interface FixedWords {
   readonly name: string;
   readonly box: Box;
 }
 
-/** From a container's side to its title. */
+/** The distance from a container's left edge to its title. */
 export const TITLE_LEFT = 14;
 const TITLE_TOP = 10;
 const TITLE_PX = 11;
@@ -17,22 +17,22 @@ const REGION_TITLE_TOP = 6;
 const REGION_TITLE_PX = 11;
 const TITLE_HEIGHT = 16;
 const FACT_PX = 11;
-/** A glyph before a title, and the gap after it; also the gap before the facts. */
+/** The width of the icon before a title, including its gap, and the gap before the title's details. */
 const TITLE_GLYPH = 18;
 const TITLE_GAP = 6;
-/** Visits are told after a title; nobody counts a hundred of them in a drawing. */
+/** Space reserved for the visit count after a title. Two digits are enough in practice. */
 const VISITS_WIDEST = "99×";
 
 const PILL_HEIGHT = 18;
-/** How far a pill hangs out of its state. */
+/** How far a timer pill extends below its state. */
 const PILL_BELOW = 9;
 const PILL_WIDTH = Math.ceil(textWidth("59 min 59 s", "name", 11)) + 32;
 const PILL_RIGHT = 8;
 const PILL_RIGHT_IN_CONTAINER = 14;
-/** A state narrower than this has its pill in the middle. */
+/** The timer pill is centred on states narrower than this. */
 const PILL_CENTRED_UNDER = 100;
 
-/** The titles of containers and the pills of timers: no label lies on them, and no arrow runs through a title. */
+/** The areas of container titles and timer pills. No label may overlap them, and no arrow may cross a title. */
 export function fixedWords({ nodes }: Pick<ChartLayout, "nodes">): {
   readonly titles: readonly FixedWords[];
   readonly pills: readonly FixedWords[];
@@ -47,7 +47,7 @@ export function fixedWords({ nodes }: Pick<ChartLayout, "nodes">): {
   };
 }
 
-/** The width of a container's name and facts, with room for a glyph and visits that an instance may bring. */
+/** The width of a container's name and details, with space for the icon and visit count that an instance may add. */
 export function titleWidth(node: TitledNode): number {
   const name =
     TITLE_GLYPH + textWidth(node.name, "name", node.isRegion ? REGION_TITLE_PX : TITLE_PX);

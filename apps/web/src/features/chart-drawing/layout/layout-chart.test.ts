@@ -8,7 +8,7 @@ import type { ChartLayout, PlacedNode } from "./chart-layout.ts";
 import { layoutChart } from "./layout-chart.ts";
 import { faultsOf } from "./testing/layout-faults.ts";
 
-const TIMEOUT_MS = 120_000; // ELK computes long on a slow machine
+const TIMEOUT_MS = 120_000; // ELK is slow on a loaded machine
 const layoutOf = (chart: unknown) => layoutChart(chartGraph(parseChart(chart)));
 const node = (layout: ChartLayout, path: string): PlacedNode => {
   const found = layout.nodes.find((one) => one.path === path);
@@ -16,7 +16,9 @@ const node = (layout: ChartLayout, path: string): PlacedNode => {
   return found;
 };
 
-/** Nothing lies on anything else, everything in its container, every arrow from its source to its target. */
+/**
+ * Asserts that nothing overlaps, every state is inside its container, and every arrow connects its source and target.
+ */
 function expectClean(layout: ChartLayout) {
   expect(faultsOf(layout)).toEqual([]);
   if (layout.vertical) expect(faultsOf(layout.vertical)).toEqual([]);
@@ -44,13 +46,13 @@ describe("layoutChart", { timeout: TIMEOUT_MS }, () => {
     charts
       .filter(({ name }) => !name.startsWith("saga"))
       .map(({ name, chart }) => [name, chart] as const),
-  )("draws the chart %s without anything on anything else", async (_name, chart) => {
+  )("lays out the chart %s without overlaps", async (_name, chart) => {
     const layout = await layoutOf(chart);
     expect(layout.by).toBe("elk");
     expectClean(layout);
   });
 
-  it("puts each undo under the step that it undoes, and the failed end under the start", async () => {
+  it("places each compensation under its step, and the failed state under the start", async () => {
     const layout = await layoutOf(
       sagas.find(({ name }) => name === "doc_fulfil_start_event")?.chart,
     );
@@ -85,7 +87,7 @@ describe("layoutChart", { timeout: TIMEOUT_MS }, () => {
     expect(wait?.lines).toEqual(["error,", "or after 5 s"]);
   });
 
-  it("stacks regions, at one width", async () => {
+  it("stacks regions at equal width", async () => {
     const region = (name: string) => ({
       initial: name,
       states: { [name]: { on: { GO: "end" } }, end: { type: "final" } },
@@ -109,7 +111,7 @@ describe("layoutChart", { timeout: TIMEOUT_MS }, () => {
     expect(layout.starts).toHaveLength(3);
   });
 
-  it("draws transitions into a container's own children, loops, history and transitions from anywhere", async () => {
+  it("draws transitions to a container's own children, self-transitions, history states and root transitions", async () => {
     const layout = await layoutOf({
       id: "odd",
       initial: "a",
@@ -145,7 +147,7 @@ describe("layoutChart", { timeout: TIMEOUT_MS }, () => {
     expect(layout.vertical?.height).toBeGreaterThan(layout.height);
   });
 
-  it("falls back to tracks where ELK gives up", async () => {
+  it("falls back to the track layout when ELK throws", async () => {
     const graph = chartGraph(parseChart(charts[0]?.chart));
     const layout = await layoutChart(graph, async () => {
       throw new RangeError("Maximum call stack size exceeded");
@@ -154,7 +156,7 @@ describe("layoutChart", { timeout: TIMEOUT_MS }, () => {
     expectClean(layout);
   });
 
-  it("falls back to tracks where ELK does not answer", async () => {
+  it("falls back to the track layout when ELK times out", async () => {
     vi.useFakeTimers();
     onTestFinished(() => void vi.useRealTimers());
     const layout = layoutChart(
@@ -165,7 +167,7 @@ describe("layoutChart", { timeout: TIMEOUT_MS }, () => {
     expect((await layout).by).toBe("tracks");
   });
 
-  it("lays out the same chart the same way each time", async () => {
+  it("is deterministic", async () => {
     const chart = charts[0]?.chart;
     expect(await layoutOf(chart)).toEqual(await layoutOf(chart));
   });

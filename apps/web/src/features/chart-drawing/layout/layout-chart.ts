@@ -6,8 +6,8 @@ import { layoutInTracks } from "./layout-in-tracks.ts";
 import { layoutWithElk } from "./layout-with-elk.ts";
 
 /**
- * Places every state, arrow and label of a chart: with ELK, or in tracks where ELK is too slow or fails.
- * The same chart always gets the same layout.
+ * Positions every state, arrow and label with ELK, or with `layoutInTracks` if ELK is too slow or fails. The result is
+ * deterministic.
  */
 export async function layoutChart(graph: ChartGraph, run: RunElk = runElk): Promise<ChartLayout> {
   const drawing = buildDrawing(graph);

@@ -12,20 +12,20 @@ import { largeCharts } from "./testing/large-charts.ts";
 import { faultsOf } from "./testing/layout-faults.ts";
 import { wordyCharts } from "./testing/wordy-charts.ts";
 
-const TIMEOUT_MS = 300_000; // a property's runs take as long as the machine is slow
+const TIMEOUT_MS = 300_000; // property tests are slow on a loaded machine
 const graphOf = (chart: unknown) => chartGraph(parseChart(chart));
 const inTracks = (chart: unknown) => layoutInTracks(buildDrawing(graphOf(chart)));
 
 describe("layoutInTracks", () => {
   it.each([...charts, ...sagas].map(({ name, chart }) => [name, chart] as const))(
-    "draws %s without anything on anything else, every label included",
+    "lays out %s without overlaps, including labels",
     (_name, chart) => {
       const layout = inTracks(chart);
       expect(faultsOf(layout)).toEqual([]);
     },
   );
 
-  it("lays nothing on anything else in charts drawn at random, and leaves no arrow without its event", {
+  it("lays out random charts without overlaps and with every arrow labelled", {
     timeout: TIMEOUT_MS,
   }, () => {
     fc.assert(
@@ -36,7 +36,7 @@ describe("layoutInTracks", () => {
     );
   });
 
-  it("makes room on the left of a container for the labels of its own arrows to states in it", () => {
+  it("reserves space at a container's left edge for the labels of arrows to its own children", () => {
     const { nodes, edges } = inTracks({
       id: "m",
       initial: "a",
@@ -59,7 +59,7 @@ describe("layoutInTracks", () => {
   });
 
   it.each(Object.entries(largeCharts(200)))(
-    "draws a %s of two hundred states as a page with every label, and not as a ribbon",
+    "lays out a %s of 200 states with every label and an aspect ratio under 4:1",
     async (_name, chart) => {
       const layout = await layoutChart(graphOf(chart));
       expect(layout.by).toBe("tracks");
@@ -71,7 +71,7 @@ describe("layoutInTracks", () => {
     TIMEOUT_MS,
   );
 
-  it("lets arrows to one state join on their way", () => {
+  it("merges arrows that have the same target", () => {
     const states = { a: { on: { STOP: "z" } }, b: { on: { STOP: "z" } }, z: {} };
     const { edges } = inTracks({
       id: "m",
@@ -84,7 +84,7 @@ describe("layoutInTracks", () => {
 });
 
 describe("layoutChart", () => {
-  it("lays nothing on anything else in charts drawn at random and leaves no arrow without its event, also with ELK", {
+  it("lays out random charts without overlaps and with every arrow labelled, when ELK is used", {
     timeout: TIMEOUT_MS,
   }, async () => {
     await fc.assert(

@@ -9,10 +9,10 @@ import { DOT_RADIUS, type PlacedPlan, startWay, wayOf } from "./track-ways.ts";
 const LABEL_LEFT = 5;
 
 /**
- * Lays out a chart of any size in milliseconds: columns of states with gutters between them, in which arrows run on tracks of
- * their own. Arrows to one state join on the way to it. Nothing passes through a state or a label, by construction; each
- * label stands where its arrow leaves. It knows no crossings to avoid, so small charts are nicer with ELK.
- * It exists because ELK needs seconds for 200 states: `bench/chart-layout.ts` compares the two.
+ * Lays out a chart of any size in milliseconds. States are arranged in columns, and arrows run on separate tracks in
+ * the gutters between them. Arrows with the same target merge. By construction, no arrow passes through a state or
+ * label, and each label is at the start of its arrow. Crossings are not minimised, so small charts look better with
+ * ELK. This layout exists because ELK takes seconds for 200 states; `bench/chart-layout.ts` compares the two.
  */
 export function layoutInTracks(drawing: Drawing): ChartLayout {
   const tree = stateTreeOf(drawing);
@@ -30,7 +30,7 @@ export function layoutInTracks(drawing: Drawing): ChartLayout {
     nodes,
     edges: drawing.edges.map((edge): PlacedEdge => {
       const points = wayOf(edge, placed);
-      const label = labelOf(edge, placed);
+      const label = placeLabel(edge, placed);
       return { ...edge, points, label, dots: dotsOn(points, edge.enters) };
     }),
     starts: drawing.starts.map((start): PlacedStart => {
@@ -43,7 +43,7 @@ export function layoutInTracks(drawing: Drawing): ChartLayout {
   };
 }
 
-/** Every state in the drawing's own pixels; a container comes before what it holds. */
+/** Computes each state's box in drawing coordinates. Relies on containers preceding their children. */
 function placeBoxes(drawing: Drawing, { plans, blocks }: TrackPlan) {
   const corners = new Map<string | undefined, Point>([[undefined, { x: 0, y: 0 }]]);
   const boxes = new Map<string, Box>();
@@ -58,8 +58,11 @@ function placeBoxes(drawing: Drawing, { plans, blocks }: TrackPlan) {
   return { corners, boxes };
 }
 
-/** Right of the state, where its arrow leaves; in a container, at its left side, where its arrow to a state in it begins. */
-function labelOf(edge: DrawingEdge, { plans, blocks, boxOf }: PlacedPlan): PlacedEdge["label"] {
+/**
+ * Places a label at the start of its arrow: right of the source state, or at a container's left edge for an arrow to
+ * one of its descendants.
+ */
+function placeLabel(edge: DrawingEdge, { plans, blocks, boxOf }: PlacedPlan): PlacedEdge["label"] {
   const inner = plans.get(edge.from)?.owns.get(edge.id);
   const y = inner ?? blocks.get(edge.from)?.exits.get(edge.id);
   if (y === undefined || edge.lines.length === 0) return undefined;

@@ -10,12 +10,15 @@ const A = { a: { on: { GO: "b" } } };
 const B = { b: { type: "final" } };
 
 describe("layoutKey", () => {
-  it("is the same for versions of a chart that are drawn alike", () => {
-    const told = graphOf({ a: { ...A.a, description: "waits" }, ...B }, { description: "orders" });
-    expect(layoutKey(told, HASH)).toBe(layoutKey(graphOf({ ...A, ...B }), HASH));
+  it("is equal for chart versions that look the same", () => {
+    const described = graphOf(
+      { a: { ...A.a, description: "waits" }, ...B },
+      { description: "orders" },
+    );
+    expect(layoutKey(described, HASH)).toBe(layoutKey(graphOf({ ...A, ...B }), HASH));
   });
 
-  it("differs with the structure, and with what the structure hash is blind to and a drawing is not", () => {
+  it("differs with the structure hash, and with visible changes that the hash ignores", () => {
     const keys = [
       layoutKey(graphOf({ ...A, ...B }), HASH),
       layoutKey(graphOf({ ...A, ...B }), "sha256:2"),

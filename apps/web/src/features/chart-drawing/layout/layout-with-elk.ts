@@ -5,15 +5,16 @@ import { type Direction, elkGraph } from "./elk-graph.ts";
 import { readElk } from "./elk-result.ts";
 import { placeLabels } from "./place-labels.ts";
 
-/** ELK takes seconds for more than this, and draws ribbons that nobody can read. */
+/** Above these limits, ELK takes seconds and produces layouts too long and narrow to read. */
 const STATES_MAX = 30;
 const ARROWS_MAX = 48;
 /** If ELK does not answer within this time, the chart is laid out without it. */
-const ELK_MS_MAX = 60_000;
+const ELK_TIMEOUT_MS = 60_000;
 
 /**
- * Lays out a chart with ELK's layered algorithm, left to right and if possible also top to bottom, nested containers included. `undefined` for charts that are too
- * large or too dense for it, for those that it gives up on, and where it leaves no room for a label.
+ * Lays out a chart, including nested containers, with ELK's layered algorithm: left to right and, if possible, also top
+ * to bottom. Returns `undefined` if the chart is too large or dense, if ELK fails, or if its result has no space for a
+ * label.
  */
 export async function layoutWithElk(
   drawing: Drawing,
@@ -21,7 +22,7 @@ export async function layoutWithElk(
 ): Promise<ChartLayout | undefined> {
   if (drawing.nodes.length > STATES_MAX || drawing.edges.length > ARROWS_MAX) return undefined;
   const layout = await attempt(drawing, "RIGHT", run);
-  // Regions are separated by horizontal lines, which needs them stacked.
+  // Regions are separated by horizontal lines, so they must be stacked. A chart with regions gets no vertical layout.
   if (layout === undefined || drawing.nodes.some(({ isRegion }) => isRegion)) return layout;
   const vertical = await attempt(drawing, "DOWN", run);
   return vertical ? { ...layout, vertical } : layout;
@@ -32,16 +33,16 @@ async function attempt(
   direction: Direction,
   run: RunElk,
 ): Promise<ChartLayout | undefined> {
-  let limit: ReturnType<typeof setTimeout> | undefined;
-  const silence = new Promise<undefined>((resolve) => {
-    limit = setTimeout(resolve, ELK_MS_MAX, undefined);
+  let timer: ReturnType<typeof setTimeout> | undefined;
+  const timeout = new Promise<undefined>((resolve) => {
+    timer = setTimeout(resolve, ELK_TIMEOUT_MS, undefined);
   });
   try {
-    const placed = await Promise.race([run(elkGraph(drawing, direction)), silence]);
+    const placed = await Promise.race([run(elkGraph(drawing, direction)), timeout]);
     return placed && placeLabels(readElk(drawing, placed));
   } catch {
-    return undefined; // its network simplex overflows its stack on some dense charts
+    return undefined; // ELK's network simplex overflows the stack on some dense charts
   } finally {
-    clearTimeout(limit);
+    clearTimeout(timer);
   }
 }

@@ -15,7 +15,7 @@ import { CHART_FIT_MAX, canvasStyle } from "../view/canvas-size.ts";
 import { layoutChart } from "./layout-chart.ts";
 import { faultsOf } from "./testing/layout-faults.ts";
 
-/** The canvas of the instance, subject and machine pages in a window of 1440 × 900, less a scrollbar. */
+/** The canvas width on the instance, subject and machine pages in a 1440 × 900 window, minus a scrollbar. */
 const CANVAS_WIDTH = 1_187;
 const TIMEOUT_MS = 120_000; // ELK is slow on a loaded machine
 
@@ -25,10 +25,12 @@ const { booking }: { booking: { chart: unknown } } = await import(/* @vite-ignor
 
 const layoutOf = (chart: unknown) => layoutChart(chartGraph(parseChart(chart)));
 
-describe("the charts of the shop and the template", { timeout: TIMEOUT_MS }, () => {
+describe("charts of the fulfilment example and the starter template", {
+  timeout: TIMEOUT_MS,
+}, () => {
   const charts = { order, payment, warehouse, fulfil: fulfil.chart, booking: booking.chart };
   it.each(Object.entries(charts))(
-    "%s opens whole and legible, and fills its canvas",
+    "%s opens fully visible and legible, and fills its canvas",
     async (_name, chart) => {
       const layout = await layoutOf(chart);
       const { aspectRatio, maxHeight } = canvasStyle(layout);
@@ -46,7 +48,7 @@ describe("the charts of the shop and the template", { timeout: TIMEOUT_MS }, () 
 });
 
 describe("a saga with every kind of step", { timeout: TIMEOUT_MS }, () => {
-  it("is labelled in the words of its declaration", async () => {
+  it("is labelled with the names from its declaration", async () => {
     const run = async () => ({});
     const { chart } = sagaBuilder("trip")
       .step("hold", {

@@ -26,7 +26,7 @@ function state(path: string, x: number, y: number, over: Partial<PlacedNode> = {
   };
 }
 
-/** Two states with one arrow between them, whose label stands at `label`. */
+/** Two states joined by one arrow, with its label at `label`. */
 function layoutOf(label: Point | undefined, over: Partial<ChartLayout> = {}): ChartLayout {
   const [width, height] = [50, 14];
   const edge: PlacedEdge = {
@@ -58,7 +58,7 @@ function layoutOf(label: Point | undefined, over: Partial<ChartLayout> = {}): Ch
 }
 
 describe("placeLabels", () => {
-  it("leaves a label that can be read where it is", () => {
+  it("keeps a legible label in place", () => {
     const layout = layoutOf({ x: 150, y: 50 });
     expect(placeLabels(layout)).toEqual(layout);
   });
@@ -69,7 +69,7 @@ describe("placeLabels", () => {
     ["on a timer's pill", { x: 50, y: 96 }],
     ["with an arrow through it", { x: 150, y: 66 }],
     ["outside of the drawing", { x: 400, y: 10 }],
-  ])("moves a label %s beside its arrow, near where that begins", (_what, label) => {
+  ])("places a label %s beside the start of its arrow", (_what, label) => {
     const layout = layoutOf(label);
     expect(faultsOf(layout)).not.toEqual([]);
     const placed = placeLabels(layout);
@@ -77,7 +77,7 @@ describe("placeLabels", () => {
     expect(placed?.edges[0]?.label?.box).toMatchObject({ x: 118, y: 53 });
   });
 
-  it("gives the layout up where an arrow has no room, so that another one makes some", () => {
+  it("rejects a layout that has no space for an arrow's label", () => {
     const nodes = [state("a", 10, 50), state("b", 140, 50)];
     const layout = layoutOf(undefined, { nodes });
     const [edge] = layout.edges;
@@ -88,7 +88,7 @@ describe("placeLabels", () => {
     expect(edge && placeLabels({ ...layout, edges: [{ ...edge, points }] })).toBeUndefined();
   });
 
-  it("gives the layout up where an arrow runs through a title", () => {
+  it("rejects a layout in which an arrow crosses a title", () => {
     const box = { isContainer: true, width: 180, height: 100 };
     const layout = layoutOf(
       { x: 150, y: 50 },

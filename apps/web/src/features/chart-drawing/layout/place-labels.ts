@@ -2,34 +2,35 @@ import { type Box, crosses, overlap, type Point, segmentsOf } from "../../../lib
 import type { ChartLayout, PlacedEdge } from "./chart-layout.ts";
 import { fixedWords } from "./fixed-words.ts";
 
-/** Between a line and its label. */
-const BESIDE = 5;
-/** A label stays this far from the ends of its run. */
-const FROM_END = 8;
-/** Between one place that is tried along a run and the next. */
+/** The gap between a line and its label. */
+const LINE_GAP = 5;
+/** The minimum distance between a label and the ends of its line segment. */
+const END_MARGIN = 8;
+/** The distance between candidate positions along a segment. */
 const STEP = 12;
-/** A label that is moved keeps this far from other things. */
-const APART = 2;
+/** The minimum gap between a moved label and other elements. */
+const CLEARANCE = 2;
 
 /**
- * The layout with every label where it can be read: those that have no place, or lie on something, are put beside another part of
- * their arrow. `undefined` if one finds no room, or if a title is unreadable: it is for another layout to make room then.
+ * Moves labels that are unplaced or overlap something to another position along their arrow. Returns `undefined` if a
+ * label fits nowhere or a title is obscured, so that the caller can fall back to another layout.
  */
 export function placeLabels(layout: ChartLayout): ChartLayout | undefined {
   const { titles, pills } = fixedWords(layout);
   const lines = [...layout.edges, ...layout.starts].flatMap(({ points }) => segmentsOf(points));
   const leaves = layout.nodes.filter((node) => !node.isContainer).map((node) => node.box);
-  const still = titles.map(({ box }) => box);
+  const titleBoxes = titles.map(({ box }) => box);
   const solid = [...leaves, ...pills.map(({ box }) => box)];
   const isCrossed = (box: Box) => lines.some(([from, to]) => crosses(from, to, box));
-  const isCovered = still.some(
+  const isCovered = titleBoxes.some(
     (one, at) =>
-      isCrossed(one) || [...solid, ...still.slice(at + 1)].some((other) => overlap(one, other)),
+      isCrossed(one) ||
+      [...solid, ...titleBoxes.slice(at + 1)].some((other) => overlap(one, other)),
   );
   if (isCovered) return undefined;
 
   const page: Box = { x: 0, y: 0, width: layout.width, height: layout.height };
-  const taken = [...solid, ...still];
+  const taken = [...solid, ...titleBoxes];
   const isFree = (box: Box, apart: number) =>
     isWithin(page, box) && !isCrossed(box) && !taken.some((other) => overlap(box, other, apart));
   const placed = new Map<string, Box>();
@@ -40,7 +41,7 @@ export function placeLabels(layout: ChartLayout): ChartLayout | undefined {
   }
   for (const edge of layout.edges) {
     if (placed.has(edge.id) || edge.lines.length === 0) continue;
-    const box = candidates(edge).find((one) => isFree(one, APART));
+    const box = candidates(edge).find((one) => isFree(one, CLEARANCE));
     if (!box) return undefined;
     taken.push(box);
     placed.set(edge.id, box);
@@ -61,34 +62,37 @@ function isWithin(outer: Box, { x, y, width, height }: Box): boolean {
   );
 }
 
-/** Places along an arrow, those near its start first: there a reader looks for what leads away. */
+/**
+ * Candidate label positions along an arrow. Those near its start come first, since readers look there for a state's
+ * outgoing transitions.
+ */
 function candidates({ points, labelWidth, labelHeight }: PlacedEdge): readonly Box[] {
   const size = { width: labelWidth, height: labelHeight };
   return segmentsOf(points).flatMap(([from, to]) =>
-    from.y === to.y ? alongLevel(from, to, size) : alongUpright(from, to, size),
+    from.y === to.y ? alongHorizontal(from, to, size) : alongVertical(from, to, size),
   );
 }
 
 type Size = Pick<Box, "width" | "height">;
 
-function alongLevel(from: Point, to: Point, size: Size): readonly Box[] {
+function alongHorizontal(from: Point, to: Point, size: Size): readonly Box[] {
   return stepsBetween(from.x, to.x, size.width).flatMap((x) => [
-    { x, y: from.y - BESIDE - size.height, ...size },
-    { x, y: from.y + BESIDE, ...size },
+    { x, y: from.y - LINE_GAP - size.height, ...size },
+    { x, y: from.y + LINE_GAP, ...size },
   ]);
 }
 
-function alongUpright(from: Point, to: Point, size: Size): readonly Box[] {
+function alongVertical(from: Point, to: Point, size: Size): readonly Box[] {
   return stepsBetween(from.y, to.y, size.height).flatMap((y) => [
-    { x: from.x + BESIDE, y, ...size },
-    { x: from.x - BESIDE - size.width, y, ...size },
+    { x: from.x + LINE_GAP, y, ...size },
+    { x: from.x - LINE_GAP - size.width, y, ...size },
   ]);
 }
 
-/** Where something of this length may begin on the way from one end of a run to the other. */
+/** The start coordinates at which a label of `length` fits on a segment, ordered from `from` to `to`. */
 function stepsBetween(from: number, to: number, length: number): readonly number[] {
-  const low = Math.min(from, to) + FROM_END;
-  const high = Math.max(from, to) - FROM_END - length;
+  const low = Math.min(from, to) + END_MARGIN;
+  const high = Math.max(from, to) - END_MARGIN - length;
   if (high < low) return [];
   const steps = Array.from(
     { length: Math.floor((high - low) / STEP) + 1 },

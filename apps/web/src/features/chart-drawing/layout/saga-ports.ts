@@ -2,10 +2,13 @@ import type { ElkPort } from "elkjs/lib/elk-api.js";
 import type { DrawingEdge, DrawingNode } from "../build/drawing.ts";
 
 type Side = "WEST" | "EAST" | "NORTH" | "SOUTH";
-/** A side, and for the top and bottom the distance from the left corner. */
+/** A side of a state and, for the top and bottom, the offset from its left corner. */
 type Anchor = readonly [side: Side, left?: number];
 
-/** Where each kind of arrow of a saga leaves and arrives. Steps connect in the middle of their sides, which keeps them in one line. */
+/**
+ * The source and target anchors of each kind of saga arrow. Steps connect at the middle of their sides, which keeps
+ * them in one line.
+ */
 const ANCHORS: Readonly<Record<NonNullable<DrawingEdge["course"]>, readonly [Anchor, Anchor]>> = {
   step: [["EAST"], ["WEST"]],
   skip: [

@@ -1,16 +1,18 @@
 import { groupBy } from "../../../lib/group-by.ts";
 import type { Drawing, DrawingNode } from "../build/drawing.ts";
 
-/** Which state stands in which container; the drawing itself is the container `undefined`. */
+/** The nesting of states in containers. The container `undefined` is the drawing itself. */
 export interface StateTree {
   readonly childrenOf: (container: string | undefined) => readonly DrawingNode[];
-  /** The child of a container that is or holds a state; undefined if it stands outside, or is the container itself. */
+  /**
+   * The direct child of `container` that is or contains `path`. Undefined if `path` is outside the container or is the
+   * container itself.
+   */
   readonly childIn: (container: string | undefined, path: string) => string | undefined;
-  /** The containers around a state, innermost first, the drawing itself last. */
+  /** A state's ancestors, innermost first, ending with the drawing itself. */
   readonly around: (path: string) => readonly (string | undefined)[];
 }
 
-/** Reads the tree off a drawing. */
 export function stateTreeOf(drawing: Drawing): StateTree {
   const parents = new Map(drawing.nodes.map(({ path, parent }) => [path, parent]));
   const children = groupBy(drawing.nodes, ({ parent }) => parent);

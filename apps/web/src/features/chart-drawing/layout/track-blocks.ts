@@ -1,34 +1,40 @@
 import type { DrawingEdge, DrawingNode } from "../build/drawing.ts";
 
-/** Everything stands on multiples of this, exits on the line and entries between, so that no two of them lie on each other. */
+/** Exits are placed on multiples of `GRID` and entries halfway between, so that an exit and an entry never overlap. */
 export const GRID = 4;
 const BETWEEN = GRID / 2;
-/** Between a line and the label over it, and around both. */
+/** The gap above and below a label. */
 const LABEL_GAP = 3;
-/** A right side's row without a label. */
+/** The height of an exit row that has no label. */
 const BARE_ROW = 12;
 
-/** A state, or a container with all that is in it, and where arrows meet its sides; `y` is counted from its own top. */
+/**
+ * The size of a state or container, and the points at which arrows meet its sides. Each `y` is relative to its top
+ * edge.
+ */
 export interface Block {
   readonly path: string;
   readonly width: number;
   readonly height: number;
-  /** Where arrows to it enter on the left. */
+  /** Where incoming arrows enter on the left. */
   readonly entryY: number;
-  /** Where a dot's line enters on the left. */
+  /** Where the line from a start dot enters on the left. */
   readonly startY: number;
-  /** Where its own arrows leave on the right, by the arrow's id. */
+  /** Where outgoing arrows leave on the right, by arrow id. */
   readonly exits: ReadonlyMap<string, number>;
-  /** Where arrows from its own column enter on the right. */
+  /** Where arrows from states in the same column enter on the right. */
   readonly backY: number;
-  /** Where arrows to states inside cross its left side, and arrows to states outside its right, by target. */
+  /**
+   * By target: where arrows to inner states cross the left side (`ins`), and where arrows to outer states cross the
+   * right side (`outs`).
+   */
   readonly ins: ReadonlyMap<string, number>;
   readonly outs: ReadonlyMap<string, number>;
-  /** The widest label beside its right side. */
+  /** The width of the widest label on its right side. */
   readonly labelWidth: number;
 }
 
-/** Rows for the arrows that leave a state: each has its own, as high as its label. */
+/** Gives each outgoing arrow its own row, tall enough for its label. */
 export function exitRows(
   edges: readonly DrawingEdge[],
   top: number,
@@ -42,17 +48,17 @@ export function exitRows(
   return { exits, end: y, width: Math.max(0, ...edges.map(({ labelWidth }) => labelWidth)) };
 }
 
-/** The height of a track with a label over its line. */
+/** The height of a track with a label above its line. */
 export function labelRow(edge: DrawingEdge): number {
   return snap(edge.labelHeight + 2 * LABEL_GAP);
 }
 
-/** Where the label over an exit stands. */
+/** The top of the label above the exit at `y`. */
 export function labelTop(edge: DrawingEdge, y: number): number {
   return y - LABEL_GAP - edge.labelHeight;
 }
 
-/** A state with room on its right side for all that leaves it. */
+/** A block for a leaf state, tall enough for all of its outgoing arrows. */
 export function leafBlock(node: DrawingNode, edges: readonly DrawingEdge[]): Block {
   const { exits, end, width } = exitRows(edges, 0);
   const height = snap(Math.max(node.height, end + BARE_ROW + GRID));
@@ -70,12 +76,12 @@ export function leafBlock(node: DrawingNode, edges: readonly DrawingEdge[]): Blo
   };
 }
 
-/** Up to the next multiple of the grid. */
+/** Rounds up to a multiple of `GRID`. */
 export function snap(value: number): number {
   return Math.ceil(value / GRID) * GRID;
 }
 
-/** Between two multiples of the grid. */
+/** Rounds up to a multiple of `GRID`, plus half a grid step. */
 export function between(value: number): number {
   return snap(value) + BETWEEN;
 }

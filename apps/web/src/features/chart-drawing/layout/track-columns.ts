@@ -1,20 +1,23 @@
-/** A child of a container, and what leads from it to others. */
+/** A child of a container, with its successors. */
 export interface ColumnItem {
   readonly path: string;
-  /** Paths of the children that its arrows lead to. */
+  /** The paths of the siblings that its arrows point to. */
   readonly next: readonly string[];
 }
 
-/** Columns for each row so that a page of text-wide states is about as wide as a screen is. */
+/**
+ * The column count is the square root of this factor times the state count, which gives roughly a screen's aspect
+ * ratio.
+ */
 const COLUMNS_PER_STATE = 0.65;
 const COLUMNS_MIN = 3;
-/** A column may be this much longer than its share before the order is cut into even pieces. */
+/** If a column is longer than the even row count by more than this factor, the states are redistributed evenly. */
 const UNEVEN_MAX = 1.6;
 
 /**
- * Sort the children of a container into columns, left to right in the order in which they are reached from `first`. Where
- * that order is much longer than wide, or one column would hold most, it is cut into even columns: a chart of two hundred
- * steps is then a page, not a ribbon.
+ * Arranges a container's children in columns, left to right in the order in which they are reached from `first`. If
+ * that gives too many columns or one very long column, the states are redistributed evenly, so that a chart of 200
+ * steps fills a page instead of one long row.
  */
 export function columnsOf(
   items: readonly ColumnItem[],
@@ -33,11 +36,11 @@ export function columnsOf(
   );
 }
 
-/** Each child one layer after the last of those that lead to it; arrows back do not count. */
+/** Puts each child one layer after its last predecessor. Back edges are ignored. */
 function layersOf(items: readonly ColumnItem[], first: string | undefined): string[][] {
   const byPath = new Map(items.map((item) => [item.path, item]));
   const start = items.filter(({ path }) => path === first);
-  const order = reverseFinish([...start, ...items], byPath);
+  const order = reversePostorder([...start, ...items], byPath);
   const rank = new Map(order.map((path, at) => [path, at]));
   const layer = new Map<string, number>();
   const place = new Map<string, number[]>();
@@ -62,8 +65,11 @@ function layersOf(items: readonly ColumnItem[], first: string | undefined): stri
   return layers.map((paths) => paths.toSorted((a, b) => mean(a) - mean(b)));
 }
 
-/** Depth first, without recursion: a chain may be thousands of states long. Each child stands before those it leads to. */
-function reverseFinish(
+/**
+ * Reverse postorder of a depth-first search, so each child precedes its successors. Iterative, because a chain may have
+ * thousands of states.
+ */
+function reversePostorder(
   starts: readonly ColumnItem[],
   byPath: ReadonlyMap<string, ColumnItem>,
 ): readonly string[] {

@@ -3,31 +3,31 @@ import type { DrawingEdge } from "../build/drawing.ts";
 import { type Block, between, GRID, labelRow, snap } from "./track-blocks.ts";
 import { type Net, tracksFor } from "./track-nets.ts";
 
-/** Between two lines that run side by side. */
+/** The distance between parallel lines. */
 const TRACK = 8;
 const STACK_GAP = 28;
 const SIDE = 12;
-/** Before a state's left side: room for an arrow's head, and for a dot. */
+/** The space left of a state for an arrowhead, and for a start dot. */
 const HEAD_ROOM = 16;
 const DOT_ROOM = 36;
 const LABEL_LEFT = 5;
 const LABEL_ROOM = 8;
 
-/** What a container is made of. */
+/** The input of `planContainer`. */
 export interface ContainerParts {
   /** Blocks column by column, top to bottom. */
   readonly columns: readonly (readonly Block[])[];
   readonly nets: readonly Net[];
-  /** Room over everything, for its name and its own exits. */
+  /** The space at the top for the container's title and its own exits. */
   readonly header: number;
   readonly footer: number;
   readonly gap?: number;
   readonly widthMin: number;
-  /** Children that a dot leads to. */
+  /** The children that a start dot points to. */
   readonly starts: ReadonlySet<string>;
 }
 
-/** A container with places for its children and tracks for its arrows; everything is counted from its own corner. */
+/** The positions of a container's children and the routes of its arrows, relative to its top left corner. */
 export interface ContainerPlan {
   readonly width: number;
   readonly height: number;
@@ -35,13 +35,16 @@ export interface ContainerPlan {
   /** Where nets cross the left and the right side, by target. */
   readonly ins: ReadonlyMap<string, number>;
   readonly outs: ReadonlyMap<string, number>;
-  /** Where the container's own arrows to states in it begin on its left side, by the arrow's id. */
+  /** Where arrows from the container to its own descendants start on its left side, by arrow id. */
   readonly owns: ReadonlyMap<string, number>;
-  /** The piece of an arrow in here. */
+  /** The part of an arrow's route that is inside this container. */
   readonly pieceOf: (edge: DrawingEdge) => readonly Point[];
 }
 
-/** Place the children of a container and find ways for its arrows, in gutters between columns and along top and bottom. */
+/**
+ * Positions a container's children and routes its arrows through the gutters between columns and along the top and
+ * bottom.
+ */
 export function planContainer(parts: ContainerParts): ContainerPlan {
   const { columns, nets, header, footer, widthMin } = parts;
   const gap = parts.gap ?? STACK_GAP;
@@ -158,13 +161,19 @@ function sinkGutter({ sink, isBack }: Net): number {
   return sink === undefined ? -1 : sink.column + (isBack ? 1 : 0);
 }
 
-/** Left of all gutters, for the labels of the container's own arrows into it: only lines from its left side pass there. */
+/**
+ * The space left of all gutters for the labels of arrows from the container to its descendants. Only lines from its
+ * left side pass through it.
+ */
 function ownRoom(nets: readonly Net[]): number {
   const widest = Math.max(0, ...nets.map(({ own }) => own?.labelWidth ?? 0));
   return widest === 0 ? 0 : LABEL_LEFT + widest;
 }
 
-/** Tracks along the top and the bottom. Two nets in one gutter never share one, since where they stand in it is not known yet. */
+/**
+ * Assigns the horizontal tracks along the top and bottom. Two nets that use the same gutter never share a track,
+ * because their order in the gutter is not known yet.
+ */
 function highways(nets: readonly Net[], columns: number) {
   const below = new Map<Net, number>();
   const bandOf = (side: "top" | "bottom") => {

@@ -1,54 +1,60 @@
 import { groupBy } from "../../../lib/group-by.ts";
 import type { DrawingEdge } from "../build/drawing.ts";
 
-/** Where an arrow begins, or comes from, in one container. */
+/** The start of an arrow within one container. */
 export interface NetSource {
   readonly edge: DrawingEdge;
-  /** The child that holds its source. */
+  /** The child that is or contains the arrow's source. */
   readonly child: string;
   readonly column: number;
 }
 
-/** All arrows in one container that lead to one target: they share their tracks and become one line before its arrow head. */
+/**
+ * All arrows in one container that have the same target. They share tracks and merge into one line before the
+ * arrowhead.
+ */
 export interface Net {
   readonly target: string;
   readonly sources: readonly NetSource[];
-  /** Some of them come from outside, through the left side. */
+  /** Whether any of the arrows enters from outside, through the container's left side. */
   readonly isIn: boolean;
-  /** The container's own arrow among them, if it has a label, which stands where it begins on the left side. */
+  /** The net's labelled arrow from the container itself, if any. Its label is placed at the container's left side. */
   readonly own: DrawingEdge | undefined;
-  /** The child that is or holds the target; absent where they leave through the right side. */
+  /** The child that is or contains the target. Undefined if the arrows leave through the container's right side. */
   readonly sink: { readonly child: string; readonly column: number } | undefined;
-  /** All come from the target's own column: they enter it from the right. */
+  /** Whether all sources are in the target's column, in which case the net enters the target from the right. */
   readonly isBack: boolean;
-  /** Gutters where it runs upright; gutter `n` stands left of column `n`. */
+  /** The gutters in which the net runs vertically. Gutter `n` is left of column `n`. */
   readonly gutters: readonly number[];
-  /** It runs along the top or the bottom, between gutters or to a side. */
+  /** Where the net runs horizontally, if it must connect two gutters or reach a side of the container. */
   readonly highway: "top" | "bottom" | undefined;
 }
 
-/** What a container is asked about its arrows. */
+/** A container's arrows, and the lookups needed to group them into nets. */
 export interface NetSpace {
   readonly path: string | undefined;
   readonly edges: readonly DrawingEdge[];
   readonly childOf: (path: string) => string | undefined;
   readonly columnOf: (child: string) => number;
-  /** A state's place from the top of its column, 0 to 1. */
+  /** A child's relative position in its column, from 0 (top) to 1. */
   readonly heightOf: (child: string) => number;
   readonly isLeaf: (child: string) => boolean;
 }
 
-/** Gather the arrows that pass through a container by their target. */
+/** Groups the arrows that pass through a container by target. */
 export function netsOf(space: NetSpace): readonly Net[] {
   const byTarget = groupBy(
-    space.edges.filter((edge) => isHere(space, edge)),
+    space.edges.filter((edge) => isRoutedHere(space, edge)),
     ({ to }) => to,
   );
   return [...byTarget].map(([target, edges]) => netOf(space, target, edges));
 }
 
-/** Whether an arrow has a piece in this container: one between two states of one child has it there. */
-function isHere({ childOf, isLeaf }: NetSpace, { from, to }: DrawingEdge): boolean {
+/**
+ * Whether this container routes part of the arrow. An arrow between two states inside the same child is routed by that
+ * child.
+ */
+function isRoutedHere({ childOf, isLeaf }: NetSpace, { from, to }: DrawingEdge): boolean {
   const [source, sink] = [childOf(from), childOf(to)];
   if (source === undefined && sink === undefined) return false;
   return (
@@ -79,7 +85,10 @@ function netOf(space: NetSpace, target: string, edges: readonly DrawingEdge[]): 
   return { target, sources, isIn, own, sink, isBack, gutters, highway };
 }
 
-/** Give intervals tracks so that no two on one track touch; as few tracks as there are intervals over one place. */
+/**
+ * Assigns intervals to the fewest possible tracks, such that no two intervals on a track touch (greedy interval
+ * colouring).
+ */
 export function tracksFor(
   intervals: readonly { readonly low: number; readonly high: number }[],
 ): readonly number[] {

@@ -11,7 +11,7 @@ const PAD = 16;
 const TIMER_ROOM = 12;
 const BACK_ROW = 12;
 
-/** Where things stand in each container, by path and the drawing itself under `undefined`, and how large each state is. */
+/** Each container's plan and each state's size, by path. The key `undefined` is the drawing itself. */
 export interface TrackPlan {
   readonly plans: ReadonlyMap<string | undefined, ContainerPlan>;
   readonly blocks: ReadonlyMap<string, Block>;
@@ -24,14 +24,14 @@ interface Planning {
   readonly blocks: Map<string, Block>;
 }
 
-/** An arrow as one container sees it: between which of its children it runs, if between any. */
+/** An arrow and the children of one container that hold its ends. An end is undefined if no child holds it. */
 interface Crossing {
   readonly edge: DrawingEdge;
   readonly from: string | undefined;
   readonly to: string | undefined;
 }
 
-/** Plans every container, the innermost first, since each is as large as what it holds. */
+/** Plans every container, innermost first, since a container's size depends on its contents. */
 export function planTracks(
   drawing: Drawing,
   tree: StateTree,
@@ -72,7 +72,7 @@ function crossingsOf({ drawing, tree }: Planning, path: string | undefined): rea
   }));
 }
 
-/** The children in columns, along the arrows from the first one; regions stand under each other. */
+/** Arranges the children in columns by following arrows from the initial child. Regions are stacked in one column. */
 function columnsIn(
   { drawing, tree }: Planning,
   container: DrawingNode | undefined,
@@ -124,7 +124,7 @@ function netSpace(
   };
 }
 
-/** The line from a dot into containers that are entered on its way: to the inner ones it is an arrow from outside. */
+/** The lines from outer start dots that pass into this container, which routes them like arrows from outside. */
 function startArrows(
   drawing: Drawing,
   tree: StateTree,
@@ -137,7 +137,10 @@ function startArrows(
   });
 }
 
-/** The arrows that leave a container itself, on its right side beside its name; those into it begin inside. */
+/**
+ * The container's own outgoing arrows, which leave on its right side beside the title. Arrows to its descendants are
+ * excluded, since they start inside.
+ */
 function ownExits({ drawing, tree }: Planning, { path }: DrawingNode) {
   const edges = drawing.edges.filter(
     ({ from, to }) => from === path && tree.childIn(path, to) === undefined,
@@ -168,7 +171,7 @@ function blockOf(planning: Planning, node: DrawingNode): Block {
   };
 }
 
-/** An arrow to a state that comes from none, as the line from a dot does. */
+/** An arrow without a source, which represents the line from a start dot. */
 export function arrowTo(to: string): DrawingEdge {
   return {
     id: "",

@@ -4,18 +4,18 @@ import type { StateTree } from "./state-tree.ts";
 import { arrowTo, type TrackPlan } from "./track-plan.ts";
 
 const DOT_BEFORE = 26;
-/** The dot that a chart or container starts from. */
+/** The radius of the start dot. */
 export const DOT_RADIUS = 4.5;
 
-/** A plan with every state in its place. */
+/** A plan with every state's absolute position. */
 export interface PlacedPlan extends TrackPlan {
   readonly tree: StateTree;
-  /** The corner of each container; that of the drawing itself is under `undefined`. */
+  /** The top left corner of each container. The key `undefined` is the drawing itself. */
   readonly corners: ReadonlyMap<string | undefined, Point>;
   readonly boxOf: (path: string) => Box;
 }
 
-/** The whole way of an arrow: out of each container around its source, then into each around its target. */
+/** An arrow's full route: out of the containers around its source, then into those around its target. */
 export function wayOf(edge: DrawingEdge, placed: PlacedPlan): readonly Point[] {
   const { tree, plans } = placed;
   const holds = (container: string | undefined, path: string) =>
@@ -27,10 +27,10 @@ export function wayOf(edge: DrawingEdge, placed: PlacedPlan): readonly Point[] {
   const meeting = ascent.at(-1);
   const around = tree.around(edge.to);
   const descent = edge.to === meeting ? [] : around.slice(0, around.indexOf(meeting)).reverse();
-  return straightened(along([...ascent, ...descent], edge, placed));
+  return straightened(routeThrough([...ascent, ...descent], edge, placed));
 }
 
-/** The line from a dot to the state it starts in. */
+/** The route from a start dot to the initial state. */
 export function startWay(start: DrawingStart, placed: PlacedPlan): readonly Point[] {
   const { tree, blocks, boxOf } = placed;
   const child = tree.childIn(start.parent, start.to);
@@ -39,7 +39,7 @@ export function startWay(start: DrawingStart, placed: PlacedPlan): readonly Poin
   const box = boxOf(child);
   const own = block?.ins.get(start.to);
   if (child === start.to || own === undefined) {
-    // No arrow leads in there: the line goes to the container's side, and the dot says that it is entered.
+    // The child is the target or has no inner route to it, so the line ends at the child's left side.
     const y = box.y + (block?.startY ?? 0);
     return [
       { x: box.x - DOT_BEFORE + DOT_RADIUS, y },
@@ -47,7 +47,7 @@ export function startWay(start: DrawingStart, placed: PlacedPlan): readonly Poin
     ];
   }
   const y = box.y + own;
-  const inner = innerWay(start.to, child, placed);
+  const inner = innerRoute(start.to, child, placed);
   return straightened([
     { x: box.x - DOT_BEFORE + DOT_RADIUS, y },
     { x: box.x, y },
@@ -56,15 +56,15 @@ export function startWay(start: DrawingStart, placed: PlacedPlan): readonly Poin
   ]);
 }
 
-/** From a container's left side to a state in it, along the tracks of the arrows that lead there. */
-function innerWay(to: string, child: string, placed: PlacedPlan): readonly Point[] {
+/** The route from a container's left side to a descendant, along the tracks of other arrows to that state. */
+function innerRoute(to: string, child: string, placed: PlacedPlan): readonly Point[] {
   const around = placed.tree.around(to);
   const inside = around.slice(0, around.indexOf(child) + 1).reverse();
-  return along(inside, arrowTo(to), placed);
+  return routeThrough(inside, arrowTo(to), placed);
 }
 
-/** What an arrow runs in each of these containers, one after the other. */
-function along(
+/** Concatenates the parts of an arrow's route in the given containers. */
+function routeThrough(
   containers: readonly (string | undefined)[],
   edge: DrawingEdge,
   { plans, corners }: PlacedPlan,
@@ -76,15 +76,15 @@ function along(
   });
 }
 
-/** Without points that lie on the way between their neighbours. */
+/** Removes duplicate and collinear points. */
 function straightened(points: readonly Point[]): readonly Point[] {
   const kept: Point[] = [];
   for (const point of points) {
     const [before, last] = [kept.at(-2), kept.at(-1)];
     if (last && last.x === point.x && last.y === point.y) continue;
-    const level = before && last && before.y === last.y && last.y === point.y;
-    const upright = before && last && before.x === last.x && last.x === point.x;
-    if (level || upright) kept.pop();
+    const isHorizontal = before && last && before.y === last.y && last.y === point.y;
+    const isVertical = before && last && before.x === last.x && last.x === point.x;
+    if (isHorizontal || isVertical) kept.pop();
     kept.push(point);
   }
   return kept;

@@ -1,18 +1,17 @@
 import type { ChartGraph, GraphState, GraphTransition } from "@sagascope/core/internal/charts";
 import { groupBy } from "../../../lib/group-by.ts";
 
-/** A chart's graph with what is asked of it again and again. */
+/** A chart graph with indexes for frequent lookups. */
 export interface ChartIndex {
   readonly graph: ChartGraph;
   readonly state: (path: string) => GraphState | undefined;
   readonly childrenOf: (path: string) => readonly GraphState[];
-  /** The transitions that start in exactly this state. */
+  /** The state's own transitions, excluding those of its ancestors. */
   readonly from: (path: string) => readonly GraphTransition[];
-  /** The state and the containers it stands in, innermost first, down to the root. */
+  /** The state and its ancestors, innermost first, including the root. */
   readonly withAncestors: (path: string) => readonly string[];
 }
 
-/** Indexes a chart. */
 export function indexChart(graph: ChartGraph): ChartIndex {
   const states = new Map(graph.states.map((state) => [state.path, state]));
   const children = groupBy(graph.states, (state) => state.parent);
@@ -32,12 +31,18 @@ export function indexChart(graph: ChartGraph): ChartIndex {
   };
 }
 
-/** The states that become active when `path` is entered by default: itself and, inside it, initial children and all regions. */
+/**
+ * The states that become active when `path` is entered by default: the state itself and, recursively, its initial child
+ * or all of its regions.
+ */
 export function entryOf(index: ChartIndex, path: string): readonly string[] {
   return [...new Set(enter(index, path, new Set()))];
 }
 
-/** @param within - what is being entered already: a history state leads to the container that it stands in */
+/**
+ * @param within - the states already being entered. Prevents infinite recursion, since a history state resolves to its
+ *   parent.
+ */
 function enter(index: ChartIndex, path: string, within: ReadonlySet<string>): readonly string[] {
   const state = index.state(path);
   if (!state || within.has(path)) return [];
@@ -51,7 +56,7 @@ function enter(index: ChartIndex, path: string, within: ReadonlySet<string>): re
   return [path, ...(state.initial === undefined ? [] : entryOfAll([state.initial]))];
 }
 
-/** Whether a state undoes something: it, or a container around it, is called `compensating` or tagged so. */
+/** Whether the state or one of its ancestors is named or tagged `compensating`. */
 export function isCompensation(index: ChartIndex, path: string): boolean {
   return index.withAncestors(path).some((at) => {
     const state = index.state(at);

@@ -1,47 +1,44 @@
 import type { StateName } from "../../../ui/state-table.ts";
 import type { ChartDifferences } from "./difference.ts";
 
-/** One line about a state: a fixed text, or an instant with what happened then. */
+/** A state's status line: fixed text, or a labelled timestamp. */
 export type Fact =
   | { readonly kind: "text"; readonly text: string; readonly tone?: "red" | "amber" }
   | { readonly kind: "last" | "since" | "undone"; readonly at: Date };
 
-/** The timer of a state. `label` is the chart's own: `after.5000`. */
+/** A state's timer. `label` is its name in the chart, such as `after.5000`. */
 export interface TimerMark {
   readonly label: string;
   readonly dueAt: Date;
   readonly running: boolean;
-  /** The moment of the past that it is counted down to; absent for one that runs now. */
+  /** The past time at which the countdown is frozen. Undefined for a live timer. */
   readonly asOf?: Date;
 }
 
-/** What is said about one state. */
 export interface StateMark {
   readonly mark: StateName;
-  /** How often it was entered; left out when never. */
+  /** How often the state was entered. Omitted if it never was. */
   readonly visits?: number;
   readonly lastAt?: Date;
   readonly fact?: Fact;
   readonly timer?: TimerMark;
-  /** A badge on the upper right edge: a dead letter waits there, or would come of it. */
+  /** A badge at the top right, for a state that has or would produce a dead letter. */
   readonly badge?: "dead";
   readonly heat?: Heat;
 }
 
 /** How many instances of a machine are in a state. */
 export interface Heat {
-  /** Its active instances relative to the fullest state's, from 0 to 1. */
+  /** The state's active instances relative to the state with the most, from 0 to 1. */
   readonly share: number;
-  /** Counts as they are shown; absent for none. */
+  /** Formatted counts, omitted when zero. */
   readonly instances?: string;
   readonly letters?: string;
-  /** All of it in words, for the state's accessible name. */
+  /** The counts as text, for the state's accessible name. */
   readonly words: string;
 }
 
-/**
- * What is said about one transition. `failed` led to a failure and arrived there; `broken` never arrived: the step threw.
- */
+/** A `failed` transition completed and led to a failure. A `broken` one never completed, because the step threw. */
 export type TransitionMark =
   | "visited"
   | "failed"
@@ -51,24 +48,24 @@ export type TransitionMark =
   | "untaken"
   | "rest";
 
-/** Everything that an instance adds to its chart. States and transitions that are left out are at rest. */
+/** An instance's overlay on its chart. Omitted states and transitions get the default `rest` style. */
 export interface ChartMarks {
   /** By path. */
   readonly states: Readonly<Record<string, StateMark>>;
-  /** By the id that core's `chartGraph` gives. */
+  /** By the transition id from core's `chartGraph`. */
   readonly transitions: Readonly<Record<string, TransitionMark>>;
-  /** Paths of the atomic states that hold a token. */
+  /** The paths of the active atomic states, which are drawn with a token. */
   readonly tokens: readonly string[];
-  /** Visits are counted from this step on; absent where nothing was before it. */
+  /** The step from which visits are counted. Undefined if the history is complete. */
   readonly countedFrom?: number;
-  /** What differs from the chart beside it, if one stands there. */
+  /** The differences from the other chart in a side-by-side comparison. */
   readonly differences?: ChartDifferences;
 }
 
-/** Whether marks are of an instance; a chart alone has no untaken arrows and needs no legend of states. */
+/** Whether the marks describe an instance. Without one, there are no untaken arrows and no state legend. */
 export function hasInstance(marks: ChartMarks): boolean {
   return Object.keys(marks.states).length > 0;
 }
 
-/** A chart without an instance: everything at rest. */
+/** The marks of a chart without an instance. */
 export const NO_MARKS: ChartMarks = { states: {}, transitions: {}, tokens: [] };

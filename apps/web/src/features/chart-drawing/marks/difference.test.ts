@@ -20,14 +20,14 @@ const went = (event: string, to: string) => ({
 });
 
 describe("onlyHere", () => {
-  it("marks the states and transitions that the other instance never had", () => {
+  it("marks the states and transitions that the other instance never visited", () => {
     expect(onlyHere(went("GO", "b"), went("STOP", "c"))).toEqual({
       states: { b: "only" },
       transitions: { "a|GO|0": "only" },
     });
   });
 
-  it("marks nothing where both went the same way", () => {
+  it("marks nothing when both instances took the same path", () => {
     const same = went("GO", "b");
     expect(onlyHere(same, same)).toEqual({ states: {}, transitions: {} });
   });
@@ -36,14 +36,14 @@ describe("onlyHere", () => {
 describe("differenceOf", () => {
   const differences = { states: {}, transitions: { x: "added", y: "changed" } } as const;
 
-  it("says of an arrow what says most", () => {
+  it("picks the most significant difference among an arrow's transitions", () => {
     expect(differenceOf(["x"], differences)).toBe("added");
     expect(differenceOf(["x", "y"], differences)).toBe("changed");
     expect(differenceOf(["z"], differences)).toBeUndefined();
     expect(differenceOf(["x"], undefined)).toBeUndefined();
   });
 
-  it("calls an arrow changed of which only a part is new", () => {
+  it("marks an arrow as changed when only some of its transitions are new", () => {
     expect(differenceOf(["x", "z"], differences)).toBe("changed");
   });
 });

@@ -1,40 +1,42 @@
-/** How a part of a chart differs from the other chart that stands beside it. */
+/** How a state or transition differs from the other chart in a comparison. */
 export type Difference =
   | "added"
   | "removed"
   | "changed"
-  /** Of two instances: only this one was here. */
+  /** When comparing two instances: only this one visited it. */
   | "only";
 
-interface DifferenceLook {
+interface DifferenceStyle {
   readonly label: string;
-  /** Stands before names and on badges: a difference is never told by colour alone. */
+  /** Shown before names and on badges, so that colour is never the only indicator. */
   readonly sign: string;
 }
 
-/** The one table from a difference to its word and sign; line and colour stand in `chart.css`. */
+/** The label and sign of each difference. Line styles and colours are in `chart.css`. */
 export const DIFFERENCES = {
   added: { label: "Added", sign: "+" },
   removed: { label: "Removed", sign: "−" },
   changed: { label: "Changed", sign: "≠" },
   only: { label: "Only here", sign: "◆" },
-} as const satisfies Record<Difference, DifferenceLook>;
+} as const satisfies Record<Difference, DifferenceStyle>;
 
-/** What differs in one of two charts: states by path, transitions by the id that core's `chartGraph` gives. */
+/**
+ * The differences of one chart in a comparison: states by path, and transitions by their id from core's `chartGraph`.
+ */
 export interface ChartDifferences {
   readonly states: Readonly<Record<string, Difference>>;
   readonly transitions: Readonly<Record<string, Difference>>;
 }
 
-/** Of the transitions that share an arrow, the difference that says most. */
+/** The most significant difference among the transitions that share an arrow. */
 export function differenceOf(
   transitions: readonly string[],
   differences: ChartDifferences | undefined,
 ): Difference | undefined {
   const own = transitions.map((id) => differences?.transitions[id]);
-  const found = STRENGTH.find((kind) => own.includes(kind));
-  // An arrow that was there before, and of which only a part is new, has changed.
+  const found = PRECEDENCE.find((kind) => own.includes(kind));
+  // If only some of its transitions were added or removed, the arrow exists in both charts and counts as changed.
   return (found === "added" || found === "removed") && own.includes(undefined) ? "changed" : found;
 }
 
-const STRENGTH: readonly Difference[] = ["changed", "added", "removed", "only"];
+const PRECEDENCE: readonly Difference[] = ["changed", "added", "removed", "only"];

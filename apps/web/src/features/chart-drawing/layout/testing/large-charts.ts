@@ -1,4 +1,4 @@
-/** Charts of the shapes that large ones have, by name: what a layout has to cope with. */
+/** Large charts of typical shapes, by name, for layout tests. */
 export function largeCharts(states: number): Readonly<Record<string, object>> {
   return {
     tree: ofStates(states, (at) => [2 * at + 1, 2 * at + 2].filter((child) => child < states)),
@@ -16,7 +16,7 @@ function ofStates(count: number, targetsOf: (at: number) => readonly number[]): 
   return { id: "large", initial: "s0", states: Object.fromEntries(states) };
 }
 
-/** Groups of nine states in a circle, which is a circle of groups. */
+/** A cycle of groups, each of which contains a cycle of nine states. */
 function nested(groups: number): object {
   const inner = Array.from({ length: 9 }, (_, at) => {
     const on = { NEXT: `a${(at + 1) % 9}`, SKIP: `a${(at + 3) % 9}` };

@@ -9,26 +9,26 @@ import {
 import type { ChartLayout } from "../chart-layout.ts";
 import { fixedWords } from "../fixed-words.ts";
 
-/** A hair's breadth, since boxes may touch. */
-const HAIR = 0.5;
+/** Allows boxes to touch without counting as overlapping. */
+const TOLERANCE = 0.5;
 
 /**
- * All that is wrong with a layout, in words: states and labels on each other, arrows through them or slanted, states outside
- * of their containers, arrows that do not go from their source to their target, anything outside of the drawing.
+ * Describes every defect in a layout: overlapping states or labels, arrows that cross them or are diagonal, states
+ * outside their containers, arrows that miss their source or target, and anything outside the drawing.
  */
 export function faultsOf(layout: ChartLayout): readonly string[] {
   return [
     ...collisions(layout),
-    ...onFixedWords(layout),
-    ...unnamed(layout),
-    ...strays(layout),
+    ...reservedAreaOverlaps(layout),
+    ...missingLabels(layout),
+    ...outOfBounds(layout),
     ...wrongEnds(layout),
   ];
 }
 
-/** Labels on titles and pills; titles with an arrow through them or on each other. */
-function onFixedWords(layout: ChartLayout): readonly string[] {
-  const { titles: still, pills } = fixedWords(layout);
+/** Finds labels that overlap titles or timer pills, and titles that are overlapped or crossed by an arrow. */
+function reservedAreaOverlaps(layout: ChartLayout): readonly string[] {
+  const { titles: titleAreas, pills } = fixedWords(layout);
   const labels = layout.edges.flatMap(({ id, label }) =>
     label ? [{ name: `label ${label.lines.join(" ")} of ${id}`, box: label.box }] : [],
   );
@@ -36,9 +36,11 @@ function onFixedWords(layout: ChartLayout): readonly string[] {
     .filter((node) => !node.isContainer)
     .map(({ path, box }) => ({ name: path, box }));
   const pairs = [
-    ...still.flatMap((one, at) => still.slice(at + 1).map((other) => [one, other] as const)),
-    ...still.flatMap((one) => [...leaves, ...pills].map((other) => [one, other] as const)),
-    ...labels.flatMap((one) => [...still, ...pills].map((other) => [one, other] as const)),
+    ...titleAreas.flatMap((one, at) =>
+      titleAreas.slice(at + 1).map((other) => [one, other] as const),
+    ),
+    ...titleAreas.flatMap((one) => [...leaves, ...pills].map((other) => [one, other] as const)),
+    ...labels.flatMap((one) => [...titleAreas, ...pills].map((other) => [one, other] as const)),
   ];
   const lines = [
     ...layout.edges,
@@ -46,20 +48,19 @@ function onFixedWords(layout: ChartLayout): readonly string[] {
   ];
   return [
     ...pairs
-      .filter(([one, other]) => overlap(grown(one.box, -HAIR), other.box))
+      .filter(([one, other]) => overlap(grown(one.box, -TOLERANCE), other.box))
       .map(([one, other]) => `${one.name} on ${other.name}`),
-    ...still.flatMap(({ name, box }) =>
+    ...titleAreas.flatMap(({ name, box }) =>
       lines
         .filter(({ points }) =>
-          segmentsOf(points).some(([from, to]) => crosses(from, to, grown(box, -HAIR))),
+          segmentsOf(points).some(([from, to]) => crosses(from, to, grown(box, -TOLERANCE))),
         )
         .map(({ id }) => `${id} through ${name}`),
     ),
   ];
 }
 
-/** Arrows without their event. */
-function unnamed({ edges }: ChartLayout): readonly string[] {
+function missingLabels({ edges }: ChartLayout): readonly string[] {
   return edges
     .filter(({ lines, label }) => lines.length > 0 && !label)
     .map(({ id, lines }) => `${id} does not say ${lines.join(" ")}`);
@@ -80,7 +81,10 @@ function collisions(layout: ChartLayout): readonly string[] {
   ].flatMap(({ id, points }) => segmentsOf(points).map(([from, to]) => ({ id, from, to })));
   return [
     ...lines
-      .filter(({ from, to }) => Math.abs(from.x - to.x) > HAIR && Math.abs(from.y - to.y) > HAIR)
+      .filter(
+        ({ from, to }) =>
+          Math.abs(from.x - to.x) > TOLERANCE && Math.abs(from.y - to.y) > TOLERANCE,
+      )
       .map(({ id }) => `${id} is slanted`),
     ...solid.flatMap((one, at) => [
       ...solid
@@ -88,24 +92,24 @@ function collisions(layout: ChartLayout): readonly string[] {
         .filter((other) => overlap(one.box, other.box))
         .map((other) => `${one.name} on ${other.name}`),
       ...lines
-        .filter(({ from, to }) => crosses(from, to, grown(one.box, -HAIR)))
+        .filter(({ from, to }) => crosses(from, to, grown(one.box, -TOLERANCE)))
         .map(({ id }) => `${id} through ${one.name}`),
     ]),
   ];
 }
 
-function strays({ nodes, edges, width, height }: ChartLayout): readonly string[] {
+function outOfBounds({ nodes, edges, width, height }: ChartLayout): readonly string[] {
   const page: Box = { x: 0, y: 0, width, height };
   const boxes = new Map(nodes.map(({ path, box }) => [path, box]));
   const isOutside = (outer: Box, box: Box) =>
-    !contains(grown(outer, HAIR), box) ||
-    !contains(grown(outer, HAIR), { x: box.x + box.width, y: box.y + box.height });
+    !contains(grown(outer, TOLERANCE), box) ||
+    !contains(grown(outer, TOLERANCE), { x: box.x + box.width, y: box.y + box.height });
   return [
     ...nodes
       .filter(({ parent, box }) => isOutside(boxes.get(parent ?? "\u0000") ?? page, box))
       .map(({ path }) => `${path} outside of its container`),
     ...edges
-      .filter(({ points }) => points.some((point) => !contains(grown(page, HAIR), point)))
+      .filter(({ points }) => points.some((point) => !contains(grown(page, TOLERANCE), point)))
       .map(({ id }) => `${id} outside of the drawing`),
     ...edges
       .filter(({ label }) => label && isOutside(page, label.box))

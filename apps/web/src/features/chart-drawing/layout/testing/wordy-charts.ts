@@ -1,7 +1,7 @@
 import fc from "fast-check";
 import { randomCharts } from "../../../../../../../packages/core/src/testing/fixtures/random-chart.ts";
 
-/** Names as long as people give them, for those that random charts have. */
+/** Realistically long replacements for the short names in random charts. */
 const NAMES: readonly (readonly [RegExp, string])[] = [
   [/"E":/g, '"warehouse.reservation.confirmed.by.hand":'],
   [/"F":/g, '"PAYMENT_AUTHORIZATION_REQUESTED_ONCE_MORE":'],
@@ -10,12 +10,12 @@ const NAMES: readonly (readonly [RegExp, string])[] = [
   [/\bwork\b/g, "reserveStockInTheWarehouse"],
 ];
 
-/** Charts drawn at random, half of them with long names of events, states, guards and services. */
+/** Random charts, half of which have long event, state, guard and service names. */
 export const wordyCharts = fc
   .tuple(randomCharts, fc.boolean())
-  .map(([chart, isWordy]): object => (isWordy ? wordy(chart) : chart));
+  .map(([chart, hasLongNames]): object => (hasLongNames ? withLongNames(chart) : chart));
 
-function wordy(chart: object): object {
+function withLongNames(chart: object): object {
   const text = NAMES.reduce(
     (json, [name, longer]) => json.replace(name, longer),
     JSON.stringify(chart),
