@@ -3,7 +3,7 @@ import { FailedPage } from "@/features/shell/failed-page.tsx";
 
 const reload = () => window.location.reload();
 
-/** Any page or layout that throws, most often because the database is unreachable. */
+/** Shown when a page or layout throws, most often because the database is unreachable. */
 export default function RenderError({ error }: { readonly error: { readonly digest?: string } }) {
   return <FailedPage digest={error.digest} onReload={reload} />;
 }

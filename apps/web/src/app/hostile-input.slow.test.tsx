@@ -25,9 +25,9 @@ const ADMIN = {
   role: "admin",
   permissions: ["view", "replay", "resolve", "dryRun", "unseal", "administer"],
 };
-const MESSAGE_CHARS_MAX = 2_000; // a refusal must not hand back a megabyte
+const MESSAGE_CHARS_MAX = 2_000; // an error must not echo a huge request body
 
-/** What each kind of request may be answered with, and at least once is. */
+/** The allowed statuses for each kind of request. Each must occur at least once. */
 const STATUSES: Readonly<Record<HostileKind, readonly number[]>> = {
   structured: [202, 400],
   binary: [202, 400],
@@ -39,8 +39,8 @@ const STATUSES: Readonly<Record<HostileKind, readonly number[]>> = {
   mistyped: [415],
 };
 
-/** How an envelope that was taken may end. */
-const ENDS =
+/** The allowed outcomes of an accepted envelope. */
+const ALLOWED_OUTCOMES =
   /^(processed|duplicate|dead_lettered:(corrupt|max_attempts|unknown_event|idempotency_mismatch))$/;
 
 describe("thousands of hostile requests", () => {
@@ -75,8 +75,8 @@ describe("thousands of hostile requests", () => {
     expect(counts.asked).toBe(HOSTILE_COUNT);
     const found = Object.fromEntries([...statuses].map(([kind, set]) => [kind, [...set].sort()]));
     expect(found).toEqual(STATUSES);
-    expect([...ends.keys()].filter((end) => !ENDS.test(end))).toEqual([]);
-    // Each way is well trodden: a generator that only makes rubbish would prove little.
+    expect([...ends.keys()].filter((end) => !ALLOWED_OUTCOMES.test(end))).toEqual([]);
+    // Every path must be exercised often: a generator that only produced invalid requests would prove little.
     expect(counts.taken).toBeGreaterThan(HOSTILE_COUNT / 10);
     expect(ends.get("processed")).toBeGreaterThan(HOSTILE_COUNT / 50);
     expect(ends.get("dead_lettered:max_attempts")).toBeGreaterThan(HOSTILE_COUNT / 200);
@@ -90,7 +90,7 @@ describe("thousands of hostile requests", () => {
   });
 });
 
-/** @throws if the request was neither taken nor clearly refused */
+/** @throws if the request was neither accepted nor clearly refused */
 function statusOf({ request, taken, error }: HostileAnswer): number {
   if (error === undefined) {
     if (taken.length === 0 && request.kind !== "batch") throw new Error("taken without an event");

@@ -23,7 +23,7 @@ const THEME_STORAGE = "sagascope.theme";
 /** The script of next-themes is in the body, and Chromium often paints a frame before it runs. This one is in the head. */
 const THEME_SCRIPT = `{let c;try{c=localStorage.getItem("${THEME_STORAGE}")}catch{}document.documentElement.dataset.theme=c==="light"||c==="dark"?c:matchMedia("(prefers-color-scheme: dark)").matches?"dark":"light"}`;
 
-/** The page around everything; the theme is set by a script before the first paint, hence the suppressed warning. */
+/** A script sets the theme before the first paint, hence `suppressHydrationWarning`. */
 export default async function RootLayout({ children }: { readonly children: ReactNode }) {
   const nonce = (await headers()).get("x-nonce") ?? undefined;
   return (

@@ -3,7 +3,7 @@ import { NoSuchPage } from "@/features/shell/no-such-page.tsx";
 
 export const metadata: Metadata = { title: "No such page" };
 
-/** Any address that no page has. Next's own page would bring a style that the policy of pages keeps out. */
+/** Replaces Next's default 404 page, whose inline style the content security policy would block. */
 export default function NotFound() {
   return <NoSuchPage />;
 }

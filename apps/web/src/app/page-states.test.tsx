@@ -25,7 +25,7 @@ vi.mock("next/navigation", () => ({
   useSearchParams: () => new URLSearchParams(),
 }));
 
-/** What a page loads, the page, and what it says when there is nothing to show. */
+/** Each entry: the data that the page loads, the page, and its empty-state text. */
 const PAGES: readonly (readonly [string, ReactNode, RegExp])[] = [
   ["the overview", <OverviewPage key="page" />, /^No machine is registered/],
   ["queues and workers", <PipesPage key="page" />, /^Nothing was dispatched/],
@@ -40,7 +40,7 @@ const PAGES: readonly (readonly [string, ReactNode, RegExp])[] = [
   ["the job", <JobPage key="page" id="j-1" />, /not found/],
 ];
 
-/** An admin's session, and one answer for every other procedure. */
+/** Mock an admin session, and the same response for every other procedure. */
 function answerAll(answer: () => unknown): Answers {
   const session = () => ({ role: "admin", permissions: ["view", "administer"] });
   return new Proxy({}, { get: (_answers, path) => (path === "session.me" ? session : answer) });

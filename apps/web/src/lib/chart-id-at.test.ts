@@ -8,11 +8,11 @@ const STEPS = [
 ];
 
 describe("chartIdAt", () => {
-  it("goes back over a migration to the chart that a step was made on", () => {
+  it("returns the earlier chart for a step before a migration", () => {
     expect([1, 2].map((revision) => chartIdAt({ chartId: 2 }, STEPS, revision))).toEqual([1, 1]);
   });
 
-  it("believes the instance about the present, also before the step of a migration is read", () => {
+  it("uses the instance's chart for the latest revision, even before the migration step is loaded", () => {
     expect(chartIdAt({ chartId: 3 }, STEPS, undefined)).toBe(3);
     expect(chartIdAt({ chartId: 3 }, STEPS, 3)).toBe(3);
     expect(chartIdAt({ chartId: 3 }, STEPS, 99)).toBe(3);

@@ -1,4 +1,4 @@
-/** The chart version that an instance stood on at a step, or stands on: a migration may have put it on another one since. */
+/** The id of the chart that an instance ran on at a revision, or runs on now. The two differ after a migration. */
 export function chartIdAt(
   instance: { readonly chartId: number },
   steps: readonly { readonly revision: number; readonly chartId: number }[],

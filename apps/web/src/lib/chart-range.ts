@@ -1,4 +1,4 @@
-/** How far back charts look, as one chooses it. */
+/** The selectable time ranges of the time charts. */
 export const CHART_RANGES = [
   { value: "15m", label: "15 min" },
   { value: "1h", label: "1 h" },
@@ -6,10 +6,8 @@ export const CHART_RANGES = [
   { value: "7d", label: "7 d" },
 ] as const;
 
-/** One of them, as it stands in the URL and is asked for. */
 export type ChartRange = (typeof CHART_RANGES)[number]["value"];
 
-/** A range in words: "24 h". */
 export const RANGE_WORDS = {
   "15m": "15 min",
   "1h": "1 h",
@@ -17,15 +15,15 @@ export const RANGE_WORDS = {
   "7d": "7 d",
 } as const satisfies Record<ChartRange, string>;
 
-/** How far back letters are looked at for it: they are counted by the hour, so that one hour is shown within its day. */
+/** Dead letters are counted per hour, so ranges of an hour or less are widened to 24 h. */
 export function letterRangeOf(range: ChartRange): Exclude<ChartRange, "15m" | "1h"> {
   return range === "7d" ? "7d" : "24h";
 }
 
-/** What stands in the URL, or `usual` where that is no range. */
+/** Parse a range from the URL, or return `fallback` if it is invalid. */
 export function chartRangeOf<Usual extends ChartRange | undefined>(
   text: string | undefined,
-  usual: Usual,
-): ChartRange | Usual {
-  return CHART_RANGES.find(({ value }) => value === text)?.value ?? usual;
+  fallback: Fallback,
+): ChartRange | Fallback {
+  return CHART_RANGES.find(({ value }) => value === text)?.value ?? fallback;
 }

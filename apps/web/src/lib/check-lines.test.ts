@@ -2,7 +2,7 @@ import { describe, expect, it } from "vitest";
 import { checkLines } from "./check-lines.ts";
 
 describe("checkLines", () => {
-  it("puts what is fine first, tells warnings from refusals, and says each fact once", () => {
+  it("puts passed checks first, distinguishes warnings from refusals, and removes duplicates", () => {
     const lines = checkLines({
       checks: [
         { name: "Version", ok: false, detail: "version moved from 3 to 4" },

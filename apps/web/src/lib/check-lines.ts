@@ -1,13 +1,13 @@
 import { sentence } from "./sentence.ts";
 
-/** One thing that was looked at before something is done, as a sentence; warnings are those that stand in nobody's way. */
+/** The result of one precondition check, as a sentence. A warning does not block the action. */
 export interface CheckLine {
   readonly name: string;
   readonly kind: "fine" | "warning" | "refusal";
   readonly text: string;
 }
 
-/** Everything that was looked at: what is fine first, then what is not, each fact once. */
+/** A report's checks, warnings and refusals without duplicates. Passed checks come first. */
 export function checkLines(report: {
   readonly checks: readonly {
     readonly name: string;
@@ -18,10 +18,10 @@ export function checkLines(report: {
   readonly refusals: readonly string[];
 }): readonly CheckLine[] {
   const { checks, warnings, refusals } = report;
-  const said = new Set(checks.map(({ detail }) => detail));
+  const checkDetails = new Set(checks.map(({ detail }) => detail));
   const rest = (kind: CheckLine["kind"], texts: readonly string[]): CheckLine[] =>
     texts
-      .filter((text) => !said.has(text))
+      .filter((text) => !checkDetails.has(text))
       .map((text) => ({ name: text, kind, text: sentence(text) }));
   const lines: CheckLine[] = [
     ...checks.map(

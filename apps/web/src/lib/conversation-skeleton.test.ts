@@ -20,14 +20,14 @@ const row = fc.record({
   causationId: fc.option(text),
   atMs: fc.integer({ min: 0, max: 4e12 }),
 });
-/** Positions of one conversation lie closer together than a number can tell. */
+/** Sequence numbers in one conversation are close enough for their differences to fit in a number. */
 const rows = fc.array(row, { maxLength: 30 }).map((made): SkeletonEnvelope[] => {
   const base = made[0]?.seq ?? 0n;
   return made.map((one, at) => ({ ...one, seq: String(base + BigInt(at * 7)) }));
 });
 
 describe("a conversation's skeleton", () => {
-  it("is read as it was written, whatever ids, causes and clocks are", () => {
+  it("round-trips with any ids, causes and timestamps", () => {
     fc.assert(
       fc.property(rows, (written) => {
         const page = encodeSkeleton(written, false);
@@ -37,7 +37,7 @@ describe("a conversation's skeleton", () => {
     );
   });
 
-  it("takes fewer than 70 bytes an envelope", () => {
+  it("takes fewer than 70 bytes per envelope", () => {
     const written = Array.from({ length: 10_000 }, (_, at) => ({
       source: "/warehouse",
       topic: "events",

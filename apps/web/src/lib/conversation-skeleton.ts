@@ -1,8 +1,8 @@
 /**
- * An envelope of a conversation, as far as its place in the drawing needs it. Its data, and what became of it, are asked for by themselves.
+ * The fields of an envelope that the conversation graph needs for layout. Its data and outcome are fetched separately.
  */
 export interface SkeletonEnvelope {
-  /** Where it was recorded; unlike the id, which its sender may repeat, this is never given twice. */
+  /** The sequence number at which it was recorded. Unique, unlike `id`, which a sender may repeat. */
   readonly seq: string;
   readonly id: string;
   readonly type: string;
@@ -10,7 +10,7 @@ export interface SkeletonEnvelope {
   readonly topic: string;
   readonly machineId: string | null;
   readonly machineVersion: string | null;
-  /** The observed service that sent it, by the name its project gives it. */
+  /** The project's name for the observer that sent it. */
   readonly service: string | null;
   readonly causationId: string | null;
   /** When it was recorded, in milliseconds since 1970. */
@@ -20,27 +20,29 @@ export interface SkeletonEnvelope {
 type Kind = Omit<SkeletonEnvelope, "seq" | "id" | "causationId" | "atMs">;
 
 /**
- * A page of a conversation, column by column: what many envelopes share is said once, and a cause on the same page is a number. An
- * envelope so takes about 55 bytes as JSON instead of 400.
+ * A page of a conversation in columnar form. Shared fields are stored once, and a cause on the same page is an index.
+ * An envelope takes about 55 bytes of JSON instead of 400.
  */
 export interface SkeletonPage {
   readonly ids: readonly string[];
   readonly kinds: readonly Kind[];
   /** Index into `kinds`, for each envelope. */
   readonly kindOf: readonly number[];
-  /** Index into `ids`, the id itself if it is not on this page, or null for one that has no cause. */
+  /**
+   * For each envelope's cause: an index into `ids`, the cause's id if it is not on this page, or null if there is none.
+   */
   readonly causes: readonly (number | string | null)[];
-  /** As text, since it may be larger than a number can hold, and each next one as its distance. */
+  /** A string, because it may exceed the safe integer range. `seqSteps` holds the deltas that follow. */
   readonly firstSeq: string;
   readonly seqSteps: readonly number[];
   readonly firstAtMs: number;
-  /** Milliseconds after the first; clocks may go back. */
+  /** Offsets from `firstAtMs`. May be negative, because clocks can go backwards. */
   readonly atMs: readonly number[];
-  /** More are recorded after the last of these. */
+  /** Whether more envelopes follow this page. */
   readonly more: boolean;
 }
 
-/** Say a page of envelopes in columns. @param rows - ordered by `seq` */
+/** @param rows - ordered by `seq` */
 export function encodeSkeleton(rows: readonly SkeletonEnvelope[], more: boolean): SkeletonPage {
   const indexOf = new Map<string, number>();
   for (const [at, { id }] of rows.entries()) if (!indexOf.has(id)) indexOf.set(id, at);
@@ -68,7 +70,6 @@ export function encodeSkeleton(rows: readonly SkeletonEnvelope[], more: boolean)
   };
 }
 
-/** The envelopes of a page, as they were. */
 export function decodeSkeleton(page: SkeletonPage): SkeletonEnvelope[] {
   const { ids, kinds, kindOf, causes, seqSteps, firstAtMs, atMs } = page;
   let seq = BigInt(page.firstSeq);
@@ -86,7 +87,7 @@ export function decodeSkeleton(page: SkeletonPage): SkeletonEnvelope[] {
   });
 }
 
-/** The position of a page's last envelope, to read on after; `0` of an empty one. */
+/** The `seq` of a page's last envelope, which is the cursor for the next page; `0` for an empty page. */
 export function lastSeqOf({ firstSeq, seqSteps }: SkeletonPage): string {
   return String(seqSteps.reduce((seq, step) => seq + BigInt(step), BigInt(firstSeq)));
 }

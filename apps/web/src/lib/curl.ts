@@ -3,7 +3,7 @@ type Headers = Readonly<Record<string, string>>;
 /** The shell expands it, so that the command sends a new event each time. An event with a known id is dropped as a duplicate. */
 const NEW_ID = '-H "ce-id: $(date +%s)-$$-$RANDOM"';
 
-/** One word of a POSIX shell. Nothing in it is expanded. */
+/** Quote text as one POSIX shell word, with no expansion. */
 function quoted(text: string): string {
   return `'${text.replaceAll("'", `'\\''`)}'`;
 }

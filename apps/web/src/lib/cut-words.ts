@@ -1,14 +1,14 @@
 import { formatCount } from "./format-number.ts";
 
 /**
- * Says that a list stops before its end: `the first 500 of 1,234 machines`, or `the first 100 actors; there are more` where the rest
- * is not counted.
+ * Describe a truncated list: `the first 500 of 1,234 machines`, or `the first 100 actors; there are more` if the total
+ * is unknown.
  */
 export function cutWords(cut: {
   readonly which: "first" | "newest";
   readonly shown: number;
   readonly of: number | undefined;
-  /** Several of them. */
+  /** A plural noun. */
   readonly what: string;
 }): string {
   const { which, shown, of, what } = cut;

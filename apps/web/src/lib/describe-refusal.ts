@@ -3,7 +3,7 @@ interface Issue {
   readonly message: string;
 }
 
-/** A server's message for people. tRPC reports invalid input as zod's issues in JSON, which become `field: problem`. */
+/** Make a server error readable. tRPC reports invalid input as zod's issues in JSON, which become `field: problem`. */
 export function describeRefusal(message: string): string {
   try {
     const issues: readonly Issue[] = JSON.parse(message);

@@ -13,13 +13,13 @@ describe("eventWords", () => {
     ["after.retryDelay", "after retryDelay"],
     ["", "always"],
     ["payment.captured", "payment.captured"],
-  ])("says %s as %s", (event, words) => {
+  ])("formats %s as %s", (event, words) => {
     expect(eventWords(event)).toBe(words);
   });
 });
 
 describe("joinOr", () => {
-  it("joins as people do", () => {
+  it("joins with commas and a final 'or'", () => {
     expect(joinOr(["a"])).toBe("a");
     expect(joinOr(["a", "b", "c"])).toBe("a, b or c");
   });

@@ -8,9 +8,9 @@ export const TERMINATE_EVENT = "operator.cancel";
 export const RESTART_EVENT = "operator.restart";
 
 /**
- * A chart's event as people say it: `done.invoke.reserve` as `done.reserve`, `error.platform.charge` as `error.charge`,
- * `after.5000` as `after 5 s`, the empty one as `always`. The answer of a call that undoes, `done.invoke.compensate_charge`,
- * says so: `done.undo.charge`. Other names stay what they are.
+ * A readable name for a chart event: `done.invoke.reserve` becomes `done.reserve`, `error.platform.charge` becomes
+ * `error.charge`, `after.5000` becomes `after 5 s`, and the empty event becomes `always`. A compensation's result,
+ * `done.invoke.compensate_charge`, becomes `done.undo.charge`. Other names are unchanged.
  */
 export function eventWords(event: string): string {
   if (event === "") return "always";
@@ -37,23 +37,26 @@ const SAGA_GUARDS: ReadonlyMap<string, string> = new Map([
   ["sagaHasNoWakeTime", "there is no time to wait for"],
 ]);
 
-/** A guard after "if". Those that the saga builder generates are described; others keep their name. */
+/**
+ * The text for a guard, shown after "if". Guards that the saga builder generates get a description; others keep their
+ * name.
+ */
 export function guardWords(guard: string): string {
   return SAGA_GUARDS.get(guard) ?? guard;
 }
 
-/** The name of a service. The one call that stands for all items of a `forEach` is stored as `forEach_pay`. */
+/** A readable service name. The single call that represents all items of a `forEach` is stored as `forEach_pay`. */
 export function serviceWords(src: string): string {
   return src.replace(/^forEach_(.+)$/, "$1 for each item");
 }
 
-/** Several things in one sentence: `a`, `a or b`, `a, b or c`. */
+/** `a`, `a or b`, `a, b or c`. */
 export function joinOr(words: readonly string[]): string {
   if (words.length <= 1) return words[0] ?? "";
   return `${words.slice(0, -1).join(", ")} or ${words.at(-1)}`;
 }
 
-/** An event as the trigger of something: `on PAID`, `after 5 s`, `automatically`. */
+/** An event phrased as a trigger: `on PAID`, `after 5 s`, `automatically`. */
 export function triggerWords(event: string): string {
   if (event === "") return "automatically";
   return event.startsWith("after.") ? afterWords(event) : `on ${eventWords(event)}`;

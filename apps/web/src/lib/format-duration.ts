@@ -3,10 +3,10 @@ const MINUTE_MS = 60 * SECOND_MS;
 const HOUR_MS = 60 * MINUTE_MS;
 const DAY_MS = 24 * HOUR_MS;
 
-/** Below this a tenth of a second still says something. */
+/** Shorter durations are shown with tenths of a second. */
 const TENTHS_UNTIL_MS = 30 * SECOND_MS;
 
-/** A length of time in words, with a space before each unit: `8 ms`, `17.9 s`, `42 s`, `4 h 12 min`, `2 d 3 h`. */
+/** `8 ms`, `17.9 s`, `42 s`, `4 h 12 min`, `2 d 3 h`. */
 export function formatDuration(durationMs: number): string {
   const ms = Math.max(0, durationMs);
   if (ms < SECOND_MS) return `${Math.round(ms)} ms`;
@@ -17,7 +17,7 @@ export function formatDuration(durationMs: number): string {
   return pair(ms, DAY_MS, "d", HOUR_MS, "h");
 }
 
-/** The age of something, coarser than its length: `now`, `19 s`, `12 min`, `4 h 12 min`, `3 d`. */
+/** Coarser than `formatDuration`: `now`, `19 s`, `12 min`, `4 h 12 min`, `3 d`. */
 export function formatAge(ageMs: number): string {
   if (ageMs < SECOND_MS) return "now";
   if (ageMs < MINUTE_MS) return `${Math.floor(ageMs / SECOND_MS)} s`;
@@ -26,7 +26,10 @@ export function formatAge(ageMs: number): string {
   return `${Math.floor(ageMs / DAY_MS)} d`;
 }
 
-/** What is left of a timer, with tenths under 30 s so that it is seen to run: `17.9 s`, `1 h 12 min`; late ones as `+38 min`. */
+/**
+ * A timer's remaining time: `17.9 s`, `1 h 12 min`, or `+38 min` if overdue. Shows tenths under 30 s, so that it
+ * visibly counts down.
+ */
 export function formatCountdown(leftMs: number): string {
   if (leftMs < -SECOND_MS) return `+${formatAge(-leftMs)}`;
   const ms = Math.max(0, leftMs);

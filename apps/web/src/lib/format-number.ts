@@ -1,17 +1,17 @@
 const GROUPED = new Intl.NumberFormat("en-GB");
 
-/** A count with its thousands apart: `12,118`. */
+/** With thousands separators: `12,118`. */
 export function formatCount(count: number): string {
   return GROUPED.format(count);
 }
 
-/** A count that may not be known: `…` while it is not, `≥ 10,000` when counting stopped there. */
+/** `…` if the count is unknown, and `≥ 10,000` if counting stopped at a limit. */
 export function formatKnownCount(count: number | undefined, isLowerBound = false): string {
   if (count === undefined) return "…";
   return isLowerBound ? `≥ ${formatCount(count)}` : formatCount(count);
 }
 
-/** A count with its noun: `1 letter`, `214 letters`. */
+/** A count with its noun: `1 job`, `214 jobs`. */
 export function formatPlural(count: number, one: string, many = `${one}s`): string {
   return `${formatCount(count)} ${count === 1 ? one : many}`;
 }
@@ -29,14 +29,14 @@ function trim(value: number): string {
   return value < 10 ? value.toFixed(1) : formatCount(Math.round(value));
 }
 
-/** A number a second, as exact as it is large: `0.42`, `3.1`, `148`. */
+/** A per-second rate, with fewer decimals as it grows: `0.42`, `3.1`, `148`. */
 export function formatRate(perSecond: number): string {
   if (perSecond === 0) return "0";
   if (perSecond < 1) return perSecond.toFixed(2);
   return perSecond < 10 ? perSecond.toFixed(1) : formatCount(Math.round(perSecond));
 }
 
-/** A share of a whole: `0.6 %`, `12 %`. */
+/** Format a fraction from 0 to 1: `0.6 %`, `12 %`. */
 export function formatPercent(share: number): string {
   return `${(share * 100).toFixed(share !== 0 && share < 0.1 ? 1 : 0)} %`;
 }

@@ -2,7 +2,7 @@ const DAY_MS = 24 * 60 * 60 * 1000;
 
 const formats = new Map<string, Intl.DateTimeFormat>();
 
-/** Making a format is a hundred times as slow as using one. */
+/** Cached, because creating a formatter is about 100 times slower than using one. */
 function formatFor(zone: string, key: string, options: Intl.DateTimeFormatOptions) {
   const id = `${key} ${zone}`;
   const known = formats.get(id);
@@ -14,30 +14,29 @@ function formatFor(zone: string, key: string, options: Intl.DateTimeFormatOption
 
 const CLOCK = { hour: "2-digit", minute: "2-digit", second: "2-digit" } as const;
 
-/** The time of day: `14:31:52`, or `14:31:52.010` where steps of one second have to be told apart. */
+/** The time of day: `14:31:52`, or `14:31:52.010` to distinguish steps within one second. */
 export function formatClock(at: Date, zone: string, withMs = false): string {
   return withMs
     ? formatFor(zone, "ms", { ...CLOCK, fractionalSecondDigits: 3 }).format(at)
     : formatFor(zone, "s", CLOCK).format(at);
 }
 
-/** The day as people say it on a list: `12 Aug`, with the year when it is another one. */
+/** `12 Aug`, with the year unless it is the current year. */
 export function formatDay(at: Date, now: Date, zone: string): string {
   const yearOf = (date: Date) => formatFor(zone, "only year", { year: "numeric" }).format(date);
-  const sameYear = yearOf(at) === yearOf(now); // as the reader's calendar has it
+  const sameYear = yearOf(at) === yearOf(now); // in the viewer's time zone
   const day = { day: "numeric", month: "short" } as const;
   return sameYear
     ? formatFor(zone, "day", day).format(at)
     : formatFor(zone, "year", { ...day, year: "numeric" }).format(at);
 }
 
-/** Whether two instants are of one day by the reader's calendar. */
 export function isSameDay(one: Date, other: Date, zone: string): boolean {
   const dayOf = (at: Date) => formatFor(zone, "date", { dateStyle: "short" }).format(at);
   return dayOf(one) === dayOf(other);
 }
 
-/** The shortest form that is still unmistakable: the clock today, then weekday and clock, then the date. */
+/** The shortest unambiguous form: the time for today, the weekday and time within six days, otherwise the date. */
 export function formatMoment(at: Date, now: Date, zone: string): string {
   const ageMs = Math.abs(now.getTime() - at.getTime());
   if (isSameDay(at, now, zone)) return formatClock(at, zone);
@@ -49,7 +48,7 @@ export function formatMoment(at: Date, now: Date, zone: string): string {
   return formatDay(at, now, zone);
 }
 
-/** Where a span of time begins, as an axis says it: `14:31`, or `Fri 12:00` where days have to be told apart. */
+/** The axis label for a bucket's start: `14:31`, or `Fri 12:00` for buckets longer than an hour. */
 export function formatBucket(at: Date, bucketMs: number, zone: string): string {
   const clock = { hour: "2-digit", minute: "2-digit" } as const;
   return bucketMs > DAY_MS / 24
@@ -59,7 +58,7 @@ export function formatBucket(at: Date, bucketMs: number, zone: string): string {
     : formatFor(zone, "bucket", clock).format(at);
 }
 
-/** The whole instant with its zone, for hover: `21 Aug 2026, 14:31:52.010 GMT+2`. */
+/** The full timestamp with its zone, for tooltips: `21 Aug 2026, 14:31:52.010 GMT+2`. */
 export function formatFull(at: Date, zone: string): string {
   return formatFor(zone, "full", {
     day: "numeric",

@@ -21,19 +21,19 @@ describe("formatDuration", () => {
     [15_120_000, "4 h 12 min"],
     [181_440_000, "2 d 2 h"],
     [-4, "0 ms"],
-  ])("says %i ms as %s", (ms, words) => {
+  ])("formats %i ms as %s", (ms, words) => {
     expect(formatDuration(ms)).toBe(words);
   });
 });
 
 describe("formatCountdown", () => {
-  it("shows tenths under 30 s, so that it is seen to run", () => {
+  it("shows tenths of a second under 30 s", () => {
     expect(formatCountdown(17_940)).toBe("17.9 s");
     expect(formatCountdown(5_000)).toBe("5.0 s");
     expect(formatCountdown(4_320_000)).toBe("1 h 12 min");
   });
 
-  it("counts on with a plus when the time is over", () => {
+  it("counts up with a plus sign once overdue", () => {
     expect(formatCountdown(-2_280_000)).toBe("+38 min");
     expect(formatCountdown(-400)).toBe("0.0 s");
   });
@@ -51,20 +51,20 @@ describe("formatMoment", () => {
   const now = new Date("2026-08-21T12:32:11.000Z");
   const zone = "Europe/Vienna";
 
-  it("is the clock today, the weekday this week, the date before", () => {
+  it("shows the time for today, the weekday for this week, and otherwise the date", () => {
     expect(formatMoment(new Date("2026-08-21T12:31:52.010Z"), now, zone)).toBe("14:31:52");
     expect(formatMoment(new Date("2026-08-19T07:05:00.000Z"), now, zone)).toBe("Wed 09:05");
     expect(formatMoment(new Date("2026-08-02T07:05:00.000Z"), now, zone)).toBe("2 Aug");
     expect(formatMoment(new Date("2025-11-18T07:05:00.000Z"), now, zone)).toBe("18 Nov 2025");
   });
 
-  it("says where a span begins, with its day where spans are long", () => {
+  it("labels a bucket's start, with the weekday for long buckets", () => {
     const at = new Date("2026-08-21T12:31:00.000Z");
     expect(formatBucket(at, 60_000, zone)).toBe("14:31");
     expect(formatBucket(at, 4 * 3_600_000, zone)).toBe("Fri 14:31");
   });
 
-  it("keeps milliseconds and the zone for those who ask", () => {
+  it("includes milliseconds and the zone on request", () => {
     const at = new Date("2026-08-21T12:31:52.010Z");
     expect(formatClock(at, zone, true)).toBe("14:31:52.010");
     expect(formatFull(at, zone)).toMatch(/21 Aug 2026, 14:31:52\.010 (GMT\+2|CEST)/);
@@ -72,7 +72,7 @@ describe("formatMoment", () => {
 });
 
 describe("numbers and ids", () => {
-  it("say what is not known", () => {
+  it("are formatted, including unknown counts and lower bounds", () => {
     expect(formatKnownCount(undefined)).toBe("…");
     expect(formatKnownCount(10_000, true)).toBe("≥ 10,000");
     expect(formatPlural(1, "dead letter")).toBe("1 dead letter");
@@ -83,14 +83,14 @@ describe("numbers and ids", () => {
     expect(formatBytes(4_300)).toBe("4.2 kB");
   });
 
-  it("cut a long id in its middle and leave a short one", () => {
+  it("are elided in the middle only if long", () => {
     expect(cutMiddle("0198c6f1-2a5c-7d40-9f0e-44c1d1a0b6e3")).toBe("0198c6f1…b6e3");
     expect(cutMiddle("c-7f31e0")).toBe("c-7f31e0");
   });
 });
 
 describe("formatDay", () => {
-  it("leaves the year out only where it is this one by the reader's calendar", () => {
+  it("omits the year only if it is the current year in the viewer's time zone", () => {
     const newYear = new Date("2026-01-01T00:30:00Z");
     const summer = new Date("2026-08-21T12:00:00Z");
     expect(formatDay(newYear, summer, "UTC")).toBe("1 Jan");

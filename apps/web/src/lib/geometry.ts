@@ -1,21 +1,20 @@
-/** A place in the drawing, in pixels. */
+/** In pixels. */
 export interface Point {
   readonly x: number;
   readonly y: number;
 }
 
-/** A rectangle by its top left corner. */
+/** `x` and `y` are the top left corner. */
 export interface Box extends Point {
   readonly width: number;
   readonly height: number;
 }
 
-/** The middle of a box. */
 export function centreOf(box: Box): Point {
   return { x: box.x + box.width / 2, y: box.y + box.height / 2 };
 }
 
-/** Whether two boxes share more than an edge; `apart` is a gap they must keep. */
+/** Whether two boxes overlap or are closer than `apart`. Touching edges do not count. */
 export function overlap(a: Box, b: Box, apart = 0): boolean {
   return (
     a.x < b.x + b.width + apart &&
@@ -25,7 +24,6 @@ export function overlap(a: Box, b: Box, apart = 0): boolean {
   );
 }
 
-/** Whether a point lies inside a box. */
 export function contains(box: Box, point: Point): boolean {
   return (
     point.x >= box.x &&
@@ -35,7 +33,7 @@ export function contains(box: Box, point: Point): boolean {
   );
 }
 
-/** Whether an upright or level line passes through the inside of a box. */
+/** Whether a vertical or horizontal segment passes through a box's interior. */
 export function crosses(from: Point, to: Point, box: Box): boolean {
   return (
     Math.max(from.x, to.x) > box.x &&
@@ -45,7 +43,6 @@ export function crosses(from: Point, to: Point, box: Box): boolean {
   );
 }
 
-/** The straight pieces of a line. */
 export function segmentsOf(points: readonly Point[]): readonly (readonly [Point, Point])[] {
   return points.slice(1).flatMap((point, at) => {
     const before = points[at];
@@ -79,7 +76,7 @@ function nearest(from: number, to: number, low: number, high: number): number {
   return between(low) ? low : high;
 }
 
-/** A point on a line, `share` of its length from its start. */
+/** The point at the fraction `share` of a polyline's length. */
 export function pointAlong(points: readonly Point[], share: number): Point {
   const lengths = segmentsOf(points).map(([a, b]) => Math.abs(a.x - b.x) + Math.abs(a.y - b.y));
   let left = lengths.reduce((sum, length) => sum + length, 0) * share;
@@ -94,7 +91,7 @@ export function pointAlong(points: readonly Point[], share: number): Point {
   return points.at(-1) ?? { x: 0, y: 0 };
 }
 
-/** An SVG path along the points with rounded corners, shortened by `endGap` where the arrow head stands. */
+/** An SVG path through the points with rounded corners, shortened by `endGap` to leave room for the arrowhead. */
 export function roundedPath(points: readonly Point[], radius: number, endGap = 0): string {
   const line = shortened(points, endGap);
   const [first, ...rest] = line;

@@ -6,7 +6,7 @@ interface Input {
   readonly failingMs: number | null;
 }
 
-/** Whether a source or an intake should be read and is not. */
+/** Whether a source or intake is not being consumed, because it is failing or has no worker. */
 export function isUnread({ state, failingMs }: Input): boolean {
   return failingMs !== null || state === "no-worker";
 }

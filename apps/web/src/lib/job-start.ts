@@ -10,7 +10,7 @@ interface Numbers {
   readonly pauseShare: number;
 }
 
-/** What was typed as the job takes it; undefined if a number is none. Bounds are the server's to say. */
+/** Parse the pacing fields of the job form. Returns undefined if any is invalid. The server enforces the limits. */
 export function numbersOf(pace: {
   readonly canary: string;
   readonly rate: string;

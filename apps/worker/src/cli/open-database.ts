@@ -2,16 +2,16 @@ import type { SqlPool } from "@sagascope/core/postgres";
 import { checkIgnoredConsole, type DatabaseInvocation, getDatabaseUrl } from "./database-url.ts";
 import { UsageError } from "./errors.ts";
 
-/** SQLSTATEs of a database that nobody migrated: no such table, no such schema. */
+/** SQLSTATEs that indicate an unmigrated database: undefined table, undefined schema. */
 const NOT_MIGRATED = new Set(["42P01", "3F000"]);
 
 const NO_SUCH_DATABASE = "3D000";
 
 /**
- * Work on the database the command is for, and close it again.
+ * Open the command's database, run `use`, and close it.
  *
- * @throws {UsageError} if there is none, it does not exist or was never migrated
- * @throws {CannotStartError} if it does not answer
+ * @throws {UsageError} if no database is configured, or it does not exist or is unmigrated
+ * @throws {CannotStartError} if it is unreachable
  */
 export async function withDatabase<Result>(
   invocation: DatabaseInvocation,
@@ -23,7 +23,7 @@ export async function withDatabase<Result>(
   const { sqlStateOf } = await import("@sagascope/core/internal");
   const { fromPgPool, openPool } = await import("@sagascope/core/postgres");
   const { checkDatabase } = await import("../services/up/check-database.ts");
-  await checkDatabase(databaseUrl).catch(blameCaller);
+  await checkDatabase(databaseUrl).catch(rethrowMissingDatabaseAsUsage);
   const pool = openPool(databaseUrl, { max: 2, name: "sagascope-cli" });
   try {
     return await use(fromPgPool(pool));
@@ -37,8 +37,8 @@ export async function withDatabase<Result>(
   }
 }
 
-/** A database that does not exist is a wrong name, not an outage; it is never created. */
-function blameCaller(error: Error): never {
+/** A nonexistent database means a wrong name, not an outage. The CLI never creates one. */
+function rethrowMissingDatabaseAsUsage(error: Error): never {
   const { code } = (error.cause ?? {}) as { code?: unknown };
   throw code === NO_SUCH_DATABASE ? new UsageError(error.message, { cause: error }) : error;
 }

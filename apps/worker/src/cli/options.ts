@@ -1,6 +1,5 @@
 import { limitOf, numberOf, oneOf } from "./arguments.ts";
 
-/** One option of a command: how it is parsed, explained and converted. */
 export interface Option<Value = unknown> {
   readonly type: "string" | "boolean";
   readonly short?: string;
@@ -9,7 +8,7 @@ export interface Option<Value = unknown> {
   readonly read: (name: string, given: string | boolean | undefined) => Value;
 }
 
-/** A command's options by their long name, in the order of its help. */
+/** A command's options by long name, in the order that `--help` lists them. */
 export type OptionTable = Readonly<Record<string, Option>>;
 
 export type OptionValues<Table extends OptionTable> = {

@@ -43,7 +43,7 @@ const publish = (id: string, topic: string) =>
 const sagascope = (...argv: readonly string[]) => runInProcess(database.url, argv);
 
 describe("sagascope outbox stats", () => {
-  it("says what waits for whom, and how old it is, for people and for programs [OBX-44]", async () => {
+  it("reports each consumer's backlog and its age, as text and as JSON [OBX-44]", async () => {
     const { out } = await sagascope("outbox", "stats", "--json");
     expect(JSON.parse(out)).toMatchObject({
       rows: [
@@ -62,7 +62,7 @@ describe("sagascope outbox stats", () => {
 });
 
 describe("sagascope outbox letters", () => {
-  it("lists what was given up, of the product's own table or of one that is named", async () => {
+  it("lists the dead letters of the default outbox table or of a named one", async () => {
     expect((await sagascope("outbox", "letters")).out).toBe("no dead letters");
     const storage = postgresOutbox(fromPgPool(database.pool), DEFAULT_OUTBOX_TABLE);
     await publishMessages(fromPg(database.pool), DEFAULT_OUTBOX_TABLE, [
@@ -83,7 +83,7 @@ describe("sagascope outbox letters", () => {
     expect((await sagascope("outbox", "letters")).out).toContain("rejected");
   });
 
-  it("says which table is not one, and that a table of letters needs its table", async () => {
+  it("rejects a missing or invalid table, and --dead-letter-table without --table", async () => {
     const absent = await sagascope("outbox", "letters", "--table", "shop.nothing");
     expect(absent.code).not.toBe(0);
     expect(absent.remarks).toContain('"shop"."nothing" does not exist');
@@ -101,19 +101,19 @@ describe("sagascope outbox purge", () => {
       ({ id }) => id,
     );
 
-  it("only says what would go, unless it is told to do it, with a reason [OPS-04]", async () => {
+  it("is a dry run by default, and deletes only when confirmed with a reason [OPS-04]", async () => {
     const dry = await sagascope("outbox", "purge", "--events", "30d", "--json");
     expect(JSON.parse(dry.out)).toMatchObject({
       dryRun: true,
       purged: [{ name: "event_old", kept: 1 }],
     });
-    for (const [args, said] of [
+    for (const [args, expected] of [
       [["--no-dry-run"], "--yes"],
       [["--no-dry-run", "--yes"], "--reason"],
     ] as const) {
       const refused = await sagascope("outbox", "purge", "--events", "30d", ...args);
       expect(refused).toMatchObject({ code: 2, out: "" });
-      expect(refused.remarks).toContain(said);
+      expect(refused.remarks).toContain(expected);
     }
     expect(await stored()).toEqual(["waits", "over"]);
 
@@ -139,9 +139,9 @@ describe("sagascope outbox purge", () => {
     ["nothing to go", [], "--events"],
     ["an age that is none", ["--events", "old"], "--events"],
     ["less than a day", ["--history", "1h"], "history"],
-  ])("refuses %s", async (_case, args, said) => {
+  ])("refuses %s", async (_case, args, expected) => {
     const refused = await sagascope("outbox", "purge", ...args);
     expect(refused.code).toBe(2);
-    expect(refused.remarks).toContain(said);
+    expect(refused.remarks).toContain(expected);
   });
 });

@@ -14,7 +14,7 @@ beforeEach(async () => {
 });
 afterEach(() => rm(folder, { recursive: true }));
 
-/** What a program prints that Node runs with our loaders. */
+/** Run a program in Node with our loaders, and parse its output as JSON. */
 async function print(program: string): Promise<unknown> {
   const file = path.join(folder, "program.ts");
   await writeFile(file, program);
@@ -26,25 +26,25 @@ async function print(program: string): Promise<unknown> {
   return JSON.parse(stdout);
 }
 
-it("runs the engine's sources as they were written, without a call that names each closure", async () => {
-  const told = await print(`
+it("runs the engine's sources without tsx's __name call around each closure", async () => {
+  const output = await print(`
     import { createEngine } from "@sagascope/core";
     import { main } from ${JSON.stringify(new URL("cli/main.ts", SOURCES).href)};
     const own = (): string => { const named = () => 1; return String(named); };
     console.log(JSON.stringify({
       engine: /__name\\(/.test(String(createEngine)), main: /__name\\(/.test(String(main)), tsx: /__name\\(/.test(String(own)),
     }));`);
-  expect(told).toEqual({ engine: false, main: false, tsx: true });
+  expect(output).toEqual({ engine: false, main: false, tsx: true });
 });
 
-it("gives a project the same engine as the command, and traces that name the line of the source", async () => {
-  const told = await print(`
+it("gives a project the same engine instance as the CLI, and stack traces with source line numbers", async () => {
+  const output = await print(`
     import { parseChart } from "@sagascope/core/charts";
     const again = await import(${JSON.stringify(new URL("../../../packages/core/src/charts/index.ts", SOURCES).href)});
     let stack = "";
     try { parseChart(null as never); } catch (error) { stack = (error as Error).stack ?? ""; }
     console.log(JSON.stringify({ same: again.parseChart === parseChart, stack }));`);
-  expect(told).toMatchObject({ same: true });
-  const { stack } = told as { readonly stack: string };
+  expect(output).toMatchObject({ same: true });
+  const { stack } = output as { readonly stack: string };
   expect(stack).toMatch(/packages\/core\/src\/charts\/[\w-]+\.ts:\d+:\d+/);
 });

@@ -24,7 +24,7 @@ it("writes output that is larger than a pipe's buffer in full", async () => {
   expect({ code, length: stdout.length }).toEqual({ code: 0, length: expected.length + 1 });
 });
 
-it("ends quietly when the reader closes the pipe", async () => {
+it("exits silently when the reader closes the pipe", async () => {
   const child = start();
   child.stdout.once("data", () => child.stdout.destroy());
   const [stderr, [code]] = await Promise.all([text(child.stderr), once(child, "close")]);

@@ -20,13 +20,16 @@ import { readPublicUrl } from "./public-url.ts";
 
 const PROGRESS_INTERVAL_MS = 2_000;
 
-/** What `project check` adds to its result. */
+/** The preview's part of the `project check` result. */
 export interface DeployPreview {
   readonly json: { readonly history?: ShownHistory; readonly deadLetters: LettersReport };
   readonly text: string;
 }
 
-/** Try a project's code on the recorded history and the open dead letters. Writes only if the request says to save. */
+/**
+ * Dry-run a project's code against the recorded history and the open dead letters. Writes nothing unless `--save` is
+ * given.
+ */
 export async function previewDeploy(
   invocation: Invocation,
   sql: SqlPool,
@@ -44,7 +47,7 @@ export async function previewDeploy(
     periodMs === undefined
       ? undefined
       : await runHistory(invocation, preview, periodMs, saves ? { sql, origin } : undefined);
-  const progress = progressOf(invocation, "planning the replay of open dead letters");
+  const progress = startProgress(invocation, "planning the replay of open dead letters");
   const deadLetters = await previewLetters(preview, keys, (letters) =>
     progress(plural(letters, "dead letter")),
   );
@@ -58,7 +61,7 @@ async function runHistory(
   periodMs: number,
   saving: { readonly sql: SqlPool; readonly origin: string | undefined } | undefined,
 ): Promise<ShownHistory> {
-  const progress = progressOf(invocation, "running the recorded steps again");
+  const progress = startProgress(invocation, "running the recorded steps again");
   const { report, found } = await previewHistory(preview, {
     periodMs,
     keepsMembers: saving !== undefined,
@@ -79,8 +82,10 @@ async function runHistory(
   return { ...report, groups };
 }
 
-/** Prints what begins, and returns a function to call after each page. That one throws after Ctrl-C. */
-function progressOf({ output, signal }: Invocation, what: string): (state: string) => void {
+/**
+ * Prints a start message, and returns a progress callback to call after each page. The callback throws after Ctrl-C.
+ */
+function startProgress({ output, signal }: Invocation, what: string): (state: string) => void {
   output.note(`${what}…`);
   let printedAtMs = performance.now();
   return (state) => {

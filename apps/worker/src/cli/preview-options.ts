@@ -2,7 +2,7 @@ import { durationMsOf } from "./arguments.ts";
 import { UsageError } from "./errors.ts";
 import { flag, type OptionValues, parsed } from "./options.ts";
 
-/** The options with which `project check` tries the code on recorded data. */
+/** Options that make `project check` run the code against recorded data. */
 export const PREVIEW_OPTIONS = {
   history: parsed(
     "run the steps of this period (such as 30d) again on this code, and exit with 3 if any differ; includes --dead-letters",
@@ -15,15 +15,15 @@ export const PREVIEW_OPTIONS = {
 };
 
 export interface PreviewRequest {
-  /** Undefined for dead letters only. */
+  /** Undefined if only dead letters are previewed. */
   readonly periodMs: number | undefined;
   readonly saves: boolean;
 }
 
 /**
- * Undefined if no preview was asked for.
+ * Returns undefined if no preview was requested.
  *
- * @throws {UsageError} if the options cannot be used
+ * @throws {UsageError} if the options are invalid
  */
 export function previewRequestOf(
   options: OptionValues<typeof PREVIEW_OPTIONS>,

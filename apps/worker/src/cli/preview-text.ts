@@ -22,7 +22,7 @@ const HISTORY_SCOPE = [
 export interface Saved {
   readonly id: string;
   readonly instances: number;
-  /** Of the console's list; a path if the console's address is not known. */
+  /** Link to the console's list of these instances; only a path if the console's URL is unknown. */
   readonly url: string;
 }
 
@@ -30,7 +30,6 @@ export interface ShownHistory extends HistoryReport {
   readonly groups: readonly (DifferenceGroup & { readonly saved?: Saved })[];
 }
 
-/** The result of `project check --history` for people. */
 export function historyText(report: ShownHistory): string {
   const { from, instances, affected, steps, groups } = report;
   const heading = `History since ${timeText(new Date(from))}`;
@@ -98,7 +97,6 @@ function changeText({ path, before, after }: ContextChange): string {
   return `${path}: ${shown(before)} -> ${shown(after)}`;
 }
 
-/** The result of `project check --dead-letters` for people. */
 export function lettersText(report: LettersReport): string {
   const { open, wouldSucceed, wouldFail, unpredictable, needForce, withoutEffect, causes } = report;
   if (open === 0) return "There are no open dead letters.";
@@ -111,7 +109,7 @@ export function lettersText(report: LettersReport): string {
     ]),
     "",
   );
-  // Not a column, because a cell is cut before an error says what is wrong.
+  // Printed below the table, because truncating a cell would hide the useful part of an error.
   const failures = shown
     .flatMap((cause) => cause.failures ?? [])
     .map(({ error, letters }) => `  ${letters}: ${error === "*" ? "other errors" : error}`);
@@ -141,7 +139,7 @@ function reasonLines<Reason extends string>(
   return lines.length === 0 ? [] : [heading, ...lines];
 }
 
-/** Recorded text may hold control characters, which a terminal would obey. */
+/** Recorded text may contain control characters, which a terminal would interpret. */
 function paragraphs(all: readonly (readonly string[])[]): string {
   return all
     .filter((lines) => lines.length > 0)

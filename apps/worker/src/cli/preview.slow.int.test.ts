@@ -61,7 +61,7 @@ afterAll(async () => {
   await database.drop();
 });
 
-it("exits with 0 on unchanged code, and prints what it did before without the new options", async () => {
+it("exits with 0 on unchanged code, and adds nothing to the output without the preview options", async () => {
   const run = await check({}, ["--history", "30d"]);
   expect(run).toMatchObject({ code: 0, stdout: expect.stringContaining("4 steps: 4 reproduced") });
   expect(Object.keys(JSON.parse((await check({ limit: 95 }, ["--json"])).stdout))).toEqual([
@@ -71,7 +71,7 @@ it("exits with 0 on unchanged code, and prints what it did before without the ne
   ]);
 });
 
-it("reports differences and fixed dead letters with exit code 3, in a session that cannot write", async () => {
+it("reports differences and fixed dead letters with exit code 3, in a read-only session", async () => {
   const url = new URL(database.url);
   url.searchParams.set("options", "-c default_transaction_read_only=on");
   const { code, stdout, stderr } = await check(
@@ -135,7 +135,7 @@ it.each([
   });
 });
 
-it("predicts the dead letters that a replay of the dry run's successes then resolves", async () => {
+it("predicts which dead letters are resolved by replaying the dry run's successes", async () => {
   const { deadLetters } = JSON.parse(
     (await check({ isFixed: true }, ["--dead-letters", "--json"])).stdout,
   );

@@ -42,7 +42,7 @@ describe(".env", () => {
     expect(readEnvFile(cwd, {}, warn)).toEqual({ CITY: "Zürich", KEY: "a#b=c" });
   });
 
-  it("loses a garbled value, with a warning", () => {
+  it("skips a garbled value, with a warning", () => {
     write(".env", Buffer.from(TEXT, "latin1"));
     expect(readEnvFile(cwd, {}, warn)).toEqual({ KEY: "a#b=c" });
     expect(warn).toHaveBeenCalledWith(
@@ -100,7 +100,7 @@ describe(".env", () => {
 });
 
 describe("sagascope init", () => {
-  it("overwrites nothing, and runs whatever .env says", async () => {
+  it("overwrites nothing, and runs even if .env is invalid", async () => {
     const own = ["sagas/booking.ts", "tsconfig.json", "Dockerfile"];
     for (const file of own) write(file, "mine");
     write(".env", "DATABASE_URL=mysql://app");

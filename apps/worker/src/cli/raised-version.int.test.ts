@@ -9,7 +9,7 @@ import { runHere } from "./testing/run-here.ts";
 
 const FILE = fileURLToPath(new URL("testing/raised-project.ts", import.meta.url));
 
-it("a raised version fails the check, a migration restarts a child's timer, and a dead end is stuck", async () => {
+it("a raised version fails the check, a migration restarts a child's timer, and a dead end is reported as stuck", async () => {
   const database = await createTestDatabase();
   const sql = fromPgPool(database.pool);
   const first = projectAt("1", 86_400_000);
@@ -25,7 +25,7 @@ it("a raised version fails the check, a migration restarts a child's timer, and 
   const inUse = () => listVersionsInUse(sql, "raised");
   await eventually("both instances", async () => (await inUse()).length === 2);
 
-  // A chart that a release stored gets its fingerprints when it is registered again.
+  // A chart stored by an earlier release gets its fingerprints when it is registered again.
   await database.pool.query("UPDATE sagascope.machine_version SET fingerprints = NULL");
   await registerProject(sql, first);
   expect((await inUse()).map(({ fingerprints = {} }) => Object.keys(fingerprints))).toEqual([

@@ -3,13 +3,13 @@ import path from "node:path";
 import { stdin } from "node:process";
 import { UsageError } from "./errors.ts";
 
-/** Stands for stdin where a file is asked for. */
+/** The file name that means stdin. */
 export const STDIN = "-";
 
 const utf8 = new TextDecoder("utf-8", { fatal: true });
 
 /**
- * The text of a file, or of stdin for `-`; reading stops at the limit.
+ * Read a file, or stdin for `-`. Stops reading once `maxBytes` is exceeded.
  *
  * @throws {UsageError} if it cannot be read, is larger than `maxBytes` or is not UTF-8
  */

@@ -13,7 +13,6 @@ const REPLAY_NOTES = {
     "these calls succeeded, and each replay calls the service again with the same idempotency key",
 };
 
-/** A frozen selection, for a person at a terminal. */
 export function selectionText(selection: LetterSelection): string {
   const left = countsText(selection.leftOut);
   return fieldsText([
@@ -31,7 +30,6 @@ export function selectionText(selection: LetterSelection): string {
   ]);
 }
 
-/** How far a job has come. */
 export function jobText(job: ReplayJobView): string {
   const outcomes = countsText(outcomesOf(job));
   return fieldsText([
@@ -119,7 +117,10 @@ function leftOpenFields({
   ];
 }
 
-/** Without imported messages, which are stored as processed, or as duplicates if another dead letter's replay sent them. */
+/**
+ * Excludes imported messages, which are stored as processed, or as duplicates if another dead letter's replay sent
+ * them.
+ */
 function outcomesOf({ outcomes, sent = 0 }: ReplayJobView): Readonly<Record<string, number>> {
   if (sent === 0) return outcomes;
   const { processed = 0, duplicate = 0, ...others } = outcomes;
@@ -134,7 +135,7 @@ function withoutZeros(counts: Readonly<Record<string, number>>): Readonly<Record
   return Object.fromEntries(Object.entries(counts).filter(([, count]) => count > 0));
 }
 
-/** Why a job that was waited for counts as a failure, and where to read the details. */
+/** Explain why an awaited job counts as failed, and where to find the details. */
 export function shortfallText(job: ReplayJobView): string {
   const { id, state, why, letters, succeeded, failed, held, skipped, open, waiting } = job;
   const { sent = 0, failedAgain = 0, withoutConsumer = 0, waitsUntil, replay } = job;
@@ -190,7 +191,7 @@ export function jobsText(jobs: readonly ReplayJobView[]): string {
   );
 }
 
-/** A job's items, and under them each distinct note in full, with the number of listed items that have it. */
+/** A table of a job's items, followed by each distinct note in full and the number of listed items that have it. */
 export function itemsText(items: readonly ReplayItemView[]): string {
   const counts = new Map<string, number>();
   for (const { notes } of items) if (notes) counts.set(notes, (counts.get(notes) ?? 0) + 1);

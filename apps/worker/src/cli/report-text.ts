@@ -4,12 +4,12 @@ import { fieldsText, shortened } from "./table-text.ts";
 
 type Field = readonly [name: string, value: string];
 
-/** What a replay would do or did, for a person at a terminal. */
+/** Format the report of a replay or its dry run. */
 export function reportText(kind: string, report: ReplayReport): string {
   const isCompensation =
     report.outcome === "retrying" && report.checks.some(({ name }) => name === "Compensation");
   const outcome = isCompensation ? "runs the step's compensation" : outcomeText(report);
-  return fieldsText([...fieldsOf(kind, report, outcome), ...deliveryFields(report)]);
+  return fieldsText([...commonFields(kind, report, outcome), ...deliveryFields(report)]);
 }
 
 /** For an imported message, `processed` means only that its broker confirmed it. */
@@ -44,11 +44,11 @@ function deliveryFields({ delivery, dryRun, outcome, letterId }: ReplayReport): 
   ];
 }
 
-/** What an action on an instance would do or did, for a person at a terminal. */
+/** Format the report of an instance action or its dry run. */
 export function instanceReportText(report: InstanceReport): string {
   const { fromRevision, versions, moved, ended, kept, resolves, timers, contextChanges } = report;
   return fieldsText([
-    ...fieldsOf(report.kind, report, report.outcome),
+    ...commonFields(report.kind, report, report.outcome),
     ...(fromRevision === undefined ? [] : [["back to", `revision ${fromRevision}`] as const]),
     ...(versions === undefined ? [] : [["version", `${versions.from} → ${versions.to}`] as const]),
     ...moved
@@ -76,7 +76,7 @@ function valueText(value: unknown): string {
 /** Passed checks that describe work after this step, which the rest of the report does not show. */
 const FOLLOW_UP_CHECKS: readonly string[] = ["Running call", "Compensation"];
 
-function fieldsOf(
+function commonFields(
   kind: string,
   report: ReplayReport | InstanceReport,
   outcome: string,

@@ -22,10 +22,10 @@ import { runCli } from "./testing/run-cli.ts";
 
 const LEASE_MS = 5_000;
 
-/** What the ledger knows of money; mended in the middle. */
+/** Whether the ledger accepts refunds. The test enables it to simulate a bug fix. */
 const ledger = { takesRefunds: false };
 
-/** Two machines in choreography: an order that is paid, and the ledger that books what was paid. */
+/** A choreography of two machines: an order, and a ledger that books its payments. */
 const project = defineProject({
   name: "sample",
   topics: ["commands", { name: "events", onUnknown: "ignore" }],
@@ -89,7 +89,7 @@ afterAll(() => database.drop());
 const pay = (subject: string, total: number) =>
   createEnvelope({ type: "xsm.order.PAY", source: "/shop", subject, data: { total } });
 
-/** What a cron job does: take the project's work, do what the task says, leave. */
+/** Like a cron job: start a one-off runner for the project, run `task`, and shut down. */
 async function asCronJob<Result>(
   task: (runner: OnceRunner, wakeUps: EngineStores["wakeUps"]) => Promise<Result>,
 ): Promise<Result> {
@@ -124,8 +124,8 @@ const lettersByCli = async () => {
   };
 };
 
-describe("a complete sample app, run by a cron job and watched by the command line", () => {
-  it("publishes with its snapshots, takes nothing twice, and lists and replays its poison [EXA-07][DSP-05]", async () => {
+describe("a complete sample app, run by a cron job and inspected with the CLI", () => {
+  it("publishes events with its snapshots, drops duplicates, and lists and replays its dead letter [EXA-07] [DSP-05]", async () => {
     await registerProject(fromPgPool(database.pool), project);
     const good = pay("o-1", 5);
     await publishEvents(fromPgPool(database.pool), {

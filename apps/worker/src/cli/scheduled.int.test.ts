@@ -32,8 +32,8 @@ const sagascope = (...argv: readonly string[]) => runInProcess(database.url, arg
 const published = async () =>
   (await database.pool.query("SELECT count(*)::int AS n FROM sagascope.event")).rows[0].n;
 
-describe("sagascope publish, later", () => {
-  it("schedules, lists, replaces under the key, and cancels [OBX-35]", async () => {
+describe("sagascope publish with --delay or --at", () => {
+  it("schedules, lists, replaces by key, and cancels an event [OBX-35]", async () => {
     const args = ["publish", "events", "one.jsonl", "--key", "remind", "--json"];
     const first = await sagascope(...args, "--delay", "15m");
     expect(JSON.parse(first.out)).toEqual({
@@ -67,7 +67,7 @@ describe("sagascope publish, later", () => {
     expect((await sagascope("scheduled", "list")).out).toBe("nothing is scheduled");
   });
 
-  it("leaves in the audit who took it back, and why, and nothing where nothing waited", async () => {
+  it("audits a cancellation with its actor and reason, but not if no event was pending", async () => {
     await sagascope(
       "publish",
       "events",
@@ -102,16 +102,16 @@ describe("sagascope publish, later", () => {
     ["a time without its zone", ["one.jsonl", "--at", "2099-01-01T10:00:00"], "--at"],
     ["a key for now", ["one.jsonl", "--key", "k"], "--key"],
     ["a key for several", ["two.jsonl", "--delay", "5m", "--key", "k"], "--key"],
-  ])("refuses %s, and schedules nothing", async (_case, args, said) => {
+  ])("refuses %s, and schedules nothing", async (_case, args, expected) => {
     const refused = await sagascope("publish", "events", ...args);
     expect(refused.code).toBe(2);
-    expect(refused.remarks).toContain(said);
+    expect(refused.remarks).toContain(expected);
     expect((await sagascope("scheduled", "list")).out).toBe("nothing is scheduled");
   });
 });
 
 describe("sagascope schedules", () => {
-  it("lists, pauses and runs a schedule, and names the known ones for a wrong name", async () => {
+  it("lists, pauses and runs a schedule, and lists the registered ones if the name is unknown", async () => {
     const schedules = [{ name: "yearly", cron: "0 0 1 1 *", topic: "ticks", type: "tick" }];
     const project = defineProject({ name: "clock", topics: ["ticks"], schedules });
     await registerProject(fromPgPool(database.pool), project);

@@ -20,7 +20,7 @@ const till: Till = { isBroken: true };
 let database: TestDatabase;
 let letterId: string;
 
-/** A worker of one deployment, for as long as something is done with it. */
+/** Run a worker with these seal keys for the duration of `use`. */
 async function withKeys<Result>(keys: string, use: () => Promise<Result>): Promise<Result> {
   const engine = await startTestEngine(database, tillProject(till), { keys: parseSealKeys(keys) });
   try {
@@ -34,7 +34,7 @@ const cli = (keys: string | undefined, ...argv: string[]) =>
   runHere(
     {
       DATABASE_URL: database.url,
-      SAGASCOPE_DATA: NOWHERE, // whoever tries the product in this folder has keys in it
+      SAGASCOPE_DATA: NOWHERE, // a developer's local data folder may contain keys
       ...(keys === undefined ? {} : { SAGASCOPE_SEAL_KEYS: keys }),
     },
     argv,
@@ -62,7 +62,7 @@ beforeAll(async () => {
 afterAll(() => database.drop());
 
 describe("sagascope dlq unseal", () => {
-  it("shows masked fields as they were sent, and the audit which ones and why", async () => {
+  it("shows the original values of masked fields, and audits the fields and the reason", async () => {
     const all = await cli(OLD, "dlq", "unseal", letterId, "--json", ...WHY);
     expect(json(all.stdout).fields).toEqual([{ path: "/data/card", value: CARD }]);
     const target = `dead letter ${letterId}`;
@@ -86,7 +86,7 @@ describe("sagascope dlq unseal", () => {
     expect(JSON.stringify((await lastAudit()).detail)).not.toContain("a gift");
   });
 
-  it("shows nothing without a key, a reason and a yes, and keeps a refusal in the audit", async () => {
+  it("shows nothing without the key, --reason and --yes, and audits a refusal", async () => {
     expect(await cli(OLD, "dlq", "unseal", letterId, "--yes")).toMatchObject({
       code: 2,
       stdout: "",
@@ -128,7 +128,7 @@ describe("sagascope seal-keys", () => {
     );
   });
 
-  it("gives keys of one day different ids", async () => {
+  it("gives keys generated on the same day different ids", async () => {
     const idOfNew = async () =>
       parseSealKeys((await cli(undefined, "seal-keys", "new")).stdout).currentKeyId;
     expect(await idOfNew()).not.toBe(await idOfNew());
@@ -140,7 +140,7 @@ describe("sagascope seal-keys", () => {
     expect(stdout).toMatch(/^error +\S/m);
   });
 
-  it("rotates: the new key opens everything once it is sealed again, and the old one may go", async () => {
+  it("rotates keys: after a reseal the new key decrypts everything, and the old one can be removed", async () => {
     const made = await cli(undefined, "seal-keys", "new", "--id", "k9");
     expect(() => parseSealKeys(made.stdout)).not.toThrow();
     const both = `${NEW},${OLD}`;

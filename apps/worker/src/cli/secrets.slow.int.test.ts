@@ -60,8 +60,8 @@ afterAll(async () => {
   rmSync(dir, { recursive: true });
 });
 
-/** Every command that shows something of letters, instances or the audit. */
-async function seeEverything(): Promise<string> {
+/** Run every command that shows dead letters, instances or the audit log, and return their output. */
+async function collectAllOutput(): Promise<string> {
   const [first = "", second = ""] = letterIds;
   const runs = [
     ["dlq", "list", "--all"],
@@ -79,14 +79,14 @@ async function seeEverything(): Promise<string> {
   const texts: string[] = [];
   for (const argv of runs) {
     const shown = [await cli(...argv), await cli(...argv, "--json")];
-    // A replay that fails again exits with 1, and what no machine takes is refused with 2: both say why.
+    // A replay that fails again exits with 1, and an event that no machine handles with 2. Both still print a reason.
     expect(shown[0]?.text.length, argv.join(" ")).toBeGreaterThan(10);
     texts.push(...shown.map(({ text }) => text));
   }
   return [...texts, readFileSync(path.join(dir, "audit.csv"), "utf8")].join("\n");
 }
 
-/** What is stored for people: everything but the sealed original and what a machine or a replay works with. */
+/** The stored data that users can see: everything except the sealed original and the inputs of machines and replays. */
 const SHOWN_COLUMNS = [
   "SELECT to_jsonb(l) - 'sealed' AS row FROM sagascope.dead_letter l",
   "SELECT to_jsonb(o) AS row FROM sagascope.dead_letter_occurrence o",
@@ -96,10 +96,10 @@ const SHOWN_COLUMNS = [
   "SELECT to_jsonb(n) AS row FROM sagascope.letter_note n",
 ];
 
-describe("sixty secrets of every kind and in every place", () => {
-  it("are sixty at least, and the letters that hold them can still be replayed as they were sent", async () => {
+describe("seeded secrets of every kind and in every position", () => {
+  it("number at least 60, and the dead letters that contain them keep their sealed originals", async () => {
     expect(SEEDED_SECRETS.length).toBeGreaterThanOrEqual(60);
-    // Of those that are put into data all but the ones of errors and reasons are there to be found.
+    // Control: the scan finds all secrets in the unmasked data. The others are only in errors and reasons.
     expect(leaksIn(JSON.stringify(SECRET_DATA)).length).toBeGreaterThanOrEqual(54);
     expect(new Set(SEEDED_SECRETS.map(({ value }) => value)).size).toBe(SEEDED_SECRETS.length);
     const { rows } = await database.pool.query(
@@ -108,8 +108,8 @@ describe("sixty secrets of every kind and in every place", () => {
     expect(rows).toEqual([]);
   });
 
-  it("never appear in what the command line shows or exports, nor in what it leaves in the audit [RED-07][RED-08]", async () => {
-    const seen = await seeEverything();
+  it("never appear in the CLI's output, its exports or its audit entries [RED-07] [RED-08]", async () => {
+    const seen = await collectAllOutput();
     expect(seen).toContain("'***' was refused, sent Bearer ***");
     expect(seen.match(/"byKey":\{"password":"\*\*\*"/g)?.length).toBeGreaterThanOrEqual(5);
     expect(leaksIn(seen)).toEqual([]);
@@ -132,7 +132,7 @@ describe("sixty secrets of every kind and in every place", () => {
     }
   });
 
-  it("never appear in columns that are shown to people [RED-06]", async () => {
+  it("never appear in columns that users can see [RED-06]", async () => {
     for (const query of SHOWN_COLUMNS) {
       const { rows } = await database.pool.query<{ row: unknown }>(query);
       expect(leaksIn(JSON.stringify(rows)), query).toEqual([]);

@@ -18,7 +18,7 @@ const MIGRATION = new URL(
 );
 const REAL = ["--no-dry-run", "--yes", "--reason", "fixed"];
 
-/** Messages that a real consumer has rejected, imported. It keeps rejecting until `consumer.mode` changes. */
+/** Import messages that a real consumer has rejected. The consumer keeps rejecting until `consumer.mode` changes. */
 async function imported(test: TestContext, count: number, source: object = {}) {
   const database = await createTestDatabase();
   test.onTestFinished(() => database.drop());
@@ -73,7 +73,7 @@ async function imported(test: TestContext, count: number, source: object = {}) {
 }
 
 describe.skipIf(await isServerMissing(TEST_RABBITMQ_URL))("replays to a RabbitMQ consumer", () => {
-  it("send only the canary of 200 while it still fails, and the rest once resumed", async (test) => {
+  it("send only the canary of 200 messages while the consumer still fails, and the rest once resumed", async (test) => {
     const { consumer, cli, start, jobWith } = await imported(test, 200);
 
     const { id, code, stderr } = await start("--wait", "50s");
@@ -185,7 +185,7 @@ describe.skipIf(await isServerMissing(TEST_RABBITMQ_URL))("replays to a RabbitMQ
     );
   });
 
-  it("count failures that arrive after the job has finished, once, through a failed write", async (test) => {
+  it("count a failure that arrives after the job has finished exactly once, despite a failed write", async (test) => {
     const { database, consumer, letters, cli, json, start, jobWith } = await imported(test, 3);
     consumer.mode = "hold";
     const { id, code } = await start("--canary-wait", "0", "--wait", "50s");
@@ -208,7 +208,7 @@ describe.skipIf(await isServerMissing(TEST_RABBITMQ_URL))("replays to a RabbitMQ
     expect((await json("replay-job", "show", id)).failedAgain).toBe(3);
   });
 
-  it("are shown as sent, and still followed, in a job that an earlier release stored", async (test) => {
+  it("are shown as sent, and still tracked, in a job that an earlier release stored", async (test) => {
     const { database, adapter, consumer, ops, engine, start, jobWith } = await imported(test, 3);
     consumer.mode = "hold";
     const { id } = await start("--canary-wait", "0", "--wait", "50s");

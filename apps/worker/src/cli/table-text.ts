@@ -1,8 +1,8 @@
 const GAP = "  ";
-/** A cell of a table that is longer is cut: the whole of it is in `--json`. */
+/** Longer cells are truncated. `--json` has the full value. */
 const CELL_CHARS_MAX = 60;
 
-/** Rows under a heading, in columns; `none` where there are no rows. */
+/** Format an aligned table, or return `none` if there are no rows. */
 export function tableText(
   heading: readonly string[],
   rows: readonly (readonly string[])[],
@@ -23,13 +23,12 @@ export function tableText(
     .join("\n");
 }
 
-/** Names and values, one a line. */
 export function fieldsText(fields: readonly (readonly [string, string])[]): string {
   const width = Math.max(...fields.map(([name]) => name.length));
   return fields.map(([name, value]) => `${name.padEnd(width)}${GAP}${value}`).join("\n");
 }
 
-/** An instant to the second, in UTC. */
+/** A UTC timestamp without milliseconds. */
 export function timeText(at: Date | null): string {
   return at === null ? "-" : `${at.toISOString().slice(0, 19)}Z`;
 }

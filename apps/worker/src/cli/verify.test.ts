@@ -5,7 +5,7 @@ import project from "./testing/unverified-project.ts";
 
 const PROJECT = path.join(import.meta.dirname, "testing/unverified-project.ts");
 
-/** Run the command without a database: it needs none. */
+/** `verify` needs no database, so none is configured. */
 async function verify(...args: readonly string[]) {
   const stdout: string[] = [];
   const stderr: string[] = [];
@@ -32,7 +32,7 @@ describe("sagascope verify", () => {
     expect(stderr).toContain("1 finding to fix or accept");
   });
 
-  it("passes a machine whose findings end in dead letters, unless asked not to", async () => {
+  it("passes a machine whose findings end in dead letters, unless --fail-on is dead-letter", async () => {
     const passed = await verify("careful", "--json");
 
     expect(passed.code).toBe(0);
@@ -47,7 +47,7 @@ describe("sagascope verify", () => {
     expect((await verify("careful", "--fail-on", "dead-letter")).code).toBe(1);
   });
 
-  it("fails a bounded search, and says so even if that is allowed", async () => {
+  it("fails a bounded search, and reports the bound even if it is allowed", async () => {
     const allowed = await verify("careful", "--states-max", "3", "--allow-bounded");
 
     expect([allowed.code, allowed.stdout]).toEqual([0, expect.stringContaining("BOUNDED")]);

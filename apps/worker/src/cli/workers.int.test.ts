@@ -17,13 +17,13 @@ afterAll(() => database.drop());
 const sagascope = (...argv: readonly string[]) => runInProcess(database.url, argv);
 
 describe("sagascope workers", () => {
-  it("lists what each holds", async () => {
+  it("lists each worker's leases", async () => {
     const { code, out } = await sagascope("workers", "list", "--json");
     expect(code).toBe(0);
     expect(JSON.parse(out).workers).toMatchObject([{ id: "w-1", shards: 1, shardsInAll: 1 }]);
   });
 
-  it("does not call a killed worker running, nor its source importing", async () => {
+  it("does not show a killed worker as running, or its source as importing", async () => {
     const report = { kind: "source", name: "billing", state: "reading", readAgoMs: 0, depth: 0 };
     await database.pool.query("INSERT INTO sagascope.letter_source VALUES ('p', 'billing')");
     await database.pool.query("UPDATE sagascope.worker SET inputs = $1, inputs_at = heartbeat_at", [
@@ -34,7 +34,7 @@ describe("sagascope workers", () => {
     expect(out).toMatch(/^source billing +p +no-worker +unknown +\dm +none$/m);
   });
 
-  it("says what would be handed back, and hands it back with a reason once it is told to", async () => {
+  it("previews a release by default, and releases leases with --yes and a reason", async () => {
     const handBack = ["workers", "hand-back", "w-1"];
     expect((await sagascope(...handBack)).out).toBe(
       "WOULD release 1 shards, 0 deliveries, 0 service calls",

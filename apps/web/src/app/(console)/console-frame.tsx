@@ -17,9 +17,9 @@ import { useTRPC } from "@/trpc/react.tsx";
 import { useLiveQuery } from "@/trpc/use-live-query.ts";
 import { navEntries } from "./nav.ts";
 
-const REFRESH_MS = 1_000; // counts in the rail are looked at from the corner of an eye
+const REFRESH_MS = 1_000; // the sidebar's counts need not update faster
 
-/** The shell with what it shows of the data: counts, liveness, search. */
+/** Supplies the app shell with its data: counts, live status and search. */
 export function ConsoleFrame(props: {
   readonly user: ShellUser;
   /** The user is an admin, and accounts need their review. */

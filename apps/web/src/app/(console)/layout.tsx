@@ -10,7 +10,7 @@ import { ConsoleFrame } from "./console-frame.tsx";
 
 export const dynamic = "force-dynamic";
 
-/** Everything behind the sign-in; for who owes a second factor, only that. */
+/** Layout of all signed-in pages. A user who must still set up a second factor sees only that setup. */
 export default async function ConsoleLayout({ children }: { readonly children: ReactNode }) {
   const actor = await findActor(await headers());
   if (!actor) redirect("/sign-in");

@@ -1,13 +1,12 @@
 import type { NavEntry } from "@/features/shell/nav-entry.ts";
 import { paths } from "@/lib/paths.ts";
 
-/** The places of the console, with the counts that are known. */
 export function navEntries(counts: {
   readonly instancesActive?: number;
   readonly lettersOpen?: number;
   readonly hasOnlySources?: boolean;
 }): readonly NavEntry[] {
-  const ofMachines: readonly NavEntry[] = [
+  const machineEntries: readonly NavEntry[] = [
     { href: paths.machines(), label: "Machines", glyph: "machine", key: "h" },
     {
       href: paths.instances(),
@@ -22,7 +21,7 @@ export function navEntries(counts: {
   ];
   return [
     { href: paths.overview(), label: "Overview", glyph: "overview", key: "o" },
-    ...(counts.hasOnlySources ? [] : ofMachines),
+    ...(counts.hasOnlySources ? [] : machineEntries),
     {
       href: paths.deadLetters(),
       label: "Dead letters",

@@ -4,7 +4,7 @@ import { DataProvider } from "@/trpc/react.tsx";
 
 export const metadata: Metadata = { title: "Your password", referrer: "no-referrer" };
 
-/** `/link#secret`: the one-time link that an admin hands out. */
+/** `/link#secret`: the one-time password link that an admin gives to a user. */
 export default function LinkPage() {
   return (
     <DataProvider>

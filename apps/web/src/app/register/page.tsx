@@ -7,7 +7,7 @@ import { DataProvider } from "@/trpc/react.tsx";
 export const metadata: Metadata = { title: "Create an account" };
 export const dynamic = "force-dynamic";
 
-/** `/register`: there only where people may register themselves. */
+/** Exists only if self-registration is enabled. */
 export default function RegisterPage() {
   if (env().SAGASCOPE_SIGN_UP_ROLE === undefined) notFound();
   return (

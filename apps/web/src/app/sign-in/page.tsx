@@ -5,7 +5,7 @@ import { DataProvider } from "@/trpc/react.tsx";
 
 export const metadata: Metadata = { title: "Sign in" };
 
-/** `/sign-in?next=`; `?error=` is what the company's sign-in came back with. */
+/** `/sign-in?next=`. `?error=` carries an error from single sign-on (OIDC). */
 export default async function SignInPage({ searchParams }: PageProps<"/sign-in">) {
   const { next, error } = await searchParams;
   return (

@@ -1,4 +1,4 @@
-// ELK's own worker script answers the messages of `elk-api`; the first message says that it has been loaded.
+// ELK's worker script handles the messages of `elk-api`. Our "ready" message signals that it has loaded.
 import "elkjs/lib/elk-worker.min.js";
 
 self.postMessage("ready");

@@ -28,7 +28,7 @@ const ENTRIES = [
     .map((name) => path.join(PROJECTS, name)),
 ];
 
-/** Leaves out the loaders and third-party packages, and keeps each module's own location. */
+/** Excludes the loaders and third-party packages from the bundle, and preserves each module's original location. */
 const ownSources: Plugin = {
   name: "own-sources",
   setup(bundler) {

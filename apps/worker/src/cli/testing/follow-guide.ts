@@ -20,9 +20,10 @@ interface Run {
 }
 
 /**
- * Follow a guide in a folder: save its `ts` blocks, apply its `diff` blocks, and run the commands of its `console` blocks.
- * A command must exit with 0 or as its comment says, and print what the guide shows. There, a line of `…` stands for any
- * lines, `…` within a line for any text, and a placeholder for an id that later commands use.
+ * Follow a guide in a folder: save its `ts` blocks, apply its `diff` blocks, and run the commands of its `console`
+ * blocks. A command must exit with 0, or with the code in its comment, and print what the guide shows. In the expected
+ * output, a line of `…` matches any lines, `…` within a line matches any text, and a placeholder captures an id for
+ * later commands.
  */
 export function openGuide(file: string, cwd: string, variables: Readonly<Record<string, string>>) {
   const blocks = [...readFileSync(file, "utf8").matchAll(FENCE)];
@@ -48,7 +49,7 @@ export function openGuide(file: string, cwd: string, variables: Readonly<Record<
   };
 
   return {
-    /** Follow the blocks before this text, or all that are left. */
+    /** Follow the blocks before `text`, or all remaining blocks. */
     async followUntil(text?: string): Promise<void> {
       const end = text === undefined ? Infinity : (blocks[0]?.input.indexOf(text) ?? -1);
       expect(end, text).toBeGreaterThan(0);

@@ -3,14 +3,13 @@ import { once } from "node:events";
 import { env, execPath } from "node:process";
 import { BUNDLED_CLI } from "./bundled-programs.ts";
 
-/** What a run of the real program left. */
 export interface CliRun {
   readonly code: number | null;
   readonly stdout: string;
   readonly stderr: string;
 }
 
-/** Run `sagascope` as a user would, in a process of its own, on a database. */
+/** Run `sagascope` in a child process, as a user would. */
 export async function runCli(
   databaseUrl: string,
   argv: readonly string[],

@@ -1,13 +1,12 @@
 import { main } from "../main.ts";
 
-/** What a command left behind. */
 export interface HereRun {
   readonly code: number;
   readonly stdout: string;
   readonly stderr: string;
 }
 
-/** Run a command without a process of its own, which is quicker. */
+/** Run a command in this process, which is faster than `runCli`. */
 export async function runHere(
   variables: Readonly<Record<string, string>>,
   argv: readonly string[],

@@ -1,13 +1,12 @@
 import { main } from "../main.ts";
 
-/** What a command printed, and how it ended. */
 export interface CommandRun {
   readonly code: number;
   readonly out: string;
   readonly remarks: string;
 }
 
-/** Run a command in this process, on a database: quicker than the real program, and the same but for the process. */
+/** Run a command in this process against a database, which is faster than `runCli`. */
 export async function runInProcess(
   databaseUrl: string,
   argv: readonly string[],

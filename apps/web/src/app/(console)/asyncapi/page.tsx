@@ -4,7 +4,6 @@ import { Page } from "@/features/shell/page.tsx";
 
 export const metadata: Metadata = { title: "AsyncAPI" };
 
-/** `/asyncapi` */
 export default function Documents() {
   return (
     <Page crumbs={[{ label: "AsyncAPI" }]} layout="fit">

@@ -7,7 +7,6 @@ import type { ChartSide, InstanceSide, InstanceStory } from "@/features/compare/
 import { buildFacts } from "@/features/instance/build-facts.ts";
 import { buildMoment } from "@/features/instance/build-moment.ts";
 
-/** The page that compares, with its charts drawn. */
 export function CompareView() {
   return (
     <ComparePage

@@ -4,7 +4,6 @@ import { Page } from "@/features/shell/page.tsx";
 
 export const metadata: Metadata = { title: "Conversations" };
 
-/** `/conversations` */
 export default function Conversations() {
   return (
     <Page crumbs={[{ label: "Conversations" }]} layout="fit">

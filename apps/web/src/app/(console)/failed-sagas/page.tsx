@@ -4,7 +4,6 @@ import { Page } from "@/features/shell/page.tsx";
 
 export const metadata: Metadata = { title: "Failed sagas" };
 
-/** `/failed-sagas` */
 export default function FailedSagas() {
   return (
     <Page layout="fit" crumbs={[{ label: "Failed sagas" }]}>

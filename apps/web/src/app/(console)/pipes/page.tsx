@@ -4,7 +4,6 @@ import { Page } from "@/features/shell/page.tsx";
 
 export const metadata: Metadata = { title: "Queues and workers" };
 
-/** `/pipes` */
 export default function Pipes() {
   return (
     <Page crumbs={[{ label: "Queues and workers" }]}>

@@ -4,7 +4,6 @@ import { Page } from "@/features/shell/page.tsx";
 
 export const metadata: Metadata = { title: "Replay jobs" };
 
-/** `/replay-jobs` */
 export default function ReplayJobs() {
   return (
     <Page layout="fit" crumbs={[{ label: "Replay jobs" }]}>

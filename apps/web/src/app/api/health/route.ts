@@ -5,8 +5,9 @@ import { findSchemaDifferences } from "@/server/health/schema-differences.ts";
 export const dynamic = "force-dynamic";
 
 /**
- * 200 once console, database, its schema and a worker are there; 503 with the missing part otherwise. Stalled work and failing sources
- * answer 503 only with `?strict`: a load balancer must keep the console reachable, since that is where an operator investigates.
+ * Responds 200 if the console, the database, its schema and a worker are all up, else 503 naming the missing part.
+ * Stalled work and failing sources cause a 503 only with `?strict`: a load balancer must keep the console reachable,
+ * since that is where an operator investigates.
  */
 export async function GET(request: Request): Promise<Response> {
   const isStrict = new URL(request.url).searchParams.has("strict");

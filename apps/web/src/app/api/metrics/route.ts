@@ -3,7 +3,7 @@ import { serveMetrics } from "@/server/metrics/serve-metrics.ts";
 
 export const dynamic = "force-dynamic";
 
-/** Everything the engine counts and how it stands, for Prometheus. */
+/** The engine's counters and gauges in Prometheus format. */
 export function GET(request: Request): Promise<Response> {
   return serveMetrics(database().pool, request.headers);
 }

@@ -5,7 +5,6 @@ import { ChartDrawing, marksOf } from "@/features/chart-drawing/charts.ts";
 import type { LetterChart } from "@/features/dead-letters/letter-chart.ts";
 import { LetterPage } from "@/features/dead-letters/letter-page.tsx";
 
-/** The letter's page with its chart drawn. */
 export function LetterView({ id }: { readonly id: string }) {
   return <LetterPage id={id} renderChart={(chart) => <FailedChart chart={chart} />} />;
 }
@@ -17,7 +16,7 @@ function FailedChart({ chart }: { readonly chart: LetterChart }) {
 
 type Marks = ReturnType<typeof marksOf>;
 
-/** A service that gave up leaves its state active, waiting: that it failed there is what the letter knows. */
+/** A dead-lettered service call leaves its state active. Only the dead letter records that it failed there. */
 function withFailure(marks: Marks, failed: LetterChart["failedState"]): Marks {
   const mark = failed && marks.states[failed.path];
   if (!failed || !mark) return marks;

@@ -6,7 +6,6 @@ import { LetterView } from "./letter-view.tsx";
 
 export const metadata: Metadata = { title: "Dead letter" };
 
-/** `/dead-letters/{id}` */
 export default async function DeadLetter({ params }: PageProps<"/dead-letters/[id]">) {
   const id = decodeSegment((await params).id);
   return (

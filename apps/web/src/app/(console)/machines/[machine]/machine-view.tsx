@@ -4,7 +4,6 @@ import { useEffect } from "react";
 import { ChartDrawing, prepareLayouts } from "@/features/chart-drawing/charts.ts";
 import { MachinePage } from "@/features/machine/machine-page.tsx";
 
-/** The machine's page with its chart drawn. */
 export function MachineView({ machineId }: { readonly machineId: string }) {
   useEffect(prepareLayouts, []);
   return (

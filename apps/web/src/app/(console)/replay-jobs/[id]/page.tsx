@@ -6,7 +6,6 @@ import { decodeSegment, paths } from "@/lib/paths.ts";
 
 export const metadata: Metadata = { title: "Replay job" };
 
-/** `/replay-jobs/{id}` */
 export default async function ReplayJob({ params }: PageProps<"/replay-jobs/[id]">) {
   const id = decodeSegment((await params).id);
   return (

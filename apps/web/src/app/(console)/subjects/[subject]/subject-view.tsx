@@ -12,7 +12,6 @@ import { ConversationGraph } from "@/features/conversation-graph/graphs.ts";
 import { CurrentChart, type CurrentChartSlot } from "@/features/instance/current-chart.tsx";
 import { SubjectPage } from "@/features/subject/subject-page.tsx";
 
-/** The subject's page with its chart and its causation chain drawn. */
 export function SubjectView({ subject }: { readonly subject: string }) {
   useEffect(prepareLayouts, []);
   return (
@@ -37,7 +36,7 @@ function Chart({ facts, attention, structureHash }: CurrentChartSlot) {
     () => withAttention(facts.graph, marksOf(facts), attention?.kind),
     [facts, attention],
   );
-  // The causation chain has the zoom keys.
+  // The zoom keys control the causation chain, not this chart.
   return (
     <ChartDrawing
       graph={facts.graph}

@@ -9,7 +9,7 @@ export function OPTIONS(request: Request): Response {
   return serveHandshake(request, env().SAGASCOPE_INGEST_PER_MINUTE);
 }
 
-/** Takes CloudEvents, one or a batch. */
+/** Accepts a single CloudEvent or a batch. */
 export async function POST(
   request: Request,
   { params }: { readonly params: Promise<{ readonly topic: string }> },

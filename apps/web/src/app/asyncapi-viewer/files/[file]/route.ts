@@ -1,6 +1,6 @@
 import { serveViewerFile } from "@/server/documents/viewer-files.ts";
 
-/** The script and the style of the official viewer. */
+/** The script and stylesheet of the official AsyncAPI viewer. */
 export async function GET(
   _request: Request,
   { params }: RouteContext<"/asyncapi-viewer/files/[file]">,

@@ -2,7 +2,7 @@ import { database } from "@/server/database/database.ts";
 import { servePublicSite } from "@/server/documents/public-site.ts";
 import { consoleUrl } from "@/server/env.ts";
 
-/** `/public/asyncapi/index.html` and what it leads to, for people who are not signed in. */
+/** `/public/asyncapi/index.html` and the pages that it links to. Needs no sign-in. */
 export async function GET(
   _request: Request,
   { params }: RouteContext<"/public/asyncapi/[...path]">,

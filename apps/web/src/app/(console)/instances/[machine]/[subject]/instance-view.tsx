@@ -14,7 +14,6 @@ import { type ChartSlot, InstancePage } from "@/features/instance/instance-page.
 import { NewerVersionNote } from "@/features/instance/newer-version-note.tsx";
 import { Note } from "@/ui/note.tsx";
 
-/** The instance's page with its chart drawn. */
 export function InstanceView(key: { readonly machineId: string; readonly subject: string }) {
   useEffect(prepareLayouts, []);
   return (
@@ -26,7 +25,7 @@ export function InstanceView(key: { readonly machineId: string; readonly subject
   );
 }
 
-const HASH_SHOWN = 8; // enough to tell two structures apart at a glance
+const HASH_SHOWN = 8; // enough to distinguish two structures at a glance
 
 function InstanceChart({
   facts,
@@ -75,7 +74,7 @@ function InstanceChart({
   );
 }
 
-/** What an action would do, on the chart. */
+/** Preview an action's effect on the chart. */
 function ActionChart({ facts, plan }: ActionPreview) {
   const marks = useMemo(
     () => (plan === undefined ? marksOf(facts) : plannedMarks(facts, plan)),

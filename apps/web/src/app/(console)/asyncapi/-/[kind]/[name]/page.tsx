@@ -10,7 +10,10 @@ export async function generateMetadata({ params }: Props): Promise<Metadata> {
   return { title: `${decodeSegment((await params).name)} AsyncAPI` };
 }
 
-/** `/asyncapi/-/system/{project}` and `/asyncapi/-/import/{service}`, with what a machine's page takes. */
+/**
+ * `/asyncapi/-/system/{project}` and `/asyncapi/-/import/{service}`. Takes the same query parameters as a machine's
+ * AsyncAPI page.
+ */
 export default async function Document({ params }: Props) {
   const { kind, name } = await params;
   if (kind !== "system" && kind !== "import") notFound();

@@ -2,7 +2,6 @@ import { type InstanceParams, serveGet } from "@/server/client-api/serve-client.
 
 export const dynamic = "force-dynamic";
 
-/** The state of an instance. */
 export function GET(request: Request, { params }: InstanceParams): Promise<Response> {
   return serveGet(request, params);
 }

@@ -2,7 +2,6 @@ import { type InstanceParams, serveCancel } from "@/server/client-api/serve-clie
 
 export const dynamic = "force-dynamic";
 
-/** Cancels an instance, with compensation. */
 export function POST(request: Request, { params }: InstanceParams): Promise<Response> {
   return serveCancel(request, params);
 }

@@ -2,7 +2,6 @@ import { type InstanceParams, serveSend } from "@/server/client-api/serve-client
 
 export const dynamic = "force-dynamic";
 
-/** Sends an event to an instance. */
 export function POST(request: Request, { params }: InstanceParams): Promise<Response> {
   return serveSend(request, params);
 }

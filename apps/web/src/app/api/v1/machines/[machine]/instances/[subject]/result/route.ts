@@ -2,7 +2,6 @@ import { type InstanceParams, serveResult } from "@/server/client-api/serve-clie
 
 export const dynamic = "force-dynamic";
 
-/** Waits for the result of an instance. */
 export function GET(request: Request, { params }: InstanceParams): Promise<Response> {
   return serveResult(request, params);
 }

@@ -2,7 +2,6 @@ import { type InstanceParams, serveStart } from "@/server/client-api/serve-clien
 
 export const dynamic = "force-dynamic";
 
-/** Starts an instance. */
 export function POST(request: Request, { params }: InstanceParams): Promise<Response> {
   return serveStart(request, params);
 }
