@@ -11,9 +11,12 @@ import { machineOf, randomFrom, startWalk, type Walk } from "./testing/random-wa
 
 const RUNS = sized(2_000, 10_000);
 const STEPS_MAX = 12;
-const TIMEOUT_MS = 600_000; // thousands of walks take as long as the machine is slow
+const TIMEOUT_MS = 600_000; // thousands of random walks are slow on a loaded machine
 
-/** The states without children that a drawing shows a token on; ends hold one and have looks of their own. */
+/**
+ * The leaf states that the marks show as active. Final states have their own styles, so they are recognised by their
+ * token.
+ */
 function drawnActive({ chart }: CompiledMachine, { history, last }: Walk): readonly string[] {
   const graph = chartGraph(chart);
   const marks = marksOf({
@@ -34,8 +37,8 @@ function drawnActive({ chart }: CompiledMachine, { history, last }: Walk): reado
     .sort();
 }
 
-describe("what a drawing shows as active", () => {
-  it(`is what the engine's snapshot says, in ${RUNS} random runs over every fixture chart`, {
+describe("states marked as active", () => {
+  it(`match the engine's snapshot in ${RUNS} random runs over all fixture charts`, {
     timeout: TIMEOUT_MS,
   }, () => {
     const random = randomFrom(42);
@@ -44,8 +47,8 @@ describe("what a drawing shows as active", () => {
       machine: machineOf(chart, random),
     }));
     const seen = new Set<string>();
-    const together = new Set<string>();
-    const lies: string[] = [];
+    const withParallelStates = new Set<string>();
+    const mismatches: string[] = [];
     for (let turn = 0, run = 0; run < RUNS; turn += 1) {
       const { name, machine } = machines[turn % machines.length] ?? unreachable();
       const walk = startWalk(machine);
@@ -56,15 +59,15 @@ describe("what a drawing shows as active", () => {
       const states = walk.last.states.join(", ");
       const drawn = drawnActive(machine, walk).join(", ");
       seen.add(`${name}: ${states}`);
-      if (walk.last.states.length > 1) together.add(name);
-      if (drawn !== states) lies.push(`${name}: drawn ${drawn}, is in ${states}`);
+      if (walk.last.states.length > 1) withParallelStates.add(name);
+      if (drawn !== states) mismatches.push(`${name}: drawn ${drawn}, is in ${states}`);
     }
-    expect([...new Set(lies)]).toEqual([]);
-    // The walks went somewhere: to most states of the charts that were written, ends and compensations among them.
+    expect([...new Set(mismatches)]).toEqual([]);
+    // Check that the walks had useful coverage of the non-random charts and of parallel states.
     const written = machines.filter(({ name }) => !isRandom(name)).length;
     expect([...seen].filter((name) => !isRandom(name)).length).toBeGreaterThan(written * 4);
-    expect(together).toContain("parallel");
-    expect(together.size).toBeGreaterThan(10);
+    expect(withParallelStates).toContain("parallel");
+    expect(withParallelStates.size).toBeGreaterThan(10);
   });
 });
 

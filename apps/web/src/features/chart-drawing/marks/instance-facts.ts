@@ -1,6 +1,6 @@
 import type { ChartGraph, Reachability } from "@sagascope/core/internal/charts";
 
-/** A step of an instance's history, oldest first. */
+/** A step of an instance's history. Histories are ordered oldest first. */
 export interface StepFact {
   readonly revision: number;
   readonly transitions: readonly {
@@ -9,31 +9,30 @@ export interface StepFact {
     readonly from: string;
     readonly to: readonly string[];
   }[];
-  /** Every state that the step entered, containers too. */
+  /** Every state that the step entered, including containers. */
   readonly entered: readonly string[];
   readonly at: Date;
-  /** The step threw: nothing was committed, and its transitions never arrived. */
+  /** The step threw, so nothing was committed and its transitions did not complete. */
   readonly failed?: boolean;
 }
 
-/** What happened in steps that are not told one by one. */
+/** A summary of the older steps that are not listed in `history`. */
 export interface EarlierFacts {
-  /** How often each state was entered, and when last. */
+  /** Each state's entry count and last entry time. */
   readonly visits: readonly {
     readonly path: string;
     readonly count: number;
     readonly lastAt: Date;
   }[];
-  /** The transitions that were taken, in the order in which each was taken last. */
+  /** The transitions taken, ordered by when each was last taken. */
   readonly taken: readonly (StepFact["transitions"][number] & { readonly lastAt: Date })[];
-  /** The first step that was counted; what was before it is not known. */
+  /** The first step included in the summary. Earlier steps are unknown. */
   readonly from?: number;
 }
 
-/** A timer of an instance. */
 export interface TimerFact {
   readonly state: string;
-  /** The chart's own name: `after.5000`. */
+  /** The timer's name in the chart, such as `after.5000`. */
   readonly label: string;
   readonly dueAt: Date;
   readonly running: boolean;
@@ -47,11 +46,11 @@ export interface EffectFact {
   readonly src: string;
   readonly attempt: number;
   readonly attemptsMax?: number;
-  /** What the last attempt threw: `card_declined`. */
+  /** The last attempt's error, such as `card_declined`. */
   readonly error?: string;
 }
 
-/** What is known about an instance, as of one step. */
+/** An instance's data as of one step. */
 export interface InstanceFacts {
   readonly graph: ChartGraph;
   /** Paths of the active atomic states. */
@@ -60,14 +59,13 @@ export interface InstanceFacts {
   readonly reachability: Reachability;
   readonly status: "active" | "done" | "error" | "stopped";
   readonly history: readonly StepFact[];
-  /** Steps before those, counted; see `EarlierFacts`. */
   readonly earlier?: EarlierFacts;
   readonly timers?: readonly TimerFact[];
   readonly effects?: readonly EffectFact[];
-  /** Paths of states that a dead letter belongs to. */
+  /** Paths of the states that have a dead letter. */
   readonly letters?: readonly string[];
-  /** A step may have taken effect and has not been compensated, so the end is not marked as compensated. */
+  /** A step may have taken effect and was not compensated, so the final state is not marked as compensated. */
   readonly hasUnknownOutcome?: boolean;
-  /** The present; without it nothing is called overdue. */
+  /** The current time. Without it, live timers are never marked as overdue. */
   readonly now?: Date;
 }

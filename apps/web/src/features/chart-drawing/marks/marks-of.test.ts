@@ -8,12 +8,12 @@ import { marksOf } from "./marks-of.ts";
 
 const saga = parseChart(sagas.find(({ name }) => name === "doc_fulfil_immediate")?.chart);
 
-type Told = Omit<InstanceFacts, "graph" | "reachability">;
-const marksIn = (chart: Chart, told: Told) =>
+type GivenFacts = Omit<InstanceFacts, "graph" | "reachability">;
+const marksIn = (chart: Chart, given: GivenFacts) =>
   marksOf({
-    ...told,
+    ...given,
     graph: chartGraph(chart),
-    reachability: reachabilityOf(chart, told.activeStates),
+    reachability: reachabilityOf(chart, given.activeStates),
   });
 
 const at = (second: number) => new Date(Date.UTC(2026, 7, 21, 12, 31, second));
@@ -31,7 +31,7 @@ const START: StepFact = {
   entered: ["steps", "steps.reserve"],
   at: at(0),
 };
-/** The order of the mockup: a timeout, a retry, a declined card, stock being released. */
+/** A timeout, a retry and a declined card, after which the stock is being released. */
 const ORDER_42: readonly StepFact[] = [
   START,
   step(1, "steps.reserve", "after.5000", "steps.reserveRetrying"),
@@ -42,18 +42,18 @@ const ORDER_42: readonly StepFact[] = [
     "compensating.reserve",
   ]),
 ];
-const facts = (over: Partial<Told>): Told => ({
+const facts = (over: Partial<GivenFacts>): GivenFacts => ({
   activeStates: ["compensating.reserve"],
   status: "active",
   history: ORDER_42,
   ...over,
 });
-const stateNames = (over: Partial<Told>) =>
+const stateNames = (over: Partial<GivenFacts>) =>
   Object.fromEntries(
     Object.entries(marksIn(saga, facts(over)).states).map(([path, { mark }]) => [path, mark]),
   );
 
-describe("marksOf a saga that compensates", () => {
+describe("marksOf for a compensating saga", () => {
   const marks = marksIn(
     saga,
     facts({
@@ -64,7 +64,7 @@ describe("marksOf a saga that compensates", () => {
     }),
   );
 
-  it("tells apart what was, is, may come and cannot come", () => {
+  it("distinguishes visited, current, possible and unreachable states", () => {
     expect(stateNames({})).toMatchObject({
       steps: "visited",
       "steps.reserve": "visited",
@@ -80,12 +80,12 @@ describe("marksOf a saga that compensates", () => {
     });
   });
 
-  it("counts visits and keeps the last time", () => {
+  it("records each state's visit count and last visit time", () => {
     expect(marks.states["steps.reserve"]).toMatchObject({ visits: 2, lastAt: at(2) });
     expect(marks.states["steps.ship"]?.visits).toBeUndefined();
   });
 
-  it("gives one line of fact: the error, the attempt, the last time", () => {
+  it("shows the error, attempt or last visit time as the status line", () => {
     expect(marks.states["steps.charge"]?.fact).toEqual({
       kind: "text",
       text: "card_declined",
@@ -98,7 +98,7 @@ describe("marksOf a saga that compensates", () => {
     expect(marks.states["steps.reserve"]?.fact).toEqual({ kind: "last", at: at(2) });
   });
 
-  it("marks the arrows that were taken, that failed and that may be next", () => {
+  it("marks taken, failed and possible transitions", () => {
     expect(marks.transitions).toMatchObject({
       "steps.reserve|after.5000|0": "visited",
       "steps.reserve|done.invoke.reserve|0": "visited",
@@ -112,12 +112,12 @@ describe("marksOf a saga that compensates", () => {
     expect(marks.tokens).toEqual(["compensating.reserve"]);
   });
 
-  it("warns of a dead letter where the next step could leave one", () => {
+  it("adds a badge to a state that would create a dead letter", () => {
     expect(marks.states.compensationFailed?.badge).toBe("dead");
     expect(marks.states.failed?.badge).toBeUndefined();
   });
 
-  it("calls the end after an undo compensated, and the undone state too", () => {
+  it("marks the final state and the compensation state as compensated after a compensation", () => {
     const history = [
       ...ORDER_42,
       step(5, "compensating.reserve", "done.invoke.compensate_reserve", "failed"),
@@ -140,7 +140,7 @@ describe("marksOf a saga that compensates", () => {
     ).toMatchObject({ mark: "visited", fact: { text: "terminated" } });
   });
 
-  it("draws no arrow to the next step when a cancellation led elsewhere", () => {
+  it("does not mark the transition to the next step when a cancellation redirected the saga", () => {
     const [from, event] = ["steps.reserve", "done.invoke.reserve"];
     const next = chartGraph(saga).transitions.find((one) => one.event === event)?.id ?? "";
     const transitions = [{ id: `${next}|cancel`, from, event, to: ["compensating.reserve"] }];
@@ -154,7 +154,7 @@ describe("marksOf a saga that compensates", () => {
     expect(cancelled.states[from]?.mark).toBe("visited");
   });
 
-  it("keeps the name of an end of one region while the others go on", () => {
+  it("keeps a region's final state marked as failed while other regions are still active", () => {
     const region = (end: string) => ({
       initial: "busy",
       states: { busy: { on: { OK: end } }, [end]: { type: "final" } },
@@ -172,11 +172,11 @@ describe("marksOf a saga that compensates", () => {
       },
     });
     const history = [step(1, "work.a.busy", "OK", "work.a.failed")];
-    const told: Told = { status: "active", activeStates: ["work.b.busy"], history };
-    expect(marksIn(both, told).states["work.a.failed"]?.mark).toBe("failed");
+    const given: GivenFacts = { status: "active", activeStates: ["work.b.busy"], history };
+    expect(marksIn(both, given).states["work.a.failed"]?.mark).toBe("failed");
   });
 
-  it("calls an end that makes a dead letter by its name", () => {
+  it("marks a final state that creates a dead letter as dead", () => {
     const history = [
       ...ORDER_42,
       step(5, "compensating.reserve", "error.platform.compensate_reserve", "compensationFailed"),
@@ -186,7 +186,7 @@ describe("marksOf a saga that compensates", () => {
     expect(names["compensating.reserve"]).toBe("failed");
   });
 
-  it("shows the instance as of an earlier step when later ones are left off", () => {
+  it("shows the instance as of an earlier step when later steps are omitted", () => {
     const names = stateNames({
       history: ORDER_42.slice(0, 2),
       activeStates: ["steps.reserveRetrying"],
@@ -226,7 +226,7 @@ describe("marksOf", () => {
       stored: {},
     },
   });
-  const packing: Told = {
+  const packing: GivenFacts = {
     status: "active",
     activeStates: ["packing.goods.packed", "packing.label.printing"],
     history: [
@@ -245,7 +245,7 @@ describe("marksOf", () => {
     ],
   };
 
-  it("keeps one token a region, a finished one green, and does not wait for what follows of itself", () => {
+  it("has one token per region, marks a finished region as done, and does not mark the parent's onDone target as possible", () => {
     const { states, tokens } = marksIn(chart, packing);
     expect(tokens).toHaveLength(2);
     expect(states["packing.goods.packed"]?.mark).toBe("done");
@@ -255,14 +255,14 @@ describe("marksOf", () => {
     expect(states.stored?.mark).toBe("rest");
   });
 
-  it("calls a state without a way on stuck", () => {
+  it("marks a state with no outgoing transition as stuck", () => {
     const { states } = marksIn(chart, { ...packing, activeStates: ["stored"] });
     expect(states.stored?.mark).toBe("stuck");
     expect(states.packing?.mark).toBe("visited");
     expect(states.sent?.mark).toBe("unreachable");
   });
 
-  it("calls a state that only waits for its timer waiting, and overdue when that has passed", () => {
+  it("marks a state with only a timer as waiting, and as overdue once the timer is due", () => {
     const timers = [{ state: "sent", label: "after.5000", dueAt: at(30), running: true }];
     const sent = { ...packing, activeStates: ["sent"], timers };
     expect(marksIn(chart, { ...sent, now: at(10) }).states.sent).toMatchObject({
@@ -272,7 +272,7 @@ describe("marksOf", () => {
     expect(marksIn(chart, { ...sent, now: at(50) }).states.sent?.mark).toBe("overdue");
   });
 
-  it("draws a step that threw as an arrow that never arrived, until it does", () => {
+  it("marks a transition that threw as broken until it succeeds", () => {
     const threw = {
       ...step(2, "packing.label.printing", "PRINTED", "packing.label.printed"),
       failed: true,
@@ -282,11 +282,11 @@ describe("marksOf", () => {
     expect(broken.transitions[id]).toBe("broken");
     expect(broken.states["packing.label.printed"]?.visits).toBeUndefined();
     const again = { ...threw, failed: false, revision: 3 };
-    const mended = marksIn(chart, { ...packing, history: [...packing.history, threw, again] });
-    expect(mended.transitions[id]).not.toBe("broken");
+    const fixed = marksIn(chart, { ...packing, history: [...packing.history, threw, again] });
+    expect(fixed.transitions[id]).not.toBe("broken");
   });
 
-  it("says nothing of a chart that has not begun but what can be reached", () => {
+  it("marks only reachability when the history is empty", () => {
     const { states } = marksIn(chart, {
       ...packing,
       history: [],
@@ -296,20 +296,20 @@ describe("marksOf", () => {
     expect(states["packing.goods.packed"]?.mark).toBe("possible");
   });
 
-  it("counts on from what was counted before the steps that are told", () => {
-    const told = [...packing.history];
+  it("gives the same marks when earlier steps are summarised instead of listed", () => {
+    const given = [...packing.history];
     const whole = marksIn(chart, packing);
-    for (let cut = 1; cut < told.length; cut += 1) {
-      const earlier = tallyOf(told.slice(0, cut));
-      const marks = marksIn(chart, { ...packing, earlier, history: told.slice(cut) });
+    for (let cut = 1; cut < given.length; cut += 1) {
+      const earlier = tallyOf(given.slice(0, cut));
+      const marks = marksIn(chart, { ...packing, earlier, history: given.slice(cut) });
       expect(marks).toEqual(whole);
     }
-    const late = told.map((one) => ({ ...one, revision: one.revision + 7 }));
+    const late = given.map((one) => ({ ...one, revision: one.revision + 7 }));
     expect(marksIn(chart, { ...packing, history: late }).countedFrom).toBe(7);
   });
 });
 
-/** What the server counts of steps that it does not list. */
+/** Builds the server's summary of the steps that it does not list. */
 function tallyOf(steps: readonly StepFact[]): NonNullable<InstanceFacts["earlier"]> {
   const entered = steps.flatMap((one) => one.entered.map((path) => ({ path, lastAt: one.at })));
   const visits = [...new Set(entered.map(({ path }) => path))].map((path) => {
@@ -322,7 +322,7 @@ function tallyOf(steps: readonly StepFact[]): NonNullable<InstanceFacts["earlier
   return { visits, taken };
 }
 
-describe("marksOf a saga with a request and a skipped step", () => {
+describe("marksOf for a saga with a request and a skipped step", () => {
   const chart = parseChart(
     sagaBuilder("order")
       .step("discount", { when: () => false, invoke: "discount", compensate: "revoke" })
@@ -342,7 +342,7 @@ describe("marksOf a saga with a request and a skipped step", () => {
     step(2, `${undo}.sending`, "", waiting),
   ];
 
-  it("shows a confirmed compensation as undone, and that of the skipped step as not", () => {
+  it("shows a confirmed compensation as undone, but not the skipped step's compensation", () => {
     const history = [
       ...sent,
       step(3, waiting, "refunded", "compensating.discount"),

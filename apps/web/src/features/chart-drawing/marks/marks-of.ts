@@ -5,7 +5,10 @@ import type { InstanceFacts } from "./instance-facts.ts";
 import { type InstanceView, stateMark, viewInstance } from "./state-mark.ts";
 import { isFailure } from "./step-paths.ts";
 
-/** Says of every state and transition of a chart what one instance makes of it. Pure; leave steps off the history to travel in time. */
+/**
+ * Computes how each state and transition is marked for one instance. Pure. To show an earlier moment, omit later steps
+ * from the history.
+ */
 export function marksOf(facts: InstanceFacts): ChartMarks {
   const view = viewInstance(indexChart(facts.graph), facts);
   const states: Record<string, StateMark> = {};
@@ -17,7 +20,7 @@ export function marksOf(facts: InstanceFacts): ChartMarks {
   return { states, transitions, tokens: facts.activeStates, ...countedFrom(facts) };
 }
 
-/** Where the history begins late, since older steps are past their retention or too many to count. */
+/** Set when the history is incomplete, because older steps have expired or are too many to count. */
 function countedFrom({ earlier, history }: InstanceFacts): Pick<ChartMarks, "countedFrom"> {
   const first = earlier?.from ?? history[0]?.revision ?? 1;
   return first > 1 ? { countedFrom: first } : {};

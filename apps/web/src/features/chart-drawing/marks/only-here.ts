@@ -3,13 +3,13 @@ import type { ChartDifferences } from "./difference.ts";
 import type { InstanceFacts } from "./instance-facts.ts";
 import { readSteps } from "./step-paths.ts";
 
-type Been = Pick<InstanceFacts, "graph" | "history" | "earlier" | "activeStates">;
+type InstancePath = Pick<InstanceFacts, "graph" | "history" | "earlier" | "activeStates">;
 
 /**
- * Where one instance was and the other was not. States are the same if they have the same path, transitions if they have
- * the same id, also on two versions of a chart.
+ * The states and transitions that `own` visited and `other` did not. They are matched by path and id, which also works
+ * across chart versions.
  */
-export function onlyHere(own: Been, other: Been): ChartDifferences {
+export function onlyHere(own: InstancePath, other: InstancePath): ChartDifferences {
   const [here, there] = [visitedBy(own), visitedBy(other)];
   const only = (mine: ReadonlySet<string>, theirs: ReadonlySet<string>) =>
     Object.fromEntries(
@@ -21,7 +21,7 @@ export function onlyHere(own: Been, other: Been): ChartDifferences {
   };
 }
 
-function visitedBy({ graph, history, earlier, activeStates }: Been) {
+function visitedBy({ graph, history, earlier, activeStates }: InstancePath) {
   const index = indexChart(graph);
   const { visits, taken } = readSteps(index, history, earlier);
   const active = activeStates.flatMap((path) => index.withAncestors(path));

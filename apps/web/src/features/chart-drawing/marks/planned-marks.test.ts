@@ -21,7 +21,7 @@ const facts = {
 } as const;
 
 describe("plannedMarks", () => {
-  it("draws the path of a dry run as possible next, and no other", () => {
+  it("marks only the dry run's path as possible next", () => {
     const marks = plannedMarks(facts, {
       transitions: [{ event: "GO", from: "a", to: ["b.one"] }],
       states: ["b.one"],
@@ -34,7 +34,7 @@ describe("plannedMarks", () => {
     expect(marks.tokens).toEqual(["a"]);
   });
 
-  it("leaves the token alone where nothing moves", () => {
+  it("keeps the active state when the dry run takes no transition", () => {
     const marks = plannedMarks(facts, { transitions: [], states: ["a"] });
     expect(marks.states.a?.mark).toBe("active");
     expect(Object.values(marks.transitions)).not.toContain("possible");

@@ -4,16 +4,13 @@ import type { InstanceFacts, StepFact } from "./instance-facts.ts";
 import { marksOf } from "./marks-of.ts";
 import { findTransition } from "./step-paths.ts";
 
-/** What would be taken, and where the instance would stand then. */
+/** The transitions that a dry run would take, and the resulting states. */
 export interface PlannedStep {
   readonly transitions: StepFact["transitions"];
   readonly states: readonly string[];
 }
 
-/**
- * An instance as it stands, with the path that a dry run found drawn as possible next, and nothing else: what else could
- * come is another question.
- */
+/** The instance's current marks, except that only the dry run's path is marked as possible next. */
 export function plannedMarks(facts: InstanceFacts, plan: PlannedStep): ChartMarks {
   const marks = marksOf(facts);
   const index = indexChart(facts.graph);
@@ -38,11 +35,11 @@ export function plannedMarks(facts: InstanceFacts, plan: PlannedStep): ChartMark
   };
 }
 
-/** States that hold the token keep their mark: the path is only planned. */
+/** Active states keep their mark, since the planned step has not run. */
 function planned(mark: StateMark, isEntered: boolean): StateMark {
-  if (isEntered) return HELD.has(mark.mark) ? mark : { ...mark, mark: "possible" };
+  if (isEntered) return ACTIVE_MARKS.has(mark.mark) ? mark : { ...mark, mark: "possible" };
   if (mark.mark !== "possible") return mark;
   return { ...mark, mark: mark.visits === undefined ? "rest" : "visited" };
 }
 
-const HELD = new Set(["active", "waiting", "compensating", "stuck", "overdue"]);
+const ACTIVE_MARKS = new Set(["active", "waiting", "compensating", "stuck", "overdue"]);

@@ -4,22 +4,21 @@ import type { Fact, StateMark, TimerMark } from "./chart-marks.ts";
 import type { EffectFact, InstanceFacts } from "./instance-facts.ts";
 import { hasCompensated, isFailure, readSteps, type StepPaths } from "./step-paths.ts";
 
-/** An instance with everything that its marks are decided by. */
+/** An instance's facts, and the derived sets that determine its marks. */
 export interface InstanceView {
   readonly index: ChartIndex;
   readonly facts: InstanceFacts;
   readonly steps: StepPaths;
-  /** The active leaves and the containers around them. */
+  /** The active leaf states and their ancestors. */
   readonly active: ReadonlySet<string>;
   readonly unreachable: ReadonlySet<string>;
-  /** Ids of the transitions that one event, timer or answer could take now. */
+  /** Ids of the transitions that an event, timer or service result could trigger now. */
   readonly possible: ReadonlySet<string>;
-  /** States that one of those would enter. */
+  /** The states that the `possible` transitions would enter. */
   readonly next: ReadonlySet<string>;
   readonly isCompensation: (path: string) => boolean;
 }
 
-/** Reads an instance's facts against its chart. */
 export function viewInstance(index: ChartIndex, facts: InstanceFacts): InstanceView {
   const ended = facts.status === "done" || facts.status === "stopped";
   const possible = ended ? [] : facts.reachability.possibleNext;
@@ -37,9 +36,8 @@ export function viewInstance(index: ChartIndex, facts: InstanceFacts): InstanceV
   };
 }
 
-/** What one state is for the instance, with its visits, its timer and one line of fact. */
 export function stateMark(view: InstanceView, path: string): StateMark {
-  const mark = nameOf(view, path);
+  const mark = markName(view, path);
   const visits = view.steps.visits.get(path);
   const state = view.index.state(path);
   const hasLetter = view.facts.letters?.includes(path) === true;
@@ -55,24 +53,24 @@ export function stateMark(view: InstanceView, path: string): StateMark {
 }
 
 /**
- * The precedence of LOOK: active or compensating, failed, compensated, done, possible next, visited, unreachable, at rest.
- * Stuck and overdue are kinds of being active, and say more, so they stand before it.
+ * Precedence: active or compensating, failed, compensated, done, possible next, visited, unreachable, at rest. Stuck
+ * and overdue are more specific forms of active, so they come first.
  */
-function nameOf(view: InstanceView, path: string): StateName {
-  if (view.active.has(path)) return activeName(view, path);
+function markName(view: InstanceView, path: string): StateName {
+  if (view.active.has(path)) return activeMarkName(view, path);
   if (isFailed(view, path)) return "failed";
   if (view.steps.visits.has(path) && view.isCompensation(path) && hasUndone(view, path))
     return "compensated";
   const isFinal = view.index.state(path)?.kind === "final";
-  if (isFinal && view.steps.visits.has(path)) return finalName(view, path);
+  if (isFinal && view.steps.visits.has(path)) return finalMarkName(view, path);
   if (view.next.has(path)) return "possible";
   if (view.steps.visits.has(path)) return "visited";
   return view.unreachable.has(path) ? "unreachable" : "rest";
 }
 
-function activeName(view: InstanceView, path: string): StateName {
+function activeMarkName(view: InstanceView, path: string): StateName {
   const state = view.index.state(path);
-  if (state?.kind === "final") return finalName(view, path);
+  if (state?.kind === "final") return finalMarkName(view, path);
   const leaf = view.index.childrenOf(path).length === 0;
   if (view.facts.status === "stopped") return "visited";
   if (leaf && isStuck(view, path)) return "stuck";
@@ -82,8 +80,8 @@ function activeName(view: InstanceView, path: string): StateName {
   return waits ? "waiting" : "active";
 }
 
-/** An end is a good one unless it says otherwise: it makes a dead letter, or is called `failed`. */
-function finalName(view: InstanceView, path: string): StateName {
+/** A final state counts as a success unless it is tagged `dead-letter` or named `failed`. */
+function finalMarkName(view: InstanceView, path: string): StateName {
   const state = view.index.state(path);
   if (state?.tags.includes("dead-letter")) return "dead";
   if (state?.name !== "failed") return "done";
@@ -111,7 +109,7 @@ function isFailed(view: InstanceView, path: string): boolean {
   return exit !== undefined && isFailure(view.index, exit.transition);
 }
 
-/** Nothing can move it: no event, no timer, no answer is waited for, here or in a container around it. */
+/** No event, timer or service result can trigger a transition of this state or its ancestors. */
 function isStuck(view: InstanceView, path: string): boolean {
   if (view.facts.status !== "active") return false;
   return !view.index
@@ -125,7 +123,7 @@ function isOverdue(view: InstanceView, path: string): boolean {
   return now !== undefined && timer?.running === true && timer.dueAt < now;
 }
 
-/** The running timer of a state that is due first; else the one that ran last. */
+/** The state's earliest running timer or, if none is running, its earliest stopped one. */
 function timerOf(view: InstanceView, path: string): TimerMark | undefined {
   const timers = (view.facts.timers ?? []).filter((timer) => timer.state === path);
   const running = timers.filter((timer) => timer.running);

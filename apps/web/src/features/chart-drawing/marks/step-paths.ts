@@ -2,7 +2,6 @@ import type { GraphTransition } from "@sagascope/core/internal/charts";
 import { type ChartIndex, isCompensation } from "./chart-index.ts";
 import type { EarlierFacts, StepFact } from "./instance-facts.ts";
 
-/** The visits of one state. */
 export interface Visits {
   readonly count: number;
   readonly lastAt: Date;
@@ -14,17 +13,17 @@ export interface Exit {
   readonly at: Date;
 }
 
-/** A history read against its chart. */
+/** A history, summarised in terms of its chart's states and transitions. */
 export interface StepPaths {
   readonly visits: ReadonlyMap<string, Visits>;
   readonly lastExit: ReadonlyMap<string, Exit>;
   /** Ids of the transitions that were taken. */
   readonly taken: ReadonlySet<string>;
-  /** Ids of the transitions that never arrived and have not been taken since. */
+  /** Ids of the transitions whose step threw, and that have not been taken since. */
   readonly broken: ReadonlySet<string>;
 }
 
-/** Walks a history, on top of what was counted before it. Steps that failed count as tries, not as visits. */
+/** Accumulates a history on top of the `earlier` summary. Failed steps do not count as visits. */
 export function readSteps(
   index: ChartIndex,
   history: readonly StepFact[],
@@ -67,7 +66,7 @@ function isRedirected({ id }: StepFact["transitions"][number]): boolean {
   return id?.endsWith("|cancel") === true;
 }
 
-/** The transition of the chart that a step says it took. */
+/** Finds the chart's transition that matches one recorded in a step. */
 export function findTransition(
   index: ChartIndex,
   step: StepFact["transitions"][number],
@@ -82,7 +81,10 @@ export function findTransition(
   );
 }
 
-/** Whether a transition means that its state failed: a service's error, a timeout that leads where the error leads, or the failure of a saga's request or sleep. */
+/**
+ * Whether a transition means that its state failed: a service error, a timeout with the same target as the error, or a
+ * failed saga request or sleep.
+ */
 export function isFailure(index: ChartIndex, transition: GraphTransition): boolean {
   if (transition.kind === "error") return true;
   if (transition.actions.includes("sagaFailRequest") || transition.guard === "sagaHasNoWakeTime")
@@ -93,7 +95,6 @@ export function isFailure(index: ChartIndex, transition: GraphTransition): boole
     .some((other) => other.kind === "error" && other.to.join(" ") === transition.to.join(" "));
 }
 
-/** Whether an instance has undone anything. */
 export function hasCompensated(index: ChartIndex, paths: StepPaths): boolean {
   return [...paths.visits.keys()].some((path) => isCompensation(index, path));
 }

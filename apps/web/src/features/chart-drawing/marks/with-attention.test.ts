@@ -33,8 +33,8 @@ function marked(activeStates: string[], attention: "stuck" | "overdue", timers: 
   return activeStates.map((path) => states[path]?.mark);
 }
 
-describe("an instance of parallel regions that needs a person", () => {
-  it("is stuck where its call gave up, not where it takes events or has ended", () => {
+describe("withAttention for parallel regions", () => {
+  it("marks only the region with a service call as stuck", () => {
     expect(marked(["pay.open", "pack.open", "remind.over"], "stuck")).toEqual([
       "stuck",
       "active",
@@ -42,7 +42,7 @@ describe("an instance of parallel regions that needs a person", () => {
     ]);
   });
 
-  it("is overdue only where its timer is late", () => {
+  it("marks only the region with a late timer as overdue", () => {
     const late = { state: "remind.open", label: "after.1000", dueAt: new Date(0), running: true };
     expect(marked(["pay.open", "pack.open", "remind.open"], "overdue", [late])).toEqual([
       "active",
@@ -51,7 +51,7 @@ describe("an instance of parallel regions that needs a person", () => {
     ]);
   });
 
-  it("is overdue wherever it has not ended if it waits for no call and no timer", () => {
+  it("marks all unfinished regions as overdue when none waits for a call or timer", () => {
     expect(marked(["pay.over", "pack.open", "remind.over"], "overdue")).toEqual([
       "done",
       "overdue",

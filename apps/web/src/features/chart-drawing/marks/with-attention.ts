@@ -3,8 +3,8 @@ import { indexChart } from "./chart-index.ts";
 import type { ChartMarks } from "./chart-marks.ts";
 
 /**
- * Show on the tokens what the server says of the whole instance: it knows calls that gave up and what is late, which the chart
- * alone does not tell. Of parallel regions only those are marked that can be the reason.
+ * Applies the server's stuck or overdue status to the active states. The chart alone cannot show that a call stopped
+ * retrying or that an instance is late. Among parallel regions, only those that could be the cause are marked.
  */
 export function withAttention(
   graph: ChartGraph,
@@ -14,15 +14,18 @@ export function withAttention(
   if (attention === undefined) return marks;
   const hasLateTimer = marks.tokens.some((path) => marks.states[path]?.mark === "overdue");
   if (attention === "overdue" && hasLateTimer) return marks;
-  const held = heldTokens(graph, marks, attention).flatMap((path) => {
+  const blocked = blockedStates(graph, marks, attention).flatMap((path) => {
     const mark = marks.states[path];
     return mark ? [[path, { ...mark, mark: attention }] as const] : [];
   });
-  return { ...marks, states: { ...marks.states, ...Object.fromEntries(held) } };
+  return { ...marks, states: { ...marks.states, ...Object.fromEntries(blocked) } };
 }
 
-/** Those that wait for a call or, to be overdue, a timer; if none does, all that have not ended. */
-function heldTokens(
+/**
+ * The active states that wait for a service call or, for `overdue`, a timer. If there are none, all active states that
+ * are not final.
+ */
+function blockedStates(
   graph: ChartGraph,
   marks: ChartMarks,
   attention: "stuck" | "overdue",
@@ -34,6 +37,6 @@ function heldTokens(
   const open = marks.tokens.filter((path) => index.state(path)?.kind !== "final");
   const waiting = open.filter((path) => index.withAncestors(path).some(waits));
   if (waiting.length > 0) return waiting;
-  // The end of a container that nothing leads out of is where an instance is stuck.
+  // If every active state is final, the instance is stuck in a finished container that has no outgoing transition.
   return open.length > 0 ? open : marks.tokens;
 }

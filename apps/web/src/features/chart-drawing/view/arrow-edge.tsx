@@ -7,10 +7,9 @@ import { ArrowLine, arrowHead, arrowLine } from "../../../ui/arrow-line.tsx";
 import { LABEL_LINE } from "../build/node-size.ts";
 import type { ArrowFlowEdge } from "./flow-elements.ts";
 
-/** From a label's upper left corner to the baseline of its first letter. */
+/** The offset from a label's top left corner to the baseline of its first character. */
 const FIRST_LETTER = { x: 1, y: 11 } as const;
 
-/** An arrow along the route that the layout gave it, with its label. */
 export function ArrowEdge({ data }: EdgeProps<ArrowFlowEdge>) {
   if (!data) return null;
   const { points, dots, origin, label, whole, mark, difference } = data;
@@ -47,10 +46,10 @@ export function ArrowEdge({ data }: EdgeProps<ArrowFlowEdge>) {
   );
 }
 
-/** How far along its route a broken arrow ends. */
+/** The fraction of its route at which a broken arrow ends. */
 const BREAK_AT = 0.55;
 
-/** A transition that never arrived: red up to a cross, and dotted from there. */
+/** A transition whose step threw: red up to a cross, then dotted. */
 function BrokenLine({ points }: { readonly points: readonly Point[] }) {
   const cut = pointAlong(points, BREAK_AT);
   const line = arrowLine(points);

@@ -19,7 +19,7 @@ function drawn(marks: ChartMarks) {
 }
 
 describe("ChartCanvas", () => {
-  it("gives React Flow a node for each state and an edge for each arrow, where the layout has them", () => {
+  it("renders a node per state and an edge per arrow at their layout positions", () => {
     const all = drawn(NO_MARKS);
     expect(all(".react-flow__node").map(({ style }) => [style.transform, style.width])).toEqual(
       layout.nodes.map(({ box }) => [`translate(${box.x}px,${box.y}px)`, `${box.width}px`]),
@@ -47,7 +47,7 @@ describe("ChartCanvas", () => {
     expect(all(".a-broken .rest")).toHaveLength(1);
   });
 
-  it("keeps a state in the tab order although the token is on none", () => {
+  it("keeps a state in the tab order when the token's state is not in the chart", () => {
     expect(drawn({ ...NO_MARKS, tokens: ["gone"] })("[data-state][tabindex='0']")).toHaveLength(1);
   });
 });

@@ -56,7 +56,6 @@ interface CanvasProps extends ChartDrawingProps {
 const NODE_TYPES = { state: PlacedState } as const;
 const EDGE_TYPES = { arrow: ArrowEdge } as const;
 
-/** The drawing on a surface that pans and zooms. */
 export function ChartCanvas(props: CanvasProps) {
   const { marks, selected, onSelect, keys = true } = props;
   const layout = useFittingLayout(props.layout);
@@ -74,10 +73,10 @@ export function ChartCanvas(props: CanvasProps) {
     [layout, marks, selected, focused, isSelectable],
   );
   const edges = useMemo(() => flowEdges(layout, marks), [layout, marks]);
-  const isFirstFrame = useFirstFrame(layout.nodes.length > STATES_AT_ONCE);
-  const move = useArrowMoves(layout, show, wrapper);
+  const isFirstFrame = useFirstFrame(layout.nodes.length > FIRST_FRAME_STATES_MAX);
+  const move = useArrowKeyNavigation(layout, show, wrapper);
   useEffect(() => {
-    if (selected !== undefined) show(selected); // also one that a link names
+    if (selected !== undefined) show(selected); // including a state selected by a link
   }, [selected, show]);
   return (
     // biome-ignore lint/a11y/useSemanticElements: a fieldset groups form controls, not the states of a chart
@@ -118,9 +117,9 @@ export function ChartCanvas(props: CanvasProps) {
       >
         <ViewportPortal>
           <Tokens layout={layout} marks={marks} />
-          <WhenThere run={fitFirst} />
+          <OnMount run={fitFirst} />
         </ViewportPortal>
-        <ChartMap layout={layout} marks={marks} onMoved={onMoved} />
+        <ChartMinimap layout={layout} marks={marks} onMoved={onMoved} />
         <Panel position="bottom-left" className="m-2! flex rounded-2 bg-surface shadow-2">
           <IconButton glyph="minus" label="Zoom out" onClick={() => zoomOut()} />
           <IconButton glyph="plus" label="Zoom in" onClick={() => zoomIn()} />
@@ -132,8 +131,11 @@ export function ChartCanvas(props: CanvasProps) {
   );
 }
 
-/** Larger charts show what is in view first, to keep the goal of `bench/chart-layout.ts`. The keyboard and exports need the rest too. */
-const STATES_AT_ONCE = 60;
+/**
+ * Larger charts render only their visible states in the first frame, to meet the target in `bench/chart-layout.ts`. The
+ * rest follows, since keyboard navigation and exports need it.
+ */
+const FIRST_FRAME_STATES_MAX = 60;
 
 /** True until the first frame is painted, if `isNeeded`. */
 function useFirstFrame(isNeeded: boolean): boolean {
@@ -147,8 +149,10 @@ function useFirstFrame(isNeeded: boolean): boolean {
   return isFirst;
 }
 
-/** A minimap while the chart is larger than its canvas, in the corner where it covers least. */
-function ChartMap(props: Pick<CanvasProps, "layout" | "marks"> & { readonly onMoved: () => void }) {
+/** Shows a minimap while the chart overflows its canvas, in the corner where it covers the least. */
+function ChartMinimap(
+  props: Pick<CanvasProps, "layout" | "marks"> & { readonly onMoved: () => void },
+) {
   const { layout, marks, onMoved } = props;
   const place = {
     clientWidth: useStore(({ width }) => width),
@@ -177,7 +181,10 @@ function ChartMap(props: Pick<CanvasProps, "layout" | "marks"> & { readonly onMo
   );
 }
 
-/** The orientation that suits the canvas. Only a new width reconsiders it, so opening a state's details does not turn the chart. */
+/**
+ * Picks the orientation that fits the canvas best. It is recomputed only when the width changes, so opening a state's
+ * details does not rotate the chart.
+ */
 function useFittingLayout(layout: ChartLayout): ChartLayout {
   const store = useStoreApi();
   const clientWidth = useStore(({ width }) => width);
@@ -193,8 +200,8 @@ function useFittingLayout(layout: ChartLayout): ChartLayout {
   );
 }
 
-/** Runs once the states are in the document, before they are laid out and painted for the first time. */
-function WhenThere({ run }: { readonly run: () => void }) {
+/** Calls `run` after the states are mounted, but before the browser first lays them out and paints them. */
+function OnMount({ run }: { readonly run: () => void }) {
   useLayoutEffect(run, [run]);
   return null;
 }
@@ -219,7 +226,7 @@ function ZoomKeys(props: {
   return null;
 }
 
-/** Fitting the chart into its place, and keeping it fitted when that place changes, until somebody moves it. */
+/** Fits the chart to its canvas, and refits it on resize until the user pans or zooms. */
 function useViewport(
   layout: ChartLayout,
   marks: ChartMarks,
@@ -233,7 +240,7 @@ function useViewport(
   const latestSelected = useRef(selected);
   latestSelected.current = selected;
   const wasMoved = useRef(false);
-  const isWhole = useRef(false); // somebody asked to see all of it
+  const isWhole = useRef(false); // the user asked to fit the whole chart
 
   const fitIn = useCallback(
     (place: Place, zoomMin: number) => {
@@ -247,7 +254,8 @@ function useViewport(
     [fitIn, wrapper],
   );
   const fitFirst = useCallback(() => {
-    // As React Flow measured it while it was empty: measured now, all of the chart would be laid out at a zoom that is not kept.
+    // Use the size that React Flow measured while it was empty. Measuring now would force a browser layout of the whole
+    // chart at a zoom that is about to change.
     const { width, height } = store.getState();
     if (!wasMoved.current) fitIn({ clientWidth: width, clientHeight: height }, READABLE_ZOOM);
   }, [fitIn, store]);
@@ -277,8 +285,8 @@ function useViewport(
   const onMoved = useCallback(() => {
     wasMoved.current = true;
   }, []);
-  /** React Flow tells of moves by a pointer only. */
-  const byHand = (move: () => unknown) => () => {
+  /** React Flow reports only pointer moves, so record zooming by button or key here. */
+  const manually = (move: () => unknown) => () => {
     onMoved();
     move();
   };
@@ -291,23 +299,23 @@ function useViewport(
     fit: fitWhole,
     fitFirst,
     show,
-    zoomIn: byHand(zoomIn),
-    zoomOut: byHand(zoomOut),
+    zoomIn: manually(zoomIn),
+    zoomOut: manually(zoomOut),
     onMoved,
   } as const;
 }
 
 const MOVES = new Set(["ArrowLeft", "ArrowRight", "ArrowUp", "ArrowDown"]);
 
-/** Arrow keys go from state to state along the arrows, with Shift out of a container and into it; the focus goes with them. */
-function useArrowMoves(
+/** Arrow keys move the focus between states along transitions. With Shift, they move out of or into a container. */
+function useArrowKeyNavigation(
   layout: ChartLayout,
   show: (path: string) => void,
   wrapper: React.RefObject<HTMLDivElement | null>,
 ) {
   return (event: KeyboardEvent) => {
     if (!MOVES.has(event.key) || !(event.target instanceof HTMLElement)) return;
-    if (event.altKey || event.metaKey || event.ctrlKey) return; // the browser's own, such as the way back
+    if (event.altKey || event.metaKey || event.ctrlKey) return; // leave browser shortcuts such as Back alone
     const path = event.target.dataset.state;
     if (path === undefined) return;
     const turn = event.shiftKey ? nestedOf : neighbourOf;

@@ -17,14 +17,14 @@ const VIEWS = [
   { value: "table", label: "Table" },
 ] as const;
 
-/** A chart in a card, as a drawing or as a table of the same facts. It fills its place; `children` stand under it. */
+/** A card that shows a chart as a drawing or a table. It fills its parent, and renders `children` below the chart. */
 export function ChartCard(
   props: ChartDrawingProps & {
     readonly title: ReactNode;
     readonly sub?: ReactNode;
-    /** What an exported file is called. */
+    /** The base name of exported files. */
     readonly exportName?: string;
-    /** Over the drawing: a structure that differs, for instance. Then give no marks. */
+    /** Shown above the drawing, for example to warn that the chart's structure differs. In that case, omit `marks`. */
     readonly banner?: ReactNode;
     readonly children?: ReactNode;
   },

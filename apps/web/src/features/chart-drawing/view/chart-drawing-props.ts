@@ -1,19 +1,19 @@
 import type { ChartGraph } from "@sagascope/core/internal/charts";
 import type { ChartMarks } from "../marks/chart-marks.ts";
 
-/** What a drawing of a chart needs. Give `marks` for an instance; without them the chart alone is drawn. */
+/** Pass `marks` to show an instance. Without them, only the chart is drawn. */
 export interface ChartDrawingProps {
   readonly graph: ChartGraph;
-  /** Of the chart, where it is known: versions that are drawn alike share a layout then. */
+  /** If given, chart versions that look the same share a layout. */
   readonly structureHash?: string;
   readonly marks?: ChartMarks;
   /** Path of the state whose details are shown elsewhere. */
   readonly selected?: string;
   readonly onSelect?: (path: string) => void;
   readonly legend?: boolean;
-  /** Whether `+`, `-` and `0` zoom; off where several charts stand on a page. */
+  /** Whether `+`, `-` and `0` zoom. Turn this off on pages with several charts. */
   readonly keys?: boolean;
-  /** The canvas takes its height from the chart instead of filling its place. */
+  /** The canvas takes its height from the chart instead of filling its parent. */
   readonly ownHeight?: boolean;
   readonly className?: string;
 }

@@ -10,12 +10,12 @@ afterEach(cleanup);
 const GRAPH = chartGraph(parseChart({ id: "order", initial: "open", states: { open: {} } }));
 
 describe("ChartDrawing", () => {
-  it("says where a token stands that the chart has no state for", () => {
+  it("warns when an active state is not in the chart", () => {
     render(<ChartDrawing graph={GRAPH} marks={{ ...NO_MARKS, tokens: ["open", "held"] }} />);
     expect(screen.getByRole("alert").textContent).toContain("This chart has no state held.");
   });
 
-  it("says nothing while every token has its state", () => {
+  it("shows no warning when all active states are in the chart", () => {
     render(<ChartDrawing graph={GRAPH} marks={{ ...NO_MARKS, tokens: ["open"] }} />);
     expect(screen.queryByRole("alert")).toBeNull();
   });

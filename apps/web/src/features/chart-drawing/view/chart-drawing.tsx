@@ -14,15 +14,21 @@ import { useChartLayout } from "./use-chart-layout.ts";
 import "@xyflow/react/dist/base.css";
 import "./chart.css";
 
-/** A chart as a map: states with what an instance makes of them, arrows in their gutters, tokens that move. It fills its place. */
+/** Draws a chart with an instance's marks and tokens. It fills its parent. */
 export function ChartDrawing(props: ChartDrawingProps) {
   const { graph, marks = NO_MARKS, legend = true, className } = props;
   const state = useChartLayout(graph, props.structureHash);
-  const nowhere = marks.tokens.filter((path) => !graph.states.some((one) => one.path === path));
+  const missingStates = marks.tokens.filter(
+    (path) => !graph.states.some((one) => one.path === path),
+  );
   return (
     <div className={cx("flex min-h-0 min-w-0 flex-1 flex-col", className)}>
-      {nowhere.length > 0 && (
-        <Note kind="warn" title={`This chart has no state ${joinOr(nowhere)}.`} className="m-2.5">
+      {missingStates.length > 0 && (
+        <Note
+          kind="warn"
+          title={`This chart has no state ${joinOr(missingStates)}.`}
+          className="m-2.5"
+        >
           The instance is in that state, but the chart shown does not contain it.
         </Note>
       )}

@@ -5,7 +5,7 @@ import type { ChartMarks } from "../marks/chart-marks.ts";
 import { DIFFERENCES, type Difference } from "../marks/difference.ts";
 import { DIFFERENCE_TEXT } from "./difference-badge.tsx";
 
-/** The states that this drawing shows, with their glyphs; a state that does not occur is not explained. */
+/** Explains only the marks that occur in this drawing. */
 export function ChartLegend({ marks }: { readonly marks: ChartMarks }) {
   const all = Object.entries(marks.states).flatMap(([path, mark]) => (path === "" ? [] : [mark]));
   const used = new Set(all.map(({ mark }) => mark));

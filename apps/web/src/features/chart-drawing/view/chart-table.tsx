@@ -15,8 +15,7 @@ import { DIFFERENCES } from "../marks/difference.ts";
 import { DIFFERENCE_TEXT } from "./difference-badge.tsx";
 import { factWords } from "./state-words.ts";
 
-/** The words of an arrow's mark; arrows that were not taken say nothing. */
-const MARK_WORDS = {
+const MARK_LABELS = {
   visited: "taken",
   failed: "failed",
   compensating: "undone",
@@ -26,7 +25,7 @@ const MARK_WORDS = {
   rest: undefined,
 } as const satisfies Record<TransitionMark, string | undefined>;
 
-/** A chart as a table: the same facts as the drawing, state by state, with where each can go. */
+/** The drawing's information as a table, with one row per state and its transitions. */
 export function ChartTable(props: { readonly graph: ChartGraph; readonly marks?: ChartMarks }) {
   const { graph, marks = NO_MARKS } = props;
   const zone = useTimeZone();
@@ -111,15 +110,15 @@ function Exits(props: {
     .filter((transition) => transition.from === from)
     .map((transition) => {
       const difference = marks.differences?.transitions[transition.id];
-      const said = difference
+      const markLabel = difference
         ? DIFFERENCES[difference].label.toLowerCase()
-        : MARK_WORDS[marks.transitions[transition.id] ?? "rest"];
+        : MARK_LABELS[marks.transitions[transition.id] ?? "rest"];
       return (
         <div key={transition.id} title={transition.event} className="leading-5">
           {transitionWords(transition, graph.transitions)}
           <span className="text-ink-3"> → </span>
           {transition.to.join(" and ") || "stays"}
-          {said && <span className="text-ink-3">, {said}</span>}
+          {markLabel && <span className="text-ink-3">, {markLabel}</span>}
         </div>
       );
     });

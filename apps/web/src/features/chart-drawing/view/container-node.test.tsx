@@ -24,7 +24,7 @@ const NODE: PlacedNode = {
   box: { x: 0, y: 0, width: 200, height: 100 },
 };
 
-/** What a reader without colours has to go by. */
+/** The outline and icon, which are all that a reader without colour vision can use. */
 function shapeOf(mark: StateName | undefined, node = NODE): string {
   const { container } = render(<ContainerNode node={node} mark={mark && { mark }} />);
   const outline = container.querySelector(".state-outline")?.getAttribute("class") ?? "no box";
@@ -34,19 +34,19 @@ function shapeOf(mark: StateName | undefined, node = NODE): string {
 }
 
 describe("ContainerNode", () => {
-  it("draws each state of a container with a line and a glyph of its own", () => {
+  it("gives each mark a distinct combination of outline and icon", () => {
     const names = Object.keys(STATES) as StateName[];
     expect(new Set(names.map((name) => shapeOf(name))).size).toBe(names.length);
     expect(shapeOf(undefined)).toBe(shapeOf("rest"));
   });
 
-  it("tells the states of a region apart, which has no box", () => {
+  it("distinguishes the marks of a region, which has no outline", () => {
     const region = { ...NODE, isRegion: true };
     const names: StateName[] = ["rest", "active", "failed", "unreachable", "visited"];
     expect(new Set(names.map((name) => shapeOf(name, region))).size).toBe(names.length);
   });
 
-  it("has a badge for a dead letter", () => {
+  it("shows a badge for a dead letter", () => {
     const badge = <ContainerNode node={NODE} mark={{ mark: "visited", badge: "dead" }} />;
     const plain = <ContainerNode node={NODE} mark={{ mark: "visited" }} />;
     const glyphs = (drawn: React.ReactElement) => {

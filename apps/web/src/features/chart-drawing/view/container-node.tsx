@@ -14,7 +14,7 @@ import { TimerPill } from "./timer-pill.tsx";
 const NAMES = { blue: "text-blue", violet: "text-violet", amber: "text-amber" } as const;
 const RADIUS = 10;
 
-/** The hue of a container that holds a token; `undefined` for others. */
+/** The colour of an active container; `undefined` for an inactive one. */
 function containerHue(mark: StateMark | undefined): keyof typeof NAMES | undefined {
   if (!mark) return undefined;
   const look = lookOf(mark.mark);
@@ -24,8 +24,8 @@ function containerHue(mark: StateMark | undefined): keyof typeof NAMES | undefin
 }
 
 /**
- * A state with states in it: the outline and glyph that a state without any would have, so that hue is never all that tells
- * them apart, and its name at the top left. A region has no box of its own; its glyph stands by its name.
+ * A compound or parallel state, with its name at the top left. It uses the same outlines and icons as leaf states, so
+ * that colour is never the only indicator. A region has no outline, only the icon beside its name.
  */
 export function ContainerNode(props: {
   readonly node: PlacedNode;

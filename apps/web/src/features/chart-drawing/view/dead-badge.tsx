@@ -1,7 +1,7 @@
 import { cx } from "../../../lib/cx.ts";
 import { Glyph } from "../../../ui/glyph.tsx";
 
-/** Says on the upper right of a state's edge that a dead letter waits there, or, if it is only possible, would come of it. */
+/** A badge at a state's top right corner: the state has a dead letter or, if `possible`, would create one. */
 export function DeadBadge({ possible }: { readonly possible: boolean }) {
   return (
     <span

@@ -11,7 +11,7 @@ interface Fixture {
 const RANDOM = 60;
 const SEED = 42;
 
-/** What the golden charts lack: several states at once, memory, and steps that nothing has to trigger. */
+/** Features that the golden charts lack: parallel states, history states and eventless transitions. */
 const SHAPES: Readonly<Record<string, object>> = {
   parallel: {
     initial: "idle",
@@ -97,7 +97,7 @@ const SHAPES: Readonly<Record<string, object>> = {
   },
 };
 
-/** Every chart that drawings are held against: the golden ones, those of the shapes that these lack, and random ones. */
+/** All charts that drawings are tested against: the golden charts, `SHAPES` and random charts. */
 export function fixtureCharts(): readonly Fixture[] {
   return [
     ...[...charts, ...sagas].map(({ name, chart }) => ({ name, chart })),
@@ -109,7 +109,6 @@ export function fixtureCharts(): readonly Fixture[] {
   ];
 }
 
-/** Those of the shapes that the golden charts lack. */
 export function shapeCharts(): readonly Fixture[] {
   return Object.entries(SHAPES).map(([name, chart]) => ({ name, chart: { id: name, ...chart } }));
 }

@@ -16,7 +16,7 @@ const FAILURE = { name: "Error", message: "failed" };
 
 type SentEvent = Parameters<typeof stepInstance>[2];
 
-/** The same numbers each time, so that a failure can be looked at. */
+/** A seeded generator, so that failures are reproducible. */
 export function randomFrom(seed: number): (below: number) => number {
   let state = seed >>> 0;
   return (below) => {
@@ -32,7 +32,7 @@ interface Names {
   readonly delays: Set<string>;
 }
 
-/** Every name that a chart needs code for, found in its JSON. */
+/** Collects the names of the guards, actions, services and delays in a chart's JSON. */
 function namesIn(value: unknown, names: Names): Names {
   if (typeof value !== "object" || value === null) return names;
   if (Array.isArray(value)) {
@@ -60,7 +60,7 @@ function nameOf(value: unknown): string[] {
   return typeof type === "string" ? [type] : [];
 }
 
-/** A chart whose guards toss a coin and whose code does nothing: each walk goes another way. */
+/** Compiles a chart with random guards and no-op code, so that each walk takes a different path. */
 export function machineOf(chart: unknown, random: (below: number) => number): CompiledMachine {
   const { guards, actions, services, delays } = namesIn(chart, {
     guards: new Set(),
@@ -78,7 +78,7 @@ export function machineOf(chart: unknown, random: (below: number) => number): Co
   });
 }
 
-/** Everything that could happen to an instance: events from outside, answers, failures, timers. */
+/** Drives an instance with random external events, service results, service failures and timers. */
 export class Walk {
   readonly #calls = new Set<string>();
   readonly #timers = new Map<string, string>();
@@ -94,7 +94,7 @@ export class Walk {
     this.#note(this.last);
   }
 
-  /** @returns whether anything could happen at all */
+  /** @returns false if no step could be taken */
   step(random: (below: number) => number): boolean {
     const possible: SentEvent[] = [
       ...this.#events.map((type) => ({ type })),
@@ -109,7 +109,7 @@ export class Walk {
     try {
       this.last = stepInstance(this.#machine, this.last.snapshot, event);
     } catch (error) {
-      if (isStepFailure(error)) return false; // it never comes to rest: the instance stays where it was
+      if (isStepFailure(error)) return false; // an endless loop; the instance keeps its previous state
       throw error;
     }
     this.#note(this.last);
@@ -130,7 +130,7 @@ function isStepFailure(error: unknown): boolean {
   return error instanceof SagascopeError && error.code === "STEP_FAILED";
 }
 
-/** A walk at its beginning; undefined where the coin has the chart's first step go round for ever. */
+/** Returns undefined if the random guards make the chart's first step loop endlessly. */
 export function startWalk(machine: CompiledMachine): Walk | undefined {
   try {
     return new Walk(machine);
