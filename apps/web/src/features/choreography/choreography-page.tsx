@@ -22,9 +22,9 @@ const VIEWS = [
   { value: "table", label: "Table", glyph: "audit" },
 ] as const;
 
-const REFRESH_MS = 2_000; // counts over a day's envelopes: no one reads them four times a second
+const REFRESH_MS = 2_000; // counts over a day do not need faster updates
 
-/** Who tells whom what: declared by the charts and routes that run, with how often it happened and what went wrong. */
+/** A map of event producers and consumers, derived from the running charts and routes, with traffic and failures. */
 export function ChoreographyPage() {
   const trpc = useTRPC();
   const url = useUrlParams();

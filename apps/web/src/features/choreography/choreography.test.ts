@@ -1,8 +1,8 @@
 import { describe, expect, it } from "vitest";
 import { hoursCounted, orphansOf, rateWords } from "./choreography.ts";
 
-describe("rateWords", () => {
-  it("says how often something comes in the unit that fits", () => {
+describe("formatEventRate", () => {
+  it("picks a unit that suits the rate", () => {
     expect(rateWords(0, 24)).toBe("");
     expect(rateWords(2, 24)).toBe("2 per day");
     expect(rateWords(84, 24)).toBe("3.5 per h");
@@ -12,7 +12,7 @@ describe("rateWords", () => {
 });
 
 describe("hoursCounted", () => {
-  it("is the time that the counts cover, and at least a minute", () => {
+  it("returns the period that the counts cover, and at least a minute", () => {
     const since = new Date(0);
     expect(rateWords(59, hoursCounted({ since }, 180_000))).toBe("20 per min");
     expect(rateWords(1, hoursCounted({ since }, 5))).toBe("1 per min");
@@ -21,14 +21,14 @@ describe("hoursCounted", () => {
 });
 
 describe("orphansOf", () => {
-  it("counts by machine what nobody takes and what nobody says", () => {
-    const said = { topic: "events", type: "t" };
+  it("counts each machine's types without a consumer or producer", () => {
+    const published = { topic: "events", type: "t" };
     const orphans = orphansOf({
       unheard: [
-        { ...said, machine: "order", count: 3 },
-        { ...said, machine: "order", count: 0 },
+        { ...published, machine: "order", count: 3 },
+        { ...published, machine: "order", count: 0 },
       ],
-      unsaid: [{ ...said, machine: "mail" }],
+      unsaid: [{ ...published, machine: "mail" }],
     });
     expect([...orphans]).toEqual([
       ["order", { unheard: 2, unsaid: 0 }],

@@ -2,12 +2,11 @@ import { formatCount } from "@/lib/format-number.ts";
 import type { RouterOutputs } from "@/trpc/react.tsx";
 import { groupBy } from "../../lib/group-by.ts";
 
-/** The map as the console reads it. */
 export type ChoreographyView = RouterOutputs["choreography"]["get"];
 export type MapNode = ChoreographyView["nodes"][number];
 export type MapLink = ChoreographyView["links"][number];
 
-/** What a place on the map is called, in words. */
+/** The icon and label of each kind of node. */
 export const NODE_KINDS = {
   machine: { glyph: "instances", words: "machine" },
   service: { glyph: "external", words: "observed, no chart" },
@@ -16,20 +15,20 @@ export const NODE_KINDS = {
   feed: { glyph: "pipes", words: "feed" },
 } as const satisfies Record<MapNode["kind"], { glyph: string; words: string }>;
 
-/** All that goes from one place to another, as one arrow. */
+/** All links from one node to another, drawn as one arrow. */
 export interface LinkBundle {
   readonly id: string;
   readonly from: string;
   readonly to: string;
-  /** The busiest first. */
+  /** Sorted by count, descending. */
   readonly links: readonly MapLink[];
   readonly look: BundleLook;
 }
 
-/** The worst of a bundle's links decides how it is drawn. */
+/** Determined by the bundle's most severe link. */
 export type BundleLook = "failed" | "warning" | "rest" | "untaken";
 
-/** One arrow for each pair of places; a map with an arrow a type would be a thicket. */
+/** Groups links by source and target, since one arrow per event type would clutter the map. */
 export function bundlesOf(links: readonly MapLink[]): readonly LinkBundle[] {
   const byPair = groupBy(links, ({ from, to }) => `${from} → ${to}`);
   return [...byPair].map(([id, bundle]) => {
@@ -37,17 +36,16 @@ export function bundlesOf(links: readonly MapLink[]): readonly LinkBundle[] {
       (one, other) => other.count - one.count || one.type.localeCompare(other.type),
     );
     const { from = "", to = "" } = sorted[0] ?? {};
-    return { id, from, to, links: sorted, look: lookOf(sorted) };
+    return { id, from, to, links: sorted, look: bundleStyle(sorted) };
   });
 }
 
-function lookOf(links: readonly MapLink[]): BundleLook {
+function bundleStyle(links: readonly MapLink[]): BundleLook {
   if (links.some(({ openLetters, isUnhandled }) => openLetters > 0 || isUnhandled)) return "failed";
   if (links.some(({ isEndless }) => isEndless)) return "warning";
   return links.some(({ count }) => count > 0) ? "rest" : "untaken";
 }
 
-/** The name of a place by its id. */
 export function nameOf(nodes: readonly MapNode[], id: string): string {
   return nodes.find((node) => node.id === id)?.name ?? id;
 }
@@ -71,7 +69,10 @@ function rounded(rate: number): string {
   return rate < 10 ? String(Math.round(rate * 10) / 10) : formatCount(Math.round(rate));
 }
 
-/** What is odd about the machines: types that one says and nobody takes, types that one waits for and nobody says. */
+/**
+ * Counts, per machine, the types that it publishes without a consumer (`unheard`) and those it expects without a
+ * producer (`unsaid`).
+ */
 export function orphansOf(
   view: Pick<ChoreographyView, "unheard" | "unsaid">,
 ): ReadonlyMap<string, { readonly unheard: number; readonly unsaid: number }> {

@@ -5,22 +5,21 @@ import type { ChoreographyView } from "./choreography.ts";
 import { layoutMap } from "./layout/layout-map.ts";
 import type { MapLayout } from "./layout/map-layout.ts";
 
-/** Where the layout of the map stands. */
 export type MapLayoutState =
   | { readonly kind: "working" }
   | { readonly kind: "ready"; readonly layouts: readonly [MapLayout, MapLayout] }
   | { readonly kind: "failed"; readonly reason: string };
 
 /**
- * Lays the map out anew when its places, arrows or what is written beside them change; while it does, the map stands as it was, so
- * that counts that go up do not make it flicker.
+ * Recomputes the layout when the nodes, links or counts change. The previous layout stays visible meanwhile, so that
+ * rising counts do not cause flicker.
  */
 export function useMapLayout(view: ChoreographyView): MapLayoutState {
   const { nodes, links } = view;
 
   const [state, setState] = useState<MapLayoutState>({ kind: "working" });
   const key = useMemo(() => JSON.stringify([nodes, links]), [nodes, links]);
-  // biome-ignore lint/correctness/useExhaustiveDependencies: a map that says the same is not laid out again, even as another object
+  // biome-ignore lint/correctness/useExhaustiveDependencies: `key` compares nodes and links by content, so equal data in new objects is not laid out again
   useEffect(() => {
     let isCurrent = true;
     Promise.all([layoutMap(nodes, links, "RIGHT"), layoutMap(nodes, links, "DOWN")]).then(

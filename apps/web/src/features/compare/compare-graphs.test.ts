@@ -18,7 +18,7 @@ describe("compareGraphs", () => {
     expect(same.before).toEqual({ states: {}, transitions: {} });
   });
 
-  it("marks what was added in the new version, and what was removed in the old one", () => {
+  it("marks additions in the new version and removals in the old one", () => {
     const after = graph({
       a: { on: { GO: "d" }, after: { 5000: "c" } },
       d: { on: { NEXT: "c" } },
@@ -41,7 +41,7 @@ describe("compareGraphs", () => {
     ]);
   });
 
-  it("says that a timeout is longer, not that one is gone and another came", () => {
+  it("reports a longer timeout as a change, not as a removal and an addition", () => {
     const after = graph({
       a: { on: { GO: "b" }, after: { 8000: "c" } },
       b: { invoke: { id: "pay", src: "payV1", onDone: "c" } },
@@ -60,7 +60,7 @@ describe("compareGraphs", () => {
     expect(now.transitions).toEqual({ "a|after.8000|0": "changed" });
   });
 
-  it("says that a state calls another service, and that a guard came", () => {
+  it("reports a changed service and an added guard", () => {
     const after = graph({
       a: { on: { GO: { target: "b", guard: "isPaid" } }, after: { 5000: "c" } },
       b: { invoke: { id: "pay", src: "payV2", onDone: "c" } },
@@ -72,7 +72,7 @@ describe("compareGraphs", () => {
     ]);
   });
 
-  it("pairs each transition once where several have the same trigger", () => {
+  it("pairs each transition once when several have the same trigger", () => {
     const guarded = (...targets: string[]) =>
       graph({
         a: { on: { GO: targets.map((target) => ({ target, guard: `to_${target}` })) } },

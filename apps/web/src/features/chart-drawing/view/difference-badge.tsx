@@ -1,7 +1,6 @@
 import { cx } from "../../../lib/cx.ts";
 import { DIFFERENCES, type Difference } from "../marks/difference.ts";
 
-/** The colour of a difference's words. */
 export const DIFFERENCE_TEXT = {
   added: "text-green",
   removed: "text-red",
@@ -16,7 +15,10 @@ const EDGES = {
   only: "border-ink-2",
 } as const satisfies Record<Difference, string>;
 
-/** How a state differs from the chart beside it. A leaf has only the sign, on its corner: words would cover the labels of its arrows. */
+/**
+ * Shows how a state differs from the compared chart. A leaf state gets only the sign, since text would cover its
+ * arrows' labels.
+ */
 export function DifferenceBadge({
   difference,
   of,

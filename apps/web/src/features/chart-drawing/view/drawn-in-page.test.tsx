@@ -11,17 +11,17 @@ import { renderCanvas } from "./testing/render-canvas.tsx";
 
 afterEach(cleanup);
 
-const RUNS = 12; // of each chart: the model test makes thousands
+const RUNS = 12; // per chart; the test of the marks alone runs thousands
 const STEPS_MAX = 8;
-const TIMEOUT_MS = 300_000; // pages take as long as the machine is slow
+const TIMEOUT_MS = 300_000; // rendering is slow on a loaded machine
 const AT = new Date(0);
 
-describe("what stands in the page", () => {
-  it("has one token a state that the engine's snapshot names, and marks those states and no others as active", {
+describe("the rendered chart", () => {
+  it("shows a token and an active mark on exactly the states in the engine's snapshot", {
     timeout: TIMEOUT_MS,
   }, () => {
     const random = randomFrom(7);
-    const lies: string[] = [];
+    const mismatches: string[] = [];
     let several = 0;
     for (const { name, chart } of shapeCharts()) {
       const machine = machineOf(chart, random);
@@ -37,13 +37,13 @@ describe("what stands in the page", () => {
         const told = states.join(", ");
         const tokens = paths(container, "[data-token]", "token").join(", ");
         const active = activeIn(container, graph).join(", ");
-        if (tokens !== told) lies.push(`${name}: tokens on ${tokens}, is in ${told}`);
-        if (active !== told) lies.push(`${name}: marked ${active}, is in ${told}`);
+        if (tokens !== told) mismatches.push(`${name}: tokens on ${tokens}, is in ${told}`);
+        if (active !== told) mismatches.push(`${name}: marked ${active}, is in ${told}`);
         if (states.length > 1) several += 1;
         cleanup();
       }
     }
-    expect([...new Set(lies)]).toEqual([]);
+    expect([...new Set(mismatches)]).toEqual([]);
     expect(several).toBeGreaterThan(20);
   });
 });
@@ -53,7 +53,10 @@ function paths(container: HTMLElement, selector: string, key: string): readonly 
   return found.map(({ dataset }) => dataset[key] ?? "").sort();
 }
 
-/** The states without children that the page says are active; an end that was come to has a look of its own. */
+/**
+ * The leaf states that are rendered as active. Final states have their own styles, so they are recognised by their
+ * token.
+ */
 function activeIn(container: HTMLElement, graph: ReturnType<typeof chartGraph>) {
   const parents = new Set(graph.states.map(({ parent }) => parent));
   const kinds = new Map(graph.states.map(({ path, kind }) => [path, kind]));

@@ -6,11 +6,11 @@ import { Glyph } from "../../../ui/glyph.tsx";
 import { Menu, MenuItem } from "../../../ui/menu.tsx";
 import { drawingAsPng, drawingAsSvg } from "../export/export-drawing.ts";
 
-/** Writes the whole drawing to a file, in the theme of the page. */
+/** Saves the whole drawing to a file, in the page's current theme. */
 export function ExportMenu(props: {
-  /** Holds the drawing. */
+  /** The element that contains the drawing. */
   readonly drawing: RefObject<HTMLElement | null>;
-  /** What the file is called, without its ending. */
+  /** The file name without its extension. */
   readonly name: string;
 }) {
   const { drawing, name } = props;

@@ -3,16 +3,18 @@ import { textWidth } from "../../../lib/text-width.ts";
 import type { Fact } from "../marks/chart-marks.ts";
 import { factWords } from "./state-words.ts";
 
-/** The padding of a node, left and right together. */
+/** The sum of a node's left and right padding. */
 const PADDING = 17;
 /** Drawn at 11 px, but font hinting can round each glyph up. */
 const FACT_PX = 11.7;
-/** More characters than the widest node holds. */
+/** More characters than fit in the widest node. */
 const LENGTH_MAX = 80;
-/** An HTTP error status, but no part of an id, an address or a duration. */
+/** Matches an HTTP error status, but not digits within an id, address or duration. */
 const STATUS_CODE = /(?<![\w.:/-])[45]\d\d(?![\w-]|\.\d| m?s\b)/;
 
-/** A fact, shortened to fit a node: a time loses the word before it, and an error keeps its status code or else its end. */
+/**
+ * Shortens a status line to fit a node. A time drops its prefix, and an error keeps its status code or else its end.
+ */
 export function fitFact(
   fact: Fact,
   nodeWidth: number,
@@ -26,7 +28,7 @@ export function fitFact(
   return fact.tone === "red" ? (shorterErrors(whole).find(fits) ?? whole) : whole;
 }
 
-/** Ever shorter forms of an error message. */
+/** Progressively shorter forms of an error message. */
 function shorterErrors(message: string): string[] {
   const code = STATUS_CODE.exec(message);
   if (code) {

@@ -12,13 +12,12 @@ import { type Difference, differenceOf } from "../marks/difference.ts";
 import { wholeLabels } from "./state-words.ts";
 import { arrowMark, markedLabels, STRENGTH } from "./styled-chart.ts";
 
-/** A state as a node of React Flow. */
 export type StateFlowNode = Node<
   {
     readonly node: PlacedNode;
     readonly mark: StateMark | undefined;
     readonly difference: Difference | undefined;
-    /** What the labels of its arrows leave out. */
+    /** The full text of its arrows' truncated labels. */
     readonly description: string | undefined;
     /** Whether a dashed line separates this region from the one above it. */
     readonly hasSeparator: boolean;
@@ -29,23 +28,23 @@ export type StateFlowNode = Node<
   "state"
 >;
 
-/** An arrow as an edge of React Flow. The layout supplies its route. */
+/** The layout supplies the edge's route. */
 export type ArrowFlowEdge = Edge<
   Pick<PlacedEdge, "points" | "dots" | "label" | "whole"> & {
     readonly mark: TransitionMark;
     readonly difference?: Difference;
-    /** The filled dot from which an initial arrow starts. */
+    /** The start dot of an initial arrow. */
     readonly origin?: Point;
   },
   "arrow"
 >;
 
-/** Containers lie under the arrows, and other states over them. */
+/** Containers are drawn below arrows, and leaf states above them. */
 const Z_INDEX = { container: 0, arrow: 1, leaf: 2 } as const;
 /** Declared in advance, so that React Flow draws the edges in the first frame, before it has measured anything. */
 const HANDLES = [{ type: "source" as const, position: Position.Right, x: 0, y: 0 }];
 
-/** The states of a chart. Exactly one is in the tab order: the last focused, else one with a token, else the first. */
+/** Exactly one state is in the tab order: the last focused one, else one with a token, else the first. */
 export function flowNodes(
   layout: ChartLayout,
   marks: ChartMarks,
@@ -84,7 +83,7 @@ export function flowNodes(
   });
 }
 
-/** The arrows of a chart in drawing order: stronger marks over weaker ones, and differences on top. */
+/** Returns the edges in paint order: stronger marks over weaker ones, and differences on top. */
 export function flowEdges(layout: ChartLayout, marks: ChartMarks): ArrowFlowEdge[] {
   const labels = markedLabels(layout, marks);
   const starts = layout.starts.map(({ to, at, points, dots }, index) =>

@@ -2,7 +2,7 @@ import { cx } from "../../../lib/cx.ts";
 import { Glyph } from "../../../ui/glyph.tsx";
 import type { Heat } from "../marks/chart-marks.ts";
 
-/** Opacity of the tint in percent; text stays readable on the strongest. */
+/** The tint's opacity in percent. Text is still readable at the maximum. */
 const TINT_MIN = 8;
 const TINT_MAX = 28;
 const PILL =

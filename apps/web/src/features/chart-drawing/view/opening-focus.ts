@@ -4,7 +4,10 @@ import type { ChartMarks } from "../marks/chart-marks.ts";
 
 const FAILED_ENDS: ReadonlySet<string> = new Set(["failed", "compensated", "dead"]);
 
-/** What a chart that does not fit opens on: the selected state, the step at which a failed instance failed, the active state, the fullest of a heat map, the last one visited, the first difference, or its start. */
+/**
+ * The initial focus of a chart that does not fit its canvas. In order of preference: the selected state, the failed
+ * step, the active state, the busiest state of a heat map, the last visited state, the first difference, the start.
+ */
 export function openingFocus(
   layout: ChartLayout,
   marks: ChartMarks,

@@ -9,8 +9,8 @@ import { StateNode } from "./state-node.tsx";
 import { factWords, stateWords } from "./state-words.ts";
 
 /**
- * A state on the canvas. A transparent button covers it, or only the title of a container, and its accessible name says
- * everything that is drawn. The canvas handles the button's clicks and keys.
+ * A state on the canvas. A transparent button covers it (for a container, only its title), and the button's accessible
+ * name describes everything that is drawn. The canvas handles the button's clicks and keys.
  */
 export function PlacedState({ data }: NodeProps<StateFlowNode>) {
   const { node, mark, difference, isSelected, isSelectable } = data;

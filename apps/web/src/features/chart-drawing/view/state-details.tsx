@@ -8,7 +8,7 @@ import { transitionWords } from "../build/transition-label.ts";
 import type { ChartMarks } from "../marks/chart-marks.ts";
 import { stateWords } from "./state-words.ts";
 
-/** The state that is looked at, in words: what it is for the instance, what it does, and where it leads. */
+/** Describes the selected state: its status for the instance, its actions and its transitions. */
 export function StateDetails(props: {
   readonly graph: ChartGraph;
   readonly marks: ChartMarks;

@@ -14,18 +14,15 @@ import { fitFact } from "./fit-fact.ts";
 import { HeatOverlay } from "./heat-overlay.tsx";
 import { TimerPill } from "./timer-pill.tsx";
 
-/** Services beyond this many are counted, not named. */
+/** Further services are shown as a count. */
 const INVOKES_SHOWN = 2;
 
-/** What the drawing of one state needs: the state with its size, and what is said about it. */
 export interface StateNodeProps {
   readonly node: Pick<DrawingNode, "name" | "kind" | "history" | "services" | "width" | "height">;
   readonly mark?: StateMark;
-  /** How it differs from the chart beside it. */
   readonly difference?: Difference;
 }
 
-/** One state: glyph and name, services, one line of fact. */
 export function StateNode({ node, mark, difference }: StateNodeProps) {
   const name = mark?.mark ?? "rest";
   const look = lookOf(name);

@@ -27,8 +27,8 @@ const marks: ChartMarks = {
 const NOW = new Date(Date.UTC(2026, 7, 21, 18));
 afterEach(cleanup);
 
-describe("factWords", () => {
-  it("tells the day of what was not today", () => {
+describe("formatFact", () => {
+  it("includes the day for times before today", () => {
     const words = (day: number) =>
       factWords({ kind: "last", at: new Date(Date.UTC(2026, 7, day, 12, 31, 5)) }, "UTC", NOW);
     expect(words(21)).toBe("last 12:31:05");
@@ -37,13 +37,13 @@ describe("factWords", () => {
   });
 });
 
-describe("stateWords", () => {
+describe("describeState", () => {
   const at = new Date(Date.UTC(2026, 7, 21, 12, 31, 5));
   const container = { path: "steps", name: "steps", kind: "compound", invokes: [] } as const;
   const words = (mark: ChartMarks["states"][string]) =>
     stateWords(container, mark, "UTC", undefined, NOW);
 
-  it("say once that a state was visited, how often, and when last", () => {
+  it("mentions visits only once, with their count and the last time", () => {
     const fact = { kind: "last", at } as const;
     expect(words({ mark: "visited", visits: 1, lastAt: at, fact })).toBe(
       "steps, visited once, 12:31:05",
@@ -54,7 +54,7 @@ describe("stateWords", () => {
     expect(words({ mark: "visited" })).toBe("steps, Visited");
   });
 
-  it("say since when a state is active, when it was undone, and when what failed was last entered", () => {
+  it("includes when a state became active, was undone, or was last entered before failing", () => {
     expect(words({ mark: "active", visits: 2, lastAt: at, fact: { kind: "since", at } })).toBe(
       "steps, Active, visited 2 times, since 12:31:05",
     );
@@ -68,8 +68,8 @@ describe("stateWords", () => {
   });
 });
 
-describe("the states of a chart", () => {
-  it("say what a label leaves out of its event, and the label itself says it under the pointer", async () => {
+describe("chart states", () => {
+  it("expose a truncated label's full text as their description and as the label's tooltip", async () => {
     const event = "warehouse.reservation.confirmed.by.the.second.warehouse";
     const long = chartGraph(
       parseChart({ id: "m", initial: "a", states: { a: { on: { [event]: "b" } }, b: {} } }),
@@ -83,7 +83,7 @@ describe("the states of a chart", () => {
     expect(container.querySelector("text.l-cut > title")?.textContent).toBe(event);
   });
 
-  it("say in words everything that the drawing shows", async () => {
+  it("have accessible names that describe everything drawn", async () => {
     renderCanvas({ graph, layout: await layoutChart(graph), marks });
     screen.getByRole("button", {
       name: "compensating.reserve, Compensating, visited once, calls releaseStock, attempt 2 of 3",
@@ -96,7 +96,7 @@ describe("the states of a chart", () => {
     });
   });
 
-  it("put one state into the tab order, the one with the token, and select on a click", async () => {
+  it("put only the active state in the tab order, and are selected on click", async () => {
     const onSelect = vi.fn();
     renderCanvas({ graph, layout: await layoutChart(graph), marks, onSelect });
     const inOrder = screen
@@ -107,7 +107,7 @@ describe("the states of a chart", () => {
     expect(onSelect).toHaveBeenCalledWith("compensating.reserve");
   });
 
-  it("let a container be chosen too, by its name", async () => {
+  it("include containers, which are selected by clicking their title", async () => {
     const onSelect = vi.fn();
     const steps = { initial: "a", states: { a: {} } };
     const nested = chartGraph(parseChart({ id: "m", initial: "steps", states: { steps } }));
@@ -120,7 +120,7 @@ describe("the states of a chart", () => {
 });
 
 describe("ChartTable", () => {
-  it("shows the same facts, and where each state can go", () => {
+  it("shows the drawing's information and each state's transitions", () => {
     render(<ChartTable graph={graph} marks={marks} />);
     const [row] = screen
       .getAllByRole("row")

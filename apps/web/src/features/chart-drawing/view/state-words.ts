@@ -5,17 +5,16 @@ import { afterWords, serviceWords } from "../build/transition-label.ts";
 import type { Fact, StateMark } from "../marks/chart-marks.ts";
 import { DIFFERENCES, type Difference } from "../marks/difference.ts";
 
-/** Each kind of instant with the word before it. */
-const FACT_WORDS = { last: "last", since: "since", undone: "undone" } as const;
+const FACT_PREFIXES = { last: "last", since: "since", undone: "undone" } as const;
 
-/** One line about a state. An instant of another day says which: a chart may have stood for weeks. */
+/** Formats a state's status line. Times before today include the day, since an instance can be idle for weeks. */
 export function factWords(fact: Fact, zone: string, now: Date = new Date()): string {
   if (fact.kind === "text") return fact.text;
-  return `${FACT_WORDS[fact.kind]} ${formatMoment(fact.at, now, zone)}`;
+  return `${FACT_PREFIXES[fact.kind]} ${formatMoment(fact.at, now, zone)}`;
 }
 
-/** How often a state was entered, and when last: `visited once, 12:31:05`, `visited 3 times, last 12:31:05`. */
-function visitWords(
+/** For example, `visited once, 12:31:05` or `visited 3 times, last 12:31:05`. */
+function formatVisits(
   { visits, lastAt, fact }: StateMark,
   zone: string,
   now?: Date,
@@ -31,7 +30,9 @@ function visitWords(
     : `${words}, ${factWords({ kind: "last", at }, zone, now)}`;
 }
 
-/** Everything that is drawn about a state, in words: the accessible name of its node, and the head of its details. */
+/**
+ * Describes everything that is drawn for a state. Used as the node's accessible name and as the heading of its details.
+ */
 export function stateWords(
   node: Pick<DrawingNode, "path" | "name" | "invokes" | "kind">,
   mark: StateMark | undefined,
@@ -39,13 +40,13 @@ export function stateWords(
   difference?: Difference,
   now?: Date,
 ): string {
-  const visits = mark && visitWords(mark, zone, now);
-  // "Visited" is all that the look says of such a state; how often says it as well.
-  const isSaid = mark?.mark === "visited" && visits !== undefined;
+  const visits = mark && formatVisits(mark, zone, now);
+  // The visit count already contains "visited", so do not repeat it as the status.
+  const isStatusRedundant = mark?.mark === "visited" && visits !== undefined;
   const words = [
     node.path === "" ? node.name : node.path,
     difference && DIFFERENCES[difference].label.toLowerCase(),
-    mark && mark.mark !== "rest" && !isSaid ? STATES[mark.mark].label : undefined,
+    mark && mark.mark !== "rest" && !isStatusRedundant ? STATES[mark.mark].label : undefined,
     node.kind === "final" ? "final state" : undefined,
     visits,
     mark?.heat?.words,
@@ -59,7 +60,9 @@ export function stateWords(
   return words.filter(Boolean).join(", ");
 }
 
-/** What labels leave out, by the state that their arrows leave: `arrow to paid in full: payment.authorization.confirmed`. */
+/**
+ * The full text of truncated labels by source state, such as `arrow to paid in full: payment.authorization.confirmed`.
+ */
 export function wholeLabels({
   edges,
 }: {

@@ -4,7 +4,7 @@ import type { ChartLayout, PlacedEdge, PlacedLabel, PlacedNode } from "../layout
 import { fixedWords } from "../layout/fixed-words.ts";
 import type { ChartMarks, TransitionMark } from "../marks/chart-marks.ts";
 
-/** Marks of transitions, strongest first. */
+/** Transition marks in order of precedence. */
 export const STRENGTH: readonly TransitionMark[] = [
   "broken",
   "failed",
@@ -15,7 +15,7 @@ export const STRENGTH: readonly TransitionMark[] = [
   "untaken",
 ];
 
-/** How an arrow is drawn. */
+/** The highest-precedence mark among an arrow's transitions. */
 export function arrowMark(
   edge: Pick<PlacedEdge, "transitions">,
   marks: ChartMarks,
@@ -24,10 +24,9 @@ export function arrowMark(
   return STRENGTH.find((mark) => own.includes(mark)) ?? "rest";
 }
 
-/** A token: where it stands, its hue, and a key that stays while it moves. */
+/** The dot on an active state. Its `key` stays the same as it moves between states. */
 export interface Token extends Point {
   readonly key: string;
-  /** The state that it stands on. */
   readonly path: string;
   readonly hue: string;
 }
@@ -43,7 +42,7 @@ const HUES: Readonly<Record<string, string>> = {
   waiting: "var(--teal)",
 };
 
-/** One token for each region, on the upper right corner of the state that holds it. */
+/** One token per region, at the top right corner of the active state. */
 export function tokensOf(layout: ChartLayout, marks: ChartMarks): readonly Token[] {
   const byPath = new Map(layout.nodes.map((node) => [node.path, node]));
   return marks.tokens.flatMap((path) => {
@@ -51,7 +50,7 @@ export function tokensOf(layout: ChartLayout, marks: ChartMarks): readonly Token
     if (!node) return [];
     const parentOf = ({ parent }: PlacedNode) =>
       parent === undefined ? undefined : byPath.get(parent);
-    // A region is whatever stands in a parallel state, also a state without any in it.
+    // Any child of a parallel state counts as a region, even an atomic one.
     let region: PlacedNode | undefined = node;
     while (region && parentOf(region)?.kind !== "parallel") region = parentOf(region);
     const { x, y, width } = node.box;

@@ -7,7 +7,7 @@ import { Glyph } from "../../../ui/glyph.tsx";
 import { Countdown } from "../../../ui/time.tsx";
 import type { TimerMark } from "../marks/chart-marks.ts";
 
-/** What is left of a state's timer, on the lower edge of its node; amber and counting on when its time is over. */
+/** A timer's countdown on the bottom edge of its state. Once overdue, it turns amber and keeps counting. */
 export function TimerPill(props: { readonly timer: TimerMark; readonly className?: string }) {
   const { dueAt, asOf } = props.timer;
   const present = useNow();

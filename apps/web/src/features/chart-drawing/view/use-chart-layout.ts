@@ -6,7 +6,7 @@ import type { ChartLayout } from "../layout/chart-layout.ts";
 import { layoutChart } from "../layout/layout-chart.ts";
 import { layoutKey } from "../layout/layout-key.ts";
 
-/** Layouts depend on a chart's structure alone, so one is computed per structure and page load. */
+/** A layout depends only on the chart's structure, so it is cached per structure until the page reloads. */
 const layouts = new Map<string, Promise<ChartLayout>>();
 
 function layoutFor(graph: ChartGraph, structureHash?: string): Promise<ChartLayout> {
@@ -19,7 +19,6 @@ function layoutFor(graph: ChartGraph, structureHash?: string): Promise<ChartLayo
   return made;
 }
 
-/** Where the layout of a chart stands. */
 export type LayoutState =
   | { readonly kind: "working" }
   | { readonly kind: "ready"; readonly layout: ChartLayout }
@@ -27,11 +26,12 @@ export type LayoutState =
 
 const WORKING = { kind: "working" } as const;
 
-/** Lays out a chart. A graph that says the same is not laid out again, even as another object. */
+/** Layouts are cached by content, so an equal graph in a new object is not laid out again. */
 export function useChartLayout(graph: ChartGraph, structureHash?: string): LayoutState {
   const [state, setState] = useState<LayoutState>(WORKING);
   const [attempt, setAttempt] = useState(1);
-  // Asked for before the page around it is built and painted, which the worker need not wait for. What comes of it is heard below.
+  // Start the layout during render, so that the web worker does not wait for the page to be painted. The effect below
+  // receives the result.
   useMemo(() => {
     if (typeof window !== "undefined") void layoutFor(graph, structureHash);
   }, [graph, structureHash]);

@@ -19,7 +19,7 @@ beforeAll(async () => {
 });
 
 describe("neighbourOf", () => {
-  it("follows the arrows of a saga, back and forth", () => {
+  it("follows a saga's arrows in both directions", () => {
     expect(neighbourOf(layout, "idle", "ArrowRight")).toBe("steps.reserve");
     expect(neighbourOf(layout, "steps.reserve", "ArrowRight")).toBe("steps.charge");
     expect(neighbourOf(layout, "steps.charge", "ArrowRight")).toBe("completed");
@@ -27,14 +27,14 @@ describe("neighbourOf", () => {
     expect(neighbourOf(layout, "compensating.reserve", "ArrowLeft")).toBe("failed");
   });
 
-  it("goes to the nearest state where no arrow leads that way, and nowhere at the edge", () => {
+  it("falls back to the nearest state in that direction, and returns undefined at the edge", () => {
     expect(neighbourOf(layout, "failed", "ArrowUp")).toBe("steps.reserve");
     expect(neighbourOf(layout, "idle", "ArrowLeft")).toBeUndefined();
   });
 });
 
 describe("nestedOf", () => {
-  it("goes out to the container around a state and in again, so that no state is without a key", () => {
+  it("moves out to a state's container and back in, so every state is reachable by keyboard", () => {
     const states = { open: { initial: "a", states: { a: { on: { GO: "b" } }, b: {} } } };
     const nested = layoutInTracks(
       buildDrawing(chartGraph(parseChart({ id: "m", initial: "open", states }))),
@@ -50,11 +50,11 @@ describe("fittingViewport", () => {
   const place = { clientWidth: 400, clientHeight: 300 };
   const chart = { width: 800, height: 300, nodes: [] };
 
-  it("shows all of a chart in the middle of its place", () => {
+  it("centres the whole chart in its canvas", () => {
     expect(fittingViewport(chart, place, 0.1)).toEqual({ zoom: 0.5, x: 0, y: 75 });
   });
 
-  it("keeps a large chart readable and starts where its token is", () => {
+  it("keeps a large chart readable and opens on its token", () => {
     expect(fittingViewport(chart, place, 1)).toEqual({ zoom: 1, x: 0, y: 0 });
     const token = layout.nodes.find(({ path }) => path === "completed")?.path ?? "";
     const view = fittingViewport(
@@ -81,7 +81,7 @@ describe("fittingViewport", () => {
     expect(openingFocus(layout, NO_MARKS)).toBe(boxOf("idle"));
   });
 
-  it("moves only if what is to be seen is out of sight", () => {
+  it("pans only if the target is out of view", () => {
     const now = { zoom: 1, x: 0, y: 0 };
     const box = { x: 10, y: 10, width: 100, height: 40 };
     expect(showingViewport(box, place, now)).toBe(now);
@@ -89,7 +89,7 @@ describe("fittingViewport", () => {
   });
 });
 
-describe("what is drawn", () => {
+describe("arrow and token styling", () => {
   it("gives an arrow the strongest mark of its transitions", () => {
     const marks = {
       ...NO_MARKS,
@@ -107,14 +107,14 @@ describe("what is drawn", () => {
     expect(at("idle")?.key).toBe(at("steps.charge")?.key);
   });
 
-  it("gives the tokens of parallel states without regions in them keys of their own", () => {
+  it("gives distinct keys to the tokens on atomic children of a parallel state", () => {
     const chart = { id: "house", type: "parallel", states: { lamp: {}, bell: {} } };
     const house = layoutInTracks(buildDrawing(chartGraph(parseChart(chart))));
     const keys = tokensOf(house, { ...NO_MARKS, tokens: ["lamp", "bell"] }).map(({ key }) => key);
     expect(keys).toEqual(["lamp", "bell"]);
   });
 
-  it("says on the arrow what failed if there is room for it", () => {
+  it("adds the error to a failed arrow's label if it fits", () => {
     const edge = layout.edges.find(({ from, to }) => from === "steps.charge" && to !== "completed");
     if (!edge) throw new Error("no such arrow");
     const label = (text: string, mark: "failed" | "untaken") => {

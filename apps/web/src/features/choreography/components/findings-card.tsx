@@ -11,7 +11,7 @@ interface FindingsProps {
   readonly onSelect: (id: string) => void;
 }
 
-/** What the map shows to be odd: told by the charts and routes alone, before it happens. */
+/** Problems that are evident from the charts and routes, before any event fails. */
 export function FindingsCard({ data, onSelect }: FindingsProps) {
   const unhandled = data.links.filter(({ isUnhandled }) => isUnhandled);
   const { cycles, unheard, unsaid } = data;
@@ -80,7 +80,7 @@ export function FindingsCard({ data, onSelect }: FindingsProps) {
 
 interface Finding {
   readonly key: string;
-  /** The machine it is about. */
+  /** The machine that the finding concerns. */
   readonly at: string | undefined;
   readonly what: string;
   readonly detail: ReactNode;

@@ -11,7 +11,7 @@ import {
   rateWords,
 } from "../choreography.ts";
 
-/** The map as a list, one row a type: the accessible form, not a lesser one. */
+/** The accessible form of the map, with one row per link and the same information. */
 export function LinksTable(props: {
   readonly data: ChoreographyView;
   readonly selected: string | undefined;

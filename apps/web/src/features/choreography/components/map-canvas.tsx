@@ -24,7 +24,6 @@ const NODE_TYPES = { place: MapPlace };
 const EDGE_TYPES = { bundle: MapEdge };
 const ZOOM_MIN = 0.15;
 
-/** What the map shows, and which node is selected. */
 export interface MapProps {
   readonly data: ChoreographyView;
   readonly selected: string | undefined;

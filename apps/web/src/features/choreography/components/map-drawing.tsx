@@ -5,7 +5,6 @@ import { LoadingState } from "@/ui/loading-state.tsx";
 import { useMapLayout } from "../use-map-layout.ts";
 import { MapCanvas, type MapProps } from "./map-canvas.tsx";
 
-/** The map, once it is laid out. */
 export function MapDrawing(props: MapProps) {
   const state = useMapLayout(props.data);
   if (state.kind === "working") return <LoadingState label="Drawing the map" rows={10} />;

@@ -21,7 +21,7 @@ import { type MapNode, NODE_KINDS } from "../choreography.ts";
     "place"
   >;
 
-/** A node of the map; its findings and dead letters are counted inside it, clear of the edges. */
+/** Counts of findings and dead letters are shown inside the node, so that edges do not cover them. */
 export function MapPlace({ data }: NodeProps<PlaceNode>) {
   const { node, box, isSelected, isFaint, orphans, onSelect, onFocus } = data;
   const { glyph } = NODE_KINDS[node.kind];
@@ -49,7 +49,7 @@ export function MapPlace({ data }: NodeProps<PlaceNode>) {
         type="button"
         data-place={node.id}
         aria-pressed={isSelected}
-        aria-label={placeWords(node, orphans)}
+        aria-label={accessibleName(node, orphans)}
         title={node.name}
         onClick={onSelect}
         onFocus={({ currentTarget }) => currentTarget.matches(":focus-visible") && onFocus()}
@@ -76,12 +76,12 @@ export function MapPlace({ data }: NodeProps<PlaceNode>) {
             isFaint ? "text-ink-3" : "text-ink-2",
           )}
         >
-          {factsOf(node)}
+          {nodeSummary(node)}
         </span>
       </button>
       {orphans && (
         <span
-          title={orphanWords(orphans)}
+          title={describeOrphans(orphans)}
           className="absolute right-1.5 bottom-1.5 inline-flex h-4.5 items-center gap-1 rounded-full border border-amber bg-surface px-[7px] text-11 leading-none font-strong text-amber"
         >
           <Glyph name={orphanGlyph(orphans)} size="sm" />
@@ -103,13 +103,13 @@ interface Orphans {
   readonly unsaid: number;
 }
 
-/** The icon of the kind in the list of findings; a neutral one for both kinds together. */
+/** Matches the icon in the findings list. A node with both kinds of finding gets a neutral icon. */
 function orphanGlyph({ unheard, unsaid }: Orphans): GlyphName {
   if (unheard > 0 && unsaid > 0) return "info";
   return unsaid > 0 ? "gap" : "external";
 }
 
-function orphanWords({ unheard, unsaid }: Orphans): string {
+function describeOrphans({ unheard, unsaid }: Orphans): string {
   return [
     unheard > 0 && `${formatPlural(unheard, "type")} with no consumer`,
     unsaid > 0 && `${formatPlural(unsaid, "type")} with no producer`,
@@ -118,20 +118,20 @@ function orphanWords({ unheard, unsaid }: Orphans): string {
     .join(", ");
 }
 
-function factsOf({ kind, version, active = 0, said }: MapNode): string {
+function nodeSummary({ kind, version, active = 0, said }: MapNode): string {
   if (kind === "service" && said > 0) return `observed, ${formatCount(said)} recorded`;
   if (kind !== "machine") return NODE_KINDS[kind].words;
   return `v${version}, ${active === 0 ? "none in flight" : `${formatCount(active)} in flight`}`;
 }
 
-/** What is written on it comes first, as somebody says it who speaks to the computer. */
-function placeWords(node: MapNode, orphans: Orphans | undefined): string {
+/** The accessible name starts with the visible text, so that voice control users can speak it. */
+function accessibleName(node: MapNode, orphans: Orphans | undefined): string {
   const { kind, name, openLetters } = node;
   return [
-    `${name} ${factsOf(node)}`,
+    `${name} ${nodeSummary(node)}`,
     kind === "machine" && NODE_KINDS.machine.words,
     openLetters > 0 && formatPlural(openLetters, "dead letter"),
-    orphans && orphanWords(orphans),
+    orphans && describeOrphans(orphans),
   ]
     .filter(Boolean)
     .join(", ");

@@ -15,7 +15,7 @@ import {
   rateWords,
 } from "../choreography.ts";
 
-/** One place: what it takes, what it says, and where to go from it. */
+/** The selected node's consumed and published types, with links to related pages. */
 export function PlaceCard(props: {
   readonly data: ChoreographyView;
   readonly place: MapNode;
@@ -24,8 +24,8 @@ export function PlaceCard(props: {
 }) {
   const { data, place, onClose, onSelect } = props;
   const hours = hoursCounted(data, Date.now());
-  const takes = data.links.filter(({ to }) => to === place.id);
-  const says = data.links.filter(({ from }) => from === place.id);
+  const consumed = data.links.filter(({ to }) => to === place.id);
+  const published = data.links.filter(({ from }) => from === place.id);
   return (
     <Card label={`Selected: ${place.name}`} className="flex-none">
       <CardHeader
@@ -49,11 +49,11 @@ export function PlaceCard(props: {
           )}
         </div>
       )}
-      <Links title="Consumes" links={takes} place={place} hours={hours}>
-        {(link) => <PlaceLink data={data} id={link.from} word="from" onSelect={onSelect} />}
+      <Links title="Consumes" links={consumed} place={place} hours={hours}>
+        {(link) => <NodeLink data={data} id={link.from} word="from" onSelect={onSelect} />}
       </Links>
-      <Links title="Publishes" links={says} place={place} hours={hours}>
-        {(link) => <PlaceLink data={data} id={link.to} word="to" onSelect={onSelect} />}
+      <Links title="Publishes" links={published} place={place} hours={hours}>
+        {(link) => <NodeLink data={data} id={link.to} word="to" onSelect={onSelect} />}
       </Links>
     </Card>
   );
@@ -99,7 +99,7 @@ function Links(props: {
   );
 }
 
-/** A machine's types lead to what its document says of them. */
+/** For a machine, the type links to its entry in the AsyncAPI document. */
 function TypeName({ link, place }: { readonly link: MapLink; readonly place: MapNode }) {
   const { type, topic } = link;
   const common = { title: `${type} on ${topic}`, className: "mono min-w-0 flex-1 truncate" };
@@ -116,7 +116,7 @@ function TypeName({ link, place }: { readonly link: MapLink; readonly place: Map
   );
 }
 
-function PlaceLink(props: {
+function NodeLink(props: {
   readonly data: ChoreographyView;
   readonly id: string;
   readonly word: string;

@@ -28,8 +28,8 @@ const link = (from: string, to: string, type: string, changes: Partial<MapLink> 
   ...changes,
 });
 
-describe("arrows of the map", () => {
-  it("hold all that goes from one place to another, the busiest first", () => {
+describe("map arrows", () => {
+  it("bundle all links between two nodes, busiest first", () => {
     const [bundle, ...others] = bundlesOf([
       link("a", "b", "one", { count: 1 }),
       link("a", "b", "two", { count: 2 }),
@@ -44,16 +44,16 @@ describe("arrows of the map", () => {
     ["warning", [link("a", "b", "x", { isEndless: true, count: 3 })]],
     ["rest", [link("a", "b", "x", { count: 3 })]],
     ["untaken", [link("a", "b", "x")]],
-  ] as const)("look %s by the worst of what they hold", (look, links) => {
+  ] as const)("are styled as %s according to their most severe link", (look, links) => {
     expect(bundlesOf(links)[0]?.look).toBe(look);
   });
 
-  it("say how often each type came and how many failed", () => {
+  it("show each type's event count and failure count", () => {
     const [bundle] = bundlesOf([link("a", "b", "one", { count: 48, openLetters: 2 })]);
     expect(bundle && linesOf(bundle)).toEqual([{ text: "one", count: "48, 2 failed" }]);
   });
 
-  it("name a few types, and say how many more there are", () => {
+  it("list the busiest types and count the rest", () => {
     const types = ["one", "two", "three", "four", "five", "six"];
     const [bundle] = bundlesOf(types.map((type, at) => link("a", "b", type, { count: 6 - at })));
     expect(bundle && linesOf(bundle)).toEqual([
@@ -65,9 +65,9 @@ describe("arrows of the map", () => {
   });
 });
 
-describe("the layout of the map", () => {
+describe("layoutMap", () => {
   it.each(["RIGHT", "DOWN"] as const)(
-    "lays no node or label over another, direction %s",
+    "has no overlapping nodes or labels in direction %s",
     async (direction) => {
       const names = fc.uniqueArray(fc.constantFrom(..."abcdefghij"), {
         minLength: 1,

@@ -5,14 +5,13 @@ import { textWidth } from "../../../lib/text-width.ts";
 import { bundlesOf, type LinkBundle, type MapLink, type MapNode } from "../choreography.ts";
 import type { BundleLine, MapLayout, PlacedBundle } from "./map-layout.ts";
 
-/** Size of a place on the map. */
 export const PLACE = { width: 176, height: 54 } as const;
-/** Height of a line beside an arrow. */
+/** The line height of an arrow's label. */
 export const LINE_HEIGHT = 14;
 const LABEL_PX = 11;
-/** Types written beside an arrow; of more, how many more there are. */
+/** The maximum number of lines in an arrow's label. Surplus types are shown as a count. */
 const LINES_MAX = 4;
-/** Room for a type beside an arrow; longer ones are cut in the middle of the word. */
+/** Longer type names are truncated. */
 const TYPE_MAX = 34;
 
 const OPTIONS = {
@@ -32,14 +31,14 @@ const OPTIONS = {
   "elk.layered.edgeLabels.sideSelection": "ALWAYS_UP",
 } as const;
 
-/** Labels stand beside vertical edges and space the layers by themselves. */
+/** Labels are placed beside vertical edges, where their height already separates the layers. */
 const VERTICAL = {
   "elk.spacing.nodeNode": "24",
   "elk.layered.spacing.nodeNodeBetweenLayers": "18",
   "elk.layered.spacing.edgeNodeBetweenLayers": "16",
 } as const;
 
-/** Lay the map out in a direction, with producers before their consumers. */
+/** Lays out the map with producers before their consumers. */
 export async function layoutMap(
   nodes: readonly MapNode[],
   links: readonly MapLink[],
@@ -60,7 +59,7 @@ export async function layoutMap(
   return readMap(nodes, bundles, placed);
 }
 
-/** What is written beside an arrow: its busiest types with how often each came, and how many of them failed. */
+/** An arrow's label: its busiest types, each with its event and failure counts. */
 export function linesOf({ links }: LinkBundle): readonly BundleLine[] {
   const shown = links.length > LINES_MAX ? links.slice(0, LINES_MAX - 1) : links;
   const more = links.length - shown.length;

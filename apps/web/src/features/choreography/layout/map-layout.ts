@@ -1,13 +1,13 @@
 import type { Box, Point } from "../../../lib/geometry.ts";
 import type { LinkBundle, MapNode } from "../choreography.ts";
 
-/** A type beside an arrow, and how often it came; or how many more types there are. */
+/** A line of an arrow's label: a type and its count, or the number of further types. */
 export interface BundleLine {
   readonly text: string;
   readonly count: string;
 }
 
-/** The map with every place and arrow where it is drawn, in pixels from its corner. */
+/** The positions of all nodes and arrows, in pixels from the map's top left corner. */
 export interface MapLayout {
   readonly width: number;
   readonly height: number;
@@ -23,7 +23,7 @@ export interface PlacedPlace {
 export interface PlacedBundle {
   readonly bundle: LinkBundle;
   readonly points: readonly Point[];
-  /** What is written beside it, and where; the first line is the busiest type. */
+  /** The label's lines, busiest type first. */
   readonly lines: readonly BundleLine[];
   readonly label: Box | undefined;
 }

@@ -4,8 +4,8 @@ import type { ComponentProps } from "react";
 import { onTestFinished, vi } from "vitest";
 import { ChartCanvas } from "../chart-canvas.tsx";
 
-/** jsdom has no layout, so it never has a size to report. */
-class SilentObserver {
+/** jsdom has no layout, so there are never any resizes to report. */
+class NoopResizeObserver {
   observe(): void {}
   unobserve(): void {}
   disconnect(): void {}
@@ -13,7 +13,7 @@ class SilentObserver {
 
 /** Renders a chart that is already laid out. */
 export function renderCanvas(props: ComponentProps<typeof ChartCanvas>): RenderResult {
-  vi.stubGlobal("ResizeObserver", SilentObserver);
+  vi.stubGlobal("ResizeObserver", NoopResizeObserver);
   onTestFinished(() => void vi.unstubAllGlobals());
   return render(
     <ReactFlowProvider>
