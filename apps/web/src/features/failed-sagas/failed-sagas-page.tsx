@@ -21,7 +21,7 @@ import { RestartDialog } from "./restart-dialog.tsx";
 
 const REFRESH_MS = 2_000;
 
-/** Sagas that have failed, by failed step and error. */
+/** Lists failed sagas, grouped by failed step and error. */
 export function FailedSagasPage() {
   const trpc = useTRPC();
   const url = useUrlParams();
@@ -31,7 +31,8 @@ export function FailedSagasPage() {
   const query = useLiveQuery(
     trpc.failedSagas.groups.queryOptions({ machine, ended }),
     { anyInstance: true },
-    // Grouping follows a failure by a moment and sends no notification.
+    // A failure is added to its group shortly after it happens, without a notification, so poll until none is
+    // ungrouped.
     { intervalMs: REFRESH_MS, pollWhile: ({ ungrouped }) => ungrouped > 0 },
   );
   const { rows, hold } = useHeldList(query, {

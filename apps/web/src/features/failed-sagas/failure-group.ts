@@ -3,7 +3,7 @@ import type { RouterInputs, RouterOutputs } from "@/trpc/react.tsx";
 export type FailureGroup = RouterOutputs["failedSagas"]["groups"]["groups"][number];
 export type Ended = NonNullable<RouterInputs["failedSagas"]["groups"]["ended"]>;
 
-/** The time ranges of the page. `words` follows "failed at charge". */
+/** The page's time ranges. `suffix` is appended to text such as "failed at charge". */
 export const RANGES = [
   { value: "15m", label: "15 min", words: " in the last 15 minutes" },
   { value: "1h", label: "1 h", words: " in the last hour" },
@@ -12,7 +12,7 @@ export const RANGES = [
   { value: "all", label: "All", words: "" },
 ] as const;
 
-/** The filter of the instance list, and of a restart, for exactly the sagas that a group counts. */
+/** The instance filter that matches exactly the sagas counted in a group. Used for its list and its restart. */
 export function filterOfGroup(
   { machineId, fingerprint }: FailureGroup,
   ended: Ended | undefined,

@@ -7,11 +7,10 @@ import { ToneChip } from "@/ui/chip.tsx";
 import { Time } from "@/ui/time.tsx";
 import { type Ended, type FailureGroup, filterOfGroup } from "./failure-group.ts";
 
-/** One group: its error, where it happened, its list and its restart. */
 export function GroupRow(props: {
   readonly group: FailureGroup;
   readonly ended: Ended | undefined;
-  /** Undefined for a reader who may not operate. */
+  /** Undefined if the user lacks the `operate` permission. */
   readonly onRestart: (() => void) | undefined;
 }) {
   const { group, ended, onRestart } = props;

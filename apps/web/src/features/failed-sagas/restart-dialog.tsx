@@ -11,7 +11,10 @@ import { type Ended, type FailureGroup, filterOfGroup, rangeWords } from "./fail
 
 const TITLE = "Restart failed sagas";
 
-/** Freezes a group with the action `restart`, and opens its dry run. Open while there is a group. */
+/**
+ * Creates a frozen selection of the group's sagas with the `restart` action, and opens its dry run. Open while `group`
+ * is set.
+ */
 export function RestartDialog(props: {
   readonly group: FailureGroup | undefined;
   readonly ended: Ended | undefined;
@@ -27,7 +30,8 @@ export function RestartDialog(props: {
 
 function Form(props: { readonly group: FailureGroup; readonly ended: Ended | undefined }) {
   const { group, ended } = props;
-  // The group's latest saga changes during an outage; the choices must not.
+  // Keep the first subject: the group's latest saga keeps changing during an outage, and the step choices must not
+  // change with it.
   const [subject] = useState(group.subject);
   const [repeat, setRepeat] = useState<readonly string[]>([]);
   const dryRun = useInstanceDryRun();

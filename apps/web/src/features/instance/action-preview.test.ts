@@ -11,13 +11,13 @@ const moved = {
 } as unknown as ActionReport;
 
 describe("buildPreview", () => {
-  it("is the instance's own chart with what would be taken", () => {
+  it("shows the planned transitions on the instance's own chart", () => {
     const preview = buildPreview(makeMoment(), moved, undefined);
     expect(preview?.facts.activeStates).toEqual(["reserve"]);
     expect(preview?.plan).toEqual({ transitions: moved.transitions, states: ["charge"] });
   });
 
-  it("is the other version, with the instance where it would stand", () => {
+  it("shows the target version's chart and the resulting states for a migration", () => {
     const other = parseChart({ id: "fulfil", initial: "charge", states: { charge: {} } });
     const preview = buildPreview(makeMoment(), moved, other);
     expect(preview?.facts.graph.states.map(({ path }) => path)).toEqual(["", "charge"]);
@@ -25,7 +25,7 @@ describe("buildPreview", () => {
     expect(preview?.plan).toBeUndefined();
   });
 
-  it("is nothing where nothing would move", () => {
+  it("returns undefined for a refused action", () => {
     expect(buildPreview(makeMoment(), { ...moved, outcome: "refused" }, undefined)).toBeUndefined();
   });
 });

@@ -4,36 +4,39 @@ import type { ActionReport } from "./actions/report-words.ts";
 import { buildFacts, type ChartFacts } from "./build-facts.ts";
 import type { Moment } from "./instance.ts";
 
-/** What a drawing has to know to show what an action would do. */
+/** The data that a chart needs to preview an action. */
 export interface ActionPreview {
-  /** The instance as it stands, or, on another version of its chart, as it would. */
+  /** The instance's current state or, for a migration, its state on the target chart version. */
   readonly facts: ChartFacts;
-  /** What would be taken and where it would lead; absent where the facts already say it. */
+  /**
+   * The transitions that would be taken and the resulting states. Undefined for a migration, where `facts` already
+   * shows the result.
+   */
   readonly plan:
     | { readonly transitions: ActionReport["transitions"]; readonly states: readonly string[] }
     | undefined;
 }
 
 /**
- * Draw a report: its path on the instance's own chart; after a migration the other version, with the instance where it
- * would stand. Undefined if there is nothing to draw, since nothing would move.
+ * Build the chart preview of a report: the planned path on the instance's own chart or, for a migration, the resulting
+ * states on the `targetChart` version. Returns undefined if the action was refused, failed or has no resulting state.
  */
 export function buildPreview(
   moment: Moment,
   report: ActionReport,
-  other: Chart | undefined,
+  targetChart: Chart | undefined,
 ): ActionPreview | undefined {
   const { after, transitions, outcome } = report;
   if (outcome === "refused" || outcome === "failed" || after === undefined) return undefined;
   const facts = buildFacts(moment, moment.instance.readAt);
-  if (other === undefined) return { facts, plan: { transitions, states: after.states } };
+  if (targetChart === undefined) return { facts, plan: { transitions, states: after.states } };
   return {
     plan: undefined,
     facts: {
       ...facts,
-      graph: chartGraph(other),
+      graph: chartGraph(targetChart),
       activeStates: after.states,
-      reachability: reachabilityOf(other, after.states),
+      reachability: reachabilityOf(targetChart, after.states),
       history: [],
       earlier: undefined,
       timers: [],

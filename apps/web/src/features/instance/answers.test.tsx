@@ -11,7 +11,7 @@ afterEach(() => {
   vi.useRealTimers();
 });
 
-/** The four answers as a person reads them. */
+/** The rendered text of the four answers. */
 function read(moment: ReturnType<typeof makeMoment>): string[] {
   return answersOf(moment, at(30)).map(({ answer, detail }) => {
     const { container } = render(
@@ -24,33 +24,33 @@ function read(moment: ReturnType<typeof makeMoment>): string[] {
 }
 
 describe("answersOf", () => {
-  it("says what runs and what may come of it", () => {
-    const [where, why, next, way] = read(makeMoment({ calls: [makeCall()] }));
+  it("shows the running call and the possible next states", () => {
+    const [where, why, next, blocker] = read(makeMoment({ calls: [makeCall()] }));
     expect(where).toBe("reserve | for 20 s");
     expect(why).toMatch(/^START \| from order\.placed/);
     expect(next).toMatch(/^(charge|failed)/);
-    expect(way).toMatch(/^reserveStock, attempt 1, running 20 s \|/);
+    expect(blocker).toMatch(/^reserveStock, attempt 1, running 20 s \|/);
   });
 
-  it("names missing code, not the awaited event or call, as what blocks a held instance", () => {
-    const way = read(makeMoment({ calls: [makeCall()], heldBecause: "no code" })).at(-1);
-    expect(way).toMatch(/^a worker with its code \| Held: the worker cannot run version/);
+  it("reports missing code, not the awaited event or call, as blocking a held instance", () => {
+    const blocker = read(makeMoment({ calls: [makeCall()], heldBecause: "no code" })).at(-1);
+    expect(blocker).toMatch(/^a worker with its code \| Held: the worker cannot run version/);
   });
 
-  it("does not call a completed instance blocked by a late event's dead letter", () => {
+  it("does not report a completed instance as blocked by a late event's dead letter", () => {
     const letters = [{ own: true, resolvedAt: null, title: "late" }] as never;
     const ended = { status: "done", phase: "completed", displayStatus: "completed" } as const;
     expect(read(makeMoment({ ...ended, letters })).at(-1)).toMatch(/^nothing/);
   });
 
-  it("counts no milliseconds of what has just begun", () => {
+  it("shows 'just now' instead of milliseconds for a call that just started", () => {
     const call = makeCall({ startedAt: at(30) });
-    const [where, , , way] = read(makeMoment({ calls: [call] }, [makeStep(3)]));
+    const [where, , , blocker] = read(makeMoment({ calls: [call] }, [makeStep(3)]));
     expect(where).toBe("reserve | just now");
-    expect(way).toMatch(/^reserveStock, attempt 1, just now \|/);
+    expect(blocker).toMatch(/^reserveStock, attempt 1, just now \|/);
   });
 
-  it("says what a failed call threw", () => {
+  it("shows a failed call's error", () => {
     const steps = [
       makeStep(1),
       makeStep(2, {
@@ -69,27 +69,27 @@ describe("answersOf", () => {
     expect(why).toMatch(/^reserve failed: out of stock \|/);
   });
 
-  it("says that a call gave up, also after the end", () => {
+  it("shows a dead-lettered call, even after the instance has finished", () => {
     const dead = makeCall({
       status: "dead",
       attempts: 5,
       errors: [{ name: "E", message: "card answered 503", at: at(9), attempt: 5 }],
     });
-    const [, , , way] = read(makeMoment({ calls: [dead] }));
-    expect(way).toBe("an operator: reserveStock failed after 5 attempts | card answered 503");
+    const [, , , blocker] = read(makeMoment({ calls: [dead] }));
+    expect(blocker).toBe("an operator: reserveStock failed after 5 attempts | card answered 503");
     const [, , , afterwards] = read(
       makeMoment({ status: "done", states: ["completed"], calls: [dead] }),
     );
     expect(afterwards).toMatch(/failed after/);
   });
 
-  it("promises no next step while a cancellation waits for a call", () => {
+  it("shows no next step while a cancellation waits for a call", () => {
     const moment = makeMoment({ phaseDetail: "cancelling", calls: [makeCall()] });
     expect(read(moment)[2]).toBe("compensation, then cancelled | once its calls have settled");
     expect(moment.reachability.possibleNext.flatMap(({ to }) => to)).not.toContain("charge");
   });
 
-  it("does not say that a call failed whose result cannot be stored", () => {
+  it("does not report a call as failed when only storing its result failed", () => {
     const error = {
       name: "Error",
       message: "a Map",
@@ -101,29 +101,31 @@ describe("answersOf", () => {
     expect(read(makeMoment({ calls }))[3]).toContain("The call succeeded: supply its result.");
   });
 
-  it("says whom an idle instance waits for", () => {
-    const [, , , way] = read(makeMoment({ states: ["idle"] }, [makeStep(1, { states: ["idle"] })]));
-    expect(way).toMatch(/^START \|/);
+  it("shows the event that an idle instance waits for", () => {
+    const [, , , blocker] = read(
+      makeMoment({ states: ["idle"] }, [makeStep(1, { states: ["idle"] })]),
+    );
+    expect(blocker).toMatch(/^START \|/);
     expect(answersOf(makeMoment(), at(30)).at(-1)?.question).toBe("Waiting for");
   });
 
-  it("says that nothing will move it", () => {
-    const [, , , way] = read(makeMoment({ states: ["charge"], attention: { kind: "stuck" } }));
-    expect(way).toMatch(/^an operator \| Stuck/);
+  it("reports a stuck instance", () => {
+    const [, , , blocker] = read(makeMoment({ states: ["charge"], attention: { kind: "stuck" } }));
+    expect(blocker).toMatch(/^an operator \| Stuck/);
   });
 
-  it("says that it has ended", () => {
-    const [where, , next, way] = read(
+  it("reports a finished instance", () => {
+    const [where, , next, blocker] = read(
       makeMoment({ status: "done", states: ["completed"], finishedAt: at(12) }),
     );
     expect(where).toMatch(/^completed \| ended .*, took 12 s$/);
     expect(next).toMatch(/^none: it has finished/);
-    expect(way).toMatch(/^nothing \|/);
+    expect(blocker).toMatch(/^nothing \|/);
   });
 
-  it("does not judge the past", () => {
-    const [where, , , way] = read(makeMoment({}, [makeStep(1), makeStep(2)], 1));
+  it("does not evaluate blockers for a past step", () => {
+    const [where, , , blocker] = read(makeMoment({}, [makeStep(1), makeStep(2)], 1));
     expect(where).toMatch(/^reserve \|/);
-    expect(way).toMatch(/^not evaluated for past steps/);
+    expect(blocker).toMatch(/^not evaluated for past steps/);
   });
 });

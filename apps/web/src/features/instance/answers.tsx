@@ -16,17 +16,20 @@ import {
   waitsForLimit,
 } from "./instance.ts";
 
-/** What a person wants to know of an order, in words: where, why, what next, what it waits for. */
+/**
+ * The four summary answers about an instance: its state, its last event, the possible next states, and what it is
+ * waiting for.
+ */
 export function answersOf(moment: Moment, now: Date): Answer[] {
   return [
-    whereItIs(moment),
-    whatBroughtIt(moment),
-    whatMayCome(moment),
-    whatIsInTheWay(moment, now),
+    stateAnswer(moment),
+    lastEventAnswer(moment),
+    nextStatesAnswer(moment),
+    waitingForAnswer(moment, now),
   ];
 }
 
-function whereItIs({ instance, states, step, isLive }: Moment): Answer {
+function stateAnswer({ instance, states, step, isLive }: Moment): Answer {
   const question = isLive ? "Current state" : `State after step ${step?.revision}`;
   const answer = states.join(" and ") || "not started";
   if (!isLive && step) return { question, answer, detail: <Time at={step.at} show="ms" /> };
@@ -61,7 +64,7 @@ function whereItIs({ instance, states, step, isLive }: Moment): Answer {
   };
 }
 
-function whatBroughtIt(moment: Moment): Answer {
+function lastEventAnswer(moment: Moment): Answer {
   const { step } = moment;
   const question = "Last event";
   if (!step) return { question, answer: "not recorded" };
@@ -70,7 +73,7 @@ function whatBroughtIt(moment: Moment): Answer {
   return { question, answer: eventWords(step.event), detail: causeOf(moment, step) };
 }
 
-/** What a step's failed call threw, in words, if it was one. */
+/** Describes the error if the step was caused by a failed call; otherwise undefined. */
 function failureOf(moment: Moment, step: Step): string | undefined {
   if (!step.event.startsWith("error.platform.")) return undefined;
   const call = callOfStep(moment, step);
@@ -110,7 +113,7 @@ function causeOf(moment: Moment, step: Step): ReactNode {
   );
 }
 
-function whatMayCome({ reachability, isLive, instance }: Moment): Answer {
+function nextStatesAnswer({ reachability, isLive, instance }: Moment): Answer {
   const question = isLive ? "Possible next states" : "Possible next states at that step";
   const next = reachability.possibleNext;
   if (isLive && instance.status !== "active") return { question, answer: "none: it has finished" };
@@ -131,7 +134,7 @@ function whatMayCome({ reachability, isLive, instance }: Moment): Answer {
   return { question, answer: joinOr(targets), detail: joinOr(events) };
 }
 
-function whatIsInTheWay(moment: Moment, now: Date): Answer {
+function waitingForAnswer(moment: Moment, now: Date): Answer {
   const { instance, isLive } = moment;
   const question = "Waiting for";
   if (!isLive)
@@ -143,9 +146,9 @@ function whatIsInTheWay(moment: Moment, now: Date): Answer {
   const open = instance.calls.filter(({ status }) => status === "pending" || status === "dead");
   const group = open.find(({ items }) => items !== undefined);
   const call = group ? (open.find(({ status }) => status === "dead") ?? group) : open.at(-1);
-  if (call) return { question, ...callInTheWay(call, now) };
+  if (call) return { question, ...blockingCall(call, now) };
   const letter =
-    instance.displayStatus !== "completed" && // a late event blocks nothing
+    instance.displayStatus !== "completed" && // a late event's dead letter does not block a completed instance
     instance.letters.find(({ own, resolvedAt }) => own && resolvedAt === null);
   if (letter)
     return {
@@ -167,13 +170,13 @@ function whatIsInTheWay(moment: Moment, now: Date): Answer {
       tone: "amber",
     };
   }
-  return { question, ...waitInTheWay(moment) };
+  return { question, ...awaitedEventOrTimer(moment) };
 }
 
-function callInTheWay(call: Call, now: Date): Omit<Answer, "question"> {
+function blockingCall(call: Call, now: Date): Omit<Answer, "question"> {
   const error = lastErrorOf(call);
   const state = callStateOf(call, now);
-  const said = error ? `last error: ${error}` : "no response yet";
+  const errorDetail = error ? `last error: ${error}` : "no response yet";
   if (hasUnstorableResult(call)) {
     return {
       answer: `an operator: the result of ${callNameOf(call)} cannot be stored`,
@@ -192,7 +195,7 @@ function callInTheWay(call: Call, now: Date): Omit<Answer, "question"> {
   if (waitsForLimit(call, now)) {
     return {
       answer: `capacity under the limits of ${call.src}`,
-      detail: error ? said : "No action needed.",
+      detail: error ? errorDetail : "No action needed.",
     };
   }
   if (state === "waiting") {
@@ -202,7 +205,7 @@ function callInTheWay(call: Call, now: Date): Omit<Answer, "question"> {
           a retry of {call.src} in <Countdown dueAt={call.dueAt} />
         </>
       ),
-      detail: said,
+      detail: errorDetail,
       tone: "amber",
     };
   }
@@ -213,12 +216,12 @@ function callInTheWay(call: Call, now: Date): Omit<Answer, "question"> {
         {call.src}, attempt {call.attempts}, <Elapsed lead="running" since={since} />
       </>
     ),
-    detail: error ? said : "No action needed yet.",
+    detail: error ? errorDetail : "No action needed yet.",
   };
 }
 
-/** Nothing runs: a timer, or somebody outside who has to say something. */
-function waitInTheWay({ instance, reachability }: Moment): Omit<Answer, "question"> {
+/** The answer when no call is open: the instance waits for an external event or a timer. */
+function awaitedEventOrTimer({ instance, reachability }: Moment): Omit<Answer, "question"> {
   const events = reachability.possibleNext.filter(({ kind }) => kind === "event");
   const names = joinOr([...new Set(events.map(({ event }) => event))]);
   const [timer] = instance.timers;

@@ -2,12 +2,11 @@ import { chartGraph, derivedFactsOf, reachabilityOf } from "@sagascope/core/inte
 import { buildFacts, type ChartFacts } from "./build-facts.ts";
 import type { Instance, Moment } from "./instance.ts";
 
-/** A child machine of an instance. */
 export type ChildMachine = Instance["children"]["rows"][number];
 
 /**
- * What a drawing of a child machine's chart needs, as the child is now; undefined if the instance's chart does not have that child.
- * Recorded transitions name the machine and not the actor, so its path is not drawn.
+ * The chart facts of a child machine in its current state; undefined if the instance's chart has no such child. The
+ * child's path is not drawn, because recorded transitions identify the machine but not the actor.
  */
 export function buildChildFacts(now: Moment, child: ChildMachine): ChartFacts | undefined {
   const { instance } = now;

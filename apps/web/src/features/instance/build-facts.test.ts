@@ -24,7 +24,7 @@ const letter = {
 };
 
 describe("buildFacts", () => {
-  it("gives the chart its call, its timer and its letter", () => {
+  it("includes the instance's call, timer and dead letter", () => {
     const error = {
       name: "E",
       message: "a very long message from the card company",
@@ -39,7 +39,7 @@ describe("buildFacts", () => {
     expect(facts.letters).toEqual(["reserve"]);
   });
 
-  it("leaves out of the past what came after it", () => {
+  it("omits later calls, timers and dead letters for a past step", () => {
     const steps = [makeStep(1), makeStep(2, { states: ["charge"] })];
     const calls = [
       makeCall(),
@@ -56,7 +56,7 @@ describe("buildFacts", () => {
     expect(facts.status).toBe("active");
   });
 
-  it("draws a resolved letter no more", () => {
+  it("omits a resolved dead letter", () => {
     const letters = [{ ...letter, resolvedAt: at(25) }];
     expect(buildFacts(makeMoment({ letters }), at(30)).letters).toEqual([]);
   });

@@ -3,7 +3,7 @@ import { pastTimers } from "./build-past-timers.ts";
 import { type Call, lastErrorOf, type Moment, stateOfCall } from "./instance.ts";
 import { restartOf } from "./restart-of.ts";
 
-/** What a drawing of the chart has to know about an instance, as of the step that is looked at. */
+/** The data needed to draw an instance on its chart, as of the viewed step. */
 export interface ChartFacts {
   readonly graph: ChartGraph;
   readonly activeStates: readonly string[];
@@ -16,7 +16,7 @@ export interface ChartFacts {
     readonly label: string;
     readonly dueAt: Date;
     readonly running: boolean;
-    /** The moment of the past that it is counted down to; absent for one that runs now. */
+    /** The past time at which the countdown is frozen. Absent for a timer that is running now. */
     readonly asOf?: Date;
   }[];
   readonly effects: readonly {
@@ -26,12 +26,15 @@ export interface ChartFacts {
     readonly error?: string;
   }[];
   readonly letters: readonly string[];
-  /** A step may have taken effect, and has not been compensated. */
+  /** A step may have taken effect and has not been compensated. */
   readonly hasUnknownOutcome?: boolean;
   readonly now: Date;
 }
 
-/** Leaves out earlier runs of a restarted saga, and what came after the step. Dead letters are known only for the present. */
+/**
+ * Omits earlier runs of a restarted saga, and everything after the viewed step. Dead letters are shown only in the live
+ * view.
+ */
 export function buildFacts(moment: Moment, now: Date): ChartFacts {
   const { instance, graph, steps, step, isLive, states, reachability } = moment;
   const revision = step?.revision ?? instance.revision;
@@ -48,9 +51,9 @@ export function buildFacts(moment: Moment, now: Date): ChartFacts {
     earlier: restart ? undefined : moment.earlier,
     timers: isLive
       ? instance.timers.map((timer) => ({ ...timer, running: true }))
-      : timersThen(moment),
+      : pastTimerFacts(moment),
     effects: calls.flatMap((call) => effectFact(graph, call)),
-    letters: isLive ? letterStates(moment) : [],
+    letters: isLive ? deadLetterStates(moment) : [],
     hasUnknownOutcome: instance.phaseDetail === "outcomeUnknown",
     now,
   };
@@ -61,8 +64,8 @@ function statusOf({ status, phaseDetail }: Moment["instance"]): ChartFacts["stat
   return status === "active" ? "active" : "done";
 }
 
-/** Those of which it is known when they were due. */
-function timersThen(moment: Moment): ChartFacts["timers"] {
+/** The timers that were running at the viewed step and whose due time is known. */
+function pastTimerFacts(moment: Moment): ChartFacts["timers"] {
   const asOf = moment.step?.at;
   return pastTimers(moment).flatMap(({ state, label, dueAt }) =>
     dueAt && asOf ? [{ state, label, dueAt, running: true, asOf }] : [],
@@ -75,8 +78,8 @@ function effectFact(graph: ChartGraph, call: Call): ChartFacts["effects"] {
   return [{ state, src: call.src, attempt: call.attempts, error: lastErrorOf(call) }];
 }
 
-/** The states whose call gave up, or, for other letters of the instance, those that hold the token. */
-function letterStates({ instance, graph, states }: Moment): string[] {
+/** The states to mark with a dead letter: those of dead-lettered calls or, if there are none, the active states. */
+function deadLetterStates({ instance, graph, states }: Moment): string[] {
   const open = instance.letters.some((letter) => letter.own && letter.resolvedAt === null);
   if (!open) return [];
   const dead = instance.calls

@@ -8,18 +8,18 @@ const steps = [
 ];
 
 describe("buildMoment", () => {
-  it("follows the newest step and believes the instance about its states", () => {
+  it("follows the newest step and takes the states from the instance", () => {
     const moment = makeMoment({ states: ["completed"], revision: 3 }, steps);
     expect(moment).toMatchObject({ isLive: true, states: ["completed"], step: { revision: 3 } });
   });
 
-  it("goes back to a step, with what could be reached from there", () => {
+  it("shows a past step with the states reachable from it", () => {
     const moment = makeMoment({ states: ["completed"] }, steps, 1);
     expect(moment).toMatchObject({ isLive: false, states: ["reserve"], step: { revision: 1 } });
     expect(moment.reachability.possibleNext.flatMap(({ to }) => to)).toContain("charge");
   });
 
-  it("is live at the newest step, by whatever link one came", () => {
+  it("is live for the newest revision and for an unknown one", () => {
     expect(makeMoment({}, steps, 3).isLive).toBe(true);
     expect(makeMoment({}, steps, 99).isLive).toBe(true);
   });

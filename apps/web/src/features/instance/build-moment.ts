@@ -3,16 +3,17 @@ import type { Steps } from "@/trpc/story/use-steps.ts";
 import { awaitsCancellation, type DrawnChart, type Instance, type Moment } from "./instance.ts";
 
 /**
- * Put together what is looked at: the instance as it is, or, with `revision`, as it was right after that step. A revision
- * that is not among the steps is passed over, so that an old link shows the present. `drawn` is the chart of `chartIdAt`.
+ * Build the view of an instance: its current state or, with `revision`, its state right after that step. A revision
+ * that is not among the steps is ignored, so an outdated link shows the current state. `drawn` is the chart identified
+ * by `chartIdAt`.
  */
 export function buildMoment(
   instance: Instance,
   drawn: DrawnChart,
-  story: Pick<Steps, "steps" | "earlier">,
+  history: Pick<Steps, "steps" | "earlier">,
   revision: number | undefined,
 ): Moment {
-  const { steps, earlier } = story;
+  const { steps, earlier } = history;
   const newest = steps.at(-1);
   const chosen = steps.find((step) => step.revision === revision);
   const isLive = chosen === undefined || chosen.revision === newest?.revision;
@@ -34,7 +35,7 @@ export function buildMoment(
   };
 }
 
-/** A cancelled saga starts no further step, although its stored chart says that a success leads to one. */
+/** A cancelled saga starts no further steps, although its stored chart has a success transition to the next one. */
 function withoutLaterSteps(reachability: Reachability): Reachability {
   return {
     ...reachability,

@@ -9,7 +9,7 @@ const entering = makeStep(1, { entered: ["reserve"], states: ["reserve"] });
 const later = makeStep(2, { states: ["charge"], entered: ["charge"] });
 
 describe("pastTimers", () => {
-  it("tells the timers of a step from when its states were entered", () => {
+  it("derives a step's timers from the time its states were entered", () => {
     const moment = makeMoment({ revision: 2, states: ["charge"] }, [entering, later], 1);
     expect(pastTimers(moment)).toEqual([
       {
@@ -22,11 +22,11 @@ describe("pastTimers", () => {
     ]);
   });
 
-  it("knows none of a state that was left", () => {
+  it("returns no timers for a state that was exited", () => {
     expect(pastTimers(makeMoment({ states: ["charge"] }, [entering, later], 2))).toEqual([]);
   });
 
-  it("does not guess when an operator's command set a timer anew", () => {
+  it("leaves the times unknown after an operator command restarted a timer", () => {
     const rewound = makeStep(2, { causeKind: "command", entered: [], states: ["reserve"] });
     const moment = makeMoment({ revision: 3 }, [entering, rewound, makeStep(3)], 2);
     expect(pastTimers(moment)).toEqual([
@@ -40,7 +40,7 @@ describe("pastTimers", () => {
     ]);
   });
 
-  describe("with a delay that the machine's logic names", () => {
+  describe("with a named delay", () => {
     const chart = parseChart({
       id: "fulfil",
       initial: "idle",
@@ -62,7 +62,7 @@ describe("pastTimers", () => {
         ),
       );
 
-    it("tells when a timer was due that still runs, as the engine recorded it", () => {
+    it("uses the recorded due time of a timer that is still running", () => {
       const running = { ...timer, revision: 1, scheduledAt: at(10), dueAt: at(47) };
       expect(timersAt([running], 2)).toEqual([
         {
@@ -75,12 +75,12 @@ describe("pastTimers", () => {
       ]);
     });
 
-    it("names the delay and guesses nothing of a timer that is gone, or was set anew since", () => {
+    it("names the delay but gives no due time for a timer that was deleted or restarted since", () => {
       const gone = { state: "reserve", label: "after.patience", delay: "patience" };
       const unknown = [{ ...gone, scheduledAt: at(10), dueAt: undefined }];
       expect(timersAt([], 2)).toEqual(unknown);
-      const anew = { ...timer, revision: 3, scheduledAt: at(30), dueAt: at(67) };
-      expect(timersAt([anew], 2)).toEqual(unknown);
+      const restarted = { ...timer, revision: 3, scheduledAt: at(30), dueAt: at(67) };
+      expect(timersAt([restarted], 2)).toEqual(unknown);
     });
   });
 });

@@ -1,20 +1,25 @@
 import type { Moment, Step } from "./instance.ts";
 
-/** A timer that ran at a step of the past. */
+/** A timer that was running at a past step. */
 export interface PastTimer {
   readonly state: string;
   readonly label: string;
-  /** The delay's name in the machine's logic, where the chart names it instead of saying how long it is. */
+  /** The delay's name in the machine's logic, if the chart gives a name instead of a duration. */
   readonly delay: string | undefined;
-  /** Absent where an operator had put the instance there and the timer is gone since: when it was set anew is not recorded. */
+  /**
+   * Undefined if an operator command put the instance in this state and the timer's row has since been deleted: the
+   * time at which the timer restarted is not recorded.
+   */
   readonly scheduledAt: Date | undefined;
-  /** Absent also where the chart names its delay and the timer is gone since: what that name came to is not recorded. */
+  /**
+   * Also undefined if the delay is named and the timer's row has since been deleted: the delay's value is not recorded.
+   */
   readonly dueAt: Date | undefined;
 }
 
 /**
- * The timers that ran right after a step. One that still runs is told as the engine recorded it; the row of one that has fired or
- * was stopped is gone, so it is told from the chart and from when its state was entered.
+ * The timers that were running right after a step. A timer that is still running is read from its row. The row of a
+ * fired or cancelled timer is deleted, so its times are derived from the chart and from when its state was entered.
  */
 export function pastTimers({ instance, graph, steps, step, states }: Moment): readonly PastTimer[] {
   if (step === undefined) return [];
@@ -23,7 +28,7 @@ export function pastTimers({ instance, graph, steps, step, states }: Moment): re
     .filter((state) => state.afters.length > 0 && isActive(state.path, states))
     .flatMap((state) => {
       const scheduledAt = enteredAt(until, state.path);
-      // A step's timeout starts when its limited call does.
+      // The timeout of a limited call starts with the call, not on state entry, so its due time cannot be derived.
       const isLimited = instance.calls.some(
         (call) => call.isLimited && state.invokes.some(({ id }) => id === call.ref),
       );
@@ -43,7 +48,7 @@ function isActive(path: string, states: readonly string[]): boolean {
   return path === "" || states.some((leaf) => leaf === path || leaf.startsWith(`${path}.`));
 }
 
-/** When the state was entered last; unknown if an operator put the instance somewhere since. */
+/** When the state was last entered; undefined if an operator command has moved the instance since. */
 function enteredAt(steps: readonly Step[], path: string): Date | undefined {
   const found = steps.findLast(
     ({ entered, causeKind, transitions }) =>

@@ -1,16 +1,22 @@
 import type { Moment } from "./instance.ts";
 
-/** A service that runs now or may still run, and what its failure leads to. */
+/** A service that is running or may still run, and where its failure leads. */
 export interface Risk {
   readonly id: string;
   readonly src: string;
-  /** The state that calls it, if that is not where the instance is now. */
+  /** The state that calls the service; undefined if that state is active. */
   readonly state: string | undefined;
-  /** States that the chart goes to; none where it stays, undefined where it has no answer: then it ends as a dead letter. */
+  /**
+   * The states entered on failure. Empty if the state does not change. Undefined if the chart does not handle the
+   * failure, which then becomes a dead letter.
+   */
   readonly to: readonly string[] | undefined;
 }
 
-/** What can still fail from where the instance is, or was after a step: what runs now first. Nothing once it has ended. */
+/**
+ * The services that can still fail from the viewed step, running ones first. Empty in the live view of a finished
+ * instance.
+ */
 export function buildRisks({ instance, isLive, reachability }: Moment): readonly Risk[] {
   if (isLive && instance.status !== "active") return [];
   const all = reachability.mayStillFail;

@@ -2,7 +2,7 @@ import { describe, expect, it } from "vitest";
 import { buildNext, buildTimeline } from "./build-timeline.ts";
 import { at, makeCall, makeMoment, makeStep } from "./testing/make-instance.ts";
 
-const words = (moment: ReturnType<typeof makeMoment>) =>
+const timelineLines = (moment: ReturnType<typeof makeMoment>) =>
   buildTimeline(moment, at(30)).map((entry) =>
     entry.kind === "step"
       ? `step ${entry.step.revision}${entry.failed ? " failed" : ""}`
@@ -10,7 +10,7 @@ const words = (moment: ReturnType<typeof makeMoment>) =>
   );
 
 describe("buildTimeline", () => {
-  it("tells steps and tries in the order in which they happened", () => {
+  it("lists steps and call attempts chronologically", () => {
     const call = makeCall({
       status: "done",
       attempts: 2,
@@ -19,7 +19,7 @@ describe("buildTimeline", () => {
       errors: [{ name: "Error", message: "no answer", at: at(13), attempt: 1 }],
     });
     const steps = [makeStep(1), makeStep(2, { event: "done.invoke.reserve" })];
-    expect(words(makeMoment({ calls: [call] }, steps))).toEqual([
+    expect(timelineLines(makeMoment({ calls: [call] }, steps))).toEqual([
       "step 1",
       "reserveStock 1 failed",
       "reserveStock 2 done",
@@ -27,11 +27,11 @@ describe("buildTimeline", () => {
     ]);
   });
 
-  it("puts the answer before the step it led to, and the next call after it, at one instant", () => {
+  it("orders entries with one timestamp as call result, step, next call", () => {
     const answered = makeCall({ id: "1", status: "done", finishedAt: at(20) });
     const next = makeCall({ id: "2", src: "chargeCard", createdAt: at(20), startedAt: at(20) });
     const moment = makeMoment({ calls: [next, answered] }, [makeStep(1), makeStep(2)]);
-    expect(words(moment)).toEqual([
+    expect(timelineLines(moment)).toEqual([
       "step 1",
       "reserveStock 1 done",
       "step 2",
@@ -39,19 +39,19 @@ describe("buildTimeline", () => {
     ]);
   });
 
-  it("marks a step that an error caused", () => {
+  it("marks a step caused by an error as failed", () => {
     const steps = [makeStep(1, { event: "error.platform.reserve" })];
-    expect(words(makeMoment({}, steps))).toEqual(["step 1 failed"]);
+    expect(timelineLines(makeMoment({}, steps))).toEqual(["step 1 failed"]);
   });
 
-  it("says that a call waits for its next try once nobody holds it", () => {
+  it("shows a pending call without a lease as waiting", () => {
     const waiting = makeCall({ leasedUntil: null, attempts: 1 });
-    expect(words(makeMoment({ calls: [waiting] }))).toContain("reserveStock 1 waiting");
+    expect(timelineLines(makeMoment({ calls: [waiting] }))).toContain("reserveStock 1 waiting");
   });
 });
 
 describe("buildNext", () => {
-  it("says what may come, and when a timer will", () => {
+  it("lists possible next events, with the due time of timers", () => {
     const timer = {
       ref: "t",
       label: "after.5000",
@@ -71,7 +71,7 @@ describe("buildNext", () => {
     });
   });
 
-  it("expects nothing of what has ended, nor of the past", () => {
+  it("is empty for a finished instance and for a past step", () => {
     expect(buildNext(makeMoment({ status: "done", states: ["completed"] }))).toEqual([]);
     expect(buildNext(makeMoment({}, [makeStep(1), makeStep(2)], 1))).toEqual([]);
   });

@@ -7,14 +7,13 @@ import {
   type Step,
 } from "./instance.ts";
 
-/** One line of the timeline. */
 export type TimelineEntry =
   | {
       readonly kind: "step";
       readonly at: Date;
       readonly step: Step;
       readonly failed: boolean;
-      /** How long after the step before it; absent for the first of those that are known. */
+      /** Time since the previous step; undefined for the first loaded step. */
       readonly afterMs: number | undefined;
     }
   | {
@@ -24,23 +23,23 @@ export type TimelineEntry =
       readonly state: CallState;
       readonly attempt: number;
       readonly error: string | undefined;
-      /** How long the attempt took, when that is known. */
+      /** The attempt's duration, if known. */
       readonly tookMs: number | undefined;
     };
 
-/** What may come after now. */
+/** A transition that may happen next. */
 export interface NextEntry {
   readonly id: string;
   readonly event: string;
   readonly to: readonly string[];
   readonly guard: string | undefined;
-  /** When its timer fires, if it is one. */
+  /** The due time, if the transition is a timer. */
   readonly dueAt: Date | undefined;
 }
 
 /**
- * Steps and the tries of service calls in the order in which they happened. If there are older steps than are known, calls
- * of before the first known one are left out: they would stand there as if they had led to it.
+ * Steps and service call attempts in chronological order. If older steps exist but are not loaded, calls from before
+ * the first loaded step are omitted, because they would appear to have caused it.
  */
 export function buildTimeline(
   { steps, instance }: Moment,
@@ -59,7 +58,7 @@ export function buildTimeline(
   );
 }
 
-/** Of one instant: a call's end led to the step, and the step began the next call. */
+/** Tie-breaker for equal timestamps: a call's result causes the step, and the step starts the next call. */
 function rank(entry: TimelineEntry): number {
   if (entry.kind === "step") return 1;
   return entry.state === "running" || entry.state === "waiting" ? 2 : 0;
@@ -73,7 +72,7 @@ function stepEntry(step: Step, before: Step | undefined): TimelineEntry {
   return { kind: "step", at: step.at, step, failed, afterMs };
 }
 
-/** Each failed try, then how the call stands or ended. */
+/** One entry per failed attempt, then one for the call's current or final state. */
 function callEntries(call: Call, now: Date): TimelineEntry[] {
   const state = callStateOf(call, now);
   const failures = call.errors.map((error, index) => ({
@@ -102,7 +101,7 @@ function callEntries(call: Call, now: Date): TimelineEntry[] {
   ];
 }
 
-/** What its chart says may come, the nearest timer first. */
+/** The transitions that the chart allows next, with the due times of their timers. */
 export function buildNext({ reachability, instance, isLive }: Moment): NextEntry[] {
   if (!isLive || instance.status !== "active" || awaitsCancellation(instance)) return [];
   return reachability.possibleNext.map(({ id, event, to, guard, kind, from }) => ({

@@ -12,14 +12,14 @@ import type { DrawnChart, Instance } from "./instance.ts";
 import type { ChartSlot } from "./instance-page.tsx";
 import { type InstanceKey, useInstance } from "./use-instance.ts";
 
-/** What a chart needs to show an instance as it is now. */
+/** The data that a chart needs to show an instance's current state. */
 export type CurrentChartSlot = Pick<ChartSlot, "facts" | "attention" | "structureHash">;
 
 type Render = (slot: CurrentChartSlot) => ReactNode;
 
 const CONSEQUENCE = "The instance may still be running.";
 
-/** Reads an instance live, for another page that draws its chart. */
+/** Loads an instance with live updates, for other pages that draw its chart. */
 export function CurrentChart({ render, ...key }: InstanceKey & { readonly render: Render }) {
   const { instance, history } = useInstance(key);
   const story = useSteps(key, history.data, undefined);

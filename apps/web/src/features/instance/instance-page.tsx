@@ -30,41 +30,41 @@ import type { DrawnChart, Instance } from "./instance.ts";
 import { type InstanceKey, useInstance } from "./use-instance.ts";
 import { useStepKeys } from "./use-step-keys.ts";
 
-/** What the page's chart shows, and what stands around it. */
+/** The data and controls passed to the page's chart. */
 export interface ChartSlot {
   readonly facts: ChartFacts;
   readonly attention: Instance["attention"];
-  /** The version that is drawn: the one that the instance stood on at the step. */
+  /** The drawn chart version: the one that the instance was on at the viewed step. */
   readonly version: string;
   readonly structureHash: string;
-  /** The instance's own version now, where another one is drawn, of the past. */
+  /** The instance's current version, if a past step on a different version is drawn. */
   readonly presentVersion: string | undefined;
   readonly instance: Pick<Instance, "version" | "newerVersion" | "status" | "heldBecause">;
-  /** The state that is looked at, by its path; it stands in the URL. */
+  /** The selected state's path, which is stored in the URL. */
   readonly selected: string | undefined;
   readonly onSelect: (path: string) => void;
-  /** What the drawing is called in a file: the instance and the step. */
+  /** The file name for an exported chart: the instance and the step. */
   readonly name: string;
-  /** Stands under the chart: the way through its steps. */
+  /** The step slider, shown below the chart. */
   readonly slider: ReactNode;
 }
 
-interface Drawings {
+interface ChartRenderers {
   readonly renderChart: (slot: ChartSlot) => ReactNode;
-  /** Draws what an action would do. */
+  /** Draws the chart preview of an action. */
   readonly renderPreview: (preview: ActionPreview) => ReactNode;
 }
 
-type InstancePageProps = InstanceKey & Drawings;
+type InstancePageProps = InstanceKey & ChartRenderers;
 
-/** One order: the answer in words, its chart with the token on it, and how it came there. */
-export function InstancePage({ machineId, subject, ...drawings }: InstancePageProps) {
+/** One instance: a summary, its chart with the active states marked, and its history. */
+export function InstancePage({ machineId, subject, ...renderers }: InstancePageProps) {
   const url = useUrlParams();
   const wanted = readRevision(url.get("rev"));
   const { instance, history } = useInstance({ machineId, subject });
   const story = useSteps({ machineId, subject }, history.data, wanted);
-  const revision = useFoundRevision(wanted, story);
-  // All at once: whoever goes through the steps passes a migration without a pause.
+  const revision = useShownRevision(wanted, story);
+  // Load all chart versions up front, so that stepping across a migration does not wait for a request.
   const chartOf = useCharts([instance.data?.chartId, ...story.steps.map(({ chartId }) => chartId)]);
   if (isNotFound(instance.error)) return <NoInstance machineId={machineId} subject={subject} />;
   return (
@@ -76,14 +76,14 @@ export function InstancePage({ machineId, subject, ...drawings }: InstancePagePr
               {(drawn) => (
                 <ChartView query={chartOf(found.chartId)}>
                   {(present) => (
-                    <Story
+                    <InstanceDetails
                       instance={found}
                       story={story}
                       wanted={wanted}
                       revision={revision}
                       drawn={drawn}
                       present={present}
-                      {...drawings}
+                      {...renderers}
                     />
                   )}
                 </ChartView>
@@ -98,8 +98,8 @@ export function InstancePage({ machineId, subject, ...drawings }: InstancePagePr
 
 const CONSEQUENCE = "The instance may still be running.";
 
-/** The step that is wanted, or, while the page that holds it is being read, the one that was shown before. */
-function useFoundRevision(wanted: number | undefined, story: Steps): number | undefined {
+/** The requested revision or, while the page of steps containing it is loading, the previously shown one. */
+function useShownRevision(wanted: number | undefined, story: Steps): number | undefined {
   const [shown, setShown] = useState(wanted);
   const isThere = wanted === undefined || story.steps.some(({ revision }) => revision === wanted);
   const next = isThere || !story.isReading ? wanted : shown;
@@ -107,26 +107,26 @@ function useFoundRevision(wanted: number | undefined, story: Steps): number | un
   return next;
 }
 
-/** The step that a URL names; whatever is no revision names none. */
+/** Parse the revision from a URL parameter; undefined unless it is a positive integer. */
 function readRevision(text: string | undefined): number | undefined {
   const revision = Number(text);
   return Number.isInteger(revision) && revision > 0 ? revision : undefined;
 }
 
-interface StoryProps extends Drawings {
+interface InstanceDetailsProps extends ChartRenderers {
   readonly instance: Instance;
   readonly story: Steps;
-  /** The step that the URL names. */
+  /** The revision requested in the URL. */
   readonly wanted: number | undefined;
-  /** The step that is shown. */
+  /** The revision that is shown. */
   readonly revision: number | undefined;
-  /** The chart version of the step that is looked at. */
+  /** The chart version at the viewed step. */
   readonly drawn: DrawnChart;
-  /** The instance's own. */
+  /** The instance's current chart version. */
   readonly present: DrawnChart;
 }
 
-function Story(props: StoryProps) {
+function InstanceDetails(props: InstanceDetailsProps) {
   const { instance, story, wanted, revision, drawn, present, renderChart, renderPreview } = props;
   const url = useUrlParams();
   const { steps, earlier } = story;
@@ -196,7 +196,9 @@ function Story(props: StoryProps) {
   );
 }
 
-/** A link may name a step that is still being looked for, or that is not kept any more: neither is passed over. */
+/**
+ * Tells the user that the step in the URL is still loading or is not recorded, instead of silently showing another one.
+ */
 function StepNotice({ revision, story }: { readonly revision: number; readonly story: Steps }) {
   if (story.steps.some((step) => step.revision === revision)) return null;
   if (story.isReading) return <Note kind="info" title={`Looking for step ${revision}…`} />;

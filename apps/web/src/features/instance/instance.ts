@@ -7,41 +7,40 @@ import type { DrawnChart } from "@/trpc/use-charts.ts";
 
 export type { DrawnChart };
 
-/** An instance as it is now. */
+/** An instance's current state. */
 export type Instance = RouterOutputs["instances"]["get"];
 /** One committed step. */
 export type Step = RouterOutputs["instances"]["history"]["steps"][number];
 /** A service call or side-effect action. */
 export type Call = Instance["calls"][number];
 
-/** An instance at the step that is looked at. */
+/** An instance as of the viewed step. */
 export interface Moment {
   readonly instance: Instance;
-  /** The chart version that it stood on then. */
+  /** The chart version that the instance was on at that step. */
   readonly drawn: DrawnChart;
   readonly chart: Chart;
   readonly graph: ChartGraph;
-  /** The steps that have been read, oldest first. */
+  /** The loaded steps, oldest first. */
   readonly steps: readonly Step[];
-  /** Steps before those, counted. */
+  /** Aggregated counts of the steps before `steps`. */
   readonly earlier: Steps["earlier"];
-  /** The step that is looked at; absent for an instance without any recorded step. */
+  /** The viewed step; undefined if the instance has no recorded steps. */
   readonly step: Step | undefined;
-  /** Whether that is the newest one, which moves on as the instance does. */
+  /** Whether the view follows the newest step. */
   readonly isLive: boolean;
   readonly states: readonly string[];
   readonly reachability: Reachability;
 }
 
-/** The state that a call belongs to. */
+/** The state that invokes a call. */
 export function stateOfCall(graph: ChartGraph, call: Pick<Call, "ref">): string | undefined {
   return graph.states.find(({ invokes }) => invokes.some(({ id }) => id === call.ref))?.path;
 }
 
-/** What a call is doing. */
 export type CallState = "running" | "waiting" | "done" | "failed" | "cancelled" | "dead";
 
-/** What a call is doing: a pending one runs while somebody holds its lease, else it waits for its next try. */
+/** A pending call is running while a worker holds its lease; otherwise it is waiting for its next attempt. */
 export function callStateOf(call: Call, now: Date): CallState {
   if (call.status !== "pending") return call.status as CallState;
   if (call.items !== undefined) return "running";
@@ -61,7 +60,7 @@ export function itemsText({ total, succeeded, failed }: NonNullable<Call["items"
   return `${done} of ${all} ${total === 1 ? "item" : "items"} succeeded${failed > 0 ? `, ${lost} failed` : ""}`;
 }
 
-/** Whether a call is due, and only its service's limits hold it back. */
+/** Whether a call is due and is delayed only by its service's limits. */
 export function waitsForLimit(call: Call, now: Date): boolean {
   return (
     call.isLimited &&
@@ -80,7 +79,7 @@ export function awaitsCancellation({ phase, phaseDetail }: Instance): boolean {
   return phaseDetail === "cancelling" && phase === "running";
 }
 
-/** What the last try of a call threw. */
+/** The error of a call's last failed attempt. */
 export function lastErrorOf(call: Call): string | undefined {
   const error = call.errors.at(-1);
   return error && (error.message || error.name);

@@ -11,7 +11,7 @@ describe("NewerVersionNote", () => {
     ["remains", RUNNING],
     ["is held", { ...RUNNING, heldBecause: "no code" }],
     ["finished", { ...RUNNING, status: "done" }],
-  ])("says that the instance %s on its chart", (verb, instance) => {
+  ])("reports that the instance %s on its chart version", (verb, instance) => {
     render(<NewerVersionNote instance={instance} newer={{ version: "4", sameStructure: false }} />);
     expect(screen.getByRole("note").textContent).toBe(
       `New instances use version 4. This instance ${verb} on the chart shown here; the structure is different.`,

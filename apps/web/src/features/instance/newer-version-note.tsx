@@ -6,7 +6,7 @@ interface Props {
   readonly newer: NonNullable<Instance["newerVersion"]>;
 }
 
-/** Says that new instances start on another chart than the one that is drawn. */
+/** Notes that new instances start on a different chart from the one shown. */
 export function NewerVersionNote({ instance, newer }: Props) {
   const title =
     newer.version === instance.version
@@ -20,7 +20,10 @@ export function NewerVersionNote({ instance, newer }: Props) {
   );
 }
 
-/** Never promises progress: a worker reports a missing version only once one of its instances has work. */
+/**
+ * Avoids implying that the instance can progress: a worker reports a missing version only once one of its instances has
+ * work.
+ */
 function verbOf({ status, heldBecause }: Props["instance"]): string {
   if (heldBecause !== undefined) return "is held";
   return status === "active" ? "remains" : "finished";

@@ -13,7 +13,7 @@ const STEPS = [
 ] as const;
 
 describe("toneOfStep", () => {
-  it("marks the step whose service failed, and not the one that its failure led to", () => {
+  it("marks the step whose service failed, not the step caused by the failure", () => {
     expect(STEPS.map((step) => toneOfStep(STEPS, step))).toEqual([
       "plain",
       "failed",
@@ -21,7 +21,7 @@ describe("toneOfStep", () => {
     ]);
   });
 
-  it("does not know of a failure before it has happened", () => {
+  it("does not mark a step before its failure is recorded", () => {
     expect(toneOfStep(STEPS.slice(0, 2), STEPS[1])).toBe("plain");
   });
 });
@@ -32,7 +32,7 @@ describe("nameOfStep", () => {
     expect(names).toEqual(["reserve", "charge", "undo reserve"]);
   });
 
-  it("uses the states' own names in other charts, and keeps compensations apart", () => {
+  it("uses plain state names in other charts, keeping the compensating prefix", () => {
     const { graph } = makeMoment();
     expect(nameOfStep({ states: ["a.b", "c"] }, graph)).toBe("b, c");
     expect(nameOfStep({ states: ["compensating.refund"] }, graph)).toBe("compensating.refund");

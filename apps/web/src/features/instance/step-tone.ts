@@ -1,34 +1,40 @@
 import type { ChartGraph } from "@sagascope/core/internal/charts";
 import type { Step } from "./instance.ts";
 
-/** How a step's dot is drawn: by the state it arrived in, or as failed if that state's service failed. */
+/** The style of a step's dot: that of the state it entered, or `failed` if that state's service failed. */
 export type StepTone = "failed" | "compensating" | "plain";
 
-/** The tone of one step among all of them, oldest first: a state has failed once the next step was brought by its failure. */
+/** A step counts as failed if the next step was caused by a failure. `steps` are ordered oldest first. */
 export function toneOfStep(steps: readonly Step[], step: Step): StepTone {
   const next = steps.find(({ revision }) => revision === step.revision + 1);
-  if (next && isBroughtByFailure(next)) return "failed";
+  if (next && isCausedByFailure(next)) return "failed";
   return step.phase.startsWith("compensat") ? "compensating" : "plain";
 }
 
-/** The states that a step arrived in, by name. */
+/** The names of the states that are active after a step. */
 export function nameOfStep({ states }: Pick<Step, "states">, graph: ChartGraph): string {
   return states.map((path) => nameOfState(path, graph)).join(", ");
 }
 
-/** The last part of a state's path, unless it is a compensation, which shares that with the step that it undoes. */
+/**
+ * The last segment of a state's path. Compensations get a prefix, because they share that segment with the step that
+ * they undo.
+ */
 export function nameOfState(path: string, graph: ChartGraph): string {
   return undoWords(path, graph) ?? /(^|\.)(compensating\..+|[^.]+)$/.exec(path)?.[2] ?? path;
 }
 
-/** A saga's compensation as its chart names it: `undo debit`. In other charts, `compensating.refund` does not undo a refund. */
+/**
+ * The label of a saga's compensation, such as `undo debit`. Undefined for other charts, where `compensating.refund`
+ * does not undo a refund.
+ */
 export function undoWords(path: string, graph: ChartGraph): string | undefined {
   const [, step, rest] = /^compensating\.([^.]+)(.*)$/.exec(path) ?? [];
   const isUndo = step !== undefined && graph.states.some((one) => one.path === `steps.${step}`);
   return isUndo ? `undo ${step}${rest}` : undefined;
 }
 
-function isBroughtByFailure({ event, transitions }: Step): boolean {
+function isCausedByFailure({ event, transitions }: Step): boolean {
   return [event, ...transitions.map((one) => one.event)].some((name) =>
     name.startsWith("error.platform."),
   );

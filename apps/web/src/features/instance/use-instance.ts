@@ -2,7 +2,6 @@ import { keepPreviousData, useQuery } from "@tanstack/react-query";
 import { useTRPC } from "@/trpc/react.tsx";
 import { useLiveQuery } from "@/trpc/use-live-query.ts";
 
-/** Names an instance. */
 export interface InstanceKey {
   readonly machineId: string;
   readonly subject: string;
@@ -10,11 +9,11 @@ export interface InstanceKey {
 
 const IMMUTABLE = Number.POSITIVE_INFINITY;
 
-/** The instance and its newest steps, live. */
+/** The instance and its newest steps, with live updates. */
 export function useInstance(key: InstanceKey) {
   const trpc = useTRPC();
   const watched = { instances: [`${key.machineId}/${key.subject}`] };
-  // A dead letter of an unknown outcome opens and closes without a step.
+  // A dead letter for an unknown outcome is opened and resolved without a step, so watch dead letters too.
   const instance = useLiveQuery(trpc.instances.get.queryOptions(key), {
     ...watched,
     deadLetters: true,
@@ -23,7 +22,7 @@ export function useInstance(key: InstanceKey) {
   return { instance, history };
 }
 
-/** The whole context right after a step; nothing is asked while `revision` is absent. */
+/** The full context right after a step. The query is disabled while `revision` is undefined. */
 export function useStep(key: InstanceKey, revision: number | undefined) {
   const trpc = useTRPC();
   return useQuery({

@@ -5,7 +5,7 @@ import type { Instance } from "./instance.ts";
 
 type Letter = Instance["letters"][number];
 
-/** The letters that an instance comes with, and those of the pages after them that were asked for, each once. */
+/** The dead letters loaded with the instance plus any further pages that the user requested, deduplicated. */
 export function useLetters({ machineId, subject, correlationId, letters, moreLetters }: Instance): {
   readonly letters: readonly Letter[];
   readonly more: boolean;

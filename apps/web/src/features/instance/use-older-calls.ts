@@ -3,9 +3,9 @@ import { useState } from "react";
 import { useTRPC } from "@/trpc/react.tsx";
 import type { Call, Instance } from "./instance.ts";
 
-/** Calls before those that an instance comes with. */
+/** Calls older than those loaded with the instance. */
 export interface OlderCalls {
-  /** Oldest first, and each once. */
+  /** Oldest first, without duplicates. */
   readonly calls: readonly Call[];
   readonly more: boolean;
   readonly isReading: boolean;
@@ -13,7 +13,7 @@ export interface OlderCalls {
   readonly read: () => void;
 }
 
-/** Reads older calls page by page, when asked to. */
+/** Loads older calls one page at a time, on request. */
 export function useOlderCalls({ machineId, subject, calls, moreCalls }: Instance): OlderCalls {
   const trpc = useTRPC();
   const [befores, setBefores] = useState<readonly string[]>([]);

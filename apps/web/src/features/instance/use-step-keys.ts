@@ -2,7 +2,7 @@ import { useKeys } from "@/lib/keys/use-keys.ts";
 import type { Moment } from "./instance.ts";
 import { revisionAfter, revisionBefore } from "./neighbour-steps.ts";
 
-/** `[` and `]` go through the steps, `l` follows the newest. */
+/** `[` and `]` move between steps; `l` returns to the live view. */
 export function useStepKeys(
   moment: Moment,
   moreSteps: boolean,

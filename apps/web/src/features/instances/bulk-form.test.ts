@@ -4,7 +4,7 @@ import { actionOf, type BulkForm, targetOf } from "./bulk-form.ts";
 const FORM: BulkForm = { kind: "send", event: "GO", payload: "", version: "", states: "" };
 
 describe("the bulk form", () => {
-  it("targets the ticked rows if there are any, and else the filter", () => {
+  it("targets the checked rows if there are any, and otherwise the filter", () => {
     const filter = { machine: "order", state: "open" };
     expect(targetOf(filter, [])).toEqual(filter);
     expect(targetOf(filter, [{ machineId: "payment", subject: "a" }])).toEqual({
@@ -13,13 +13,13 @@ describe("the bulk form", () => {
     });
   });
 
-  it("needs exactly one machine", () => {
+  it("requires exactly one machine", () => {
     const two = ["order", "payment"].map((machineId) => ({ machineId, subject: "a" }));
     expect(targetOf({}, two)).toMatch(/several machines/);
     expect(targetOf({ state: "open" }, [])).toMatch(/Filter by a machine/);
   });
 
-  it("reads each action's own fields, and names what is wrong", () => {
+  it("parses each action's fields and reports invalid input", () => {
     expect(actionOf({ ...FORM, payload: '{"n":1}' })).toEqual({
       kind: "send",
       event: "GO",

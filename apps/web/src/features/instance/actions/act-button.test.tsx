@@ -11,7 +11,7 @@ vi.mock("next/navigation", () => ({
 }));
 beforeAll(() => {
   HTMLDialogElement.prototype.showModal = function show() {
-    this.open = true; // jsdom has no dialogs
+    this.open = true; // jsdom does not implement `showModal`
   };
 });
 afterEach(cleanup);
@@ -22,7 +22,7 @@ describe("ActButton", () => {
   it.each([
     [1, "?act=rewind"],
     [undefined, "?act=send"],
-  ])("on past step %s opens %s", (pastRevision, search) => {
+  ])("with past step %s, opens %s", (pastRevision, search) => {
     drawWithAnswers(
       <ActButton moment={makeMoment()} pastRevision={pastRevision} renderPreview={() => null} />,
       { "session.me": () => ({ role: "viewer", permissions: [] }) },
@@ -30,7 +30,7 @@ describe("ActButton", () => {
     fireEvent.click(screen.getByRole("button", { name: "Act…" }));
     expect(location.search).toBe(search);
   });
-  it("says that it could not be read what one may do, and offers to try again", async () => {
+  it("shows an error and a retry button when permissions cannot be loaded", async () => {
     drawWithAnswers(button, {
       "session.me": () => {
         throw refusal("INTERNAL_SERVER_ERROR", "the database did not answer");
@@ -40,7 +40,7 @@ describe("ActButton", () => {
     expect(screen.getByRole("button", { name: /again/i })).toBeDefined();
   });
 
-  it("names the role that may not act, and no role that somebody may have renamed", async () => {
+  it("names the user's role and the missing permission, but no built-in role", async () => {
     drawWithAnswers(button, {
       "session.me": () => ({ role: "night watch", permissions: ["view"] }),
     });

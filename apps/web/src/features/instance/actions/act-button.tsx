@@ -12,10 +12,13 @@ import { likelyAction, readActionKind } from "./action-kinds.ts";
 
 const PARAM = "act";
 
-/** Opens the actions; which one is looked at stands in the URL. Who may not act is told so, and why. */
+/**
+ * Opens the action dialog; the selected action is stored in the URL. Users without the `operate` permission get an
+ * explanation instead.
+ */
 export function ActButton(props: {
   readonly moment: Moment;
-  /** The past step that the page shows, which is offered as the target of a rewind. */
+  /** The past step that the page shows, offered as the target of a rewind. */
   readonly pastRevision?: number | undefined;
   readonly renderPreview: (preview: ActionPreview) => ReactNode;
 }) {

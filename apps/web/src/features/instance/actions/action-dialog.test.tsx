@@ -9,7 +9,7 @@ import { makeDrawnChart, makeInstance, makeStep } from "../testing/make-instance
 import { ActionDialog } from "./action-dialog.tsx";
 import type { ActionKind } from "./action-kinds.ts";
 
-// jsdom has no modal dialogs yet.
+// jsdom does not implement modal dialogs.
 beforeAll(() => {
   HTMLDialogElement.prototype.showModal = function show() {
     this.open = true;
@@ -17,7 +17,7 @@ beforeAll(() => {
 });
 afterEach(cleanup);
 
-vi.setConfig({ testTimeout: 60_000 }); // a slow machine is no failure
+vi.setConfig({ testTimeout: 60_000 }); // allow for slow machines
 
 const CHART = parseChart({
   id: "fulfil",
@@ -69,8 +69,10 @@ function Acting() {
   );
 }
 
-/** The dialog over a worker that is quick with dry runs, and as told with real ones. */
-function draw(real: "done" | "waiting" = "done") {
+/**
+ * Renders the dialog with a fake worker that finishes dry runs immediately and reports the status `real` for real runs.
+ */
+function renderDialog(real: "done" | "waiting" = "done") {
   const ask = ({ dryRun }: { readonly dryRun: boolean }) => answer(dryRun, dryRun ? "done" : real);
   const { callsOf } = drawWithAnswers(<Acting />, {
     "operations.send": ask,
@@ -84,9 +86,9 @@ function draw(real: "done" | "waiting" = "done") {
 const button = (name: string) => screen.getByRole<HTMLButtonElement>("button", { name });
 const listed = () => screen.getByRole<HTMLSelectElement>("combobox", { name: "Event" });
 const typed = () => screen.getByRole<HTMLInputElement>("textbox", { name: /Or another event/ });
-const settle = () => act(async () => {}); // what was asked for has been asked then
+const settle = () => act(async () => {}); // flushes pending requests
 
-async function payForReal() {
+async function sendPayEvent() {
   fireEvent.change(listed(), { target: { value: "PAY" } });
   fireEvent.change(screen.getByRole("textbox", { name: /Reason/ }), { target: { value: "paid" } });
   await waitFor(() => expect(button("Send the event").disabled).toBe(false));
@@ -94,8 +96,8 @@ async function payForReal() {
 }
 
 describe("ActionDialog", () => {
-  it("tries an event that is chosen at once, and one that is typed when asked: each dry run is recorded", async () => {
-    const sent = draw();
+  it("dry-runs a selected event immediately, but a typed event only on request", async () => {
+    const sent = renderDialog();
     for (const text of ["O", "OD", "ODD"]) fireEvent.change(typed(), { target: { value: text } });
     await settle();
     expect(sent()).toEqual([]);
@@ -106,8 +108,8 @@ describe("ActionDialog", () => {
     expect(sent()).toMatchObject([{ event: "ODD" }, { event: "PAY" }]);
   });
 
-  it("keeps what is typed where it begins with the name of a listed event", () => {
-    draw();
+  it("keeps typed text that begins with the name of a listed event", () => {
+    renderDialog();
     fireEvent.change(typed(), { target: { value: "PAY" } });
     expect(typed().value).toBe("PAY");
     fireEvent.change(typed(), { target: { value: "PAYMENT" } });
@@ -115,9 +117,9 @@ describe("ActionDialog", () => {
     expect(listed().value).toBe("");
   });
 
-  it("keeps an action that is under way in sight, and takes no other one meanwhile", async () => {
-    draw("waiting");
-    await payForReal();
+  it("keeps showing an in-flight action and blocks other actions meanwhile", async () => {
+    renderDialog("waiting");
+    await sendPayEvent();
     const outcome = within(screen.getByRole("region", { name: "Dry run" }));
     await outcome.findByText("Waiting for a worker.");
     fireEvent.click(button("Terminate"));
@@ -127,9 +129,9 @@ describe("ActionDialog", () => {
     expect(screen.getByText("In progress.")).toBeDefined();
   });
 
-  it("does again what was done only after another dry run, which is then what is seen", async () => {
-    const sent = draw();
-    await payForReal();
+  it("requires and shows a new dry run before a completed action can be repeated", async () => {
+    const sent = renderDialog();
+    await sendPayEvent();
     await screen.findByText("Done");
     expect(button("Send the event").disabled).toBe(true);
     fireEvent.click(button("Dry run again"));

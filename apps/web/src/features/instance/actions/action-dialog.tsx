@@ -38,8 +38,8 @@ interface ActionDialogProps {
 }
 
 /**
- * Acting on an instance: what to do and why on the left, what would come of it on the right, always together. The button
- * works only when a dry run of exactly this was not refused. Enter never confirms.
+ * Shows the action form and reason on the left, and the dry run's result on the right. The confirm button is enabled
+ * only after a dry run of exactly these inputs that was not refused. Enter never confirms.
  */
 export function ActionDialog(props: ActionDialogProps) {
   const { moment, onClose } = props;
@@ -83,16 +83,16 @@ function ActionBody({
   const { ask } = dryRun;
   const isUnderWay = real.isRunning;
   const run = () => {
-    if (!isUnderWay) real.forget(); // what is asked for now is what is to be seen
+    if (!isUnderWay) real.forget(); // clear the last real result so that the new dry run is shown
     if (order) ask({ order, dryRun: true });
   };
-  useRunAtOnce(kind, { ...form, event: listedEvent(moment, form) }, run);
+  useAutoDryRun(kind, { ...form, event: listedEvent(moment, form) }, run);
   const isFresh = JSON.stringify(dryRun.asked?.order) === JSON.stringify(order);
   const report = isFresh ? dryRun.answer?.report : undefined;
-  const obstacle = obstacleOf({
+  const disabledReason = obstacleOf({
     missing: read.kind === "incomplete" ? read.why : undefined,
     dryRun: dryRun.answer,
-    isFresh: isFresh && real.answer === undefined, // done once, it is done again only after another look
+    isFresh: isFresh && real.answer === undefined, // repeating a completed action requires a new dry run
     isRunning: dryRun.isRunning,
     isUnderWay,
     reason,
@@ -156,7 +156,7 @@ function ActionBody({
       </div>
       <footer className="flex min-h-14 flex-none flex-wrap items-center gap-x-2.5 gap-y-1 border-t border-line px-4 py-2">
         <span className="min-w-0 flex-1 text-12 text-ink-3" role="status">
-          {obstacle ?? "The action runs exactly as the dry run showed, or not at all."}
+          {disabledReason ?? "The action runs exactly as the dry run showed, or not at all."}
         </span>
         <Button onClick={onClose}>Close</Button>
         <Button
@@ -170,7 +170,7 @@ function ActionBody({
         <Button
           kind="danger"
           glyph={ACTIONS[kind].glyph}
-          disabled={obstacle !== undefined}
+          disabled={disabledReason !== undefined}
           onClick={start}
         >
           {ACTIONS[kind].verb}
@@ -185,14 +185,17 @@ function segmentOf(kind: ActionKind) {
   return { label, glyph };
 }
 
-/** The event, where it was chosen from the list; one that is being typed is nobody's choice yet. */
+/** The event if it is a listed one, else empty, so that typing an event name does not trigger dry runs. */
 function listedEvent(moment: Moment, { event }: ActionForm): string {
   const { now, elsewhere } = eventChoices(moment);
   return now.includes(event) || elsewhere.includes(event) ? event : "";
 }
 
-/** What is chosen from a list is tried at once; what is typed waits for the button, since each dry run is recorded. */
-function useRunAtOnce(kind: ActionKind, form: ActionForm, run: () => void) {
+/**
+ * Starts a dry run as soon as a list selection changes. Typed values wait for the button, because every dry run is
+ * recorded.
+ */
+function useAutoDryRun(kind: ActionKind, form: ActionForm, run: () => void) {
   const { event, failure, call, revision, version } = form;
   useOnceFor([kind, event, failure, call, revision, version].join("\u0000"), run);
 }
@@ -218,7 +221,7 @@ function Outcome(props: {
     );
   }
   if (real.answer ?? real.isRunning) {
-    return <Answered door={real} moment={moment} what="It" renderPreview={renderPreview} />;
+    return <ActionResult door={real} moment={moment} what="It" renderPreview={renderPreview} />;
   }
   if (missing !== undefined) return <Quiet>{missing}</Quiet>;
   if (dryRun.error && isFresh) {
@@ -232,7 +235,7 @@ function Outcome(props: {
   }
   if (!isFresh) return <Quiet>Run a dry run of these values.</Quiet>;
   return (
-    <Answered door={dryRun} moment={moment} what="The dry run" renderPreview={renderPreview} />
+    <ActionResult door={dryRun} moment={moment} what="The dry run" renderPreview={renderPreview} />
   );
 }
 
@@ -240,7 +243,7 @@ function Quiet({ children }: { readonly children: ReactNode }) {
   return <p className="m-auto p-4 text-12 text-ink-3">{children}</p>;
 }
 
-function Answered(props: {
+function ActionResult(props: {
   readonly door: ActionDoor;
   readonly moment: Moment;
   readonly what: string;

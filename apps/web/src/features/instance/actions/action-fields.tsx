@@ -15,11 +15,10 @@ interface FieldsProps {
   readonly moment: Moment;
   readonly form: ActionForm;
   readonly onChange: (change: Partial<ActionForm>) => void;
-  /** What is wrong with a field. */
+  /** Validation messages by field. */
   readonly errors: Partial<Record<keyof ActionForm, string>>;
 }
 
-/** What one action asks for. */
 export function ActionFields({ kind, ...props }: FieldsProps & { readonly kind: ActionKind }) {
   switch (kind) {
     case "send":
@@ -51,12 +50,12 @@ export function ActionFields({ kind, ...props }: FieldsProps & { readonly kind: 
 function SendFields({ moment, form, onChange, errors }: FieldsProps) {
   const { now, elsewhere, any } = eventChoices(moment);
   const known = [...now, ...elsewhere];
-  // What is typed stays typed, also where it is for a moment the name of a listed one.
+  // Separate state keeps the typed text in its field even while it matches the name of a listed event.
   const [typed, setTyped] = useState(known.includes(form.event) ? "" : form.event);
   return (
     <>
       {known.length > 0 && (
-        <Choice
+        <SelectField
           label="Event"
           value={typed === "" && known.includes(form.event) ? form.event : ""}
           onChange={(event) => {
@@ -79,7 +78,7 @@ function SendFields({ moment, form, onChange, errors }: FieldsProps) {
               ))}
             </optgroup>
           )}
-        </Choice>
+        </SelectField>
       )}
       {any && (
         <TextField
@@ -121,7 +120,7 @@ function ResumeFields({ moment, form, onChange }: FieldsProps) {
     return <Note kind="info" title="This instance has no failures." />;
   }
   return (
-    <Choice
+    <SelectField
       label="Failure to retry"
       value={form.failure}
       onChange={(event) => onChange({ failure: event.target.value })}
@@ -132,7 +131,7 @@ function ResumeFields({ moment, form, onChange }: FieldsProps) {
           {words}
         </option>
       ))}
-    </Choice>
+    </SelectField>
   );
 }
 
@@ -141,7 +140,7 @@ function SkipFields({ moment, form, onChange, errors }: FieldsProps) {
   if (calls.length === 0) return <Note kind="info" title="No service call is pending." />;
   return (
     <>
-      <Choice
+      <SelectField
         label="Call"
         value={form.call}
         onChange={(event) => onChange({ call: event.target.value })}
@@ -157,7 +156,7 @@ function SkipFields({ moment, form, onChange, errors }: FieldsProps) {
                 : ", in flight"}
           </option>
         ))}
-      </Choice>
+      </SelectField>
       <TextArea
         label="Result"
         hint="JSON; null if left empty"
@@ -187,7 +186,7 @@ function RewindFields({ moment, form, onChange }: FieldsProps) {
   const earlier = moment.steps.filter(({ revision }) => revision < moment.instance.revision);
   if (earlier.length === 0) return <Note kind="info" title="There is no earlier step." />;
   return (
-    <Choice
+    <SelectField
       label="Rewind to after"
       value={form.revision}
       onChange={(event) => onChange({ revision: event.target.value })}
@@ -198,7 +197,7 @@ function RewindFields({ moment, form, onChange }: FieldsProps) {
           step {revision}, {eventWords(event)} to {states.join(" and ")}
         </option>
       ))}
-    </Choice>
+    </SelectField>
   );
 }
 
@@ -213,7 +212,7 @@ function MigrateFields({ moment, form, onChange }: FieldsProps) {
   }
   return (
     <>
-      <Choice
+      <SelectField
         label="To version"
         value={form.version}
         onChange={(event) => onChange({ version: event.target.value })}
@@ -225,7 +224,7 @@ function MigrateFields({ moment, form, onChange }: FieldsProps) {
             {isCurrent ? ", current" : ""}
           </option>
         ))}
-      </Choice>
+      </SelectField>
       {states.map((path) => (
         <TextField
           key={path}
@@ -240,8 +239,7 @@ function MigrateFields({ moment, form, onChange }: FieldsProps) {
   );
 }
 
-/** A choice in a list, with its name above it. */
-function Choice({
+function SelectField({
   label,
   children,
   ...rest

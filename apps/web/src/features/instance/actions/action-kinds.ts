@@ -7,7 +7,6 @@ import {
   type Moment,
 } from "../instance.ts";
 
-/** What an operator can do to an instance. */
 export type ActionKind =
   | "send"
   | "resume"
@@ -18,17 +17,16 @@ export type ActionKind =
   | "rewind"
   | "migrate";
 
-interface ActionLook {
-  /** Short, for the choice of actions. */
+interface ActionDisplay {
+  /** The short name in the action selector. */
   readonly label: string;
   readonly glyph: GlyphName;
-  /** The button that does it. */
+  /** The text of the confirm button. */
   readonly verb: string;
-  /** What it does, in one sentence. */
   readonly means: string;
 }
 
-/** The one table from an action to its words, in the order in which they are offered. */
+/** The texts and icon of each action, in display order. */
 export const ACTIONS = {
   send: {
     label: "Send event",
@@ -81,31 +79,30 @@ export const ACTIONS = {
     verb: "Migrate the instance",
     means: "Moves the instance to another version of its chart.",
   },
-} as const satisfies Record<ActionKind, ActionLook>;
+} as const satisfies Record<ActionKind, ActionDisplay>;
 
-/** All actions, in the order in which they are offered. */
+/** All action kinds, in display order. */
 export const ACTION_KINDS = Object.keys(ACTIONS) as readonly ActionKind[];
 
-/** The action that a URL names, if it names one. */
+/** Parse the action kind from a URL parameter; undefined if it is missing or invalid. */
 export function readActionKind(text: string | undefined): ActionKind | undefined {
   return ACTION_KINDS.find((kind) => kind === text);
 }
 
-/** The calls that wait for an answer or gave up: what can be skipped. */
+/** The calls that can be skipped: those that are pending or dead-lettered. */
 export function openCalls({ calls }: Pick<Instance, "calls">): Instance["calls"] {
   return calls
     .filter(({ items, status }) => items === undefined || status === "dead")
     .filter(({ kind, status }) => kind === "invoke" && (status === "pending" || status === "dead"));
 }
 
-/** What can be resumed: calls that gave up, and letters of steps that threw. */
+/** A failure that can be resumed: a dead-lettered call, or the dead letter of a step that threw. */
 export interface Failure {
-  /** `call:<ref>` or `letter:<id>`, for a form. */
+  /** The form value: `call:<ref>` or `letter:<id>`. */
   readonly value: string;
   readonly words: string;
 }
 
-/** See `Failure`. */
 export function failuresOf(instance: Pick<Instance, "calls" | "letters">): readonly Failure[] {
   const calls = instance.calls
     .filter(({ kind, status }) => kind === "invoke" && status === "dead")
@@ -123,7 +120,7 @@ export function failuresOf(instance: Pick<Instance, "calls" | "letters">): reado
   return [...calls, ...letters];
 }
 
-/** What a person most likely came for: what failed is resumed, the past is rewound to, else an event is sent. */
+/** The action to preselect: the one that the user most likely wants, given the instance's state and the viewed step. */
 export function likelyAction({
   instance,
   isLive,

@@ -8,7 +8,7 @@ const orderOf = (...read: Parameters<typeof readForm>) => {
 };
 
 describe("readForm", () => {
-  it("reads an event with its payload, and one without", () => {
+  it("reads an event with or without a payload", () => {
     expect(orderOf("send", form({ event: "PAID", payload: '{"total": 5}' }))).toEqual({
       kind: "send",
       event: "PAID",
@@ -24,7 +24,7 @@ describe("readForm", () => {
     expect(orderOf("rewind", form({}))).toBe("revision");
   });
 
-  it("tells a call from a letter, whose ids may hold colons", () => {
+  it("distinguishes a call from a dead letter, whose id may contain colons", () => {
     expect(orderOf("resume", form({ failure: "call:reserve" }))).toEqual({
       kind: "resume",
       call: "reserve",
@@ -36,7 +36,7 @@ describe("readForm", () => {
     expect(orderOf("resume", form({}))).toEqual({ kind: "resume" });
   });
 
-  it("leaves out what was left empty", () => {
+  it("omits empty fields", () => {
     expect(orderOf("migrate", form({ states: { old: " ", kept: "new" } }))).toEqual({
       kind: "migrate",
       states: { kept: "new" },

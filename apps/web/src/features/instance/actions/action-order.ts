@@ -2,23 +2,22 @@ import { parseExact } from "@sagascope/core/internal/json-text";
 import type { RouterInputs } from "@/trpc/react.tsx";
 import type { ActionKind } from "./action-kinds.ts";
 
-/** What stands in the form, as text: all of it stays while a person looks at another action. */
+/** The form's raw values. They are all kept when the user switches to another action. */
 export interface ActionForm {
   readonly event: string;
   readonly payload: string;
-  /** `call:<ref>` or `letter:<id>`; empty lets the engine find the one thing that failed. */
+  /** `call:<ref>` or `letter:<id>`. If empty, the engine picks the instance's only failure. */
   readonly failure: string;
   readonly call: string;
   readonly output: string;
   readonly revision: string;
   readonly version: string;
-  /** New path by old one; empty where a state keeps its path. */
+  /** Maps old state paths to new ones. An empty value keeps the path. */
   readonly states: Readonly<Record<string, string>>;
   /** Steps that a restart may run twice. */
   readonly repeat: readonly string[];
 }
 
-/** A form that says nothing. */
 export const EMPTY_FORM: ActionForm = {
   event: "",
   payload: "",
@@ -34,17 +33,16 @@ export const EMPTY_FORM: ActionForm = {
 type Common = "machineId" | "subject" | "dryRun" | "reason" | "ifRevision";
 type Inputs = RouterInputs["operations"];
 
-/** What is asked of the engine, without whom it is for. */
+/** An action's kind and parameters, without the target instance and the other common fields. */
 export type ActionOrder = {
   readonly [Kind in ActionKind]: { readonly kind: Kind } & Omit<Inputs[Kind], Common>;
 }[ActionKind];
 
-/** What a form comes to: an order, or the first thing that is missing or wrong in it, by the field's name. */
+/** The parsed form: the action's parameters, or the first missing or invalid field. */
 export type ReadForm =
   | { readonly kind: "order"; readonly order: ActionOrder }
   | { readonly kind: "incomplete"; readonly field: keyof ActionForm; readonly why: string };
 
-/** Read a form for one action. */
 export function readForm(kind: ActionKind, form: ActionForm): ReadForm {
   switch (kind) {
     case "send":
@@ -116,7 +114,7 @@ function optional<Key extends string>(key: Key, value: string): { readonly [K in
   return value.trim() === "" ? {} : ({ [key]: value.trim() } as { readonly [K in Key]?: string });
 }
 
-/** JSON as it was typed; nothing typed is no value. */
+/** Parse typed JSON. Blank text gives `undefined`. */
 export function readJson(
   text: string,
 ):

@@ -11,16 +11,16 @@ import { type ActionPreview, buildPreview } from "../action-preview.ts";
 import type { Moment } from "../instance.ts";
 import { type ActionReport, checksOf, factLines, verdictOf } from "./report-words.ts";
 
-/** What an action would do, or did: in one line, drawn, and in full. */
+/** Shows the report of a dry or real run: a one-line verdict, a chart preview and the details. */
 export function ActionOutcome(props: {
   readonly moment: Moment;
   readonly report: ActionReport;
   readonly renderPreview: (preview: ActionPreview) => ReactNode;
 }) {
   const { moment, report, renderPreview } = props;
-  const other = useOtherVersion(moment, report);
+  const other = useTargetChart(moment, report);
   const preview = useMemo(() => buildPreview(moment, report, other), [moment, report, other]);
-  // They say what is and is not compensated, which must be visible without scrolling.
+  // For these actions the checks list what is and is not compensated, which must be visible without scrolling.
   const isChecksFirst = report.kind === "compensate" || report.kind === "restart";
   return (
     <>
@@ -37,8 +37,8 @@ export function ActionOutcome(props: {
   );
 }
 
-/** The chart that a migration leads to. */
-function useOtherVersion({ instance }: Moment, { versions }: ActionReport) {
+/** Loads the chart of a migration's target version. */
+function useTargetChart({ instance }: Moment, { versions }: ActionReport) {
   const trpc = useTRPC();
   const { machineId } = instance;
   const isElsewhere = versions !== undefined && versions.to !== instance.version;
@@ -79,7 +79,7 @@ function Facts({ report }: { readonly report: ActionReport }) {
           </h3>
           <ul className="text-12">
             {publications.map(({ type, data }, at) => (
-              // biome-ignore lint/suspicious/noArrayIndexKey: two publications may be the same
+              // biome-ignore lint/suspicious/noArrayIndexKey: two publications may be identical
               <li key={at} className="truncate">
                 <span className="mono">{type}</span>{" "}
                 {data !== undefined && <JsonInline value={data} />}

@@ -1,15 +1,18 @@
 import { consumedEventsOf } from "@sagascope/core/charts";
 import type { Moment } from "../instance.ts";
 
-/** The events that may be sent: those that something takes now, and those that the chart knows elsewhere. */
+/**
+ * The events that can be sent: those accepted in the current state (`now`), and those accepted only in other states
+ * (`elsewhere`).
+ */
 export interface EventChoices {
   readonly now: readonly string[];
   readonly elsewhere: readonly string[];
-  /** The chart takes events by a wildcard: others can be named too. */
+  /** The chart has a wildcard transition, so unlisted events can be sent too. */
   readonly any: boolean;
 }
 
-/** Read them from the chart; guards are taken to be able to go either way. */
+/** Derive the choices from the chart, assuming that any guard can pass. */
 export function eventChoices({ chart, graph, reachability }: Moment): EventChoices {
   const known = consumedEventsOf(chart);
   const next = new Set(

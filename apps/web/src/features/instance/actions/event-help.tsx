@@ -11,7 +11,7 @@ const ORIGINS = {
   any: "",
 } as const;
 
-/** What the machine's AsyncAPI document says that an event carries, and a payload to start from. */
+/** Shows an event's payload fields from the machine's AsyncAPI document, and offers an example payload. */
 export function EventHelp(props: {
   readonly machineId: string;
   readonly event: string;

@@ -41,7 +41,7 @@ const answer = (more: Partial<ActionReport> = {}): ActionAnswer => ({
 });
 
 describe("verdictOf", () => {
-  it("says what would happen in a dry run, and what happened in a real one", () => {
+  it("describes what would happen for a dry run, and what happened for a real run", () => {
     const move = {
       before: { revision: 1, states: ["a"] },
       after: { states: ["b"], status: "done" as const },
@@ -59,20 +59,20 @@ describe("verdictOf", () => {
     expect(verdictOf(report(ended)).detail).toBe("It ends in a, without compensation.");
   });
 
-  it("gives the reason of a refusal", () => {
+  it("gives the reason for a refusal", () => {
     const refused = report({ outcome: "refused", refusals: ["nothing has failed"] });
     expect(verdictOf(refused)).toMatchObject({ detail: "Nothing has failed", tone: "red" });
   });
 });
 
 describe("factLines", () => {
-  it("says that nothing is published rather than nothing", () => {
+  it("states explicitly that nothing is published", () => {
     expect(factLines(report())).toEqual([
       { name: "Would publish", value: "nothing in this step", mono: false },
     ]);
   });
 
-  it("lists what ends, what is called and what is resolved", () => {
+  it("lists started calls, ended calls and timers, and resolved dead letters", () => {
     const lines = factLines(
       report({
         effects: [{ kind: "invoke", src: "chargeCard", ref: "charge" }],
@@ -93,7 +93,7 @@ describe("factLines", () => {
 });
 
 describe("checksOf", () => {
-  it("puts what is fine first and what refuses last", () => {
+  it("orders passed checks first and refusals last", () => {
     const lines = checksOf({
       checks: [
         { name: "Version", ok: false, detail: "no such version" },
@@ -112,7 +112,7 @@ describe("checksOf", () => {
   });
 });
 
-describe("obstacleOf", () => {
+describe("actionDisabledReason", () => {
   const ready = {
     missing: undefined,
     dryRun: answer(),
@@ -122,7 +122,7 @@ describe("obstacleOf", () => {
     reason: "because",
   };
 
-  it("lets a reasoned action go whose dry run was of exactly this", () => {
+  it("allows an action that has a reason and an up-to-date dry run", () => {
     expect(obstacleOf(ready)).toBeUndefined();
   });
 
@@ -134,7 +134,7 @@ describe("obstacleOf", () => {
     ["Waiting for the dry run.", { isRunning: true }],
     ["Enter a reason.", { reason: "  " }],
     ["In progress.", { isUnderWay: true }],
-  ])("says: %s", (words, more) => {
+  ])("returns: %s", (words, more) => {
     expect(obstacleOf({ ...ready, ...more })).toBe(words);
   });
 });

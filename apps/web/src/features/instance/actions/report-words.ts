@@ -6,12 +6,12 @@ import { sentence } from "@/lib/sentence.ts";
 import type { RouterOutputs } from "@/trpc/react.tsx";
 import type { Verdict } from "@/ui/verdict-banner.tsx";
 
-/** What an action was answered. */
+/** An action's operator command, with its status and report. */
 export type ActionAnswer = RouterOutputs["operations"]["command"];
-/** The story of an action, dry or real. */
+/** The worker's report of a dry or real run. */
 export type ActionReport = NonNullable<ActionAnswer["report"]>;
 
-/** Judge a report. */
+/** Summarize a report as a title, detail and tone for the banner. */
 export function verdictOf(report: ActionReport): Verdict {
   const { dryRun, outcome } = report;
   const say = (dry: string, real: string) => (dryRun ? dry : real);
@@ -20,7 +20,7 @@ export function verdictOf(report: ActionReport): Verdict {
     case "processed":
       return {
         title: say("Would succeed", "Done"),
-        detail: movementWords(report),
+        detail: describeTransition(report),
         tone: "green",
         glyph: "st-done",
       };
@@ -42,7 +42,7 @@ export function verdictOf(report: ActionReport): Verdict {
       return {
         title: say("Would fail", "Failed"),
         detail:
-          errorWords(report) ??
+          describeError(report) ??
           say("A dead letter would be created.", "A dead letter was created."),
         tone: "red",
         glyph: "st-dead",
@@ -58,7 +58,7 @@ export function verdictOf(report: ActionReport): Verdict {
     case "failed":
       return {
         title: say("Would fail", "Failed"),
-        detail: errorWords(report) ?? unchanged,
+        detail: describeError(report) ?? unchanged,
         tone: "red",
         glyph: "st-failed",
       };
@@ -72,7 +72,7 @@ export function verdictOf(report: ActionReport): Verdict {
   }
 }
 
-function movementWords({ kind, checks, before, after }: ActionReport): string {
+function describeTransition({ kind, checks, before, after }: ActionReport): string {
   if (after === undefined) return "The instance stays as it is.";
   const from = before?.states.join(", ") ?? "nowhere";
   const to = after.states.join(", ");
@@ -84,7 +84,7 @@ function movementWords({ kind, checks, before, after }: ActionReport): string {
   return from === to ? `It stays in ${to}${end}.` : `From ${from} to ${to}${end}.`;
 }
 
-function errorWords({ error }: ActionReport): string | undefined {
+function describeError({ error }: ActionReport): string | undefined {
   return error && `${error.name}: ${error.message}`;
 }
 
@@ -92,15 +92,15 @@ function calls({ effects }: ActionReport): string {
   return effects.map(({ src }) => src).join(", ") || "The service";
 }
 
-/** One thing that would happen: `Publishes` and what. */
+/** One line of a report's details, such as "Would call" and the service names. */
 export interface FactLine {
   readonly name: string;
   readonly value: string;
-  /** Names from the system are set in the mono font. */
+  /** Whether the value consists of identifiers, which use the monospace font. */
   readonly mono: boolean;
 }
 
-/** What happens besides the move, line by line; nothing is listed that does not happen, but for publications. */
+/** The action's effects other than its transition. Empty categories are omitted, except publications. */
 export function factLines(report: ActionReport): readonly FactLine[] {
   const { dryRun, effects, publications, timers, ended, kept, moved, resolves } = report;
   const would = (verb: string, real: string) => (dryRun ? `Would ${verb}` : real);
@@ -134,7 +134,7 @@ export function factLines(report: ActionReport): readonly FactLine[] {
     ]),
     ...list(
       would("wait", "Waits"),
-      timers.map(({ label, delayMs }) => timerWords(label, delayMs)),
+      timers.map(({ label, delayMs }) => timerLabel(label, delayMs)),
       false,
     ),
     ...list(
@@ -148,15 +148,15 @@ export function factLines(report: ActionReport): readonly FactLine[] {
   ];
 }
 
-/** A delay that the chart gives by name says how long it is. */
-function timerWords(label: string, delayMs: number): string {
+/** Appends the duration if the chart refers to the delay by name. */
+function timerLabel(label: string, delayMs: number): string {
   const words = eventWords(label);
   return /^after\.\d+$/.test(label) ? words : `${words} (${formatDuration(delayMs)})`;
 }
 
 const SEVERITY = ["fine", "warning", "refusal"] as const satisfies readonly CheckLine["kind"][];
 
-/** What was looked at, what stands in the way last. */
+/** The report's checks by severity, refusals last. */
 export function checksOf(
   report: Pick<ActionReport, "checks" | "warnings" | "refusals">,
 ): readonly CheckLine[] {
@@ -165,11 +165,11 @@ export function checksOf(
   );
 }
 
-/** What keeps the button from being pressed, in a few words; undefined if nothing does. */
+/** Why the confirm button is disabled; undefined if it is enabled. */
 export function obstacleOf(state: {
   readonly missing: string | undefined;
   readonly dryRun: ActionAnswer | undefined;
-  /** Whether the dry run is of what stands in the form now. */
+  /** Whether the dry run matches the form's current values. */
   readonly isFresh: boolean;
   readonly isRunning: boolean;
   readonly isUnderWay: boolean;

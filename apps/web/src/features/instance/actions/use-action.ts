@@ -5,51 +5,50 @@ import type { InstanceKey } from "../use-instance.ts";
 import type { ActionOrder } from "./action-order.ts";
 import type { ActionAnswer } from "./report-words.ts";
 
-/** Everything that one request says. */
 export interface ActionRequest {
   readonly order: ActionOrder;
   readonly dryRun: boolean;
   readonly reason?: string;
-  /** The revision that was looked at; the engine refuses if the instance moved since. */
+  /** The revision that the user saw. The engine refuses the action if the instance has changed since. */
   readonly ifRevision?: number;
 }
 
-/** One way to ask: a dry run, or the real thing. */
+/** Submits actions and tracks the latest request. The dialog has one for dry runs and one for real runs. */
 export interface ActionDoor {
   readonly ask: (request: ActionRequest) => void;
-  /** How far the last request has come; followed until it has ended. */
+  /** The latest request's command, refreshed until it finishes. */
   readonly answer: ActionAnswer | undefined;
-  /** What the last request asked for. */
+  /** The latest request. */
   readonly asked: ActionRequest | undefined;
   readonly isRunning: boolean;
   readonly error: unknown;
   readonly forget: () => void;
 }
 
-/** Asks for actions on an instance, and follows what comes of them. */
+/** Submits actions on an instance and tracks their commands until they finish. */
 export function useAction({ machineId, subject }: InstanceKey): ActionDoor {
   const client = useTRPCClient();
   const { mutate, reset, data, variables, isPending, error } = useMutation({
     mutationFn: ({ order, ...how }: ActionRequest): Promise<ActionAnswer> => {
       const { operations } = client;
-      const whom = { machineId, subject, ...how };
+      const target = { machineId, subject, ...how };
       switch (order.kind) {
         case "send":
-          return operations.send.mutate({ ...whom, ...withoutKind(order) });
+          return operations.send.mutate({ ...target, ...withoutKind(order) });
         case "resume":
-          return operations.resume.mutate({ ...whom, ...withoutKind(order) });
+          return operations.resume.mutate({ ...target, ...withoutKind(order) });
         case "skip":
-          return operations.skip.mutate({ ...whom, ...withoutKind(order) });
+          return operations.skip.mutate({ ...target, ...withoutKind(order) });
         case "compensate":
-          return operations.compensate.mutate(whom);
+          return operations.compensate.mutate(target);
         case "cancel":
-          return operations.cancel.mutate(whom);
+          return operations.cancel.mutate(target);
         case "restart":
-          return operations.restart.mutate({ ...whom, ...withoutKind(order) });
+          return operations.restart.mutate({ ...target, ...withoutKind(order) });
         case "rewind":
-          return operations.rewind.mutate({ ...whom, ...withoutKind(order) });
+          return operations.rewind.mutate({ ...target, ...withoutKind(order) });
         case "migrate":
-          return operations.migrate.mutate({ ...whom, ...withoutKind(order) });
+          return operations.migrate.mutate({ ...target, ...withoutKind(order) });
       }
     },
   });

@@ -20,7 +20,7 @@ const TONES = {
   dead: "text-red",
 } as const satisfies Record<CallOf["state"], string>;
 
-/** One try of a service call, and how it went; opened, what was asked under which key and what was answered. */
+/** One attempt of a service call. Expands to show its input, idempotency key and result. */
 export function CallEntry({ entry }: { readonly entry: CallOf }) {
   const { call, state, attempt, error } = entry;
   const [isOpen, setOpen] = useState(false);
@@ -40,7 +40,7 @@ export function CallEntry({ entry }: { readonly entry: CallOf }) {
             title={error}
           >
             <span className="mono">{callNameOf(call)}</span>{" "}
-            <CallWords entry={entry} isQueued={isQueued} />
+            <CallStatusText entry={entry} isQueued={isQueued} />
           </span>
           <span className="flex-none text-12 text-ink-3">
             {state === "running" && <Elapsed since={call.startedAt ?? call.createdAt} />}
@@ -107,7 +107,13 @@ function CallDetail({ entry: { call, at, attempt } }: { readonly entry: CallOf }
   );
 }
 
-function CallWords({ entry, isQueued }: { readonly entry: CallOf; readonly isQueued: boolean }) {
+function CallStatusText({
+  entry,
+  isQueued,
+}: {
+  readonly entry: CallOf;
+  readonly isQueued: boolean;
+}) {
   const { call, state, attempt, error } = entry;
   const late = call.late ? ", a late result was ignored" : "";
   if (error) return <span className={TONES[state]}>{error}</span>;

@@ -8,7 +8,7 @@ import type { Moment } from "../instance.ts";
 
 const SHOWN_MAX = 3;
 
-/** The chain of events around the step: what caused it and what it announced. */
+/** Shows what caused the viewed step and which envelopes it published. */
 export function ChainCard({ moment: { instance, step } }: { readonly moment: Moment }) {
   const { correlationId, chain } = instance;
   const published = step?.published ?? [];
@@ -29,7 +29,7 @@ export function ChainCard({ moment: { instance, step } }: { readonly moment: Mom
               {step.causeType ?? cutMiddle(step.causeId)}
             </EnvelopeLink>
           ) : (
-            <span className="text-ink-2">{causeWords(step?.causeKind)}</span>
+            <span className="text-ink-2">{causeLabel(step?.causeKind)}</span>
           )}
         </dd>
         <dt className="text-ink-3">published</dt>
@@ -59,7 +59,7 @@ export function ChainCard({ moment: { instance, step } }: { readonly moment: Mom
   );
 }
 
-function causeWords(kind: string | undefined): string {
+function causeLabel(kind: string | undefined): string {
   if (kind === "effect") return "a service result";
   if (kind === "timer") return "a timer";
   return kind === "command" ? "an operator" : "not recorded";

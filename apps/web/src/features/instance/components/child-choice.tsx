@@ -3,7 +3,7 @@ import { JsonView } from "@/ui/json-view.tsx";
 import type { ChildMachine } from "../build-child-facts.ts";
 import type { Instance } from "../instance.ts";
 
-/** Chooses whose chart is drawn: the instance's own, or that of one of its child machines. */
+/** Selects the chart to draw: the instance's own or a child machine's. */
 export function ChildChoice(props: {
   readonly instance: Instance;
   readonly chosen: ChildMachine | undefined;
@@ -33,7 +33,7 @@ export function ChildChoice(props: {
   );
 }
 
-/** Stands under a child's chart, which is drawn as it is now whatever step is selected. */
+/** Shown below a child's chart, which always shows the child's current state, whichever step is selected. */
 export function ChildContext({ child }: { readonly child: ChildMachine }) {
   return (
     <details className="flex-none border-line border-t px-3.5 py-2 text-12">

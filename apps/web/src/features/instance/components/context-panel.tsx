@@ -9,7 +9,7 @@ import { useStep } from "../use-instance.ts";
 
 type Shown = Instance["context"];
 
-/** What the instance knows at the step, and what that step changed. Secrets were taken out on the server. */
+/** The context at the viewed step, and the changes made by that step. The server has already masked secrets. */
 export function ContextPanel({ moment }: { readonly moment: Moment }) {
   const { instance, step, isLive } = moment;
   const past = useStep(instance, isLive ? undefined : step?.revision);

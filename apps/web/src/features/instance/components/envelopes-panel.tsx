@@ -6,7 +6,7 @@ import { Time } from "@/ui/time.tsx";
 import type { Moment } from "../instance.ts";
 import { useEnvelopes } from "../use-instance.ts";
 
-/** The envelopes of the subject, the newest first: what came in, and what machines announced. */
+/** The subject's received and published envelopes, newest first. */
 export function EnvelopesPanel({ moment: { instance } }: { readonly moment: Moment }) {
   const query = useEnvelopes(instance);
   return (

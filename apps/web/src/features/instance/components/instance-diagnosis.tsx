@@ -6,7 +6,7 @@ import { ButtonLink } from "@/ui/button.tsx";
 import { Note } from "@/ui/note.tsx";
 import type { InstanceKey } from "../use-instance.ts";
 
-/** Why the instance is where it is now, followed across machines. */
+/** Explains why the instance is in its current state, tracing the cause across machines. */
 export function InstanceDiagnosis({ machineId, subject }: InstanceKey) {
   const { data, error } = useDiagnosis(subject, machineId);
   if (error) {
@@ -17,7 +17,7 @@ export function InstanceDiagnosis({ machineId, subject }: InstanceKey) {
     );
   }
   const diagnosis = data?.instances.find((one) => one.machineId === machineId)?.diagnosis;
-  // Holds the banner's place, so that the chart does not jump.
+  // Reserve the banner's space so that the chart does not shift when it loads.
   if (diagnosis === undefined)
     return <div className="h-[50px] flex-none rounded-3 border border-line bg-surface" />;
   return (

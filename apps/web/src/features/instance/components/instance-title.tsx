@@ -10,10 +10,9 @@ import type { ActionPreview } from "../action-preview.ts";
 import { ActButton } from "../actions/act-button.tsx";
 import type { Moment } from "../instance.ts";
 
-/** The business key, the machine, how it stands, and the ways on from here. */
 export function InstanceTitle(props: {
   readonly moment: Moment;
-  /** The present, which is what actions are about, whatever is looked at. */
+  /** The instance's current state. Actions always apply to it, even while a past step is viewed. */
   readonly now: Moment;
   readonly renderPreview: (preview: ActionPreview) => ReactNode;
 }) {
@@ -54,7 +53,7 @@ export function InstanceTitle(props: {
   );
 }
 
-/** Copies the address of this step, also while the page follows live and its own address names none. */
+/** Copies a link to the viewed step, including in the live view, whose URL has no step. */
 function CopyLink({ moment: { instance, step } }: { readonly moment: Moment }) {
   const { state, copy } = useCopy();
   const copyLink = () => {
@@ -62,7 +61,7 @@ function CopyLink({ moment: { instance, step } }: { readonly moment: Moment }) {
     const path = paths.instance(machineId, subject, { rev: step?.revision });
     return copy(new URL(path, window.location.origin).href);
   };
-  const words = {
+  const labels = {
     idle: step ? `Copy link to step ${step.revision}` : "Copy link",
     copied: "Link copied",
     failed: "Copy failed",
@@ -73,7 +72,7 @@ function CopyLink({ moment: { instance, step } }: { readonly moment: Moment }) {
       onClick={() => void copyLink()}
       aria-live="polite"
     >
-      {words[state]}
+      {labels[state]}
     </Button>
   );
 }

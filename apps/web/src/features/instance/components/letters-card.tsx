@@ -17,7 +17,7 @@ export function LettersCard({ instance }: { readonly instance: Instance }) {
   const own = open.filter((letter) => letter.own);
   return (
     <Card label="Dead letters" className="flex min-h-0 flex-col overflow-hidden">
-      <CardHeader title="Dead letters" sub={subOf(own.length, open.length, more)} />
+      <CardHeader title="Dead letters" sub={formatOpenCounts(own.length, open.length, more)} />
       <div className="min-h-0 flex-1 overflow-y-auto">
         {letters.map((letter) => (
           <LetterRow key={letter.id} letter={letter} />
@@ -42,8 +42,8 @@ export function LettersCard({ instance }: { readonly instance: Instance }) {
   );
 }
 
-/** Open ones come first, so that their count is a lower bound only while more than these are open. */
-function subOf(own: number, open: number, more: boolean): string | undefined {
+/** The card's subtitle. The counts are lower bounds while more pages remain to be loaded. */
+function formatOpenCounts(own: number, open: number, more: boolean): string | undefined {
   if (open === 0) return undefined;
   const atLeast = more ? "≥ " : "";
   return own > 0 ? `${atLeast}${own} of this instance` : `${atLeast}${open} in the conversation`;

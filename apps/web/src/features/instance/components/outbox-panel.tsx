@@ -8,7 +8,10 @@ import type { Instance } from "../instance.ts";
 
 type Row = Instance["waiting"][number];
 
-/** What the outbox still holds: envelopes of the instance that a sink has not had, and those that wait for it. */
+/**
+ * Pending deliveries: envelopes that the instance published but a consumer has not received, and envelopes that it has
+ * yet to handle.
+ */
 export function OutboxPanel({ instance }: { readonly instance: Instance }) {
   const { waiting, moreWaiting, readAt, machineId } = instance;
   const out = waiting.filter(({ direction }) => direction === "out");

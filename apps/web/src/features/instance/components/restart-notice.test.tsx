@@ -22,19 +22,19 @@ describe("a restarted saga", () => {
     [undefined, [3, 4], [1]],
     [3, [3], [1]],
     [2, [1, 2], [5]],
-  ])("is drawn at step %s with only that step's run", (revision, steps, attempts) => {
+  ])("at step %s, shows only that step's run", (revision, steps, attempts) => {
     const facts = buildFacts(viewing(revision), at(60));
     expect(facts.history.map((step) => step.revision)).toEqual(steps);
     expect(facts.effects.map(({ attempt }) => attempt)).toEqual(attempts);
   });
 
-  it("drops the counted steps of an earlier run", () => {
+  it("omits the aggregated steps of an earlier run", () => {
     const earlier = { visits: [], taken: [], from: 1 };
     expect(buildFacts({ ...viewing(), earlier }, at(60)).earlier).toBeUndefined();
     expect(buildFacts({ ...viewing(2), earlier }, at(60)).earlier).toBe(earlier);
   });
 
-  it("says when it was restarted, and which run is drawn", () => {
+  it("shows when it was restarted and which run is drawn", () => {
     expect(read(viewing())).toMatch(
       /^Restarted .+ \(step 3\)\. The earlier run failed and was compensated\. The chart shows only the latest run\.$/,
     );
@@ -42,7 +42,7 @@ describe("a restarted saga", () => {
     expect(read(makeMoment())).toBe("");
   });
 
-  it("names the steps that were not undone", () => {
+  it("lists the steps that were not compensated", () => {
     const sent = { id: "t", event: "done.invoke.mail", from: "steps.mail", to: [], actions: [] };
     const steps = [makeStep(1, { transitions: [sent] }), ...STEPS.slice(1)];
     expect(read(makeMoment({}, steps))).toContain("except for steps without a compensation: mail.");

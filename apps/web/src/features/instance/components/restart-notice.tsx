@@ -4,14 +4,14 @@ import { Time } from "@/ui/time.tsx";
 import type { Moment, Step } from "../instance.ts";
 import { restartOf } from "../restart-of.ts";
 
-/** Says that a saga was restarted, what became of the run before, and which run the chart shows. */
+/** Notes that a saga was restarted, how the previous run ended, and which run the chart shows. */
 export function RestartNotice(props: { readonly moment: Moment; readonly className?: string }) {
   const { moment, className } = props;
   const restarts = moment.steps.filter(({ event }) => event === RESTART_EVENT);
   const last = restarts.at(-1);
   if (!last) return null;
   const isSeveral = restarts.length > 1;
-  const kept = stepsNotUndone(moment, last);
+  const kept = uncompensatedSteps(moment, last);
   const title = (
     <>
       {isSeveral ? "Last restarted" : "Restarted"} <Time at={last.at} /> (step {last.revision}).
@@ -31,7 +31,7 @@ export function RestartNotice(props: { readonly moment: Moment; readonly classNa
 }
 
 /** The steps that succeeded before a restart and have no compensation. */
-function stepsNotUndone({ steps, graph }: Moment, restart: Step): string[] {
+function uncompensatedSteps({ steps, graph }: Moment, restart: Step): string[] {
   const succeeded = steps
     .filter(({ revision }) => revision < restart.revision)
     .flatMap(({ transitions }) => transitions)

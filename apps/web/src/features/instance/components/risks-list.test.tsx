@@ -7,8 +7,8 @@ afterEach(cleanup);
 
 const lines = () => screen.getAllByRole("listitem").map((line) => line.textContent);
 
-describe("what can still fail", () => {
-  it("is told in a line each: what runs now, what may come, and where a failure leads", () => {
+describe("RisksList", () => {
+  it("lists running and later services, each with its failure target", () => {
     render(<RisksList moment={makeMoment()} />);
     expect(screen.getByRole("region", { name: "What can still fail" })).toBeDefined();
     expect(lines()).toEqual([
@@ -17,14 +17,14 @@ describe("what can still fail", () => {
     ]);
   });
 
-  it("is told of a step of the past as what could", () => {
+  it("uses the past tense for a past step", () => {
     const steps = [makeStep(1), makeStep(2, { states: ["charge"] })];
     render(<RisksList moment={makeMoment({ states: ["charge"] }, steps, 1)} />);
     expect(screen.getByText("could still fail then")).toBeDefined();
     expect(lines()).toHaveLength(2);
   });
 
-  it("is not there once nothing can", () => {
+  it("renders nothing when no service can fail", () => {
     const { container } = render(
       <RisksList moment={makeMoment({ states: ["failed"], status: "done" })} />,
     );

@@ -2,10 +2,9 @@ import { formatCount } from "@/lib/format-number.ts";
 import { buildRisks, type Risk } from "../build-risks.ts";
 import type { Moment } from "../instance.ts";
 
-/** What is next matters more: a long saga's services are not all told. */
+/** Limits the list for long sagas. The nearest services matter most, and come first. */
 const SHOWN_MAX = 8;
 
-/** Which services can still fail from here, and where that leads; nothing where none can. */
 export function RisksList({ moment }: { readonly moment: Moment }) {
   const risks = buildRisks(moment);
   if (risks.length === 0) return null;

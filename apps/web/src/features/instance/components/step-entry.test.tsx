@@ -11,7 +11,7 @@ const ENVELOPES = [
   { id: "p-2", type: "order.sent" },
 ];
 
-function draw(more: Partial<Step>): string {
+function renderStep(more: Partial<Step>): string {
   const step = makeStep(1, more);
   const entry = { kind: "step", step, failed: false, afterMs: undefined, at: step.at } as const;
   render(
@@ -26,9 +26,9 @@ function draw(more: Partial<Step>): string {
   return screen.getByRole("button").textContent ?? "";
 }
 
-describe("a step with very many envelopes", () => {
-  it("counts them all and says which are listed", () => {
-    expect(draw({ published: ENVELOPES, morePublished: 1_232 })).toContain(
+describe("a step with more envelopes than are listed", () => {
+  it("shows the total and how many are listed", () => {
+    expect(renderStep({ published: ENVELOPES, morePublished: 1_232 })).toContain(
       "1,234 envelopes published",
     );
     expect(
@@ -36,21 +36,21 @@ describe("a step with very many envelopes", () => {
     ).toBeDefined();
   });
 
-  it("says so where none is listed", () => {
-    draw({ morePublished: 40 });
+  it("notes when none are listed", () => {
+    renderStep({ morePublished: 40 });
     expect(
       screen.getByText("40 envelopes, not listed, published in the same commit."),
     ).toBeDefined();
   });
 
-  it("says nothing of the kind where all are", () => {
-    expect(draw({ published: ENVELOPES })).toContain("2 envelopes published");
+  it("shows no note when all are listed", () => {
+    expect(renderStep({ published: ENVELOPES })).toContain("2 envelopes published");
     expect(screen.queryByText(/newest|not listed/)).toBeNull();
   });
 });
 
-it("says that the first step enters its state", () => {
-  const words = draw({ event: "sagascope.start", transitions: [], states: ["idle"] });
+it("shows the first step as entering its state", () => {
+  const words = renderStep({ event: "sagascope.start", transitions: [], states: ["idle"] });
   expect(words).toContain("start → idle");
 });
 
@@ -67,7 +67,7 @@ it.each<[string, Partial<Step>]>([
   ],
   ["ended as cancelled", { event: "done.invoke.compensate_reserve", phase: "cancelled" }],
 ])("distinguishes a cancellation from a termination: %s", (words, step) => {
-  expect(draw({ revision: 2, ...step })).toContain(words);
+  expect(renderStep({ revision: 2, ...step })).toContain(words);
 });
 
 it.each([
@@ -76,5 +76,5 @@ it.each([
   ["compensating.reserve", "failed", "undo reserve → failed"],
 ])("names compensations as the chart does: %s to %s", (from, to, words) => {
   const transitions = [{ id: "t", event: "e", from, to: [to], actions: [] }];
-  expect(draw({ transitions, entered: [to], states: [to] })).toContain(words);
+  expect(renderStep({ transitions, entered: [to], states: [to] })).toContain(words);
 });

@@ -16,7 +16,7 @@ import { nameOfState, undoWords } from "../step-tone.ts";
 
 type StepOf = Extract<TimelineEntry, { kind: "step" }>;
 
-/** One step: what moved it, where from and where to; the one that is looked at shows what it changed and announced. */
+/** One step's event and transition. The selected step also shows its context changes and published envelopes. */
 export function StepEntry(props: {
   readonly entry: StepOf;
   readonly graph: Moment["graph"];
@@ -48,11 +48,11 @@ export function StepEntry(props: {
           <span className="flex gap-2">
             <span className="min-w-0 flex-1 truncate">
               <b className="font-strong">{eventWords(step.event)}</b>{" "}
-              <span className="text-ink-2">{wayOf(step, props.graph)}</span>
+              <span className="text-ink-2">{describeTransition(step, props.graph)}</span>
             </span>
             <Time at={step.at} show="ms" className="flex-none text-12 text-ink-2" />
           </span>
-          <span className="block truncate text-12 text-ink-3">{factsOf(step, afterMs)}</span>
+          <span className="block truncate text-12 text-ink-3">{summarizeStep(step, afterMs)}</span>
         </span>
       </button>
       {isSelected && <StepDetail step={step} correlationId={correlationId} />}
@@ -82,25 +82,25 @@ function StepDetail({
         </div>
       ))}
       {step.morePublished > 0 && (
-        <p className="text-12 text-ink-3">{`${sentence(publishedWords(step))} published in the same commit.`}</p>
+        <p className="text-12 text-ink-3">{`${sentence(describePublished(step))} published in the same commit.`}</p>
       )}
     </div>
   );
 }
 
-function publishedWords({ published: { length }, morePublished }: Step): string {
+function describePublished({ published: { length }, morePublished }: Step): string {
   const count = length + morePublished;
   if (length === 0) return `${formatPlural(count, "envelope")}, not listed,`;
   return cutWords({ which: "newest", shown: length, of: count, what: "envelopes" });
 }
 
-/** From the state that was left to those that are active then; a step without a transition stayed. */
-function wayOf(step: Step, graph: Moment["graph"]): string {
+/** Formats a step as `source → active states`, or notes that it took no transition. */
+function describeTransition(step: Step, graph: Moment["graph"]): string {
   if (step.event === TERMINATE_EVENT)
     return `in ${step.states.join(" and ")}, without compensation`;
-  // A saga accepts a cancellation at its root, which names no state.
+  // A saga handles cancellation at its root, whose path is empty, so skip that transition.
   const first = step.transitions.find(({ from }) => from !== "" || step.event !== CANCEL_EVENT);
-  // A child machine's states carry its name, and are not among the instance's own.
+  // Only a child machine moved. Its state paths are prefixed with its name and are not among the instance's own states.
   if (step.entered.length === 0 && first?.to.length)
     return `${first.from} → ${first.to.join(" and ")}`;
   const from = first?.from ?? "";
@@ -113,7 +113,7 @@ function wayOf(step: Step, graph: Moment["graph"]): string {
   return from ? `${nameOfState(from, graph)} → ${to}` : `→ ${to}`;
 }
 
-function factsOf(step: Step, afterMs: number | undefined): string {
+function summarizeStep(step: Step, afterMs: number | undefined): string {
   const changed = step.changes.length + step.moreChanges;
   const published = step.published.length + step.morePublished;
   return [

@@ -7,16 +7,16 @@ import type { Moment, Step } from "../instance.ts";
 import { revisionAfter, revisionBefore } from "../neighbour-steps.ts";
 import { nameOfStep, type StepTone, toneOfStep, undoWords } from "../step-tone.ts";
 
-const DOTS_MAX = 14; // more than these no longer have room for their names
+const DOTS_MAX = 14; // with more steps, the labels do not fit
 
 interface StepSliderProps {
   readonly moment: Moment;
   readonly moreSteps: boolean;
-  /** `undefined` follows the newest. */
+  /** `undefined` selects the live view. */
   readonly onSelect: (revision: number | undefined) => void;
 }
 
-/** The way through an instance's steps; at its end the page follows live. */
+/** Navigates through an instance's steps. Selecting the last one returns to the live view. */
 export function StepSlider({ moment, moreSteps, onSelect }: StepSliderProps) {
   const { steps, step, isLive, instance, graph } = moment;
   const at = steps.findIndex(({ revision }) => revision === step?.revision);
@@ -112,7 +112,7 @@ function Dots(props: {
   );
 }
 
-/** The way to the next dot is drawn in halves, since the places of two dots need not be equally wide. */
+/** The connector between two dots is drawn in halves, because their cells can differ in width. */
 function HalfLine({ side }: { readonly side: "left-0" | "right-0" }) {
   return <span className={cx("absolute top-[9px] h-0.5 w-1/2 bg-ink", side)} aria-hidden="true" />;
 }

@@ -11,8 +11,8 @@ vi.mock("next/navigation", () => ({
 }));
 afterEach(cleanup);
 
-describe("StoryTabs", () => {
-  it("counts on no tab what is not listed in it: the conversation has more envelopes than the subject", async () => {
+describe("InstanceTabs", () => {
+  it("does not show the conversation's envelope count on the Envelopes tab, which lists only the subject's", async () => {
     const moment = makeMoment({ chain: { envelopes: 812, envelopesMax: 10_000 } });
     drawWithAnswers(
       <StoryTabs moment={moment} story={{} as unknown as Steps} onSelect={() => {}} />,

@@ -11,7 +11,7 @@ import { TimelinePanel } from "./timeline-panel.tsx";
 
 const TABS = ["timeline", "context", "envelopes", "outbox"] as const;
 
-/** How it came there, what it knows, its envelopes and what the outbox still holds; the tab stands in the URL. */
+/** The selected tab is stored in the URL. */
 export function StoryTabs(props: {
   readonly moment: Moment;
   readonly story: Steps;
@@ -32,7 +32,7 @@ export function StoryTabs(props: {
         tabs={[
           { value: "timeline", label: "Timeline" },
           { value: "context", label: "Context" },
-          // Without a count: what is known is the conversation's, and these are the subject's.
+          // No count: only the conversation's total is loaded, and this tab lists the subject's envelopes.
           { value: "envelopes", label: "Envelopes" },
           {
             value: "outbox",

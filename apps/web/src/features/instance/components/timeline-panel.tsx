@@ -10,7 +10,7 @@ import { CallEntry } from "./call-entry.tsx";
 import { RisksList } from "./risks-list.tsx";
 import { StepEntry } from "./step-entry.tsx";
 
-/** What happened, oldest first, and under "now" what may come. */
+/** Past steps and call attempts, oldest first, followed by the possible next transitions. */
 export function TimelinePanel(props: {
   readonly moment: Moment;
   readonly story: Steps;

@@ -8,8 +8,8 @@ import { TimersCard } from "./timers-card.tsx";
 
 afterEach(cleanup);
 
-/** What the card says at the first of two steps. */
-function wordsOfThePast(timers: Instance["timers"]): string {
+/** The card's text when the first of two steps is viewed. */
+function cardTextAtPastStep(timers: Instance["timers"]): string {
   const chart = parseChart({
     id: "fulfil",
     initial: "reserve",
@@ -22,7 +22,7 @@ function wordsOfThePast(timers: Instance["timers"]): string {
 }
 
 describe("TimersCard", () => {
-  it("shows a timeout that is paused for a limit", () => {
+  it("shows a timeout that is paused while its call waits for a limit", () => {
     const chart = parseChart({ id: "fulfil", initial: "reserve", states: { reserve: {} } });
     const pausedTimers = [{ ref: "t", label: "after.5000", state: "reserve" }];
     const instance = makeInstance({ revision: 1, timers: [], pausedTimers });
@@ -36,15 +36,15 @@ describe("TimersCard", () => {
     expect(words).not.toContain("No timers");
   });
 
-  it("says of the past when a timer with a named delay was due, where that is recorded", () => {
+  it("shows the recorded due time of a named delay at a past step", () => {
     const timer = { ref: "t", label: "after.patience", state: "reserve", revision: 1 };
-    const words = wordsOfThePast([{ ...timer, scheduledAt: at(10), dueAt: at(47) }]);
+    const words = cardTextAtPastStep([{ ...timer, scheduledAt: at(10), dueAt: at(47) }]);
     expect(words).toContain("reserve, due");
     expect(words).not.toContain("not recorded");
   });
 
-  it("names the delay where nothing is recorded", () => {
-    expect(wordsOfThePast([])).toContain(
+  it("shows the delay's name when no due time is recorded", () => {
+    expect(cardTextAtPastStep([])).toContain(
       "reserve, delay named patience, when it was due is not recorded",
     );
   });

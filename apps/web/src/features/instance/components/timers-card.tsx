@@ -11,7 +11,7 @@ import type { Instance, Moment } from "../instance.ts";
 
 type Timer = Instance["timers"][number];
 
-/** The timers that run, with what is left of them; of the past, those that ran then. */
+/** The running timers with their remaining time or, for a past step, the timers that were running then. */
 export function TimersCard({ moment }: { readonly moment: Moment }) {
   if (!moment.isLive) return <PastTimersCard moment={moment} />;
   const { timers, moreTimers, pausedTimers, status } = moment.instance;
@@ -91,8 +91,8 @@ function PastTimersCard({ moment }: { readonly moment: Moment }) {
 
 function TimerRow({ timer }: { readonly timer: Timer }) {
   const now = useNow();
-  const wholeMs = timer.dueAt.getTime() - timer.scheduledAt.getTime();
-  const goneMs = now ? now.getTime() - timer.scheduledAt.getTime() : 0;
+  const totalMs = timer.dueAt.getTime() - timer.scheduledAt.getTime();
+  const elapsedMs = now ? now.getTime() - timer.scheduledAt.getTime() : 0;
   return (
     <div className="border-line px-3.5 py-2.5 not-last:border-b">
       <div className="flex items-center gap-2">
@@ -101,7 +101,7 @@ function TimerRow({ timer }: { readonly timer: Timer }) {
         <Countdown dueAt={timer.dueAt} className="font-strong text-teal" />
       </div>
       <Meter
-        share={wholeMs > 0 ? goneMs / wholeMs : 1}
+        share={totalMs > 0 ? elapsedMs / totalMs : 1}
         label={`${eventWords(timer.label)} of ${timer.state}`}
         tone="teal"
         className="my-1.5"

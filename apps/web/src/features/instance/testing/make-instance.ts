@@ -3,10 +3,10 @@ import { type ChartGraph, chartGraph } from "@sagascope/core/internal/charts";
 import { buildMoment } from "../build-moment.ts";
 import type { Call, DrawnChart, Instance, Moment, Step } from "../instance.ts";
 
-/** Noon, plus some seconds. */
+/** A fixed noon plus `seconds`. */
 export const at = (seconds: number) => new Date(Date.UTC(2026, 7, 21, 12, 0, seconds));
 
-/** Reserve, then charge; what fails is undone. */
+/** Reserves stock, then charges a card. A failed or timed-out reservation ends in `failed`. */
 export const CHART: Chart = parseChart({
   id: "fulfil",
   initial: "idle",
