@@ -1,4 +1,4 @@
-/** Shorter passwords are refused wherever one is set. */
+/** Enforced everywhere a password is set. */
 export const PASSWORD_LENGTH_MIN = 12;
-/** Longer ones cost the hash too much. */
+/** Longer passwords are too expensive to hash. */
 export const PASSWORD_LENGTH_MAX = 128;

@@ -1,6 +1,6 @@
 type Query = Readonly<Record<string, string | number | undefined>>;
 
-/** Where each thing of the console stands; links are made nowhere else. */
+/** The console's URLs. Build links only through these functions. */
 export const paths = {
   overview: () => "/",
   instances: (query: Query = {}) => withQuery("/instances", query),
@@ -27,16 +27,16 @@ export const paths = {
   asyncapi: () => "/asyncapi",
   asyncapiOf: (machineId: string) => `/asyncapi/${segment(machineId)}`,
   pipes: (query: Query = {}) => withQuery("/pipes", query),
-  /** Of a system or an imported service; no machine can be called `-`. */
+  /** Systems and imported services are under `-`, which is not a valid machine name. */
   asyncapiDocument: (kind: "machine" | "system" | "import", name: string, query: Query = {}) =>
     withQuery(
       kind === "machine" ? `/asyncapi/${segment(name)}` : `/asyncapi/-/${kind}/${segment(name)}`,
       query,
     ),
-  /** The official viewer on it. */
+  /** The page that shows a document in the official AsyncAPI viewer. */
   asyncapiViewer: (kind: "machine" | "system" | "import", name: string, query: Query = {}) =>
     withQuery(`/asyncapi/-/viewer/${kind}/${segment(name)}`, query),
-  /** What stands in the viewer's frame. */
+  /** The content of the viewer's iframe. */
   asyncapiFrame: (kind: "machine" | "system" | "import", name: string, query: Query = {}) =>
     withQuery(`/asyncapi-viewer/${kind}/${segment(name)}`, query),
   /** A file of `docs/`, without its extension. */
@@ -56,7 +56,7 @@ export const paths = {
   tokens: () => "/settings/tokens",
 } as const;
 
-/** A path segment of a URL as it was before it was encoded; left alone if it is no valid encoding. */
+/** Decode a URL path segment, or return it unchanged if its encoding is invalid. */
 export function decodeSegment(encoded: string): string {
   try {
     return decodeURIComponent(encoded);
@@ -65,7 +65,7 @@ export function decodeSegment(encoded: string): string {
   }
 }
 
-/** A dot segment would be resolved away by the browser, so its dots are encoded too. */
+/** The browser would normalise `.` and `..` away, so their dots are encoded too. */
 function segment(text: string): string {
   return /^\.{1,2}$/.test(text) ? text.replaceAll(".", "%2E") : encodeURIComponent(text);
 }

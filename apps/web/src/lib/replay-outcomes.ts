@@ -1,4 +1,4 @@
-/** What a letter's replay came to, in a rehearsal and for real. */
+/** Labels for a replay's outcome, in a dry run and in a real run. */
 export const REPLAY_OUTCOMES = {
   processed: { dry: "would be processed", real: "processed" },
   retrying: { dry: "would call a service again", real: "service called" },
@@ -9,7 +9,7 @@ export const REPLAY_OUTCOMES = {
   refused: { dry: "would be refused", real: "refused" },
 } as const satisfies Readonly<Record<string, { readonly dry: string; readonly real: string }>>;
 
-/** How many letters of a job have ended one way or another. */
+/** The number of a job's items that have finished, with any outcome. */
 export function endedOf(job: {
   readonly letters: number;
   readonly open: number;

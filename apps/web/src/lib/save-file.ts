@@ -1,4 +1,3 @@
-/** Downloads the content as a file. */
 export function saveFile(content: Blob, name: string): void {
   const url = URL.createObjectURL(content);
   const link = document.createElement("a");

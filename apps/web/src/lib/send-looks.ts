@@ -1,4 +1,7 @@
-/** How the status of an imported message's replay is drawn. None is green, because none proves that the service handled it. */
+/**
+ * Styles for the replay status of an imported message. None is green, because none proves that the service handled the
+ * message.
+ */
 export const SEND_LOOKS = {
   sent: { tone: "teal", glyph: "st-waiting" },
   "not-seen-again": { tone: "plain", glyph: "info" },

@@ -7,10 +7,9 @@ export const SSO_REFUSALS = {
   account_disabled: "the account is disabled",
 } as const;
 
-/** See `SSO_REFUSALS`. */
 export type SsoRefusal = keyof typeof SSO_REFUSALS;
 
-/** Why a single sign-on failed. Anyone can put a code in the URL, so an unknown one is not repeated. */
+/** Why a single sign-on failed. Anyone can put a code in the URL, so an unknown code is not echoed. */
 export function ssoFailureOf(code: string | null | undefined): string {
   const known = Object.entries(SSO_REFUSALS).find(([each]) => each === code);
   return known?.[1] ?? "the exchange with the provider did not complete";

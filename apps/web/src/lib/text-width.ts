@@ -5,7 +5,7 @@ const LABEL =
   "25,21,35,48,63,80,62,18,27,27,43,56,20,42,20,48,66,62,62,62,62,62,62,62,62,62,30,30,54,54,54,56,91,67,68,70,69,60,59,70,71,27,60,64,58,88,74,74,65,73,67,64,55,69,67,94,61,58,54,35,45,35,43,56,25,55,59,55,59,56,39,59,58,24,26,59,27,88,58,57,59,59,38,52,39,57,54,82,58,54,54,39,26,39,52";
 
 const FIRST = 32;
-/** What a character without an entry is taken for: an umlaut, an arrow. */
+/** The width assumed for other characters, such as umlauts and arrows. */
 const OTHER = 66;
 const MONO_EM = 0.6;
 
@@ -15,8 +15,8 @@ const FONTS = {
 } as const;
 
 /**
- * The width of a text in pixels without a browser, so that a layout is the same in the page, in its worker and in tests.
- * It is good to about 2 %; layouts leave more room than that.
+ * Estimate a text's width in pixels without the DOM, so that a layout is identical in the page, its worker and tests.
+ * Accurate to about 2%; layouts leave a larger margin.
  */
 export function textWidth(text: string, font: "name" | "label" | "mono", sizePx: number): number {
   if (font === "mono") return text.length * MONO_EM * sizePx;

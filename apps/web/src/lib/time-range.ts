@@ -1,10 +1,10 @@
-/** An exact range as the URL carries it: ISO 8601 instants, the same wherever a link is opened. */
+/** An absolute time range in the URL, as ISO 8601 timestamps, so that a link means the same in every time zone. */
 export interface ExactRange {
   readonly from?: string | undefined;
   readonly before?: string | undefined;
 }
 
-/** Reads `from` and `before` from a URL; a value that is no instant is ignored. */
+/** Read `from` and `before` from a URL, ignoring invalid timestamps. */
 export function exactRangeOf(url: { get(name: string): string | undefined }): ExactRange {
   return { from: isoOf(url.get("from")), before: isoOf(url.get("before")) };
 }

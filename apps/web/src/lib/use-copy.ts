@@ -2,9 +2,9 @@
 
 import { useEffect, useRef, useState } from "react";
 
-const SAID_MS = 1_500;
+const FEEDBACK_MS = 1_500;
 
-/** Copies a text, and what came of it for as long as it is worth saying. */
+/** Copy text to the clipboard. `state` briefly reports the result. */
 export function useCopy(): {
   readonly state: "idle" | "copied" | "failed";
   readonly copy: (text: string) => Promise<void>;
@@ -15,27 +15,27 @@ export function useCopy(): {
   const copy = async (text: string) => {
     setState((await copyText(text)) ? "copied" : "failed");
     clearTimeout(timer.current);
-    timer.current = setTimeout(() => setState("idle"), SAID_MS);
+    timer.current = setTimeout(() => setState("idle"), FEEDBACK_MS);
   };
   return { state, copy };
 }
 
-/** A browser gives its clipboard only to pages over https and of this machine; on others what is marked can be copied. */
+/** The Clipboard API is available only over https and on localhost. Elsewhere, fall back to copying a selection. */
 async function copyText(text: string): Promise<boolean> {
   const clipboard: Clipboard | undefined = navigator.clipboard;
-  if (clipboard === undefined) return copyMarked(text);
+  if (clipboard === undefined) return copyBySelection(text);
   return clipboard.writeText(text).then(
     () => true,
-    () => copyMarked(text),
+    () => copyBySelection(text),
   );
 }
 
-function copyMarked(text: string): boolean {
+function copyBySelection(text: string): boolean {
   const focused = document.activeElement;
   const field = document.createElement("textarea");
   field.value = text;
   field.style.cssText = "position: fixed; opacity: 0";
-  // Under a modal dialog nothing outside it can be marked.
+  // While a modal dialog is open, text outside it cannot be selected.
   const dialog = [...document.querySelectorAll("dialog[open]")].at(-1);
   (dialog ?? document.body).append(field);
   field.select();
@@ -49,5 +49,5 @@ function copyMarked(text: string): boolean {
   }
 }
 
-/** For a screen reader, and for whoever would believe that it is copied. */
+/** Status text for screen readers, and for when copying fails. */
 export const COPY_WORDS = { idle: "", copied: "copied", failed: "not copied" } as const;

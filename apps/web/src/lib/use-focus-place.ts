@@ -1,14 +1,14 @@
 import { useRef } from "react";
 
 /**
- * Where the focus goes when the button that has it is about to be disabled or removed: left to itself it falls to the page, and whoever
- * works by keys or by ear loses the place (WCAG 2.4.3).
+ * A fallback focus target for when the focused button is about to be disabled or removed. Otherwise focus resets to the
+ * body, and keyboard and screen reader users lose their position (WCAG 2.4.3).
  *
- * @returns the props of the element that takes it, and the function that puts it there
+ * @returns the target element's props, and a function that focuses it
  */
 export function useFocusPlace<Place extends HTMLElement = HTMLElement>() {
   const ref = useRef<Place>(null);
-  // The ring inside, since such places lie edge to edge in what cuts it off.
+  // Inset the focus ring, because these elements fill a container that would clip it.
   const props = { ref, tabIndex: -1, style: { outlineOffset: -2 } };
   return [props, () => ref.current?.focus()] as const;
 }

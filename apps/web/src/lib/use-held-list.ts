@@ -1,21 +1,20 @@
 import type { UseQueryResult } from "@tanstack/react-query";
 import { useState } from "react";
 
-/** What `<HeldList>` needs to hold a list still and to offer its pending changes. */
+/** The state that `<HeldList>` needs to freeze a list's rows and offer its pending changes. */
 export interface Hold {
-  /** Rows of the latest read that are not shown yet. */
+  /** The number of rows in the latest result that are not shown yet. */
   readonly newCount: number;
   /** Whether a whole page is new, so that `newCount` is a lower bound. */
   readonly hasMoreNew: boolean;
   /** Shown rows that no longer belong to the list. */
   readonly removedIds: ReadonlySet<string>;
-  /** Show the latest read. Selected rows that it pushed off the page stay, at the end. */
+  /** Show the latest result. Selected rows that it pushed off the page stay, at the end. */
   readonly refresh: () => void;
   /** Report whether the pointer or the focus is in the list. */
   readonly setInUse: (isInUse: boolean) => void;
 }
 
-/** How to read the rows of a list from its query. */
 export interface HeldListOptions<Data, Row> {
   readonly rowsOf: (data: Data) => readonly Row[];
   /** The same id as the row's `data-row` attribute. */
@@ -31,9 +30,9 @@ type ListQuery<Data> = Pick<
 >;
 
 /**
- * The rows to show for a live list. While it is pointed at, focused or has a selection, rows keep their positions and only
- * their contents update. Another filter or page is never held back, nor is the read that replaces cached rows.
- * Render the rows inside `<HeldList hold={hold}>`.
+ * The rows to show for a live list. While the list is hovered, focused or has a selection, rows keep their positions
+ * and only their contents update. A change of filter or page always applies at once, as does the fetch that replaces
+ * cached rows. Render the rows inside `<HeldList hold={hold}>`.
  */
 export function useHeldList<Data, Row>(
   query: ListQuery<Data>,

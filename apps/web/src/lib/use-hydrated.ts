@@ -7,8 +7,8 @@ const yes = () => true;
 const no = () => false;
 
 /**
- * Whether React has taken over what the server drew; true at once for what the browser draws itself. Before, nothing
- * hears what is done: what is typed into a field that React holds is put back, and a form is sent by the browser itself.
+ * False while server-rendered markup is not yet hydrated; true at once for client-rendered components. Before hydration
+ * no handlers run: React resets text typed into a controlled field, and the browser submits forms natively.
  */
 export function useHydrated(): boolean {
   return useSyncExternalStore(never, yes, no);

@@ -7,7 +7,7 @@ interface Ticker {
   readonly now: () => Date;
 }
 
-/** One timer for all components that tick at the same pace, so that they change in the same frame. */
+/** One shared timer per interval, so that all subscribers update in the same frame. */
 function createTicker(everyMs: number): Ticker {
   const listeners = new Set<() => void>();
   let current = new Date();
@@ -40,8 +40,8 @@ const never = () => () => {};
 const absent = () => undefined;
 
 /**
- * The present, renewed once a second, or ten times for countdowns under 30 s; `undefined` on the server and
- * while hydrating, where no two clocks agree.
+ * The current time, updated once per second, or ten times per second for countdowns under 30 s. `undefined` on the
+ * server and while hydrating, because the two clocks would differ.
  */
 export function useNow(pace: "seconds" | "tenths" | "still" = "seconds"): Date | undefined {
   const ticker = pace === "tenths" ? TENTHS : SECONDS;

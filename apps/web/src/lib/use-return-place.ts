@@ -2,15 +2,15 @@
 
 import { type RefObject, useEffect, useRef } from "react";
 
-interface Place {
+interface ListPosition {
   readonly top: number;
   readonly row: string | undefined;
 }
 
-/** Where each list was left, by the URL of its page; gone with the tab. */
-const left = new Map<string, Place>();
+/** The scroll position and row of each list that the user left, by page URL. Kept in memory only. */
+const savedPositions = new Map<string, ListPosition>();
 
-/** The page that Back or Forward led to last, until somebody used it. */
+/** The URL of the latest Back or Forward navigation, until a list has restored its position. */
 let cameBackTo: string | undefined;
 if (typeof window !== "undefined") {
   window.addEventListener("popstate", () => {
@@ -19,11 +19,11 @@ if (typeof window !== "undefined") {
 }
 
 /**
- * Let Back lead to where a list was left: as far down, and with the focus on the row that was opened. Give the ref to what
- * scrolls.
+ * After Back, restore a list's scroll position and focus the row that was opened. Attach the ref to the scroll
+ * container.
  *
- * @param current - the row that keys marked
- * @param onReturn - hears which row it was
+ * @param current - the row selected by keyboard
+ * @param onReturn - called with the restored row
  */
 export function useReturnPlace(
   current: string | undefined,
@@ -32,12 +32,12 @@ export function useReturnPlace(
   const ref = useRef<HTMLDivElement>(null);
   const latest = useRef(onReturn);
   latest.current = onReturn;
-  // After each render: another page of the list is another URL in the same list.
+  // Runs after every render, because paging changes the URL without remounting the list.
   useEffect(() => {
     const list = ref.current;
     if (!list) return;
     const page = pageUrl();
-    const place = left.get(page);
+    const place = savedPositions.get(page);
     if (place && cameBackTo === page) {
       cameBackTo = undefined;
       list.scrollTop = place.top;
@@ -47,7 +47,7 @@ export function useReturnPlace(
       }
     }
     let row = current ?? place?.row;
-    const keep = () => left.set(page, { top: list.scrollTop, row });
+    const keep = () => savedPositions.set(page, { top: list.scrollTop, row });
     if (current !== undefined) keep();
     const leaveBy = (event: Event) => {
       row = rowOf(event.target) ?? row;

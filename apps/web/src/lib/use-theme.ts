@@ -13,7 +13,6 @@ interface Theme {
   readonly nextTheme: () => void;
 }
 
-/** The chosen theme and how to choose another one. */
 export function useTheme(): Theme {
   const { theme, setTheme } = useStoredTheme();
   const choice = theme === "light" || theme === "dark" ? theme : "system";

@@ -3,12 +3,11 @@
 import { usePathname, useSearchParams } from "next/navigation";
 import { useCallback } from "react";
 
-/** What a page's URL says, and how to change it. */
 export interface UrlParams {
   readonly get: (name: string) => string | undefined;
   /**
-   * Change some parameters and keep the others; an absent or empty value takes one away. `push` makes a step that Back
-   * undoes, for what a person chose on purpose.
+   * Change some parameters and keep the others. An undefined or empty value removes a parameter. Use `push` for
+   * deliberate user choices, so that Back undoes them.
    */
   readonly set: (
     change: Readonly<Record<string, string | number | undefined>>,
@@ -16,7 +15,7 @@ export interface UrlParams {
   ) => void;
 }
 
-/** A page's state in its URL, so that every view can be linked to. Changes do not go to the server. */
+/** Keep a page's state in its URL, so that every view can be linked to. Changes cause no server request. */
 export function useUrlParams(): UrlParams {
   const params = useSearchParams();
   const pathname = usePathname();

@@ -1,13 +1,13 @@
 import { type Box, centreOf, overlap } from "./geometry.ts";
 
-/** What part of the drawing is seen: its zoom, and where its corner lies in the window. */
+/** The zoom, and the position of the drawing's top left corner on the canvas. */
 export interface Viewport {
   readonly x: number;
   readonly y: number;
   readonly zoom: number;
 }
 
-/** The place that a chart is shown in; an element has these. */
+/** The size of the canvas. A DOM element satisfies this type. */
 export interface Place {
   readonly clientWidth: number;
   readonly clientHeight: number;
@@ -21,7 +21,7 @@ interface Size {
   readonly height: number;
 }
 
-/** The layout of which most is visible at a readable zoom; the first of equals. */
+/** The layout with the largest visible share at a readable zoom. The first wins a tie. */
 export function bestFitting<Layout extends Size>(
   layouts: readonly [Layout, ...Layout[]],
   place: Place,
@@ -75,12 +75,12 @@ export function minimapCorner(
   return CORNERS.reduce((best, corner) => (cost(corner) < cost(best) ? corner : best));
 }
 
-/** Small charts are not blown up. */
+/** The maximum zoom when fitting, so that small charts are not enlarged much. */
 const FIT_MAX = 1.1;
 
 /**
- * The whole chart in the middle of its place. If that would be smaller than `zoomMin`, the part around `box` at that
- * zoom, and never beyond the chart's ends.
+ * Fit and centre the whole chart. If that needs a zoom below `zoomMin`, show the area around `box` at `zoomMin`,
+ * clamped to the chart's edges.
  */
 export function fittingViewport(
   layout: Size,
@@ -100,13 +100,13 @@ export function fittingViewport(
   };
 }
 
-/** Centred if it fits; else with the focus in the middle, as far as the ends allow. */
+/** Centre the content if it fits. Otherwise centre `focus`, clamped to the content's edges. */
 function offset(room: number, size: number, focus: number): number {
   if (size <= room) return (room - size) / 2;
   return Math.min(0, Math.max(room - size, room / 2 - focus));
 }
 
-/** The same viewport if a box is in sight, else one with the box in the middle. */
+/** Pan to centre a box, unless it is already fully visible. */
 export function showingViewport(box: Box, place: Place, now: Viewport): Viewport {
   const left = box.x * now.zoom + now.x;
   const top = box.y * now.zoom + now.y;

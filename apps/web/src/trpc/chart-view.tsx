@@ -2,7 +2,6 @@ import type { ReactNode } from "react";
 import { QueryView } from "./query-view.tsx";
 import type { DrawnChart, useCharts } from "./use-charts.ts";
 
-/** A chart version, once it has been read. */
 export function ChartView(props: {
   readonly query: ReturnType<ReturnType<typeof useCharts>>;
   readonly children: (chart: DrawnChart) => ReactNode;

@@ -11,7 +11,7 @@ const RED = "border-red-line bg-red-tint";
 const AMBER = "border-amber-line bg-amber-tint";
 const PLAIN = "border-line bg-surface";
 
-/** How urgent the explanation looks. It has no word: the page shows the one status above it. */
+/** Styles by urgency. There is no label, because the page shows the status above the banner. */
 const LOOKS = {
   blocked: { tone: "red", glyph: "alert", box: RED },
   retrying: { tone: "amber", glyph: "replay", box: AMBER },
@@ -27,7 +27,7 @@ const SAGA_FAILED = { tone: "amber", glyph: "st-failed", box: AMBER } as const;
 /** A diagnosis in full. A cause with a dead letter links to its dry run, another failure to its instance. */
 export function DiagnosisBanner(props: {
   readonly diagnosis: Diagnosis;
-  /** The machine whose instance page shows it, which needs no link to itself. */
+  /** Set on an instance's page, so that the banner does not link to that same page. */
   readonly machineId?: string;
   readonly action?: ReactNode;
 }) {

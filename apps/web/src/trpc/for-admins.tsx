@@ -5,7 +5,10 @@ import { EmptyState } from "@/ui/empty-state.tsx";
 import { QueryView } from "./query-view.tsx";
 import { useMay, useMe } from "./use-me.ts";
 
-/** Its children for those who may administer, or have `permission`; for others, what it is and whom to ask. The server decides in any case. */
+/**
+ * Renders its children if the user has `permission` (default: administer), and otherwise explains whom to ask. The
+ * server enforces permissions regardless.
+ */
 export function ForAdmins(props: {
   readonly what: string;
   readonly permission?: "erase";
@@ -27,7 +30,7 @@ export function ForAdmins(props: {
   );
 }
 
-/** What stands beside a page's title for those who may administer, and for nobody else. */
+/** An action beside a page's title that only admins see. */
 export function AdminAction({ children }: { readonly children: ReactNode }) {
   return useMay("administer") ? children : null;
 }

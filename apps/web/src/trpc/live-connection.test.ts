@@ -25,7 +25,7 @@ const NOTHING: LiveHint = {
   workers: false,
 };
 
-/** A client whose streams the test speaks on. */
+/** A fake tRPC client whose subscriptions the test controls. */
 function fakeClient() {
   const streams: Stream[] = [];
   const subscribe = (
@@ -66,7 +66,7 @@ afterEach(() => void vi.useRealTimers());
 const settle = () => vi.advanceTimersByTime(100);
 
 describe("createLiveConnection", () => {
-  it("opens one stream for all parts of a page, and wakes those that are concerned", () => {
+  it("opens one stream for all watchers, and notifies only the affected ones", () => {
     const { streams, connection } = fakeClient();
     const onInstance = vi.fn();
     const onLetters = vi.fn();
@@ -82,7 +82,7 @@ describe("createLiveConnection", () => {
     expect(connection.state()).toBe("live");
   });
 
-  it("goes on from the last hint when the page watches something else", () => {
+  it("resumes from the last event id when the filter changes", () => {
     const { streams, connection } = fakeClient();
     const leave = connection.watch({ filter: { instances: ["a/1"] }, onChange: vi.fn() });
     settle();
@@ -107,7 +107,7 @@ describe("createLiveConnection", () => {
     expect(onChange).toHaveBeenCalledTimes(1);
   });
 
-  it("keeps its stream when a page is drawn anew and watches the same", () => {
+  it("keeps its stream when a page remounts with the same filter", () => {
     const { streams, connection } = fakeClient();
     const leave = connection.watch({ filter: { audit: true }, onChange: vi.fn() });
     settle();
@@ -117,7 +117,7 @@ describe("createLiveConnection", () => {
     expect(streams).toHaveLength(1);
   });
 
-  it("holds back what changes while it is paused, says what waits, and passes it on once", () => {
+  it("buffers changes while paused, lists them, and delivers them once on resume", () => {
     const { streams, connection } = fakeClient();
     const onState = vi.fn();
     const onAudit = vi.fn();
@@ -150,7 +150,7 @@ describe("createLiveConnection", () => {
     expect(onAudit).toHaveBeenCalledTimes(2);
   });
 
-  it("misses nothing that changes while it is paused and its stream is lost", () => {
+  it("misses no change if the stream is lost while paused", () => {
     const { streams, connection } = fakeClient();
     const onAudit = vi.fn();
     connection.watch({ filter: { audit: true }, onChange: onAudit });
@@ -167,7 +167,7 @@ describe("createLiveConnection", () => {
     expect(onAudit).toHaveBeenCalledTimes(1);
   });
 
-  it("gives its stream back while the page is out of sight for long", () => {
+  it("closes its stream when the tab has been hidden for a while", () => {
     const { streams, connection } = fakeClient();
     connection.watch({ filter: { audit: true }, onChange: vi.fn() });
     settle();
@@ -181,7 +181,7 @@ describe("createLiveConnection", () => {
     expect(streams.filter(({ open }) => open)).toHaveLength(1);
   });
 
-  it("says that it is stale when the stream is lost, and live when it is back", () => {
+  it("is stale while the stream is lost, and live once it reconnects", () => {
     const { streams, connection } = fakeClient();
     const onState = vi.fn();
     connection.onState(onState);

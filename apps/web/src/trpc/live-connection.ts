@@ -10,20 +10,20 @@ import {
   wordsOfHint,
 } from "./live-store.ts";
 
-const REFILTER_MS = 50; // a page's parts mount within one of these and open one stream together
-const REOPEN_MS = 3_000; // a stream that was refused: the database may be back by then
-const HIDDEN_MS = 10_000; // a tab out of sight for so long gives its stream back: browsers allow six a host
+const REFILTER_MS = 50; // debounce, so that components that mount together open one stream
+const REOPEN_MS = 3_000; // delay before reopening a refused stream; the database may be back by then
+const HIDDEN_MS = 10_000; // a tab hidden this long closes its stream: browsers allow six connections per host
 
-const NOTHING_WAITS: readonly string[] = [];
+const NO_PENDING_CHANGES: readonly string[] = [];
 
-/** One page's stream of hints, shared by all its parts. */
+/** A page's stream of change notifications, shared by all its components. */
 export interface LiveConnection {
   watch(watcher: Watcher): () => void;
-  /** Hear what changes, and hold it back. */
+  /** Keep receiving notifications, but buffer them. */
   pause(): void;
-  /** Pass on what was held back, and everything from now on. */
+  /** Deliver the buffered notifications, and stop buffering. */
   resume(): void;
-  /** What changed since the page was paused, in words; the same array until more does. */
+  /** Labels for the changes buffered since the pause. The array's identity is stable until they change. */
   waiting(): readonly string[];
   setVisible(visible: boolean): void;
   state(): LiveState;
@@ -32,31 +32,31 @@ export interface LiveConnection {
 }
 
 /**
- * Opens the stream when there is something to watch, and again when what is watched changes; always from the last
- * hint on, so that nothing between two streams is missed.
+ * Opens the stream when there is a watcher, and reopens it when the combined filter changes. Each stream resumes from
+ * the last event id, so no notification is missed between streams.
  */
 export function createLiveConnection(client: TRPCClient<AppRouter>): LiveConnection {
   const watchers = new Set<Watcher>();
   const stateListeners = new Set<() => void>();
   let state: LiveState = "connecting";
   let paused = false;
-  let held: LiveHint | undefined; // what came while paused
-  let waiting: readonly string[] = NOTHING_WAITS;
+  let held: LiveHint | undefined; // notifications received while paused, merged
+  let waiting: readonly string[] = NO_PENDING_CHANGES;
   let lastId: string | undefined;
   let synced: readonly string[] = []; // the instances of the stream that `lastId` came from
   let subscription: { filter: string; unsubscribe: () => void } | undefined;
   let timer: ReturnType<typeof setTimeout> | undefined;
   let hiddenTimer: ReturnType<typeof setTimeout> | undefined;
-  let outOfSight = false;
+  let isHidden = false;
 
-  function tell(): void {
+  function notifyStateListeners(): void {
     for (const listener of stateListeners) listener();
   }
 
   function setState(next: LiveState): void {
     if (state === next) return;
     state = next;
-    tell();
+    notifyStateListeners();
   }
 
   function hold(hint: LiveHint): void {
@@ -64,10 +64,10 @@ export function createLiveConnection(client: TRPCClient<AppRouter>): LiveConnect
     const words = wordsOfHint(held);
     if (words.join() === waiting.join()) return;
     waiting = words;
-    tell();
+    notifyStateListeners();
   }
 
-  function spread(hint: LiveHint): void {
+  function dispatch(hint: LiveHint): void {
     if (paused) {
       hold(hint);
       return;
@@ -80,14 +80,14 @@ export function createLiveConnection(client: TRPCClient<AppRouter>): LiveConnect
     timer = setTimeout(() => {
       const filter = unionOfFilters([...watchers].map((watcher) => watcher.filter));
       const key = JSON.stringify(filter);
-      if (outOfSight || watchers.size === 0 || subscription?.filter === key) return;
+      if (isHidden || watchers.size === 0 || subscription?.filter === key) return;
       close();
       subscription = { filter: key, unsubscribe: open(filter) };
     }, REFILTER_MS);
   }
 
   function open(filter: LiveFilter): () => void {
-    let closed = false; // what an older stream still says is not heard
+    let closed = false; // ignore late events from a replaced stream
     const unlessClosed =
       <Args extends unknown[]>(run: (...args: Args) => void) =>
       (...args: Args) => {
@@ -102,7 +102,7 @@ export function createLiveConnection(client: TRPCClient<AppRouter>): LiveConnect
           synced = filter.instances ?? [];
           lastId = id;
           setState("live");
-          spread(isAnyNew ? { ...data, resync: true } : data);
+          dispatch(isAnyNew ? { ...data, resync: true } : data);
         }),
         onConnectionStateChange: unlessClosed(({ state: connection, error }) => {
           if (connection === "connecting" && error) setState("stale");
@@ -117,7 +117,7 @@ export function createLiveConnection(client: TRPCClient<AppRouter>): LiveConnect
     };
   }
 
-  /** The server ended the stream instead of losing it, so the link does not connect again by itself. */
+  /** The server ended the stream deliberately, so the tRPC link does not reconnect by itself. */
   function reopenLater(): void {
     subscription = undefined;
     setState("stale");
@@ -130,8 +130,8 @@ export function createLiveConnection(client: TRPCClient<AppRouter>): LiveConnect
     subscription = undefined;
   }
 
-  function giveBack(): void {
-    outOfSight = true;
+  function closeWhileHidden(): void {
+    isHidden = true;
     close();
   }
 
@@ -146,24 +146,24 @@ export function createLiveConnection(client: TRPCClient<AppRouter>): LiveConnect
     },
     pause() {
       paused = true;
-      tell();
+      notifyStateListeners();
     },
     resume() {
       const missed = held;
       paused = false;
       held = undefined;
-      waiting = NOTHING_WAITS;
-      tell();
-      if (missed) spread({ ...missed, again: true });
+      waiting = NO_PENDING_CHANGES;
+      notifyStateListeners();
+      if (missed) dispatch({ ...missed, again: true });
     },
     waiting: () => waiting,
     setVisible(visible) {
       clearTimeout(hiddenTimer);
       if (!visible) {
-        hiddenTimer = setTimeout(giveBack, HIDDEN_MS);
+        hiddenTimer = setTimeout(closeWhileHidden, HIDDEN_MS);
         return;
       }
-      outOfSight = false;
+      isHidden = false;
       refilter();
     },
     state: () => (paused ? "paused" : state),

@@ -15,7 +15,7 @@ import type { AppRouter } from "@/server/trpc/router.ts";
 import { createLiveConnection, type LiveConnection } from "./live-connection.ts";
 import type { LiveState } from "./live-store.ts";
 
-const NOTHING_WAITS: readonly string[] = [];
+const NO_PENDING_CHANGES: readonly string[] = [];
 const LiveContext = createContext<LiveConnection | undefined>(undefined);
 
 interface LiveProviderProps {
@@ -23,7 +23,6 @@ interface LiveProviderProps {
   readonly children: ReactNode;
 }
 
-/** Holds the page's one stream of hints. */
 export function LiveProvider({ client, children }: LiveProviderProps) {
   const [connection] = useState(() => createLiveConnection(client));
   useEffect(() => {
@@ -37,10 +36,10 @@ export function LiveProvider({ client, children }: LiveProviderProps) {
   return <LiveContext value={connection}>{children}</LiveContext>;
 }
 
-/** Whether the page hears of changes, and the two ends of its pause button. */
+/** The state of live updates, with functions to pause and resume them. */
 export function useLiveState(): {
   readonly state: LiveState;
-  /** What changed since it was paused, in words. */
+  /** Labels for the changes buffered since the pause. */
   readonly waiting: readonly string[];
   readonly pause: () => void;
   readonly resume: () => void;
@@ -51,11 +50,18 @@ export function useLiveState(): {
     connection.state,
     () => "connecting" as const,
   );
-  const waiting = useSyncExternalStore(connection.onState, connection.waiting, () => NOTHING_WAITS);
+  const waiting = useSyncExternalStore(
+    connection.onState,
+    connection.waiting,
+    () => NO_PENDING_CHANGES,
+  );
   return { state, waiting, pause: connection.pause, resume: connection.resume };
 }
 
-/** Call back when something of the filter may have changed. Bursts are already gathered; see `useLiveQuery` for reads. */
+/**
+ * Call `onChange` when data matching the filter may have changed. Bursts are already coalesced. For queries, use
+ * `useLiveQuery`.
+ */
 export function useLive(filter: LiveFilter, onChange: () => void): void {
   const connection = useLiveConnection();
   const latest = useRef(onChange);

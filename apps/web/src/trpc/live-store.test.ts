@@ -17,7 +17,7 @@ const hint: LiveHint = {
 };
 
 describe("unionOfFilters", () => {
-  it("asks once for what several parts of a page watch, in a stable order", () => {
+  it("merges filters without duplicates, in a stable order", () => {
     const one = unionOfFilters([
       { instances: ["b", "a"] },
       { instances: ["a"], deadLetters: true },
@@ -29,27 +29,27 @@ describe("unionOfFilters", () => {
 });
 
 describe("concerns", () => {
-  it("wakes only who watches what moved", () => {
+  it("matches only filters that cover the change", () => {
     const moved = { ...hint, instances: ["fulfil/order-42"] };
     expect(concerns(moved, { instances: ["fulfil/order-42"] })).toBe(true);
     expect(concerns(moved, { instances: ["fulfil/order-4"] })).toBe(false);
     expect(concerns(moved, { deadLetters: true })).toBe(false);
   });
 
-  it("wakes an instance's page only for that instance or a resync", () => {
+  it("matches an instance filter only for that instance or a resync", () => {
     const page = { instances: ["a/1"] };
     const general = { ...hint, again: true, everything: true, deadLetters: true, workers: true };
     expect(concerns(general, page)).toBe(false);
     expect(concerns({ ...hint, resync: true }, page)).toBe(true);
   });
 
-  it("wakes every other page when anything may have moved", () => {
+  it("matches every other filter when anything may have changed", () => {
     expect(concerns({ ...hint, everything: true }, { audit: true })).toBe(true);
   });
 });
 
-describe("what waits", () => {
-  it("is said in words, and is nothing while nothing is known to have changed", () => {
+describe("buffered changes", () => {
+  it("have readable labels, and none if nothing is known to have changed", () => {
     expect(wordsOfHint({ ...hint, again: true })).toEqual([]);
     expect(wordsOfHint({ ...hint, anyInstance: true, deadLetters: true })).toEqual([
       "instances",
@@ -58,7 +58,7 @@ describe("what waits", () => {
     expect(wordsOfHint({ ...hint, everything: true, audit: true })).toEqual(["everything"]);
   });
 
-  it("adds up, each name once", () => {
+  it("are merged without duplicates", () => {
     const both = unionOfHints(
       { ...hint, instances: ["a/1", "a/2"], audit: true },
       { ...hint, instances: ["a/2", "a/3"], workers: true },

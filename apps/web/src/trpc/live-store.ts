@@ -1,15 +1,13 @@
 import type { LiveFilter, LiveHint } from "@/server/live/live-filter.ts";
 
-/** Whether the page hears of changes: `stale` means the stream is broken and pages fall back to asking. */
+/** `stale` means that the stream is broken, and pages fall back to polling. */
 export type LiveState = "connecting" | "live" | "paused" | "stale";
 
-/** One part of a page that wants to hear of some changes. */
 export interface Watcher {
   readonly filter: LiveFilter;
   readonly onChange: () => void;
 }
 
-/** The watchers of one page as one filter. */
 export function unionOfFilters(filters: readonly LiveFilter[]): LiveFilter {
   return {
     instances: namesOf(filters, (filter) => filter.instances),
@@ -23,7 +21,10 @@ export function unionOfFilters(filters: readonly LiveFilter[]): LiveFilter {
   };
 }
 
-/** Whether a hint concerns a watcher. The server checks named instances itself, so their watchers need no fallback. */
+/**
+ * Whether a notification matches a watcher's filter. The server checks named instances itself, so their watchers ignore
+ * the catch-all flags.
+ */
 export function concerns(hint: LiveHint, filter: LiveFilter): boolean {
   if (filter.instances) return hint.resync || shareName(hint.instances, filter.instances);
   return (
@@ -39,7 +40,7 @@ export function concerns(hint: LiveHint, filter: LiveFilter): boolean {
   );
 }
 
-/** Two hints as one, for a page that hears of them later. */
+/** Merge two notifications, for a paused page. */
 export function unionOfHints(one: LiveHint, other: LiveHint): LiveHint {
   const names = (pick: (hint: LiveHint) => readonly string[]) => [
     ...new Set([...pick(one), ...pick(other)]),
@@ -59,7 +60,7 @@ export function unionOfHints(one: LiveHint, other: LiveHint): LiveHint {
   };
 }
 
-/** What a hint says has changed, in words for a person; nothing if it only says that it is time to read again. */
+/** Labels for the changes in a notification. Empty if it only asks for a refetch. */
 export function wordsOfHint(hint: LiveHint): readonly string[] {
   if (hint.everything) return ["everything"];
   const kinds = [
@@ -80,6 +81,6 @@ function namesOf(
   return [...new Set(filters.flatMap((filter) => pick(filter) ?? []))].sort();
 }
 
-function shareName(moved: readonly string[], watched: readonly string[] | undefined): boolean {
-  return watched?.some((name) => moved.includes(name)) ?? false;
+function shareName(changed: readonly string[], watched: readonly string[] | undefined): boolean {
+  return watched?.some((name) => changed.includes(name)) ?? false;
 }

@@ -3,14 +3,14 @@ import { Note } from "@/ui/note.tsx";
 import { messageOf, wasAnswered } from "./query-view.tsx";
 
 /**
- * That something could not be had done. What the server refuses was not done; where no answer came it may have been, and
- * whoever tries again without a look may do it twice.
+ * Reports a failed mutation. If the server refused it, it had no effect. If no response arrived it may have succeeded,
+ * and a blind retry could repeat it.
  */
 export function NotDone(props: {
   readonly error: unknown;
-  /** What is so if the server refused it: "It was not asked for." */
+  /** The title if the server refused, such as "The job was not started." */
   readonly title: string;
-  /** What else is so then: "Nothing was changed." */
+  /** Added if the server refused, such as "Nothing was changed." */
   readonly consequence?: string;
   readonly className?: string;
 }) {

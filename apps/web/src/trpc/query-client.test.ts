@@ -6,7 +6,7 @@ import { createQueryClient } from "./query-client.ts";
 afterEach(() => onlineManager.setOnline(true));
 
 describe("createQueryClient", () => {
-  it("does what is asked for now or not at all, whatever the browser thinks of the internet", async () => {
+  it("runs a mutation immediately and only once, even if the browser reports being offline", async () => {
     const client = createQueryClient();
     onlineManager.setOnline(false);
     const mutationFn = vi.fn(() => Promise.reject(new Error("no way there")));
@@ -17,7 +17,7 @@ describe("createQueryClient", () => {
     expect(mutationFn).toHaveBeenCalledTimes(1);
   });
 
-  it("asks again who one is when something is refused, since a role may have changed, and not in a circle", async () => {
+  it("refetches the session after a 403, since the role may have changed, without looping", async () => {
     const client = createQueryClient();
     const refused = TRPCClientError.from({
       error: { code: -32003, message: "no", data: { code: "FORBIDDEN", httpStatus: 403 } },
@@ -40,7 +40,7 @@ describe("createQueryClient", () => {
     leave();
   });
 
-  it("reads from a console of one's own network without the internet", async () => {
+  it("runs queries while the browser reports being offline", async () => {
     const client = createQueryClient();
     onlineManager.setOnline(false);
     const read = client.fetchQuery({ queryKey: ["letters"], queryFn: () => "read" });

@@ -1,49 +1,50 @@
 import { MutationCache, QueryCache, QueryClient } from "@tanstack/react-query";
 import { TRPCClientError } from "@trpc/client";
 
-const STALE_MS = 30_000; // live hints refetch what changed; age alone is no reason before this
-const TRIES_MAX = 2;
+const STALE_MS = 30_000; // live notifications refetch changed data, so cached data can stay fresh this long
+const RETRIES_MAX = 2;
 
-/** How the console fetches: errors that another try cannot mend are shown at once. */
+/** Errors that a retry cannot fix are shown at once. */
 export function createQueryClient(): QueryClient {
   const client: QueryClient = new QueryClient({
     queryCache: new QueryCache({
       onError: (error, { queryKey }) => {
-        signInAgain(error);
-        if (String(queryKey[0]) !== String(WHO[0])) readRoleAgain(client, error);
+        redirectIfSignedOut(error);
+        if (String(queryKey[0]) !== String(SESSION_QUERY_KEY[0]))
+          refetchRoleIfForbidden(client, error);
       },
     }),
-    mutationCache: new MutationCache({ onError: (error) => readRoleAgain(client, error) }),
+    mutationCache: new MutationCache({ onError: (error) => refetchRoleIfForbidden(client, error) }),
     defaultOptions: {
-      // A console in one's own network answers without the internet; and what was asked for without one fails at once,
-      // instead of being done for real whenever the connection is back.
+      // A console on an internal network is reachable while the browser reports being offline. Also, a mutation must
+      // fail at once instead of being queued and run whenever the connection returns.
       mutations: { networkMode: "always" },
       queries: {
         networkMode: "always",
         staleTime: STALE_MS,
         refetchOnWindowFocus: "always",
-        retry: (failures, error) => failures < TRIES_MAX && isWorthAnotherTry(error),
+        retry: (failures, error) => failures < RETRIES_MAX && isRetryable(error),
       },
     },
   });
   return client;
 }
 
-/** The read of who one is and what one may do, as tRPC names it. */
-const WHO = [["session", "me"]] as const;
+/** tRPC's query key for `session.me`. */
+const SESSION_QUERY_KEY = [["session", "me"]] as const;
 
-/** A refusal may mean that somebody's role was changed: the page then offers what is allowed now. */
-function readRoleAgain(client: QueryClient, error: unknown): void {
-  if (httpStatusOf(error) === 403) void client.invalidateQueries({ queryKey: WHO });
+/** A 403 may mean that the user's role changed. Refetch it, so that the page offers only permitted actions. */
+function refetchRoleIfForbidden(client: QueryClient, error: unknown): void {
+  if (httpStatusOf(error) === 403) void client.invalidateQueries({ queryKey: SESSION_QUERY_KEY });
 }
 
-function isWorthAnotherTry(error: unknown): boolean {
+function isRetryable(error: unknown): boolean {
   const status = httpStatusOf(error);
   return status === undefined || status >= 500;
 }
 
-/** A session that ended while a page was open. */
-function signInAgain(error: unknown): void {
+/** Redirect to sign-in if the session expired while the page was open. */
+function redirectIfSignedOut(error: unknown): void {
   if (httpStatusOf(error) !== 401) return;
   const { pathname, search } = window.location;
   window.location.assign(`/sign-in?next=${encodeURIComponent(pathname + search)}`);

@@ -36,7 +36,7 @@ const answers = (other: () => unknown) => ({
 });
 
 describe("QueryView", () => {
-  it("lets what was asked for before bridge a moment, and no more than that", async () => {
+  it("shows the previous query's data only briefly while the next one loads", async () => {
     drawWithAnswers(
       <Names />,
       answers(() => SILENCE),
@@ -51,7 +51,7 @@ describe("QueryView", () => {
     expect(screen.getByText("Loading names")).toBeDefined();
   });
 
-  it("keeps what only grows", async () => {
+  it("keeps the previous data while loading if grows is set", async () => {
     drawWithAnswers(
       <Names grows />,
       answers(() => SILENCE),
@@ -63,7 +63,7 @@ describe("QueryView", () => {
     expect(screen.getByText("Mara")).toBeDefined();
   });
 
-  it("shows no rows of before where the new ones cannot be read", async () => {
+  it("hides the previous rows if the new query fails", async () => {
     drawWithAnswers(
       <Names />,
       answers(() => {

@@ -12,28 +12,27 @@ import { StaleBanner } from "@/ui/stale-banner.tsx";
 
 interface QueryViewProps<Data> {
   readonly query: UseQueryResult<Data, unknown>;
-  /** What is read, in the plural or as a mass: "letters", "the instance". */
+  /** A noun phrase for the data: "dead letters", "the instance". */
   readonly what: string;
-  /** What may be there although it cannot be shown: "There may be letters." */
+  /** Shown on error, to say what may exist regardless: "There may be dead letters." */
   readonly consequence: string;
   readonly rows?: number;
   readonly className?: string;
-  /** What was read under another address is a part of what is read now: it stays in sight however long that takes. */
+  /** The previous query's data is a subset of the new query's, so it stays visible for as long as loading takes. */
   readonly grows?: boolean;
   readonly children: (data: Data) => ReactNode;
 }
 
-/** So long may old rows bridge the gap to the new ones; then they would be taken for them. */
-const BRIDGED_MS = 400;
+/** How long the previous rows stay while new ones load. Any longer, and users would mistake them for the new ones. */
+const PLACEHOLDER_MS = 400;
 
 /**
- * The three faces of a read: bars while it runs for the first time, what it gave, or why it gave nothing. A read that
- * fails later leaves the old rows under a banner: an error is never an empty list. Rows of another filter or page, which
- * `placeholderData` leaves there for the moment, do not stay for longer than one.
+ * Renders a query's loading state, data or error. If a refetch fails, the old rows stay under a banner: an error is
+ * never shown as an empty list. `placeholderData` from another filter or page is shown only briefly.
  */
 export function QueryView<Data>(props: QueryViewProps<Data>) {
   const { query, what, consequence, children } = props;
-  const isOld = useLasting(query.isPlaceholderData && props.grows !== true, BRIDGED_MS);
+  const isOld = useHeldFor(query.isPlaceholderData && props.grows !== true, PLACEHOLDER_MS);
   if (query.data !== undefined && !isOld) {
     return (
       <>
@@ -44,7 +43,7 @@ export function QueryView<Data>(props: QueryViewProps<Data>) {
       </>
     );
   }
-  if (factsOf(query.error).code === "NOT_BY_MACHINE") {
+  if (errorDetails(query.error).code === "NOT_BY_MACHINE") {
     return (
       <EmptyState title="Not available to your role." because="none" className={props.className}>
         Your role is limited to some machines or sources, and cannot see {what}.
@@ -58,15 +57,15 @@ export function QueryView<Data>(props: QueryViewProps<Data>) {
         consequence={`${sentence(messageOf(query.error))}. ${consequence}`}
         className={props.className}
         onRetry={() => void query.refetch()}
-        {...factsOf(query.error)}
+        {...errorDetails(query.error)}
       />
     );
   }
   return <LoadingState label={`Loading ${what}`} rows={props.rows} className={props.className} />;
 }
 
-/** Whether something has been so for a while without a break. */
-function useLasting(is: boolean, ms: number): boolean {
+/** Whether a condition has held continuously for `ms`. */
+function useHeldFor(is: boolean, ms: number): boolean {
   const [lasts, setLasts] = useState(false);
   useEffect(() => {
     if (!is) return;
@@ -79,29 +78,28 @@ function useLasting(is: boolean, ms: number): boolean {
   return is && lasts;
 }
 
-/** What a read gave for what is asked now; undefined for what it gave before, under another filter or page. */
+/** The query's data, or undefined while it is placeholder data from another filter or page. */
 export function answerOf<Data>(query: UseQueryResult<Data, unknown>): Data | undefined {
   return query.isPlaceholderData ? undefined : query.data;
 }
 
-/** Whether a read failed because there is no such thing. */
 export function isNotFound(error: unknown): boolean {
   return error instanceof TRPCClientError && error.data?.code === "NOT_FOUND";
 }
 
-/** Whether the server said why. Where it did not, a request may have been done all the same. */
+/** Whether the server responded with this error. If it did not, the request may still have taken effect. */
 export function wasAnswered(error: unknown): boolean {
   return error instanceof TRPCClientError && Boolean(error.data);
 }
 
-/** An error in words that a person may see: what the server chose to say, or that it said nothing. */
+/** A message that is safe to show to users: the server's message, or a note that it did not respond. */
 export function messageOf(error: unknown): string {
   return error instanceof TRPCClientError && wasAnswered(error)
     ? describeRefusal(error.message)
     : "the console did not answer";
 }
 
-function factsOf(error: unknown): { readonly code?: string; readonly requestId?: string } {
+function errorDetails(error: unknown): { readonly code?: string; readonly requestId?: string } {
   if (!(error instanceof TRPCClientError) || !error.data) return {};
   const { reason, code, requestId } = error.data;
   return { code: reason ?? code, requestId };

@@ -19,19 +19,17 @@ import { wire } from "./wire.ts";
 /** `useTRPC()` gives typed options for TanStack Query: `useQuery(trpc.overview.numbers.queryOptions())`. */
 export const { useTRPC, useTRPCClient, TRPCProvider } = createTRPCContext<AppRouter>();
 
-/** What each procedure takes and gives, by router and name. */
 export type RouterInputs = inferRouterInputs<AppRouter>;
-/** See `RouterInputs`. */
 export type RouterOutputs = inferRouterOutputs<AppRouter>;
 
-const URL_LENGTH_MAX = 4_000; // a longer batch is split: proxies cut URLs from 8,000 on
-const BATCH_MAX = 50; // the server refuses more
+const URL_LENGTH_MAX = 4_000; // longer batches are split: some proxies reject URLs of 8,000 characters or more
+const BATCH_MAX = 50; // the server's limit
 const ENDPOINT = "/api/trpc";
 
-/** For a query that takes long: it is asked by itself, so that nothing of its batch waits for it. */
+/** Exempts a slow query from batching, so that it does not delay the others. */
 export const ASKED_ALONE = { context: { alone: true } } as const;
 
-/** Everything a page needs to read, to change and to hear of changes. */
+/** Provides queries, mutations and live updates. */
 export function DataProvider({ children }: { readonly children: ReactNode }) {
   const [queryClient] = useState(createQueryClient);
   const [client] = useState(createClient);

@@ -4,7 +4,7 @@ import { readAgain, readAllAgain } from "./read-again.ts";
 
 const KEY = ["where order 42 is"];
 
-/** A query that is watched, and whose reads end when the test says so. */
+/** An observed query whose fetches the test settles by hand. */
 function watchedQuery() {
   const queryClient = new QueryClient();
   const reads: { resolve: (value: string) => void; reject: (error: Error) => void }[] = [];
@@ -15,7 +15,7 @@ function watchedQuery() {
 }
 
 describe("readAgain", () => {
-  it("reads once more after a first read that was under way when something changed", async () => {
+  it("refetches after an initial fetch that was in flight during the change", async () => {
     const { queryClient, reads } = watchedQuery();
     const again = readAgain(queryClient, KEY);
     expect(reads).toHaveLength(1);
@@ -26,7 +26,7 @@ describe("readAgain", () => {
     expect(queryClient.getQueryData(KEY)).toBe("completed");
   });
 
-  it("reads once more after a first read that failed", async () => {
+  it("refetches after an initial fetch that failed", async () => {
     const { queryClient, reads } = watchedQuery();
     const again = readAgain(queryClient, KEY);
     reads[0]?.reject(new Error("no answer"));
@@ -36,7 +36,7 @@ describe("readAgain", () => {
     expect(queryClient.getQueryData(KEY)).toBe("completed");
   });
 
-  it("shows a slow answer although more changes arrive, and then reads once for all of them", async () => {
+  it("shows a slow response although more changes arrive, then refetches once for all of them", async () => {
     const { queryClient, reads } = watchedQuery();
     reads[0]?.resolve("41");
     void readAgain(queryClient, KEY);
@@ -51,7 +51,7 @@ describe("readAgain", () => {
     expect([queryClient.getQueryData(KEY), reads.length]).toEqual(["70", 3]);
   });
 
-  it("reads at once what was read before", async () => {
+  it("refetches immediately if no fetch is in flight", async () => {
     const { queryClient, reads } = watchedQuery();
     reads[0]?.resolve("packing");
     await vi.waitFor(() => expect(queryClient.getQueryData(KEY)).toBe("packing"));
@@ -64,7 +64,7 @@ describe("readAgain", () => {
 });
 
 describe("readAllAgain", () => {
-  it("reads once more after each first read under a path that was under way when something changed", async () => {
+  it("refetches each matching query whose initial fetch was in flight during the change", async () => {
     const { queryClient, reads } = watchedQuery();
     const again = readAllAgain(queryClient, { queryKey: [] });
     reads[0]?.resolve("packing");

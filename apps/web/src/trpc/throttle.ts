@@ -1,10 +1,9 @@
-/** Runs what it is given at once, then at most once in each interval; the last call of a burst is never lost. */
+/** Runs the first call at once, then at most one per interval. The last call of a burst is never lost. */
 export interface Throttle {
   call(run: () => void): void;
   cancel(): void;
 }
 
-/** @param intervalMs - the least time between two runs */
 export function createThrottle(intervalMs: number): Throttle {
   let timer: ReturnType<typeof setTimeout> | undefined;
   let waiting: (() => void) | undefined;

@@ -4,7 +4,7 @@ import { useRouter } from "next/navigation";
 import { paths } from "@/lib/paths.ts";
 import { useTRPC } from "./react.tsx";
 
-/** What a form that starts a real bulk job or an erasure does differently while a second person must approve. */
+/** Overrides for a form that starts a real bulk job or an erasure, when a second person must approve it. */
 export interface ApprovalForm {
   /** Replaces the label of its button. */
   readonly label: string | undefined;

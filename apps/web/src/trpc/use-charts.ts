@@ -3,7 +3,6 @@ import { type ChartGraph, chartGraph } from "@sagascope/core/internal/charts";
 import { useQueries } from "@tanstack/react-query";
 import { useTRPC } from "./react.tsx";
 
-/** A registered version of a chart, with its graph. */
 export interface DrawnChart {
   readonly chartId: number;
   readonly version: string;
@@ -12,7 +11,10 @@ export interface DrawnChart {
   readonly graph: ChartGraph;
 }
 
-/** Reads chart versions, each once, since a version never changes; answers with the read of one of them. */
+/**
+ * Fetch chart versions, each only once because versions are immutable. Returns a function that looks up a version's
+ * query by id.
+ */
 export function useCharts(chartIds: readonly (number | undefined)[]) {
   const trpc = useTRPC();
   const ids = [...new Set(chartIds)].filter((id) => id !== undefined);

@@ -5,7 +5,7 @@ import { useLiveQuery } from "./use-live-query.ts";
 /** A producer's instance may start at any time and under any name, so every instance is watched. */
 export const SUBJECT_CHANGES: LiveFilter = { anyInstance: true, deadLetters: true, workers: true };
 
-/** How often a subject is read again at most. */
+/** Limits how often a subject is refetched. */
 export const SUBJECT_PACE = { intervalMs: 1_000 } as const;
 
 /** A subject's diagnosis, live. @param machineId - the machine whose instance page shows it */

@@ -11,10 +11,10 @@ export function hasEnded({ status }: Pick<Command, "status">): boolean {
 }
 
 /**
- * The latest state of a command: its first answer, then live updates until it has ended.
+ * The latest state of a command: the first response, then live updates until it ends.
  *
- * @param queryOf - reads the command with that id
- * @param changed - the queries to read again once it has ended
+ * @param queryOf - the query for the command with an id
+ * @param changed - the queries to refetch once it has ended
  */
 export function useFollowed<Answer extends Command, Failure, Key extends QueryKey>(
   answer: NoInfer<Answer> | undefined,

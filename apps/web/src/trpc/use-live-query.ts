@@ -11,14 +11,15 @@ import { useLive, useLiveState } from "./live-provider.tsx";
 import { readAgain } from "./read-again.ts";
 import { createThrottle } from "./throttle.ts";
 
-const REFETCH_MS = 250; // a page that changes faster than this cannot be read
-const POLL_MS = 15_000; // hints can be lost; while the stream is there, it says itself when to read again
+const REFETCH_MS = 250; // users cannot read a page that updates faster than this
+const POLL_MS = 15_000; // fallback for lost notifications; a live stream triggers refetches itself
 const POLL_TIMED_MS = 5_000;
 const POLL_WITHOUT_HINTS_MS = 3_000;
 
 /**
- * `useQuery` that reads again when something of the filter may have changed, at most once in `intervalMs` (250 unless
- * told); without a stream it polls. Paused, it keeps what it shows. `pollWhile` is for data that changes with time alone.
+ * `useQuery` that refetches when data matching the filter may have changed, at most once per `intervalMs` (default
+ * 250). Polls if there is no stream, and keeps its data while paused. `pollWhile` is for data that changes with time
+ * alone.
  */
 export function useLiveQuery<Data, Failure, Shown, Key extends QueryKey>(
   options: UseQueryOptions<Data, Failure, Shown, Key>,
@@ -34,7 +35,7 @@ export function useLiveQuery<Data, Failure, Shown, Key extends QueryKey>(
   useEffect(() => throttle.cancel, [throttle]);
   useLive(filter, () => throttle.call(() => void readAgain(queryClient, options.queryKey)));
   return useQuery({
-    staleTime: 0, // a cached answer missed every notification while no page showed it
+    staleTime: 0, // cached data missed every notification while no page observed it
     ...options,
     refetchInterval: ({ state: { data, status } }) =>
       state !== "paused" && data !== undefined && pollWhile?.(data)

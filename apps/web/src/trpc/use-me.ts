@@ -1,7 +1,6 @@
 import { useQuery } from "@tanstack/react-query";
 import { type RouterOutputs, useTRPC } from "./react.tsx";
 
-/** What a role can allow. */
 export type Permission = RouterOutputs["session"]["me"]["permissions"][number];
 
 /** The signed-in user's role and permissions. They are read again on window focus and after a 403. */
@@ -9,7 +8,7 @@ export function useMe() {
   return useQuery(useTRPC().session.me.queryOptions());
 }
 
-/** Whether the user has a permission; false while that is unknown. The server decides in any case. */
+/** Whether the user has a permission; false while that is unknown. The server enforces permissions regardless. */
 export function useMay(permission: Permission): boolean {
   return useMe().data?.permissions.includes(permission) ?? false;
 }

@@ -5,9 +5,9 @@ import { wire } from "./wire.ts";
 const travelled = (value: unknown): unknown =>
   wire.deserialize(JSON.parse(JSON.stringify(wire.serialize(value))));
 
-describe("what travels between server and browser", () => {
+describe("the tRPC transformer", () => {
   it.each(["__proto__", "constructor", "prototype"])(
-    "may have a payload with the key %s in it, however deep, and changes no other object by it",
+    "round-trips a payload with the key %s at any depth, without prototype pollution",
     (key) => {
       const data: unknown = JSON.parse(
         `{"a":[{"${key}":{"polluted":true,"${key}":1}}],"${key}":"<b>"}`,

@@ -3,5 +3,5 @@ import superjson from "superjson";
 
 superjson.registerCustom(oddKeys, ODD_KEYS_NAME);
 
-/** How values travel between server and browser. */
+/** The tRPC transformer, shared by server and browser. */
 export const wire = superjson;

@@ -1,12 +1,14 @@
 import { type Point, roundedPath, towards } from "../lib/geometry.ts";
 
-/** Radius of an arrow's corners. */
 export const ARROW_RADIUS = 6;
-/** The line ends inside the head, so that its flat end is not seen. */
+/** The line ends inside the arrowhead, which hides its flat end. */
 export const ARROW_GAP = 5;
 const HEAD = 8;
 
-/** A line with rounded corners and a head, in the colour and width of the arrow class around it (`drawing.css`). */
+/**
+ * A line with rounded corners and an arrowhead. Its colour and width come from the enclosing arrow class
+ * (`drawing.css`).
+ */
 export function ArrowLine({ points }: { readonly points: readonly Point[] }) {
   return (
     <>
@@ -16,12 +18,12 @@ export function ArrowLine({ points }: { readonly points: readonly Point[] }) {
   );
 }
 
-/** The line of an arrow, up to where its head stands. */
+/** The SVG path of an arrow's line, without the head. */
 export function arrowLine(points: readonly Point[]): string {
   return roundedPath(points, ARROW_RADIUS, ARROW_GAP);
 }
 
-/** The triangle at the end of a line, as wide as it is long, pointing along its last stretch. */
+/** The SVG path of the arrowhead, pointing along the last segment. */
 export function arrowHead(points: readonly Point[]): string {
   const tip = points.at(-1);
   const before = points.at(-2);

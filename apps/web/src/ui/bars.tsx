@@ -1,6 +1,6 @@
 import { cx } from "../lib/cx.ts";
 
-/** The height of an empty bucket, drawn faint so that silence is told from absence. */
+/** The height of an empty bucket's faint bar, which distinguishes zero from missing data. */
 const FLOOR = 1.5;
 
 /** Counts by time bucket as small bars in the current colour. */
@@ -31,7 +31,7 @@ export function Bars(props: {
         const tall = value === 0 ? FLOOR : Math.max(FLOOR, (value / top) * (height - 1));
         return (
           <rect
-            // biome-ignore lint/suspicious/noArrayIndexKey: a bucket is its place
+            // biome-ignore lint/suspicious/noArrayIndexKey: a bucket is identified by its index
             key={index}
             x={index * step}
             y={height - tall}

@@ -28,8 +28,8 @@ function Form() {
   );
 }
 
-/** The page as the server draws it, before any of our code runs in the browser. */
-function asSent(): HTMLElement {
+/** The server-rendered markup, before hydration. */
+function renderOnServer(): HTMLElement {
   const container = document.createElement("div");
   container.innerHTML = renderToString(<Form />);
   document.body.append(container);
@@ -40,13 +40,13 @@ const takesInput = (name: string) => {
   const field = screen.getByLabelText<HTMLInputElement>(name);
   return !(field.disabled || field.readOnly);
 };
-/** Features with fields of their own that the server never draws: they come up when somebody asks for them. */
-const DRAWN_BY_THE_BROWSER = [
+/** Features with native fields that are never server-rendered, because they open only on user action. */
+const CLIENT_ONLY_FILES = [
   "shell/palette/palette.tsx",
   "instance/actions/action-fields.tsx",
   "dead-letters/components/edit-dialog.tsx",
 ];
-/** Sources of a folder that have a field of HTML in them. */
+/** The source files in a folder that contain a native form field. */
 function withFields(folder: string): readonly string[] {
   return readdirSync(folder, { recursive: true, encoding: "utf8" })
     .filter((file) => file.endsWith(".tsx") && !file.endsWith(".test.tsx"))
@@ -54,32 +54,32 @@ function withFields(folder: string): readonly string[] {
       /<(?:input|select|textarea)\b/.test(readFileSync(path.join(folder, file), "utf8")),
     );
 }
-const HELD = ["Held", "Long", "Choice", "Box", "Find"];
+const CONTROLLED_FIELDS = ["Held", "Long", "Choice", "Box", "Find"];
 
-describe("a page that React has not taken over yet", () => {
-  it("takes nothing into fields that would lose it, and sends no form by itself", () => {
-    const container = asSent();
-    expect(HELD.filter(takesInput)).toEqual([]);
-    expect(takesInput("Own")).toBe(true); // a password manager fills it in as soon as it stands there
+describe("a page before hydration", () => {
+  it("disables controlled fields and the submit button", () => {
+    const container = renderOnServer();
+    expect(CONTROLLED_FIELDS.filter(takesInput)).toEqual([]);
+    expect(takesInput("Own")).toBe(true); // password managers fill uncontrolled fields as soon as they appear
     expect(screen.getByRole<HTMLButtonElement>("button", { name: "Send" }).disabled).toBe(true);
     container.remove();
   });
 
-  it("has no field outside of these that would lose what is put into it", () => {
+  it("has no other server-rendered field that would lose its input", () => {
     const features = path.resolve(import.meta.dirname, "../features");
-    const deaf = (file: string) =>
+    const waitsForHydration = (file: string) =>
       readFileSync(path.join(features, file), "utf8").includes("useHydrated()");
     expect(
       withFields(features)
-        .filter((file) => !deaf(file))
+        .filter((file) => !waitsForHydration(file))
         .sort(),
-    ).toEqual([...DRAWN_BY_THE_BROWSER].sort());
+    ).toEqual([...CLIENT_ONLY_FILES].sort());
   });
 
-  it("takes everything once React is there", () => {
-    const container = asSent();
+  it("enables all controls after hydration", () => {
+    const container = renderOnServer();
     render(<Form />, { container, hydrate: true });
-    expect(HELD.filter((name) => !takesInput(name))).toEqual([]);
+    expect(CONTROLLED_FIELDS.filter((name) => !takesInput(name))).toEqual([]);
     expect(screen.getByRole<HTMLButtonElement>("button", { name: "Send" }).disabled).toBe(false);
     fireEvent.change(screen.getByLabelText("Held"), { target: { value: "typed" } });
     expect(screen.getByLabelText<HTMLTextAreaElement>("Long").value).toBe("typed");

@@ -5,15 +5,15 @@ import { useHydrated } from "../lib/use-hydrated.ts";
 import { Glyph } from "./glyph.tsx";
 import type { GlyphName } from "./glyph-shapes.tsx";
 
-/** `solid` is the one primary button of a view, `danger` is only for what cannot be taken back. */
+/** `solid` is a view's single primary button. `danger` is only for irreversible actions. */
 export type ButtonKind = "plain" | "solid" | "danger" | "ghost";
 
 interface Look {
   readonly kind?: ButtonKind;
   readonly size?: "md" | "sm";
-  /** A glyph before the words. */
+  /** An icon before the label. */
   readonly glyph?: GlyphName;
-  /** A glyph after the words, such as `arrow` or `down`. */
+  /** An icon after the label, such as `arrow` or `down`. */
   readonly after?: GlyphName;
   readonly children?: ReactNode;
 }
@@ -51,8 +51,8 @@ function Content({ glyph, after, size, children }: Look) {
 }
 
 /**
- * A button; its words are a verb with its object. One that submits waits for React: a browser that sends a form by
- * itself puts its fields into the address, passwords too, and does so for Enter as well unless the button is disabled.
+ * Label buttons with a verb and its object. A submit button is disabled until hydration: a native submit, which Enter
+ * also triggers, would put the form's fields into the URL, including passwords.
  */
 export function Button({
   kind = "plain",
@@ -80,7 +80,6 @@ export function Button({
   );
 }
 
-/** A link that looks like a button. */
 export function ButtonLink({
   kind = "plain",
   size = "md",
@@ -99,7 +98,7 @@ export function ButtonLink({
   );
 }
 
-/** A button that shows only a glyph; `label` is its name for everyone who cannot see it, and its tooltip. */
+/** `label` is the accessible name and the tooltip. */
 export function IconButton({
   label,
   glyph,

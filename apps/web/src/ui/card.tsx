@@ -1,7 +1,7 @@
 import type { ReactNode } from "react";
 import { cx } from "../lib/cx.ts";
 
-/** A panel with a hairline. Cards never stand in cards. */
+/** Do not nest cards. */
 export function Card(props: {
   readonly children: ReactNode;
   readonly className?: string;
@@ -17,7 +17,6 @@ export function Card(props: {
   );
 }
 
-/** The head of a card: title, quiet subtitle, and controls at its end. */
 export function CardHeader(props: {
   readonly title: ReactNode;
   readonly sub?: ReactNode;
@@ -36,7 +35,8 @@ export function CardHeader(props: {
       </h2>
       {props.sub && <span className="min-w-0 truncate text-12 text-ink-3">{props.sub}</span>}
       {props.children && (
-        // Controls stand 8 px from the edge, so that their outline is as far away as the title; mere words as far as the title.
+        // Controls are 8 px from the edge, so that their outline visually matches the title's inset. Plain text gets
+        // the title's inset.
         <div className="ml-auto flex flex-none items-center gap-2 not-has-[a,button,summary,select,input]:mr-1.5">
           {props.children}
         </div>
@@ -45,14 +45,14 @@ export function CardHeader(props: {
   );
 }
 
-/** A small quiet heading above a value or a group. */
+/** A small muted heading above a value or a group. */
 export function Label(props: { readonly children: ReactNode; readonly className?: string }) {
   return (
     <div className={cx("text-11 font-strong text-ink-3", props.className)}>{props.children}</div>
   );
 }
 
-/** Names and values in two columns; a value is cut at its end. */
+/** Names and values in two columns. Long values are truncated. */
 export function KeyValues(props: {
   readonly entries: readonly (readonly [name: string, value: ReactNode])[];
   readonly className?: string;

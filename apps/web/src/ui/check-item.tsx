@@ -9,7 +9,7 @@ const KINDS = {
   refusal: { glyph: "x", hue: "text-red", word: "refused" },
 } as const satisfies Record<CheckLine["kind"], { glyph: GlyphName; hue: string; word: string }>;
 
-/** An item of a list of what was looked at; what is not fine stands out. */
+/** One result in a list of checks. Warnings and refusals are emphasised. */
 export function CheckItem(props: { readonly line: CheckLine; readonly className?: string }) {
   const { kind, text } = props.line;
   const { glyph, hue, word } = KINDS[kind];

@@ -4,7 +4,7 @@ import { Glyph } from "./glyph.tsx";
 import type { GlyphName } from "./glyph-shapes.tsx";
 import { lookOf, STATES, type StateName, TONE_CHIP, TONE_TEXT, type Tone } from "./state-table.ts";
 
-/** A small neutral label: a version, a type, a count. `outlined` marks one that leads somewhere, such as a subject. */
+/** A small neutral label, such as a version, type or count. `outlined` marks a link, such as a subject. */
 export function Chip(props: {
   readonly children: ReactNode;
   readonly glyph?: GlyphName;
@@ -36,7 +36,7 @@ export function Chip(props: {
   );
 }
 
-/** A chip with a hue of its own, for what is not a state of the table: "1 cause not recorded", "2 breaking". */
+/** A coloured chip for labels that are not in `STATES`: "1 cause not recorded", "2 breaking". */
 export function ToneChip(props: {
   readonly tone: Tone;
   readonly glyph?: GlyphName;
@@ -59,7 +59,7 @@ export function ToneChip(props: {
   );
 }
 
-/** The chip of a state: its glyph, its hue and its word, or other words about it ("1 dead letter"). */
+/** A state's icon, colour and label. `children` replaces the label ("1 dead letter"). */
 export function StateChip(props: {
   readonly state: StateName;
   readonly children?: ReactNode;
@@ -73,7 +73,7 @@ export function StateChip(props: {
   );
 }
 
-/** Only the glyph of a state, in its hue; its word is the accessible name unless `decorative`. */
+/** A state's coloured icon. The state's label is its accessible name, unless `decorative` is set. */
 export function StateGlyph(props: {
   readonly state: StateName;
   readonly size?: "md" | "sm" | "xs";

@@ -1,6 +1,5 @@
 import { CopyButton } from "./copy-button.tsx";
 
-/** A shell command with a button that copies it. */
 export function CommandBlock(props: { readonly label: string; readonly command: string }) {
   return (
     <div className="flex items-start gap-1 rounded-2 bg-surface-2 py-1.5 pr-1.5 pl-3 inset-ring inset-ring-line">

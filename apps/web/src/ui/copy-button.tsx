@@ -1,7 +1,6 @@
 import { COPY_WORDS, useCopy } from "../lib/use-copy.ts";
 import { Button, IconButton } from "./button.tsx";
 
-/** Copies a text and says so; only a glyph with `iconOnly`. */
 export function CopyButton(props: {
   readonly text: string;
   readonly label: string;

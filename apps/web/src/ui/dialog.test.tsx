@@ -20,7 +20,7 @@ const open = (children: ReactNode) =>
   );
 
 describe("Dialog", () => {
-  it("starts on its first field that can be filled in, not on Close", () => {
+  it("focuses its first enabled field, not Close", () => {
     open(
       <>
         <input aria-label="Machine" disabled />
@@ -31,7 +31,7 @@ describe("Dialog", () => {
     expect(document.activeElement).toBe(screen.getByLabelText("Event"));
   });
 
-  it("starts on the field that asks to be the first", () => {
+  it("focuses the field marked data-first", () => {
     open(
       <>
         <input aria-label="Limits" />
@@ -41,12 +41,12 @@ describe("Dialog", () => {
     expect(document.activeElement).toBe(screen.getByLabelText("Reason"));
   });
 
-  it("leaves the focus to the browser where there is no field", () => {
+  it("leaves the focus to the browser if there is no field", () => {
     open(<p>Nothing to fill in.</p>);
     expect(document.activeElement).toBe(screen.getByLabelText("Close"));
   });
 
-  it("closes on a click outside, and not when a text is marked from the inside to the outside", () => {
+  it("closes on a click outside, but not when a text selection is dragged outside", () => {
     const onClose = vi.fn();
     render(
       <Dialog open onClose={onClose} label="Act">
@@ -55,14 +55,14 @@ describe("Dialog", () => {
     );
     const dialog = screen.getByRole("dialog");
     fireEvent.pointerDown(screen.getByLabelText("Reason"));
-    fireEvent.click(dialog); // where the pointer goes down and up in two places, their parent is clicked
+    fireEvent.click(dialog); // if the pointer goes down and up on different elements, the click targets their common ancestor
     expect(onClose).not.toHaveBeenCalled();
     fireEvent.pointerDown(dialog);
     fireEvent.click(dialog);
     expect(onClose).toHaveBeenCalledTimes(1);
   });
 
-  it("gives the focus back to what opened it, also where it is taken away whole", () => {
+  it("returns the focus to its opener, even if it is unmounted", () => {
     render(<Opener />);
     const opener = screen.getByRole("button", { name: "Act…" });
     opener.focus();

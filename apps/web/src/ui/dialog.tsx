@@ -4,7 +4,7 @@ import { type MouseEvent, type PointerEvent, type ReactNode, useEffect, useRef }
 import { cx } from "../lib/cx.ts";
 import { IconButton } from "./button.tsx";
 
-/** What can be filled in. A field may ask to be the first by `data-first`. */
+/** Editable fields. An element with `data-first` takes the initial focus instead. */
 const FIELDS = "input:not([type=hidden]):enabled, select:enabled, textarea:enabled";
 
 interface ModalProps {
@@ -17,9 +17,9 @@ interface ModalProps {
 }
 
 /**
- * A modal dialog on the browser's own `<dialog>`, which keeps the focus inside. Afterwards the focus is where it was before,
- * also where the whole dialog is taken out of the page. The focus starts on its first field: the browser alone would choose Close, which stands before all of them.
- * Escape and a click outside call `onClose`; what stands in the form stays until the caller unmounts it.
+ * A modal built on the native `<dialog>`, which traps the focus. Focus starts on the first field, because the browser
+ * would choose Close, and returns to the opener afterwards, even if the dialog is unmounted. Escape and a click outside
+ * call `onClose`. Form state persists until the caller unmounts it.
  */
 export function Modal(props: ModalProps) {
   const { open, onClose, label, children, className } = props;
@@ -33,7 +33,7 @@ export function Modal(props: ModalProps) {
       firstField(dialog)?.focus();
     }
     if (!open && dialog.open) dialog.close();
-    // A browser gives the focus back when a dialog is closed, and not when it is taken out of the page.
+    // Browsers restore the focus when a dialog closes, but not when it is removed from the DOM.
     return () => {
       if (open && document.activeElement === document.body) focusAgain(opener);
     };
@@ -42,12 +42,13 @@ export function Modal(props: ModalProps) {
   const press = (event: PointerEvent<HTMLDialogElement>) => {
     pressedOutside.current = event.target === ref.current;
   };
-  // Where the pointer goes down inside and up outside, as when a text is marked, the click is of their parent: the dialog.
+  // Pressing inside and releasing outside, as when selecting text, also fires a click on the dialog. That must not
+  // close it.
   const closeOutside = (event: MouseEvent<HTMLDialogElement>) => {
     if (event.target === ref.current && pressedOutside.current) onClose();
   };
   return (
-    // biome-ignore lint/a11y/useKeyWithClickEvents: Escape is the keyboard's way, and <dialog> has it already
+    // biome-ignore lint/a11y/useKeyWithClickEvents: the keyboard equivalent is Escape, which <dialog> handles natively
     <dialog
       ref={ref}
       aria-label={label}

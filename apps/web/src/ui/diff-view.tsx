@@ -14,10 +14,9 @@ const SIGNS = {
   del: { row: "bg-red-tint", sign: "text-red", text: "−", word: "removed" },
 } as const;
 
-/** What a step changed: a removed line and an added one for each path, and how many fields stayed as they were. */
+/** A step's changes: a removed and an added line per path, and the number of unchanged fields. */
 export function DiffView(props: {
   readonly changes: readonly Change[];
-  /** How many fields did not change, when that is known. */
   readonly unchanged?: number;
   readonly className?: string;
 }) {

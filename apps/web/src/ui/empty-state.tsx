@@ -4,13 +4,13 @@ import { Glyph } from "./glyph.tsx";
 import type { GlyphName } from "./glyph-shapes.tsx";
 import { Time } from "./time.tsx";
 
-/** Nothing is there, and that is known: one sentence, what it means, and when it was checked. */
+/** Shown when a result is known to be empty: a one-sentence title, its meaning, and when it was checked. */
 export function EmptyState(props: {
   readonly title: string;
   readonly children?: ReactNode;
   readonly checkedAt?: Date;
   readonly action?: ReactNode;
-  /** `filtered` says that filters hide what there is, `none` that nothing could be there: neither is a reason for a green tick. */
+  /** `filtered`: filters hide the existing items. `none`: there could be no items. Only `empty` shows a green tick. */
   readonly because?: "empty" | "filtered" | "none";
   readonly className?: string;
 }) {
@@ -39,6 +39,5 @@ const GLYPHS = {
   none: "minus",
 } as const satisfies Record<string, GlyphName>;
 
-/** A message in the middle of its region. */
 export const CENTRED =
   "flex min-h-40 flex-1 flex-col items-center justify-center gap-[3px] p-3.5 text-center text-12 wrap-anywhere";

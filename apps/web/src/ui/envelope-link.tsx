@@ -2,7 +2,6 @@ import Link from "next/link";
 import type { ReactNode } from "react";
 import { paths } from "../lib/paths.ts";
 
-/** Leads to another envelope of the conversation. */
 export function EnvelopeLink(props: {
   readonly id: string;
   readonly correlationId: string;

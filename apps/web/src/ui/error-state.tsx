@@ -5,11 +5,14 @@ import { Button } from "./button.tsx";
 import { CENTRED } from "./empty-state.tsx";
 import { Glyph } from "./glyph.tsx";
 
-/** What could not be read, in place of it. Never shown as an empty list: `consequence` says what may be there all the same. */
+/**
+ * Replaces data that failed to load, so that a failure never looks like an empty list. `consequence` says what may
+ * exist regardless.
+ */
 export function ErrorState(props: {
-  /** For instance "Letters could not be read". */
+  /** For example "Dead letters could not be loaded". */
   readonly title: string;
-  /** For instance "The database did not answer in 5 s. There may be letters." */
+  /** For example "The database did not answer in 5 s. There may be dead letters." */
   readonly consequence: string;
   readonly code?: string;
   readonly requestId?: string;

@@ -25,7 +25,7 @@ describe("registerKeys", () => {
     expect(registeredKeys()).toEqual([]);
   });
 
-  it("keeps single letters quiet while somebody types, but not ⌘K", () => {
+  it("ignores single-letter shortcuts while the user types, but not ⌘K", () => {
     const [theme, search] = [binding("t"), binding("Mod+k")];
     release = registerKeys([theme, search]);
     document.body.innerHTML = "<input><input type='checkbox'>";
@@ -38,7 +38,7 @@ describe("registerKeys", () => {
     expect(theme.run).toHaveBeenCalledTimes(1);
   });
 
-  it("keeps the page's keys quiet under a dialog, and all single ones where they are switched off", () => {
+  it("ignores shortcuts while a dialog is open, and single-key shortcuts if they are disabled", () => {
     const theme = binding("t");
     release = registerKeys([theme]);
     document.body.innerHTML = "<dialog open></dialog>";
@@ -49,7 +49,7 @@ describe("registerKeys", () => {
     expect(theme.run).not.toHaveBeenCalled();
   });
 
-  it("leaves Enter to the button or link that has the focus, with and without a modifier", () => {
+  it("leaves Enter to the focused button or link, with or without a modifier", () => {
     const [open, inTab] = [binding("Enter"), binding("Mod+Enter")];
     release = registerKeys([open, inTab]);
     document.body.innerHTML =
@@ -66,7 +66,7 @@ describe("registerKeys", () => {
     expect(inTab.run).toHaveBeenCalledTimes(1);
   });
 
-  it("keeps ⌘ Enter quiet while somebody types, and under a dialog", () => {
+  it("ignores ⌘ Enter while the user types or a dialog is open", () => {
     const inTab = binding("Mod+Enter");
     release = registerKeys([inTab]);
     document.body.innerHTML = "<dialog open><textarea></textarea></dialog><input>";

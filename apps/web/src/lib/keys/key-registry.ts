@@ -1,9 +1,9 @@
 import { advance, isPlainKey, type KeyBinding, keyName } from "./key-sequence.ts";
 
-/** After this the start of a sequence is forgotten. */
+/** An incomplete key sequence expires after this long. */
 const PENDING_MS = 1200;
 
-/** Where single letters can be switched off, for people who speak to their computer. */
+/** The localStorage key that disables single-key shortcuts, for users of speech input. */
 export const SINGLE_KEYS_STORAGE = "sagascope.single-keys";
 
 let bindings: readonly KeyBinding[] = [];
@@ -11,7 +11,7 @@ let pending: readonly string[] = [];
 let pendingSince = 0;
 const listeners = new Set<() => void>();
 
-/** Adds bindings until the returned function is called. Later ones win over earlier ones with the same keys. */
+/** Add bindings until the returned function is called. Later bindings override earlier ones with the same keys. */
 export function registerKeys(added: readonly KeyBinding[]): () => void {
   if (bindings.length === 0) document.addEventListener("keydown", onKeyDown);
   change([...bindings, ...added]);
@@ -21,12 +21,11 @@ export function registerKeys(added: readonly KeyBinding[]): () => void {
   };
 }
 
-/** All bindings that work at the moment. */
 export function registeredKeys(): readonly KeyBinding[] {
   return bindings;
 }
 
-/** Calls `listener` whenever bindings come or go. */
+/** Call `listener` whenever bindings are added or removed. */
 export function subscribeKeys(listener: () => void): () => void {
   listeners.add(listener);
   return () => listeners.delete(listener);
@@ -40,7 +39,7 @@ function change(next: readonly KeyBinding[]) {
 function onKeyDown(event: KeyboardEvent) {
   const key = keyName(event);
   if (!key || event.defaultPrevented) return;
-  if (isEnter(key) && (hasFocusedUse(event.target) || isTyping(event.target) || dialogIsOpen()))
+  if (isEnter(key) && (handlesEnter(event.target) || isTyping(event.target) || dialogIsOpen()))
     return;
   if (isPlainKey(key) && (isTyping(event.target) || singleKeysAreOff() || dialogIsOpen())) return;
   const fresh = event.timeStamp - pendingSince < PENDING_MS ? pending : [];
@@ -52,17 +51,17 @@ function onKeyDown(event: KeyboardEvent) {
   step.run.run(event);
 }
 
-/** Enter, with ⌘ too, is never the page's while something else may take it. */
+/** Enter, with or without a modifier, never triggers a shortcut while a control or dialog may handle it. */
 function isEnter(key: string): boolean {
   return key === "Enter" || key.endsWith("+Enter");
 }
 
-/** On a button or a link Enter is for that. */
-function hasFocusedUse(target: EventTarget | null): boolean {
+/** A focused button or link handles Enter itself. */
+function handlesEnter(target: EventTarget | null): boolean {
   return target instanceof Element && target.closest("a[href], button, summary") !== null;
 }
 
-/** In a modal dialog the page behind has no keys. */
+/** An open dialog or menu disables the page's shortcuts. */
 function dialogIsOpen(): boolean {
   return document.querySelector("dialog[open], [role=menu]") !== null;
 }

@@ -21,11 +21,11 @@ describe("advance", () => {
     expect(press(["g", "o"])).toEqual(["g o"]);
   });
 
-  it("takes a key that breaks a sequence as a new start", () => {
+  it("starts over with a key that breaks a sequence", () => {
     expect(press(["g", "t", "g", "g", "d"])).toEqual(["t", "g d"]);
   });
 
-  it("lets the binding that came last win", () => {
+  it("prefers the binding that was added last", () => {
     const later = { ...binding("t"), label: "later" };
     expect(advance([...bindings, later], [], "t").run?.label).toBe("later");
   });
@@ -34,7 +34,7 @@ describe("advance", () => {
 describe("keyName", () => {
   const event = { key: "K", metaKey: false, ctrlKey: false, altKey: false };
 
-  it("folds ⌘ and Ctrl into one and letters into lower case", () => {
+  it("normalises ⌘ and Ctrl to Mod, and letters to lower case", () => {
     expect(keyName({ ...event, metaKey: true })).toBe("Mod+k");
     expect(keyName({ ...event, ctrlKey: true })).toBe("Mod+k");
     expect(keyName({ ...event, key: "?" })).toBe("?");

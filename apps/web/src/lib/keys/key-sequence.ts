@@ -1,22 +1,23 @@
-/** A key or a sequence of keys and what it does. `keys` as in `"g o"`, `"t"`, `"?"`, `"Mod+k"` (⌘ on a Mac, Ctrl elsewhere). */
+/**
+ * A keyboard shortcut. `keys` is a key or a sequence: `"g o"`, `"t"`, `"?"`, `"Mod+k"` (⌘ on a Mac, Ctrl elsewhere).
+ */
 export interface KeyBinding {
   readonly keys: string;
   readonly label: string;
-  /** The heading under which the list of keys shows it. */
+  /** Its heading in the list of shortcuts. */
   readonly group: string;
   readonly run: (event: KeyboardEvent) => void;
 }
 
-/** What one more key press led to. */
 export interface KeyStep {
   readonly run?: KeyBinding;
-  /** The keys pressed so far of a longer sequence. */
+  /** The keys pressed so far in an incomplete sequence. */
   readonly pending: readonly string[];
 }
 
 const MODIFIERS = new Set(["Shift", "Meta", "Control", "Alt"]);
 
-/** The name of a pressed key as bindings spell it; `undefined` for a modifier alone. */
+/** A pressed key's name in binding syntax, or `undefined` for a lone modifier. */
 export function keyName(event: Pick<KeyboardEvent, "key" | "metaKey" | "ctrlKey" | "altKey">) {
   if (MODIFIERS.has(event.key)) return undefined;
   const key = event.key.length === 1 ? event.key.toLowerCase() : event.key;
@@ -24,12 +25,15 @@ export function keyName(event: Pick<KeyboardEvent, "key" | "metaKey" | "ctrlKey"
   return event.altKey ? `Alt+${key}` : key;
 }
 
-/** Whether a key press is a single letter or sign, which must stay quiet while somebody types. */
+/** Whether a key has no modifier. Such shortcuts must be ignored while the user types. */
 export function isPlainKey(name: string): boolean {
   return !name.includes("+") || name === "+";
 }
 
-/** Adds a key to what was pressed before: a binding to run, or the start of a longer one, or nothing. Later bindings win. */
+/**
+ * Append a key to the pending sequence. Returns the binding to run, a longer pending sequence, or neither. Later
+ * bindings take precedence.
+ */
 export function advance(
   bindings: readonly KeyBinding[],
   pending: readonly string[],

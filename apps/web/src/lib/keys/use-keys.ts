@@ -4,13 +4,16 @@ import { useEffect, useRef, useSyncExternalStore } from "react";
 import { registeredKeys, registerKeys, subscribeKeys } from "./key-registry.ts";
 import type { KeyBinding } from "./key-sequence.ts";
 
-/** Binds keys while the component stands. Bindings may be new objects on each render; their `run` is always the latest. */
+/**
+ * Bind keys while the component is mounted. Bindings may be new objects on each render; the latest `run` is always
+ * used.
+ */
 export function useKeys(bindings: readonly KeyBinding[]): void {
   const latest = useRef(bindings);
   latest.current = bindings;
   const shape = bindings.map(({ keys, label, group }) => [keys, label, group].join("\u0000"));
   const key = shape.join("\u0001");
-  // biome-ignore lint/correctness/useExhaustiveDependencies: only another set of keys has to register anew
+  // biome-ignore lint/correctness/useExhaustiveDependencies: re-register only when the set of keys changes
   useEffect(
     () =>
       registerKeys(
@@ -25,7 +28,6 @@ export function useKeys(bindings: readonly KeyBinding[]): void {
 
 const none: readonly KeyBinding[] = [];
 
-/** The bindings that work at the moment, for the list of keys. */
 export function useRegisteredKeys(): readonly KeyBinding[] {
   return useSyncExternalStore(subscribeKeys, registeredKeys, () => none);
 }

@@ -4,16 +4,15 @@ import { useRouter } from "next/navigation";
 import { useState } from "react";
 import { useKeys } from "./use-keys.ts";
 
-/** A row that keys can reach. */
 export interface KeyRow {
   readonly id: string;
   readonly href: string;
 }
 
 /**
- * `j` and `k` move through rows, Enter opens the current one and ⌘ Enter opens it in a new tab.
- * Give the returned `rowProps(id)` to each row: it carries the mark and what keeps the row in sight. The focus goes along, to the
- * row's link: what is marked is what Enter opens and what a screen reader hears.
+ * `j` and `k` move through rows, Enter opens the current one and ⌘ Enter opens it in a new tab. Spread `rowProps(id)`
+ * on each row, to highlight it and scroll it into view. Focus moves to the row's link, so the highlighted row is the
+ * one that Enter opens and a screen reader announces.
  */
 export function useRowKeys(rows: readonly KeyRow[]) {
   const router = useRouter();
@@ -50,13 +49,13 @@ export function useRowKeys(rows: readonly KeyRow[]) {
   ]);
   return {
     current,
-    /** Makes a row the current one, as a click on it does. */
+    /** Make a row the current one, as a click does. */
     select: setCurrent,
     rowProps: (id: string) => ({ "data-row": id, selected: id === current }),
   } as const;
 }
 
-/** The focus on a row's link; a row without one at least takes it off the row before, whose link Enter would open. */
+/** Focus a row's link. If it has none, blur the previous row's link, which Enter would otherwise open. */
 function focusRow(row: Element | null): void {
   const link = row?.querySelector<HTMLElement>("a[href]");
   const before = document.activeElement;

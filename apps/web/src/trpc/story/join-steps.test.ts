@@ -41,16 +41,16 @@ describe("joinSteps", () => {
     expect(joined).toMatchObject({ more: false, isTorn: false });
   });
 
-  it("leaves out what lies before a gap until the gap is read too", () => {
+  it("omits steps before a gap until the gap is loaded", () => {
     const torn = joinSteps(page(7, 8, true), [page(3, 5, true)]);
     expect(revisions(torn)).toEqual([7, 8]);
     expect(torn).toMatchObject({ more: true, isTorn: true });
-    const mended = joinSteps(page(7, 8, true), [page(3, 5, true), page(4, 6, true)]);
-    expect(revisions(mended)).toEqual([3, 4, 5, 6, 7, 8]);
-    expect(mended).toMatchObject({ more: true, isTorn: false });
+    const filled = joinSteps(page(7, 8, true), [page(3, 5, true), page(4, 6, true)]);
+    expect(revisions(filled)).toEqual([3, 4, 5, 6, 7, 8]);
+    expect(filled).toMatchObject({ more: true, isTorn: false });
   });
 
-  it("counts what is older than the oldest step that follows on, and nothing twice", () => {
+  it("takes the counts of earlier steps from the oldest contiguous page, so that no step is counted twice", () => {
     const newest = { ...page(7, 8, true), earlier: tallied(1) };
     const older = { ...page(5, 6, true), earlier: tallied(2) };
     const gap = { ...page(1, 3, true), earlier: tallied(3) };
@@ -59,7 +59,7 @@ describe("joinSteps", () => {
     expect(joinSteps(newest, [older, page(1, 4, false)]).earlier).toBeUndefined();
   });
 
-  it("is empty before anything was read", () => {
+  it("is empty before any page is loaded", () => {
     expect(joinSteps(undefined, [])).toMatchObject({ steps: [], more: false });
   });
 });

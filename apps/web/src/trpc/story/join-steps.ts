@@ -3,23 +3,23 @@ import type { RouterOutputs } from "../react.tsx";
 type Page = RouterOutputs["instances"]["history"];
 type Step = Page["steps"][number];
 
-/** What one read of the history gave. */
 export interface StepsPage {
   readonly steps: readonly Step[];
-  /** Older ones than these are recorded. */
+  /** Whether older steps exist. */
   readonly more: boolean;
-  /** Those older ones, counted. */
+  /** Aggregated counts of the older steps. */
   readonly earlier?: Page["earlier"];
 }
 
-/** One list of steps; `isTorn` if older ones were read that do not follow on yet. */
+/** `isTorn` means that older steps are loaded, but a gap separates them from this list. */
 export interface JoinedSteps extends StepsPage {
   readonly isTorn: boolean;
 }
 
 /**
- * One list of steps, oldest first, each once, without a gap. The newest page moves on as the instance does and may have let
- * go of steps that no older page holds: what lies before them is left out rather than shown as if it followed.
+ * Merge pages into one contiguous list, oldest first and without duplicates. The newest page slides forward as the
+ * instance runs, which can open a gap between it and the older pages. Steps before the gap are omitted rather than
+ * shown as contiguous.
  */
 export function joinSteps(newest: StepsPage | undefined, older: readonly StepsPage[]): JoinedSteps {
   const first = newest?.steps[0];

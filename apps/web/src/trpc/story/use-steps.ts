@@ -3,7 +3,7 @@ import { useCallback, useEffect, useMemo, useState } from "react";
 import { useTRPC } from "../react.tsx";
 import { joinSteps, type StepsPage } from "./join-steps.ts";
 
-/** The steps that have been read, oldest first, and the way to older ones. */
+/** The loaded steps, oldest first, and a function to load older ones. */
 export interface Steps extends StepsPage {
   readonly isReading: boolean;
   readonly error: unknown;
@@ -11,8 +11,8 @@ export interface Steps extends StepsPage {
 }
 
 /**
- * An instance's steps, page by page from the newest; steps that are over never change, so older pages are read once. As
- * long as `wanted` is older than what has been read, the next page is read by itself: a link is never passed over.
+ * Load an instance's steps page by page, starting with the newest. Past steps never change, so older pages are fetched
+ * once. Pages load automatically until they include revision `wanted`, so a link to an old step always works.
  */
 export function useSteps(
   { machineId, subject }: { readonly machineId: string; readonly subject: string },

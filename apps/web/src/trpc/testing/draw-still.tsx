@@ -7,10 +7,10 @@ import type { AppRouter } from "@/server/trpc/router.ts";
 import { LiveProvider } from "../live-provider.tsx";
 import { TRPCProvider } from "../react.tsx";
 
-/** Puts into the cache what a page is to find there. */
+/** Seeds the query cache before rendering. */
 export type Remember = (queryClient: QueryClient, trpc: TRPCOptionsProxy<AppRouter>) => void;
 
-/** The markup that a server would send of something, over answers that are there already. */
+/** Render to an HTML string, as the server would, with a pre-seeded query cache. */
 export function drawStill(children: ReactNode, remember: Remember): string {
   const client = createTRPCClient<AppRouter>({ links: [] });
   const queryClient = new QueryClient({ defaultOptions: { queries: { retry: false } } });
@@ -28,15 +28,16 @@ export function drawStill(children: ReactNode, remember: Remember): string {
   }
 }
 
-/** Elements that run something, load something or lead out of the page's own markup. */
+/** Elements that run code, load resources or leave the HTML namespace. */
 const ACTIVE =
   /<(script|style|iframe|frame|object|embed|img|base|link|meta|audio|video|foreignobject|math)\b/gi;
 const HANDLER = /\s(on[a-z]+|srcdoc)=""/gi;
 const ADDRESS = /\s(?:href|src|action|formaction|xlink:href)="([^"]*)"/gi;
 
 /**
- * What in a markup of React's could run: elements that no page of ours draws from data, attributes with code, and addresses that
- * are no path of ours. A text of data is only found if it got out of being text: React writes `<`, `>` and `"` of one as entities.
+ * Find potential script injection in React's output: elements that our pages never render from data, event handler
+ * attributes, and URLs that are not local. Data can match only if it escaped its text context, because React encodes
+ * `<`, `>` and `"` as entities.
  */
 export function dangersIn(html: string): readonly string[] {
   const addresses = [...html.matchAll(ADDRESS)].flatMap(([, address = ""]) =>

@@ -9,13 +9,12 @@ import type { AppRouter } from "@/server/trpc/router.ts";
 import { LiveProvider } from "../live-provider.tsx";
 import { TRPCProvider } from "../react.tsx";
 
-/** What a test's server says, by the path of the procedure. One that is not named answers nothing; `SILENCE` never ends. */
+/** Mock responses by procedure path. A procedure that is not listed returns undefined. */
 export type Answers = Readonly<Record<string, (input: never) => unknown>>;
 
-/** In place of an answer: the server is still at it. */
+/** Return this from a mock to leave the request pending forever. */
 export const SILENCE = Symbol("silence");
 
-/** A question that a drawing asked its server. */
 export interface Call {
   readonly path: string;
   readonly input: unknown;
@@ -35,7 +34,7 @@ const NO_HINT: LiveHint = {
   resync: false,
 };
 
-/** What a server says instead of an answer, to be thrown in `Answers`. */
+/** A tRPC server error, to throw from a mock in `Answers`. */
 export function refusal(
   code: "FORBIDDEN" | "INTERNAL_SERVER_ERROR" | "BAD_REQUEST",
   message: string,
@@ -44,7 +43,7 @@ export function refusal(
   return TRPCClientError.from({ error: { code: -32000, message, data } } as never);
 }
 
-/** Draw something over a server that answers as told, and remember what it was asked. */
+/** Render against a mock tRPC server, and record its calls. */
 export function drawWithAnswers(children: ReactNode, answers: Answers, staleTime = 0) {
   const calls: Call[] = [];
   const streams = new Set<(data: unknown) => void>();
@@ -53,10 +52,10 @@ export function drawWithAnswers(children: ReactNode, answers: Answers, staleTime
     ({ op: { type, path, input } }) =>
       observable((observer) => {
         if (type === "subscription") {
-          const tell = (data: unknown) =>
+          const emit = (data: unknown) =>
             observer.next({ result: { type: "data", data } } as never);
-          streams.add(tell);
-          return () => streams.delete(tell);
+          streams.add(emit);
+          return () => streams.delete(emit);
         }
         calls.push({ path, input });
         try {
@@ -79,14 +78,14 @@ export function drawWithAnswers(children: ReactNode, answers: Answers, staleTime
   );
   const { rerender } = render(within(children));
   return {
-    /** Draw it anew, over the same server. */
+    /** Rerender against the same server. */
     draw: (drawn: ReactNode) => rerender(within(drawn)),
     calls,
     callsOf: (path: string) => calls.filter((call) => call.path === path),
-    /** Say that somebody changed something, once the page listens. */
+    /** Send a change notification, once the page has subscribed. */
     hint: async (hint: Partial<LiveHint>) => {
       await waitFor(() => expect(streams.size).toBeGreaterThan(0));
-      for (const tell of streams) tell({ id: "1", data: { ...NO_HINT, ...hint } });
+      for (const emit of streams) emit({ id: "1", data: { ...NO_HINT, ...hint } });
     },
     readAgain: () => queryClient.invalidateQueries(),
   };

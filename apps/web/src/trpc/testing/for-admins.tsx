@@ -3,9 +3,9 @@ import { expect, it } from "vitest";
 import { drawWithAnswers, refusal } from "./draw-with-answers.tsx";
 import type { ReadPage } from "./read-states.tsx";
 
-/** A page for those who may administer says to others whom to ask, whatever the server answered them. */
+/** Tests that an admin page tells other users whom to ask, regardless of the server's response. */
 export function testForAdmins({ page, path, shown }: ReadPage, what: string): void {
-  it("tells whoever may not administer whom to ask, and shows neither rows nor an error", async () => {
+  it("tells a non-admin whom to ask, and shows neither rows nor an error", async () => {
     drawWithAnswers(page, {
       "session.me": () => ({ role: "viewer", permissions: ["view"] }),
       [path]: () => {

@@ -3,21 +3,21 @@ import type { ReactElement } from "react";
 import { afterEach, expect, it } from "vitest";
 import { type Answers, drawWithAnswers, refusal, SILENCE } from "./draw-with-answers.tsx";
 
-/** A page that shows one read, for who may see all of it. */
+/** Describes a page that shows one query, as seen by a user with full access. */
 export interface ReadPage {
   readonly page: ReactElement;
-  /** The path of its read. */
+  /** The query's procedure path. */
   readonly path: string;
-  /** What an error says could not be read. */
+  /** The subject of the error's "… could not be loaded". */
   readonly unreadable: string;
-  /** What an error says may be there all the same. */
+  /** The error's note on what may exist regardless. */
   readonly consequence: string;
-  /** An answer, and a text that is only there because of it. */
+  /** A response, and a text that appears only with that response. */
   readonly answer: unknown;
   readonly shown: string;
-  /** Answers to the page's other reads. */
+  /** Responses to the page's other queries. */
   readonly others?: Answers;
-  /** An answer with nothing in it, and what the page then says. */
+  /** An empty response, and the page's empty-state text. */
   readonly none?: { readonly answer: unknown; readonly words: string };
 }
 
@@ -27,7 +27,7 @@ const fail = () => {
   throw refusal("INTERNAL_SERVER_ERROR", FAILURE);
 };
 
-/** The faces that each such page has: it reads, it knows, it does not know, and what it knew is old. */
+/** Tests the states of a page's query: loading, failed, stale and empty. */
 export function testReadStates(read: ReadPage): void {
   const { page, path, shown, none } = read;
   const draw = (answer: () => unknown) =>
@@ -39,14 +39,14 @@ export function testReadStates(read: ReadPage): void {
 
   afterEach(cleanup);
 
-  it("says that it is reading, and of nothing that it is not there", async () => {
+  it("shows a loading state, and no empty state, until the server responds", async () => {
     draw(() => SILENCE);
     const reading = await screen.findByText(/^Loading /);
     expect(reading.closest("[aria-busy=true]")).not.toBeNull();
     expectNoList();
   });
 
-  it("says why it could not read and what may be there, never an empty list, and tries again when asked", async () => {
+  it("shows an error instead of an empty list, and retries on request", async () => {
     let answer: () => unknown = fail;
     draw(() => answer());
     const alert = await screen.findByRole("alert");
@@ -60,7 +60,7 @@ export function testReadStates(read: ReadPage): void {
     expect(screen.queryByText(/could not be loaded/)).toBeNull();
   });
 
-  it("leaves what it knew under a warning when a later read fails", async () => {
+  it("keeps its data under a warning when a refetch fails", async () => {
     let answer: () => unknown = () => read.answer;
     const { readAgain } = draw(() => answer());
     await screen.findByText(shown);
@@ -72,7 +72,7 @@ export function testReadStates(read: ReadPage): void {
   });
 
   if (none) {
-    it("says that there is nothing once that is known", async () => {
+    it("shows the empty state for an empty response", async () => {
       draw(() => none.answer);
       expect(await screen.findByText(none.words)).toBeDefined();
       expect(screen.queryByText(/could not be loaded/)).toBeNull();
@@ -80,9 +80,9 @@ export function testReadStates(read: ReadPage): void {
   }
 }
 
-/** What a page shows of a read that the server refuses to a role: why, and no empty list. */
+/** Tests that a page shows the reason, not an empty list, if the server forbids its query. */
 export function testRefusedRead({ page, path, none, shown }: ReadPage): void {
-  it("says that the role may not see it, never an empty list", async () => {
+  it("shows a permission error instead of an empty list", async () => {
     drawWithAnswers(page, {
       "session.me": () => ({ role: "viewer", permissions: ["view"] }),
       [path]: () => {
