@@ -5,7 +5,6 @@ import type { InstanceFilter } from "./instance-filter.ts";
 
 type Preview = RouterInputs["instanceJobs"]["preview"];
 
-/** What is typed into the bulk dialog. */
 export interface BulkForm {
   readonly kind: Preview["action"]["kind"];
   readonly event: string;
@@ -14,7 +13,10 @@ export interface BulkForm {
   readonly states: string;
 }
 
-/** Which instances a bulk action is for: the ticked rows, or else all that the filter finds. A string says why there are none. */
+/**
+ * The target of a bulk action: the checked rows or, if there are none, all matches of the filter. Returns an error
+ * message if there is no valid target.
+ */
 export function targetOf(
   filter: InstanceFilter,
   chosen: readonly ChosenInstance[],
@@ -28,7 +30,7 @@ export function targetOf(
   return { ...filter, machine: filter.machine };
 }
 
-/** The form as an action. A string says what is wrong with it. */
+/** Convert the form to an action. Returns an error message if the form is invalid. */
 export function actionOf({
   kind,
   event,

@@ -3,18 +3,18 @@ import { COLUMNS, type ColumnId, columnsOf, writeColumns } from "./columns.ts";
 
 describe("columns", () => {
   it.each<ColumnId[]>([[], ["took"], ["machine", "correlation"], COLUMNS.map(({ id }) => id)])(
-    "come back from the URL as they were chosen: %j",
+    "round-trip through the URL: %j",
     (...columns) => {
       const text = writeColumns(columns);
       expect(columnsOf(text)).toEqual(columns);
     },
   );
 
-  it("need no word in the URL while they are the usual ones", () => {
+  it("need no URL parameter when they are the defaults", () => {
     expect(writeColumns(columnsOf(undefined))).toBeUndefined();
   });
 
-  it("pass over what is no column, and keep their order", () => {
+  it("ignore unknown ids and keep the table's order", () => {
     expect(columnsOf("took.nonsense.machine")).toEqual(["machine", "took"]);
   });
 });

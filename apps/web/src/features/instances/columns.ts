@@ -1,4 +1,4 @@
-/** What a column of the list shows; the subject always stands first. */
+/** The list's optional columns. The subject is always shown first. */
 export const COLUMNS = [
   { id: "machine", label: "Machine" },
   { id: "is", label: "Status" },
@@ -16,7 +16,7 @@ export const COLUMNS = [
   readonly end?: boolean;
 }[];
 
-/** The name of a column, as the URL has it. */
+/** A column's id, as used in the URL. */
 export type ColumnId = (typeof COLUMNS)[number]["id"];
 
 const DEFAULT: readonly ColumnId[] = [
@@ -30,22 +30,21 @@ const DEFAULT: readonly ColumnId[] = [
   "took",
 ];
 
-/** The columns that the URL asks for, in the list's own order; without a word of it, the usual ones. */
+/** Parse the URL parameter into columns, in table order. Returns the defaults if it is absent. */
 export function columnsOf(text: string | undefined): readonly ColumnId[] {
   if (text === undefined) return DEFAULT;
-  const asked = new Set(text.split("."));
-  return COLUMNS.map(({ id }) => id).filter((id) => asked.has(id));
+  const requested = new Set(text.split("."));
+  return COLUMNS.map(({ id }) => id).filter((id) => requested.has(id));
 }
 
-/** What a narrow window has no room for, unless somebody chose columns themselves. */
-const NOT_NARROW: ReadonlySet<ColumnId> = new Set(["step", "took"]);
+/** Columns hidden in narrow windows, unless the user has customized the columns. */
+const HIDDEN_WHEN_NARROW: ReadonlySet<ColumnId> = new Set(["step", "took"]);
 
-/** Whether a column of these gives way to the others in a narrow window. */
 export function givesWay(id: ColumnId, columns: readonly ColumnId[]): boolean {
-  return writeColumns(columns) === undefined && NOT_NARROW.has(id);
+  return writeColumns(columns) === undefined && HIDDEN_WHEN_NARROW.has(id);
 }
 
-/** Columns as one parameter of the URL; the usual ones need none. */
+/** Serialize columns as a URL parameter; undefined for the defaults. */
 export function writeColumns(columns: readonly ColumnId[]): string | undefined {
   const text = (ids: readonly ColumnId[]) =>
     COLUMNS.flatMap(({ id }) => (ids.includes(id) ? [id] : [])).join(".");

@@ -4,7 +4,7 @@ import { readChoice, toggleChosen } from "./compare-choice.ts";
 const order = (subject: string) => ({ machineId: "order", subject });
 
 describe("readChoice", () => {
-  it("is a pair for two instances of one machine, in the order of choosing", () => {
+  it("returns a pair for two instances of one machine, in selection order", () => {
     const chosen = toggleChosen(toggleChosen([], order("order-43")), order("order-42"));
     expect(readChoice(chosen)).toMatchObject({
       kind: "pair",
@@ -13,7 +13,7 @@ describe("readChoice", () => {
     });
   });
 
-  it("says what is missing or too much", () => {
+  it("explains why other selections cannot be compared", () => {
     const [one, two, three] = [order("order-1"), order("order-2"), order("order-3")];
     expect(readChoice([])).toEqual({ kind: "none" });
     expect(readChoice([one])).toMatchObject({
@@ -33,7 +33,7 @@ describe("readChoice", () => {
 });
 
 describe("toggleChosen", () => {
-  it("lets go of what was chosen before", () => {
+  it("deselects an instance that is already selected", () => {
     const chosen = toggleChosen([], order("order-1"));
     expect(toggleChosen(chosen, order("order-1"))).toEqual([]);
   });

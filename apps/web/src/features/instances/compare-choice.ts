@@ -1,21 +1,21 @@
-/** An instance that was chosen from the list. */
+/** An instance selected in the list. */
 export interface ChosenInstance {
   readonly machineId: string;
   readonly subject: string;
 }
 
-/** What can be made of the instances that were chosen: a comparison takes two, of one machine. */
+/** Whether the selection can be compared, which requires two instances of one machine. */
 export type CompareChoice =
   | { readonly kind: "none" }
   | { readonly kind: "pair"; readonly a: string; readonly b: string; readonly says: string }
   | { readonly kind: "not yet"; readonly says: string };
 
-/** `machine/subject`, as a comparison's address names an instance. */
+/** `machine/subject`, the form used in a comparison's URL. */
 export function nameOf({ machineId, subject }: ChosenInstance): string {
   return `${machineId}/${subject}`;
 }
 
-/** What was chosen with one more, or without it if it was chosen already; in the order of choosing. */
+/** Add the instance to the selection, or remove it if it is already selected. Keeps selection order. */
 export function toggleChosen(
   chosen: readonly ChosenInstance[],
   { machineId, subject }: ChosenInstance,
@@ -25,7 +25,7 @@ export function toggleChosen(
   return others.length < chosen.length ? others : [...chosen, { machineId, subject }];
 }
 
-/** Whether what was chosen can be compared, and in words why not. */
+/** Check whether the selection can be compared, with a status message for the user. */
 export function readChoice(chosen: readonly ChosenInstance[]): CompareChoice {
   const [a, b] = chosen;
   if (a === undefined) return { kind: "none" };

@@ -8,7 +8,7 @@ const urlOf = (query: string) => {
 const AT = "2026-11-30T08:14:56.000123Z";
 
 describe("filterOf", () => {
-  it("reads what the URL says", () => {
+  it("parses the URL's parameters", () => {
     expect(
       filterOf(
         urlOf(
@@ -28,12 +28,12 @@ describe("filterOf", () => {
     });
   });
 
-  it("passes over what is no value of ours, and a version of no machine", () => {
+  it("ignores unknown values, and a version without a machine", () => {
     const url = urlOf("phase=nonsense&status=&attention=yes&age=1&ended=24&version=3");
     expect(isNarrowed(filterOf(url))).toBe(false);
   });
 
-  it("can be said in words", () => {
+  it("can be described as text", () => {
     expect(
       filterWords(filterOf(urlOf("machine=fulfil&q=42&age=over-1d&ended=1h&attention=letters"))),
     ).toBe(
@@ -43,16 +43,13 @@ describe("filterOf", () => {
 });
 
 describe("cursors", () => {
-  it.each(["order-42", "a/b", "ü %2F", "100%"])(
-    "come back from the URL as they were: %s",
-    (subject) => {
-      const cursor = { at: AT, machineId: "fulfil", subject };
-      expect(readCursor(writeCursor(cursor))).toEqual(cursor);
-    },
-  );
+  it.each(["order-42", "a/b", "ü %2F", "100%"])("round-trip through the URL: %s", (subject) => {
+    const cursor = { at: AT, machineId: "fulfil", subject };
+    expect(readCursor(writeCursor(cursor))).toEqual(cursor);
+  });
 
   it.each([undefined, "", "x", "a/b", "a/b/c", `${AT}/a/b/c`, `${AT}/a/`, `${AT}/%/b`])(
-    "take %s for the first page",
+    "treat %s as the first page",
     (text) => {
       expect(readCursor(text)).toBeUndefined();
     },

@@ -5,24 +5,23 @@ import type { RouterInputs } from "@/trpc/react.tsx";
 
 type ListInput = RouterInputs["instances"]["list"];
 
-/** What the list is narrowed to. */
 export type InstanceFilter = ListInput["filter"];
 
-/** Where a page begins: after this instance. */
+/** A page starts after this instance. */
 export type Cursor = NonNullable<ListInput["cursor"]>;
 
-/** Whether the list begins with what started last, or first. */
+/** Sort order by start time. */
 export type Order = NonNullable<ListInput["order"]>;
 
 type Choice<Value extends string> = readonly { readonly value: Value; readonly label: string }[];
 
-/** The choices of the filter `is`. */
+/** The options of the `is` filter. */
 export const STATUS_CHOICES = DISPLAY_STATUSES.map((value) => ({
   value,
   label: STATUS_TEXTS[value].label,
 }));
 
-/** The stored phases, which released links and saved views filter by. */
+/** The stored phases. Links and saved views from released versions filter by them. */
 export const PHASES = [
   { value: "running", label: "Phase: running" },
   { value: "compensating", label: "Phase: compensating" },
@@ -39,7 +38,7 @@ export const STATUSES = [
   { value: "cancelled", label: "Cancelled or terminated" },
 ] as const satisfies Choice<NonNullable<InstanceFilter["status"]>>;
 
-/** How long ago they started, with the words for it. */
+/** The options for filtering by start time. */
 export const AGES = [
   { value: "under-15m", label: "Started in the last 15 minutes" },
   { value: "under-1h", label: "Started in the last hour" },
@@ -50,7 +49,7 @@ export const AGES = [
   { value: "over-7d", label: "Older than 7 days" },
 ] as const satisfies Choice<NonNullable<InstanceFilter["age"]>>;
 
-/** When they ended, with the words for it. */
+/** The options for filtering by end time. */
 export const ENDED = [
   { value: "15m", label: "Ended in the last 15 minutes" },
   { value: "1h", label: "Ended in the last hour" },
@@ -58,14 +57,14 @@ export const ENDED = [
   { value: "7d", label: "Ended in the last 7 days" },
 ] as const satisfies Choice<NonNullable<InstanceFilter["ended"]>>;
 
-/** The filter `attention`. The list offers only `letters`; links and saved views may have the others. */
+/** The options of the `attention` filter. The list offers only `letters`; links and saved views may use the others. */
 export const ATTENTIONS = [
   { value: "stuck", label: "Stuck" },
   { value: "overdue", label: "With late work" },
   { value: "letters", label: "With dead letters" },
 ] as const satisfies Choice<NonNullable<InstanceFilter["attention"]>>;
 
-/** The parameters of the URL that narrow the list. */
+/** The URL parameters that filter the list. */
 export const FILTER_PARAMS = [
   "q",
   "field",
@@ -85,12 +84,12 @@ export const FILTER_PARAMS = [
   "failure",
 ] as const satisfies readonly (keyof InstanceFilter)[];
 
-/** Read a filter from the URL; what is no value of ours is passed over. */
+/** Parse the filter from the URL, ignoring unknown values. */
 export function filterOf(url: Pick<UrlParams, "get">): InstanceFilter {
   const machine = url.get("machine");
   return {
     machine,
-    version: machine && url.get("version"), // a version is one of a machine
+    version: machine && url.get("version"), // a version is meaningless without a machine
     state: url.get("state"),
     q: url.get("q"),
     field: url.get("field"),
@@ -107,17 +106,16 @@ export function filterOf(url: Pick<UrlParams, "get">): InstanceFilter {
   };
 }
 
-/** Read the order from the URL. */
 export function orderOf(url: Pick<UrlParams, "get">): Order {
   return url.get("order") === "oldest" ? "oldest" : "newest";
 }
 
-/** Whether anything is left out by a filter. */
+/** Whether any filter is set. */
 export function isNarrowed(filter: InstanceFilter): boolean {
   return Object.values(filter).some((value) => value !== undefined);
 }
 
-/** The filter in words, for when it leaves nothing: `machine fulfil, phase completed`. */
+/** Describe the filter for the empty state: `machine fulfil, phase completed`. */
 export function filterWords(filter: InstanceFilter): string {
   return FILTER_PARAMS.flatMap((name) => {
     const value = filter[name];
@@ -127,26 +125,26 @@ export function filterWords(filter: InstanceFilter): string {
     if (name === "failure") return ["one group of failed sagas"];
     if (name === "preview") return ["the saved deploy preview"];
     if (name === "value") return [`${filter.field ?? "any field"} “${value}”`];
-    if (name === "age" || name === "ended") return wordsOf([...AGES, ...ENDED], value);
+    if (name === "age" || name === "ended") return labelsOf([...AGES, ...ENDED], value);
     if (name === "from" || name === "before")
       return `started ${exactRangeWords({ [name]: value })}`;
-    if (name === "attention") return wordsOf(ATTENTIONS, value);
-    if (name === "status") return wordsOf(STATUSES, value);
-    if (name === "is") return `status ${wordsOf(STATUS_CHOICES, value)}`;
+    if (name === "attention") return labelsOf(ATTENTIONS, value);
+    if (name === "status") return labelsOf(STATUSES, value);
+    if (name === "is") return `status ${labelsOf(STATUS_CHOICES, value)}`;
     return [`${name} ${value}`];
   }).join(", ");
 }
 
-function wordsOf(choices: Choice<string>, chosen: string): string[] {
+function labelsOf(choices: Choice<string>, chosen: string): string[] {
   return choices.filter(({ value }) => value === chosen).map(({ label }) => label.toLowerCase());
 }
 
-/** A cursor as one parameter of the URL. */
+/** Serialize a cursor as one URL parameter. */
 export function writeCursor({ at, machineId, subject }: Cursor): string {
   return [at, machineId, subject].map(encodeURIComponent).join("/");
 }
 
-/** Read what `writeCursor` wrote; anything else is the first page. */
+/** Parse the output of `writeCursor`. Invalid input gives undefined, meaning the first page. */
 export function readCursor(text: string | undefined): Cursor | undefined {
   const parts = text?.split("/");
   if (parts?.length !== 3) return undefined;

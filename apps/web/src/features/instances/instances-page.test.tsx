@@ -24,20 +24,20 @@ const answers = {
 afterEach(cleanup);
 
 describe("InstancesPage", () => {
-  it("says that there is nothing yet on its first page only", async () => {
+  it("shows the 'No instances yet' message on an empty first page", async () => {
     address.search = "";
     drawWithAnswers(<InstancesPage views={null} />, answers);
     expect(await screen.findByText("No instances yet.")).toBeDefined();
   });
 
-  it("points from an empty list of Failed instances to Failed sagas", async () => {
+  it("links to Failed sagas from an empty list of failed instances", async () => {
     address.search = "is=failed&machine=pay";
     drawWithAnswers(<InstancesPage views={null} />, answers);
     const link = await screen.findByRole("link", { name: "Open Failed sagas" });
     expect(link.getAttribute("href")).toBe("/failed-sagas?machine=pay");
   });
 
-  it("keeps a filter's choices, without their old counts, while they are recounted", async () => {
+  it("keeps a filter's options, without stale counts, during a recount", async () => {
     const machines = [{ value: "order", count: 3, atLeast: false }];
     const none = {
       versions: [],
@@ -62,7 +62,7 @@ describe("InstancesPage", () => {
   it.each([
     [3, "3 matching instances, on every page: machine label."],
     [1, "Not included: 1 ticked instance outside this list."],
-  ])("does not target %i rows that were ticked under another filter", async (ticked, words) => {
+  ])("does not target %i rows that were checked under another filter", async (ticked, words) => {
     HTMLDialogElement.prototype.showModal = function show() {
       this.open = true;
     };
@@ -88,7 +88,7 @@ describe("InstancesPage", () => {
     expect(target()).not.toContain("locker");
   });
 
-  it("leads back to the first page from an empty one further on", async () => {
+  it("links back to the first page from an empty later page", async () => {
     address.search = "after=2026-08-21T14%253A47%253A03.000000Z/order/order-42";
     drawWithAnswers(<InstancesPage views={null} />, answers);
     expect(await screen.findByText(/^No more results/)).toBeDefined();

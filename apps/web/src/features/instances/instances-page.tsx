@@ -34,11 +34,11 @@ import {
 import { useTicks } from "./use-ticks.ts";
 
 const PAGE_ROWS = 50;
-const REFRESH_MS = 500; // rows that change faster than this cannot be read
-const FACETS_REFRESH_MS = 2_000; // counts are looked at from the corner of an eye
+const REFRESH_MS = 500; // faster updates would make the rows unreadable
+const FACETS_REFRESH_MS = 2_000; // counts are secondary, so they refresh less often
 const NO_FILTER = Object.fromEntries(FILTER_PARAMS.map((name) => [name, undefined]));
 
-/** Every instance of every machine; what it is narrowed to stands in the URL. */
+/** Lists the instances of all machines. The filter is stored in the URL. */
 export function InstancesPage({ views }: { readonly views: ReactNode }) {
   const trpc = useTRPC();
   const url = useUrlParams();
@@ -46,7 +46,7 @@ export function InstancesPage({ views }: { readonly views: ReactNode }) {
   const order = orderOf(url);
   const columns = columnsOf(url.get("cols"));
   const cursor = readCursor(url.get("after"));
-  const [ticks, choose] = useTicks(JSON.stringify([filter, order, cursor]));
+  const [checked, choose] = useTicks(JSON.stringify([filter, order, cursor]));
   const watched = { anyInstance: true, deadLetters: true };
   const query = useLiveQuery(
     trpc.instances.list.queryOptions(
@@ -56,15 +56,15 @@ export function InstancesPage({ views }: { readonly views: ReactNode }) {
     watched,
     { intervalMs: REFRESH_MS },
   );
-  const tickedNames = new Set(ticks.map(nameOf));
+  const checkedNames = new Set(checked.map(nameOf));
   const { rows, hold } = useHeldList(query, {
     rowsOf: (page) => page.rows,
     idOf: nameOf,
     hasMore: (page) => page.nextCursor !== undefined,
-    isSelected: (name) => tickedNames.has(name),
+    isSelected: (name) => checkedNames.has(name),
   });
   const shownNames = new Set(rows.map(nameOf));
-  const shownTicks = ticks.filter((tick) => shownNames.has(nameOf(tick)));
+  const shownTicks = checked.filter((tick) => shownNames.has(nameOf(tick)));
   const facets = useLiveQuery(
     trpc.instances.facets.queryOptions({ filter }, { placeholderData: (old) => old }),
     watched,
@@ -87,7 +87,7 @@ export function InstancesPage({ views }: { readonly views: ReactNode }) {
               filter={filter}
               count={count}
               chosen={shownTicks}
-              hiddenCount={ticks.length - shownTicks.length}
+              hiddenCount={checked.length - shownTicks.length}
             />
             {views}
             <ColumnsMenu
@@ -125,7 +125,7 @@ export function InstancesPage({ views }: { readonly views: ReactNode }) {
                 <InstanceTable
                   rows={rows}
                   columns={columns}
-                  chosen={ticks}
+                  chosen={checked}
                   onToggle={(row) => choose((before) => toggleChosen(before, row))}
                 />
               </HeldList>
@@ -165,7 +165,7 @@ export function InstancesPage({ views }: { readonly views: ReactNode }) {
             )
           }
         </QueryView>
-        <CompareBar chosen={ticks} onClear={() => choose([])} />
+        <CompareBar chosen={checked} onClear={() => choose([])} />
         <Pager url={url} page={query.data} order={order} isFirst={cursor === undefined} />
       </Card>
     </>

@@ -4,8 +4,8 @@ import type { ChosenInstance } from "./compare-choice.ts";
 type Ticks = readonly ChosenInstance[];
 
 /**
- * The ticked instances, cleared when `view` (the filter, order and page) changes. A single tick is kept, so that an instance can be
- * compared with one from another search.
+ * The checked instances, cleared when `view` (the filter, order and page) changes. A single checked instance is kept,
+ * so that it can be compared with one from another search.
  */
 export function useTicks(view: string): readonly [Ticks, Dispatch<SetStateAction<Ticks>>] {
   const [ticks, setTicks] = useState<Ticks>([]);

@@ -3,7 +3,10 @@ import { sentence } from "@/lib/sentence.ts";
 import type { LiveState } from "@/trpc/live-store.ts";
 import { Note } from "@/ui/note.tsx";
 
-/** What every page has to say first: that nobody works, or that changes arrive late. Nothing when all is well. */
+/**
+ * Warnings for the top of every page: data cannot be loaded, no worker is alive, or live updates are disconnected.
+ * Undefined if none applies.
+ */
 export function bannersOf(
   state: LiveState,
   workersAlive: number | undefined,

@@ -32,7 +32,7 @@ const HEAT_LEGEND =
 const PATH_LEGEND =
   "A possible path, not a recorded instance. Red: a failed call, and the state in which the path ends.";
 
-/** What the page has drawn; charts are another feature's. */
+/** The data passed to `renderChart`. Charts are drawn by another feature. */
 export interface HeatMap extends Pick<DrawnChart, "graph" | "structureHash"> {
   readonly marks: ReturnType<typeof heatMarksOf | typeof pathMarksOf>;
   readonly onSelect: (path: string) => void;

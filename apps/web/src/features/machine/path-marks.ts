@@ -1,7 +1,10 @@
 import type { Finding } from "@sagascope/core/internal";
 import type { ChartGraph } from "@sagascope/core/internal/charts";
 
-/** Names a finding in the URL. One id can have a silent path and one that ends in a dead letter. */
+/**
+ * Identifies a finding in the URL. Includes the severity, because one id can have both a silent path and one that ends
+ * in a dead letter.
+ */
 export function findingKey({ id, severity }: Finding): string {
   return `${severity}:${id}`;
 }

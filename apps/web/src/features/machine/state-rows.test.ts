@@ -17,7 +17,7 @@ it.each([
   [{ ...EMPTY, active: 77, longestWaitMs: 240_000 }, "oldest 4 min"],
   [EMPTY, "median 594 ms"],
 ])(
-  "labels a state with the wait of its present instances before that of past ones",
+  "labels an occupied state with its oldest wait, and an empty one with the median stay",
   (row, text) => {
     const { states } = heatMarksOf([row], { ended: false, letters: false });
     expect(states.capturing?.fact?.text).toBe(text);

@@ -3,11 +3,10 @@ import { formatAge, formatDuration } from "@/lib/format-duration.ts";
 import { formatKnownCount } from "@/lib/format-number.ts";
 import type { RouterOutputs } from "@/trpc/react.tsx";
 
-/** Where a machine's instances are. */
+/** A machine with its instance counts. */
 export type Machine = NonNullable<RouterOutputs["machines"]["get"]>;
 type Duration = RouterOutputs["machines"]["durations"]["states"][number];
 
-/** One state with its figures. */
 export interface StateRow {
   readonly path: string;
   /** False for a state that only other versions have. */
@@ -53,7 +52,10 @@ export function showsEnded({ isFinal, active }: StateRow): boolean {
   return isFinal && active === 0;
 }
 
-/** An occupied state shows its present instances: during an outage, the median of past stays says nothing about them. */
+/**
+ * An occupied state shows the longest current wait, because during an outage the median of past stays would be
+ * misleading.
+ */
 function timeTextOf({ longestWaitMs, duration }: StateRow): string | undefined {
   if (longestWaitMs !== undefined)
     return `oldest ${longestWaitMs < 1_000 ? "<1 s" : formatAge(longestWaitMs)}`;

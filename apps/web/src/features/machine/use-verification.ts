@@ -2,11 +2,11 @@ import { useMutation, useQuery } from "@tanstack/react-query";
 import { useEffect } from "react";
 import { useTRPC } from "@/trpc/react.tsx";
 
-const WHILE_RUNNING_MS = 1_000;
-/** A deploy makes the answer obsolete. */
-const OTHERWISE_MS = 15_000;
+const RUNNING_POLL_MS = 1_000;
+/** Keep polling slowly, because a deploy makes the result obsolete. */
+const IDLE_POLL_MS = 15_000;
 
-/** The running workers' findings for a machine. Asks for them if no one has yet. */
+/** The running workers' findings for a machine. Requests a verification if there is none yet. */
 export function useVerification(machineId: string) {
   const trpc = useTRPC();
   const query = useQuery(
@@ -14,7 +14,7 @@ export function useVerification(machineId: string) {
       { machineId },
       {
         refetchInterval: ({ state: { data } }) =>
-          data?.status === "running" ? WHILE_RUNNING_MS : OTHERWISE_MS,
+          data?.status === "running" ? RUNNING_POLL_MS : IDLE_POLL_MS,
       },
     ),
   );

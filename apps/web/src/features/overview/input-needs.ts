@@ -5,7 +5,7 @@ import type { Overview } from "./overview.ts";
 
 type Input = Overview["inputs"][number];
 
-/** One broker's outage breaks all its sources. More than this many share a line. */
+/** A broker outage breaks all its sources at once. Above this many, they are combined into one line. */
 const LINES_MAX = 3;
 
 /** Sources and intakes that no worker reads, then those that some workers cannot read, then optional queues that do not exist. */
@@ -33,7 +33,7 @@ export function inputNeeds({ inputs, workersAlive, at }: Overview): Need[] {
   };
   return [
     ...lines("failed", "cannot be read", ({ failingMs }) => failingMs !== null),
-    // With no worker at all, that is already the first line.
+    // If no worker is alive at all, the first item already reports that.
     ...lines(
       "failed",
       "without a live worker",

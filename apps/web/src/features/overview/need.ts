@@ -1,10 +1,10 @@
 import type { StateName } from "@/ui/state-table.ts";
 
-/** A problem that needs a person. */
+/** A problem that needs an operator. */
 export interface Need {
   readonly key: string;
   readonly state: StateName;
-  /** What it concerns; shown in bold. */
+  /** The affected thing, shown in bold. */
   readonly what: string;
   readonly detail: string;
   readonly since: Date | undefined;

@@ -34,12 +34,12 @@ const HELD: Overview["held"][number] = {
 const read = (over: Partial<Overview>) =>
   needsYou(overview(over)).map(({ what, detail }) => `${what} ${detail}`);
 
-describe("needsYou", () => {
-  it("needs nobody when nothing is wrong", () => {
+describe("listAttentionItems", () => {
+  it("is empty when nothing is wrong", () => {
     expect(read({})).toEqual([]);
   });
 
-  it("does not report all clear without a worker, even with no backlog", () => {
+  it("reports a missing worker even with no backlog", () => {
     expect(read({ workersAlive: 0 })).toEqual([
       "No live worker: events and timers are not processed",
     ]);
@@ -48,11 +48,11 @@ describe("needsYou", () => {
   it.each([
     [1, "1 instance of payment is stuck in capturing: a service call failed permanently"],
     [2, "2 instances of payment are stuck in capturing: a service call failed permanently"],
-  ])("counts %d stuck in a sentence", (count, words) => {
+  ])("describes %d stuck instances", (count, words) => {
     expect(read({ stuckGroups: [stuck(count)] })).toEqual([words]);
   });
 
-  it("leads from envelopes that wait to the outbox", () => {
+  it("links a backlog to the outbox", () => {
     const queue = { waiting: 3, oldestMs: 60_000 } as Overview["queue"];
     expect(needsYou(overview({ queue })).map(({ action }) => action)).toEqual([
       { label: "Outbox", href: "/pipes#outbox" },
@@ -71,13 +71,13 @@ describe("needsYou", () => {
   it.each([
     [{ count: 1 }, "1 instance of rental is held"],
     [{ count: 10_000, isLowerBound: true }, "At least 10,000 instances of rental are held"],
-  ])("counts held instances in a sentence: %o", (over, words) => {
+  ])("describes held instances: %o", (over, words) => {
     expect(read({ held: [{ ...HELD, ...over }] })).toEqual([
       `${words} because its logic is missing`,
     ]);
   });
 
-  it("counts what is late in a sentence", () => {
+  it("describes overdue instances", () => {
     const late = { machineId: "order", count: 1, byMs: 60_000 };
     expect(read({ overdueByMachine: [late] })).toEqual([
       "1 instance of order is past due by up to 1 min",

@@ -8,26 +8,29 @@ import type { Need } from "./need.ts";
 import type { Overview } from "./overview.ts";
 
 const CAUSES_MAX = 3;
-const GROWING_MIN = 3; // letters in this hour and the one before; fewer are single cases
-const WAIT_LATE_MS = 10_000; // an envelope that nobody took up for so long is no burst any more
+const GROWING_MIN = 3; // dead letters in this hour and the previous one; fewer are isolated failures
+const BACKLOG_LATE_MS = 10_000; // a delivery pending this long is no longer explained by a burst
 
-/** What needs a person, most severe first: no worker, sources and intakes, held instances, backlog, dead letters, stuck and overdue instances. */
+/**
+ * Problems that need an operator, most severe first: no worker, sources and intakes, held instances, backlog, failed
+ * sagas, dead letters, stuck and overdue instances.
+ */
 export function needsYou(overview: Overview): Need[] {
   return [
-    ...workerNeeds(overview),
+    ...workerItems(overview),
     ...inputNeeds(overview),
-    ...heldNeeds(overview),
-    ...waitingNeeds(overview),
+    ...heldItems(overview),
+    ...backlogItems(overview),
     ...failureNeeds(overview),
-    ...causeNeeds(overview),
-    ...stuckNeeds(overview),
-    ...overdueNeeds(overview),
+    ...causeItems(overview),
+    ...stuckItems(overview),
+    ...overdueItems(overview),
   ];
 }
 
 /** Without a worker nothing is processed, even while no backlog has built up yet. */
-function workerNeeds(overview: Overview): Need[] {
-  if (overview.workersAlive > 0 || waitingNeeds(overview).length > 0) return [];
+function workerItems(overview: Overview): Need[] {
+  if (overview.workersAlive > 0 || backlogItems(overview).length > 0) return [];
   const action = { label: "Workers", href: `${paths.pipes()}#workers` };
   return [
     {
@@ -41,7 +44,7 @@ function workerNeeds(overview: Overview): Need[] {
   ];
 }
 
-function heldNeeds({ held }: Overview): Need[] {
+function heldItems({ held }: Overview): Need[] {
   return held.map((group) => {
     const { what, verb } = heldWords([group]);
     return {
@@ -58,8 +61,8 @@ function heldNeeds({ held }: Overview): Need[] {
   });
 }
 
-function waitingNeeds({ queue, workersAlive, held, at }: Overview): Need[] {
-  if (queue.oldestMs === null || queue.oldestMs < WAIT_LATE_MS) return [];
+function backlogItems({ queue, workersAlive, held, at }: Overview): Need[] {
+  if (queue.oldestMs === null || queue.oldestMs < BACKLOG_LATE_MS) return [];
   const cause = held.length > 0 ? ", possibly because its instance is held" : "";
   const why =
     workersAlive === 0 ? "no worker is alive" : `the oldest has not been picked up${cause}`;
@@ -75,7 +78,7 @@ function waitingNeeds({ queue, workersAlive, held, at }: Overview): Need[] {
   ];
 }
 
-function causeNeeds({ causes }: Overview): Need[] {
+function causeItems({ causes }: Overview): Need[] {
   return causes.slice(0, CAUSES_MAX).map((cause) => ({
     key: cause.fingerprint,
     state: "dead",
@@ -88,12 +91,12 @@ function causeNeeds({ causes }: Overview): Need[] {
   }));
 }
 
-/** A cause that brought several letters just now, and not only long ago. */
+/** Whether a significant share of the cause's dead letters is recent. */
 function isGrowing({ letters, lately }: Overview["causes"][number]): boolean {
   return lately >= GROWING_MIN && lately * 4 > letters;
 }
 
-function stuckNeeds({ stuckGroups }: Overview): Need[] {
+function stuckItems({ stuckGroups }: Overview): Need[] {
   return stuckGroups.slice(0, CAUSES_MAX).map((group) => ({
     key: `${group.chartId} ${group.states.join()} ${group.gaveUp}`,
     state: "stuck",
@@ -109,7 +112,7 @@ function stuckNeeds({ stuckGroups }: Overview): Need[] {
   }));
 }
 
-function overdueNeeds({ overdueByMachine, at }: Overview): Need[] {
+function overdueItems({ overdueByMachine, at }: Overview): Need[] {
   return overdueByMachine.map(({ machineId, count, byMs }) => ({
     key: `overdue ${machineId}`,
     state: "overdue",

@@ -17,7 +17,7 @@ import { useOverview } from "./use-overview.tsx";
 
 const COLUMNS = "grid min-h-0 gap-3.5 drawer:grid-cols-[minmax(0,1fr)_446px]";
 
-/** What needs attention, then totals that link to their lists, machines and queues. */
+/** Shows problems that need attention, then totals, machines and queues. */
 export function OverviewPage() {
   const { query, rangeChoice } = useOverview();
   return (
@@ -42,7 +42,7 @@ export function OverviewPage() {
 
 type Props = { readonly overview: RouterOutputs["overview"]["get"] };
 
-/** Before the first instance, how to start one takes the place of totals that are all zero. */
+/** Until the first instance exists, instructions for starting one replace the all-zero totals. */
 function NewProject({ overview }: Props) {
   return (
     <>

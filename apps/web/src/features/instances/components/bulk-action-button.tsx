@@ -15,9 +15,9 @@ interface BulkProps {
   readonly filter: InstanceFilter;
   /** How many instances match the filter, as the list shows it. */
   readonly count: string;
-  /** The ticked rows that are in the list. */
+  /** The checked rows that are visible in the list. */
   readonly chosen: readonly ChosenInstance[];
-  /** Ticks kept for a comparison, whose rows are not in the list. */
+  /** The number of checked instances that are kept for a comparison but are not in the list. */
   readonly hiddenCount: number;
 }
 
@@ -25,7 +25,10 @@ const NAMED_MAX = 10;
 const TITLE = "Bulk action";
 const EMPTY: BulkForm = { kind: "resume", event: "", payload: "", version: "", states: "" };
 
-/** Freezes the listed or ticked instances with an action, and opens its dry run. Shown to those who may operate. */
+/**
+ * Creates a frozen selection of the listed or checked instances with an action, and opens its dry run. Requires the
+ * `operate` permission.
+ */
 export function BulkActionButton(props: BulkProps) {
   const [open, setOpen] = useState(false);
   if (!useMay("operate")) return null;

@@ -26,7 +26,6 @@ const EFFECTS = {
   cancel: "Ends each active instance at once, without compensation.",
 } as const satisfies Record<BulkForm["kind"], string>;
 
-/** The choice of a bulk action, and its parameters. */
 export function BulkActionFields(props: {
   readonly machineId: string;
   readonly form: BulkForm;

@@ -3,13 +3,13 @@ import { Menu, MenuCheckItem } from "@/ui/menu.tsx";
 import { MENU_BUTTON } from "@/ui/menu-button.ts";
 import { COLUMNS, type ColumnId } from "../columns.ts";
 
-/** Which columns the list has. */
 export function ColumnsMenu(props: {
   readonly columns: readonly ColumnId[];
   readonly onChange: (columns: readonly ColumnId[]) => void;
 }) {
   const { columns, onChange } = props;
-  // The columns come back through the URL, in a transition: a box must tick at once, and two quick clicks both count.
+  // Columns update through the URL in a transition. Optimistic state checks the box immediately, so two quick clicks
+  // both take effect.
   const [shown, show] = useOptimistic(columns);
   const toggle = (id: ColumnId) =>
     startTransition(() => {

@@ -9,7 +9,7 @@ import { InstanceTable } from "./instance-table.tsx";
 const push = vi.fn();
 vi.mock("next/navigation", () => ({ useRouter: () => ({ push }) }));
 
-// jsdom lays nothing out and escapes nothing.
+// jsdom implements neither `scrollIntoView` nor `CSS.escape`.
 beforeAll(() => {
   Element.prototype.scrollIntoView = () => {};
   vi.stubGlobal("CSS", { escape: (text: string) => text });
@@ -49,42 +49,42 @@ function List() {
 
 const box = (name: string) => screen.getByRole("checkbox", { name });
 const compare = () => screen.getByRole("button", { name: "Compare" });
-const says = () => screen.getByRole("status").textContent;
+const statusText = () => screen.getByRole("status").textContent;
 
-describe("choosing instances to compare", () => {
-  it("leads to the two that were ticked, side by side", () => {
+describe("selecting instances to compare", () => {
+  it("opens the comparison of the two checked instances", () => {
     render(<List />);
     expect(screen.queryByRole("button", { name: "Compare" })).toBeNull();
     fireEvent.click(box("Select order-42, order"));
-    expect(says()).toContain("Select another instance of order.");
+    expect(statusText()).toContain("Select another instance of order.");
     expect(compare().hasAttribute("disabled")).toBe(true);
     fireEvent.click(box("Select order-41, order"));
     fireEvent.click(compare());
     expect(push).toHaveBeenCalledWith("/compare?a=order%2Forder-42&b=order%2Forder-41");
   });
 
-  it("works by keys alone: x chooses the row, c compares", () => {
+  it("works by keyboard: x selects a row and c compares", () => {
     render(<List />);
     const press = (key: string) => fireEvent.keyDown(document.body, { key });
     for (const key of ["j", "x", "j", "x", "c"]) press(key);
     expect(push).toHaveBeenCalledWith("/compare?a=order%2Forder-41&b=order%2Forder-42");
   });
 
-  it("says why other machines, or more than two, cannot be compared", () => {
+  it("explains why different machines or more than two instances cannot be compared", () => {
     render(<List />);
     fireEvent.click(box("Select order-42, order"));
     fireEvent.click(box("Select order-42, payment"));
-    expect(says()).toContain("Only two of one machine can be compared.");
+    expect(statusText()).toContain("Only two of one machine can be compared.");
     expect(compare().hasAttribute("disabled")).toBe(true);
     fireEvent.click(box("Select order-41, order"));
-    expect(says()).toBe("3 are selected. Only two can be compared.");
+    expect(statusText()).toBe("3 are selected. Only two can be compared.");
     fireEvent.click(box("Select order-42, payment"));
     expect(compare().hasAttribute("disabled")).toBe(false);
     fireEvent.click(screen.getByRole("button", { name: "Clear" }));
-    expect(says()).toBe("");
+    expect(statusText()).toBe("");
   });
 
-  it("moves the focus with the marked row, so that Enter opens what is marked and readers hear it", () => {
+  it("moves focus with the highlighted row, for Enter and screen readers", () => {
     render(<List />);
     const press = (key: string) => fireEvent.keyDown(document.activeElement ?? document, { key });
     const [first, second] = screen.getAllByRole("link");
@@ -94,7 +94,7 @@ describe("choosing instances to compare", () => {
     expect(document.activeElement).toBe(second);
     press("k");
     expect(document.activeElement).toBe(first);
-    expect(press("Enter")).toBe(true); // the browser follows the link
+    expect(press("Enter")).toBe(true); // not prevented, so the browser follows the link
     expect(push).not.toHaveBeenCalled();
   });
 });

@@ -4,7 +4,7 @@ import { paths } from "@/lib/paths.ts";
 import { Button } from "@/ui/button.tsx";
 import { type ChosenInstance, readChoice } from "../compare-choice.ts";
 
-/** Which instances are chosen, and the way to see two of them side by side. */
+/** Shows the selected instances and the button that compares two of them. */
 export function CompareBar(props: {
   readonly chosen: readonly ChosenInstance[];
   readonly onClear: () => void;
@@ -18,7 +18,7 @@ export function CompareBar(props: {
       ? [{ keys: "c", label: "compare the two selected instances", group: "Lists", run: compare }]
       : [],
   );
-  // The status stands from the beginning: only what comes into one that is there already is read out.
+  // The status element is always rendered, because screen readers announce only changes to an existing live region.
   const isAny = choice.kind !== "none";
   return (
     <div

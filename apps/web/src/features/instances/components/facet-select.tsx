@@ -2,19 +2,19 @@ import { formatKnownCount } from "@/lib/format-number.ts";
 import type { RouterOutputs } from "@/trpc/react.tsx";
 import { FilterSelect } from "@/ui/filter-select.tsx";
 
-/** One choice, and how many it would leave. */
+/** A filter value and its number of matches. */
 export type Facet = RouterOutputs["instances"]["facets"]["machines"][number];
 
-/** A filter's choices with their counts. A choice that was made and that nobody has now stays in sight. */
+/** A filter's values with their counts. The selected value stays listed even if it has no matches. */
 export function FacetSelect(props: {
   readonly label: string;
   readonly any: string;
   readonly value: string | undefined;
-  /** Unknown until they are counted. */
+  /** Undefined until the counts are loaded. */
   readonly facets: readonly Facet[] | undefined;
-  /** What to offer: the last facets that were counted, perhaps for the previous filter. */
+  /** The values to offer: the last loaded facets, which may belong to the previous filter. */
   readonly choices: readonly Facet[] | undefined;
-  /** Words for values, and values that are always offered. */
+  /** Display labels for values. These values are always offered. */
   readonly words?: readonly { readonly value: string; readonly label: string }[];
   readonly onChange: (value: string | undefined) => void;
 }) {
@@ -27,7 +27,7 @@ export function FacetSelect(props: {
   return <FilterSelect {...select} options={[...values]} labelOf={labelOf} className="max-w-52" />;
 }
 
-/** What a choice would leave: `12`, `≥ 10,000`; `?` where counting stopped before one was met. */
+/** The formatted count for a value: `12`, `≥ 10,000`, or `?` if counting reached its limit before finding a match. */
 export function countOf(facets: readonly Facet[], value: string): string {
   const facet = facets.find((each) => each.value === value);
   if (!facet) return facets.some((each) => each.atLeast) ? "?" : "0";

@@ -23,11 +23,11 @@ import { FieldFilter } from "./field-filter.tsx";
 
 type Facets = RouterOutputs["instances"]["facets"];
 
-/** What the list is narrowed to, with what each choice would leave. Every change begins at the first page. */
+/** The list's filters, with match counts. Any change returns to the first page. */
 export function FilterBar(props: {
   readonly filter: InstanceFilter;
   readonly facets: Facets | undefined;
-  /** The last facets that were counted. They stay on offer during a recount, so that a selection in progress is not lost. */
+  /** The last loaded facets. They stay available during a recount, so that a selection in progress is not lost. */
   readonly choices: Facets | undefined;
   readonly url: UrlParams;
   readonly onClear: () => void;

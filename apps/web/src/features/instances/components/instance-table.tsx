@@ -19,7 +19,7 @@ const NARROW_HIDDEN = "max-drawer:hidden";
 
 type Row = RouterOutputs["instances"]["list"]["rows"][number];
 
-/** One row an instance; every row is a link, and its box chooses it for a comparison. */
+/** Each row links to its instance and has a checkbox to select it. */
 export function InstanceTable(props: {
   readonly rows: readonly Row[];
   readonly columns: readonly ColumnId[];
@@ -64,7 +64,7 @@ export function InstanceTable(props: {
                 <Checkbox
                   label={`Select ${row.subject}, ${row.machineId}`}
                   hideLabel
-                  className="z-1 align-middle" // above the link, which covers its row
+                  className="z-1 align-middle" // stacked above the link, which covers the whole row
                   checked={chosenNames.has(nameOf(row))}
                   onChange={() => onToggle(row)}
                 />

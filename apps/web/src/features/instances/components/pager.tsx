@@ -3,7 +3,7 @@ import type { RouterOutputs } from "@/trpc/react.tsx";
 import { PageButtons } from "@/ui/page-buttons.tsx";
 import { type Order, writeCursor } from "../instance-filter.ts";
 
-/** From page to page. Pages begin after an instance, so that new ones do not push rows from one page to the next. */
+/** Uses cursor pagination, so that new instances do not push rows onto the next page. */
 export function Pager(props: {
   readonly url: UrlParams;
   readonly page: RouterOutputs["instances"]["list"] | undefined;

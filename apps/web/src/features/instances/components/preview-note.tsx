@@ -7,7 +7,10 @@ import { Button } from "@/ui/button.tsx";
 import { Note } from "@/ui/note.tsx";
 import { Time } from "@/ui/time.tsx";
 
-/** Says that the list is limited to a group that `project check --save` stored, and what its difference was. */
+/**
+ * Notes that the list is limited to a group saved by `project check --save`, and shows the difference found for that
+ * group.
+ */
 export function PreviewNote({
   id,
   onRemove,

@@ -5,7 +5,7 @@ import { paths } from "@/lib/paths.ts";
 import { Td, Th } from "@/ui/table.tsx";
 import type { Machine, StateRow } from "../state-rows.ts";
 
-/** The column heads of {@link CountCells}. */
+/** The column headers for {@link CountCells}. */
 export function CountHeads() {
   return (
     <>
@@ -26,7 +26,7 @@ export function CountCells(props: {
   const { counts, atLeast, filter } = props;
   const cells = [
     { name: "active", count: counts.active, isBound: false, query: { status: "active" } },
-    // Finished ones are done or cancelled, which the list can tell apart but not combine.
+    // Finished instances are done or cancelled. The list can filter by either status, but not by both.
     {
       name: "ended",
       count: counts.ended,

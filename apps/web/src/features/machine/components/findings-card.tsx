@@ -16,13 +16,13 @@ const SEVERITIES = {
 } as const;
 
 interface Choice {
-  /** The chart on the page. Paths can be drawn only if it is the one that was verified. */
+  /** Identifies the displayed chart. Paths can be drawn only if it is the chart that was verified. */
   readonly structureHash: string;
   readonly selected: string | undefined;
   readonly onSelect: (key: string | undefined) => void;
 }
 
-/** What `sagascope verify` finds in the machine that the workers run. */
+/** The findings of `sagascope verify` for the machine that the workers run. */
 export function FindingsCard(
   props: Choice & { readonly verification: ReturnType<typeof useVerification> },
 ) {

@@ -12,7 +12,7 @@ export function StatesCard(props: {
   readonly machine: Machine;
   readonly version: string | undefined;
   readonly rows: readonly StateRow[];
-  /** How many instances the times were measured on; undefined until they are loaded. */
+  /** The number of instances sampled for the durations; undefined until they are loaded. */
   readonly sampled: number | undefined;
   readonly hasFailed: boolean;
 }) {

@@ -8,7 +8,7 @@ import { Card, CardHeader } from "@/ui/card.tsx";
 import { EmptyState } from "@/ui/empty-state.tsx";
 import type { Overview } from "../overview.ts";
 
-/** The causes with the most open letters. */
+/** The causes with the most open dead letters. */
 export function CausesCard({
   overview,
   range,

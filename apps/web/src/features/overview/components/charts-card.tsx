@@ -11,12 +11,12 @@ import type { Overview } from "../overview.ts";
 
 type Props = { readonly overview: Overview; readonly range: ChartRange };
 
-/** How much is done, how instances end and what has to be tried again, as the engine counted it. */
+/** Charts of throughput, outcomes and retries, from the engine's counters. */
 export function ChartsRow({ overview, range }: Props) {
   return (
     <div className="grid flex-none gap-3.5 narrow:grid-cols-2 drawer:grid-cols-3">
       <ThroughputCard overview={overview} range={range} />
-      <EndsCard overview={overview} range={range} />
+      <OutcomesCard overview={overview} range={range} />
       <RetriesCard overview={overview} range={range} />
     </div>
   );
@@ -29,7 +29,7 @@ function ThroughputCard({ overview: { charts, at }, range }: Props) {
       title="Throughput"
       sub="steps"
       value={`${formatRate(rates.at(-1) ?? 0)} per second`}
-      href={dispatchersOf(range)}
+      href={dispatchersHref(range)}
     >
       <TimeChart
         label="Steps per second"
@@ -43,7 +43,7 @@ function ThroughputCard({ overview: { charts, at }, range }: Props) {
 }
 
 /** Both the chart and its headline count endings, not instances. */
-function EndsCard({ overview: { charts }, range }: Props) {
+function OutcomesCard({ overview: { charts }, range }: Props) {
   const completed = sum(charts.completed);
   const ended = completed + sum(charts.compensated) + sum(charts.failed);
   const share = ended === 0 ? "none ended" : `${formatPercent(completed / ended)} completed`;
@@ -83,7 +83,7 @@ function RetriesCard({ overview: { charts }, range }: Props) {
       title="Retries"
       sub={RANGE_WORDS[range]}
       value={`${formatCount(times)} retried`}
-      href={dispatchersOf(range)}
+      href={dispatchersHref(range)}
       hint={`Deliveries and service calls. ${formatPlural(charts.retriedRuns, "saga")} completed after retrying a step.`}
       legend={series}
     >
@@ -102,12 +102,12 @@ function sum(counts: readonly number[]): number {
   return counts.reduce((total, count) => total + count, 0);
 }
 
-/** What each machine and relay did in a range. */
-function dispatchersOf(range: ChartRange): string {
+/** The URL of the per-machine and per-relay counts for a time range. */
+function dispatchersHref(range: ChartRange): string {
   return `${paths.pipes({ range })}#dispatchers`;
 }
 
-/** A chart under a number that leads to what it counts. */
+/** A chart with a headline number that links to the counted items. */
 function ChartCard(props: {
   readonly title: string;
   readonly sub: string;
@@ -120,7 +120,7 @@ function ChartCard(props: {
   return (
     <Card
       label={props.title}
-      className="flex min-w-0 flex-col narrow:max-drawer:last:col-span-2" // two stand above the third
+      className="flex min-w-0 flex-col narrow:max-drawer:last:col-span-2" // at medium widths, the third card spans the row below the first two
     >
       <CardHeader title={props.title} sub={props.sub}>
         <Link

@@ -22,11 +22,14 @@ describe("HeldNote", () => {
   it.each([
     ["rental", "9 instances of rental are held."],
     ["repair", "9 instances of 2 machines are held."],
-  ])("adds up a second version, of %s, and links to the largest group", (machineId, title) => {
-    render(
-      <HeldNote held={[RENTAL, { ...RENTAL, machineId, chartId: 2, example: "x", count: 2 }]} />,
-    );
-    expect(screen.getByRole("alert").textContent).toContain(title);
-    expect(screen.getByRole("link").getAttribute("href")).toBe("/instances/rental/r-3");
-  });
+  ])(
+    "includes a second version, of %s, in the total and links to the largest group",
+    (machineId, title) => {
+      render(
+        <HeldNote held={[RENTAL, { ...RENTAL, machineId, chartId: 2, example: "x", count: 2 }]} />,
+      );
+      expect(screen.getByRole("alert").textContent).toContain(title);
+      expect(screen.getByRole("link").getAttribute("href")).toBe("/instances/rental/r-3");
+    },
+  );
 });

@@ -18,7 +18,7 @@ const PARTS = [
   { key: "attention", label: "held, stuck or overdue", tone: "amber" },
 ] as const satisfies readonly (Omit<Share, "count"> & { key: keyof Machine["where"] })[];
 
-/** One line a machine: where its instances are, how they ended, how long they took. */
+/** One row per machine, with its instances' activity, outcomes and durations. */
 export function MachinesCard({
   overview,
   range,

@@ -8,7 +8,7 @@ afterEach(cleanup);
 it.each([
   [["order"], undefined],
   [["order", "payment"], "2 items, most severe first"],
-])("NeedsCard names its order only for several items: %o", (machines, words) => {
+])("AttentionCard mentions the sort order only for several items: %o", (machines, words) => {
   const overview = {
     at: new Date(),
     workersAlive: 1,

@@ -7,7 +7,7 @@ import type { Need } from "../need.ts";
 import { needsYou } from "../needs-you.ts";
 import type { Overview } from "../overview.ts";
 
-/** Problems that need a person, most severe first. */
+/** Problems that need an operator, most severe first. */
 export function NeedsCard({ overview }: { readonly overview: Overview }) {
   const needs = needsYou(overview);
   return (

@@ -10,7 +10,7 @@ import { Stat } from "@/ui/stat.tsx";
 import { lookOf, type StateName, TONE_TEXT } from "@/ui/state-table.ts";
 import type { Overview } from "../overview.ts";
 
-/** The six numbers; each leads to its list. */
+/** The six totals, each linked to its list. */
 export function NumbersCard({
   overview,
   range,

@@ -52,8 +52,8 @@ const hrefOf = (name: RegExp) => screen.getByRole("link", { name }).getAttribute
 
 afterEach(cleanup);
 
-describe("the numbers of the overview", () => {
-  it.each(["1h", "24h", "7d"] as const)("lead to the lists of what they count in %s", (range) => {
+describe("the overview's totals", () => {
+  it.each(["1h", "24h", "7d"] as const)("link to the matching lists for the range %s", (range) => {
     render(
       <>
         <NumbersCard overview={overview} range={range} />
@@ -70,7 +70,7 @@ describe("the numbers of the overview", () => {
     expect(hrefOf(/retried$/)).toBe(`/pipes?range=${range}#dispatchers`);
   });
 
-  it("define what is counted as stuck", () => {
+  it("explain what counts as stuck", () => {
     render(<NumbersCard overview={overview} range="1h" />);
     const tile = screen.getByRole("link", { name: /^Stuck/ });
     expect(tile.title).toContain("no event can move it");

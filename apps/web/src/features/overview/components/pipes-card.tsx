@@ -9,10 +9,10 @@ import { Card, CardHeader, Label } from "@/ui/card.tsx";
 import { StateGlyph } from "@/ui/chip.tsx";
 import type { Overview } from "../overview.ts";
 
-/** How the pipes stand now: what waits, who works, what is due. */
+/** The current backlog, live workers, due timers and in-flight calls. */
 export function PipesCard(props: {
   readonly overview: Overview;
-  /** Leaves out timers and service calls, which only machines have. */
+  /** Omits timers and service calls, which only machines have. */
   readonly hasOnlySources?: boolean;
 }) {
   const { overview, hasOnlySources } = props;
@@ -29,7 +29,7 @@ export function PipesCard(props: {
           href={`${paths.pipes()}#outbox`}
           label="Oldest pending envelope"
           value={queue.oldestMs === null ? "none" : formatDuration(queue.oldestMs)}
-          detail={backlogWords(overview)}
+          detail={describeBacklog(overview)}
         />
         <Fact
           href={`${paths.pipes()}#workers`}
@@ -68,8 +68,8 @@ export function PipesCard(props: {
   );
 }
 
-/** Says "no backlog" only if nothing is known or suspected to wait at a broker either. */
-function backlogWords({ queue, inputs }: Overview): string {
+/** Reports "no backlog" only if every source and intake is also known to have none at its broker. */
+function describeBacklog({ queue, inputs }: Overview): string {
   if (queue.waiting > 0) return `${formatPlural(queue.waiting, "delivery", "deliveries")} pending`;
   const unread = inputs.filter(isUnread);
   if (unread.length > 0) return `${countInputs(unread)} not being read`;

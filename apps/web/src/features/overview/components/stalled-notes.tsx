@@ -4,7 +4,7 @@ import { paths } from "@/lib/paths.ts";
 import { Note } from "@/ui/note.tsx";
 import type { Overview } from "../overview.ts";
 
-/** One alert per project whose due work is not moving. */
+/** One alert per project whose due work is not being processed. */
 export function StalledNotes({ stalled }: Pick<Overview, "stalled">) {
   return stalled.map(({ project, subjects, oldestSeconds }) => (
     <Note
