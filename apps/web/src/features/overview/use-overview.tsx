@@ -4,7 +4,7 @@ import { useTRPC } from "@/trpc/react.tsx";
 import { useLiveQuery } from "@/trpc/use-live-query.ts";
 import { RangeChoice } from "@/ui/range-choice.tsx";
 
-const REFRESH_MS = 1_000; // the query sums whole tables
+const REFRESH_MS = 1_000; // the query aggregates whole tables
 
 /** The live overview for the time range in the URL, and the control that changes the range. */
 export function useOverview() {

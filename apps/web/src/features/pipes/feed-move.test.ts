@@ -1,7 +1,7 @@
 import { describe, expect, it } from "vitest";
 import { moveLines, nextPositionOf } from "./feed-move.ts";
 
-describe("a move of a feed in words", () => {
+describe("describing a feed move", () => {
   it.each([
     [
       ["9600"],
@@ -29,14 +29,14 @@ describe("a move of a feed in words", () => {
     expect(moveLines({ from, to })).toEqual([words]);
   });
 
-  it("tells each partition by itself, since one may move back and the other ahead", () => {
+  it("describes each partition separately, since they can move in opposite directions", () => {
     expect(moveLines({ from: ["10", "6"], to: "8" })).toEqual([
       "Partition 1 would move back from position 10 to after position 8. Later events are delivered again.",
       "Partition 2 would move forward from position 6 to after position 8. Events in between are skipped.",
     ]);
   });
 
-  it("begins where it goes on by itself", () => {
+  it("defaults to the position of the next event", () => {
     expect(nextPositionOf({ position: "9600" })).toBe("9601");
     expect(nextPositionOf({ position: null })).toBe("1");
   });

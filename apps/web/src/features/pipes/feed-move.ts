@@ -4,33 +4,33 @@ import type { Feed } from "./pipes.ts";
 
 type Moved = RouterOutputs["pipes"]["moveFeed"];
 
-/** The position of the event that comes next by itself: a move to there changes nothing. */
+/** The position of the next event to deliver. Moving the feed there changes nothing. */
 export function nextPositionOf({ position }: Pick<Feed, "position">): string {
   return String(BigInt(position ?? 0) + 1n);
 }
 
-/** What a move would do to each partition: which of its events come again, or never. */
+/** Describes a move for each partition: whether events are redelivered or skipped. */
 export function moveLines({ from, to }: Moved): readonly string[] {
   const after = BigInt(to ?? 0);
   return from.map((position, at) => {
     const before = BigInt(position ?? 0);
-    const who = from.length === 1 ? "Would" : `Partition ${at + 1} would`;
+    const prefix = from.length === 1 ? "Would" : `Partition ${at + 1} would`;
     if (after === before) {
-      const where = before === 0n ? "at the beginning" : behind(before);
-      return `${who} stay ${where}. Nothing changes.`;
+      const where = before === 0n ? "at the beginning" : afterPositionLabel(before);
+      return `${prefix} stay ${where}. Nothing changes.`;
     }
-    const target = after === 0n ? "the beginning" : behind(after);
-    const way = `from ${placeOf(before)} to ${target}`;
+    const target = after === 0n ? "the beginning" : afterPositionLabel(after);
+    const range = `from ${positionLabel(before)} to ${target}`;
     return after < before
-      ? `${who} move back ${way}. Later events are delivered again.`
-      : `${who} move forward ${way}. Events in between are skipped.`;
+      ? `${prefix} move back ${range}. Later events are delivered again.`
+      : `${prefix} move forward ${range}. Events in between are skipped.`;
   });
 }
 
-function placeOf(position: bigint): string {
+function positionLabel(position: bigint): string {
   return position === 0n ? "the beginning" : `position ${formatCount(Number(position))}`;
 }
 
-function behind(position: bigint): string {
-  return `after ${placeOf(position)}`;
+function afterPositionLabel(position: bigint): string {
+  return `after ${positionLabel(position)}`;
 }

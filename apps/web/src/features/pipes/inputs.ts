@@ -28,13 +28,13 @@ export function standingOfInput({ kind, state, failingMs, workers }: Input): Sta
   }
 }
 
-/** The depth, and what it counts. */
+/** The formatted queue depth, with a label for what it counts. */
 export function depthWords({ state, depth, backlog }: Input): string {
   if (depth === null) return state === "reading" ? "not reported" : "unknown";
   return `${formatCount(depth)} ${backlog === null ? "in the queue" : "waiting"}`;
 }
 
-/** Those that need attention first; otherwise in the given order. */
+/** Sorts inputs that need attention first, and otherwise keeps their order. */
 export function worstFirst(inputs: readonly Input[]): readonly Input[] {
   const rank = (input: Input) => ["stuck", "failed"].indexOf(standingOfInput(input).state);
   return [...inputs].sort((one, other) => rank(other) - rank(one));

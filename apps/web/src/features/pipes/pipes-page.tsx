@@ -29,16 +29,16 @@ import {
   type Worker,
 } from "./pipes.ts";
 
-const REFRESH_MS = 1_000; // counts over whole tables
+const REFRESH_MS = 1_000; // the query counts whole tables
 
-/** How events get from here to there: what waits for whom, who leads what, who works, and what holds it up. */
+/** The "Queues and workers" page: sources, schedules, backlogs, feeds, timers and workers. */
 export function PipesPage() {
   const trpc = useTRPC();
   const url = useUrlParams();
   const range = chartRangeOf(url.get("range"), "1h");
   const mayOperate = useMay("operate");
-  const [moved, setMoved] = useState<Feed>();
-  const [handedBack, setHandedBack] = useState<Worker>();
+  const [feedToMove, setFeedToMove] = useState<Feed>();
+  const [workerToRelease, setWorkerToRelease] = useState<Worker>();
   const query = useLiveQuery(
     trpc.pipes.get.queryOptions({ range }, { placeholderData: (old) => old }),
     { anyInstance: true, anyCorrelation: true, deadLetters: true, workers: true, audit: true },
@@ -69,7 +69,7 @@ export function PipesPage() {
       >
         {(pipes) => (
           <>
-            <Obstacles pipes={pipes} />
+            <BlockageNotes pipes={pipes} />
             {pipes.inputs.length > 0 && (
               <div id="sources" className="grid flex-none">
                 <InputsCard inputs={pipes.inputs} />
@@ -85,7 +85,11 @@ export function PipesPage() {
               <OutboxCard pipes={pipes} range={range} />
             </div>
             <div id="feeds" className="grid flex-none">
-              <FeedsCard pipes={pipes} range={range} onMove={mayOperate ? setMoved : undefined} />
+              <FeedsCard
+                pipes={pipes}
+                range={range}
+                onMove={mayOperate ? setFeedToMove : undefined}
+              />
             </div>
             <div className="grid min-h-0 flex-none gap-3.5 drawer:grid-cols-[minmax(0,1fr)_446px]">
               <div id="dispatchers" className="grid">
@@ -96,21 +100,21 @@ export function PipesPage() {
               </div>
             </div>
             <div id="workers">
-              <WorkersCard pipes={pipes} onHandBack={mayOperate ? setHandedBack : undefined} />
+              <WorkersCard pipes={pipes} onHandBack={mayOperate ? setWorkerToRelease : undefined} />
             </div>
           </>
         )}
       </QueryView>
-      {moved && <MoveFeedDialog feed={moved} onClose={() => setMoved(undefined)} />}
-      {handedBack && (
-        <HandBackDialog worker={handedBack} onClose={() => setHandedBack(undefined)} />
+      {feedToMove && <MoveFeedDialog feed={feedToMove} onClose={() => setFeedToMove(undefined)} />}
+      {workerToRelease && (
+        <HandBackDialog worker={workerToRelease} onClose={() => setWorkerToRelease(undefined)} />
       )}
     </>
   );
 }
 
-/** What holds something up that nobody at work can help. */
-function Obstacles({ pipes }: { readonly pipes: Pipes }) {
+/** Warnings about blockages that no running worker can clear. */
+function BlockageNotes({ pipes }: { readonly pipes: Pipes }) {
   return (
     <>
       {lastingHolders(pipes.holders).map((holder) => (

@@ -83,7 +83,7 @@ const worker = (fields: Partial<Worker>): Worker => ({
   ...fields,
 });
 
-describe("how a line of the outbox stands", () => {
+describe("the status of an outbox row", () => {
   it.each([
     [{}, "done", "all delivered"],
     [{ dead: 2 }, "dead", "2 dead letters"],
@@ -94,7 +94,7 @@ describe("how a line of the outbox stands", () => {
   });
 });
 
-describe("what takes a line of the outbox", () => {
+describe("the consumer kind of an outbox row", () => {
   it.each([
     [{}, "relay"],
     [{ kind: "queue", name: "order" } as const, "machine"],
@@ -104,7 +104,7 @@ describe("what takes a line of the outbox", () => {
   });
 });
 
-describe("how a feed stands", () => {
+describe("the status of a feed", () => {
   const error = { name: "Error", message: "no", at: "2026-03-01T12:00:00Z", attempt: 1 };
   it.each<[Partial<Feed>, string, string]>([
     [{}, "done", "all delivered"],
@@ -120,13 +120,13 @@ describe("how a feed stands", () => {
     expect(standingOfFeed(feed(fields))).toEqual({ state, words });
   });
 
-  it("counts what has no position yet as well", () => {
+  it("includes events without a position in the lag", () => {
     expect(behindOf({ behind: "3", notNumbered: "2", oldestAt: NOW })).toBe(5);
-    expect(behindOf({ behind: "3", notNumbered: "2", oldestAt: null })).toBe(0); // all of other partitions
+    expect(behindOf({ behind: "3", notNumbered: "2", oldestAt: null })).toBe(0); // all of these events belong to other partitions
   });
 });
 
-describe("how a worker stands", () => {
+describe("the status of a worker", () => {
   it.each([
     [{}, "done", "alive"],
     [{ heartbeatAt: ago(41_000) }, "failed", "no heartbeat for 41 s"],
@@ -141,18 +141,18 @@ describe("how a worker stands", () => {
     [{ heartbeatAt: ago(41_000), stoppedAt: ago(30_000), shards: 0 }, true],
     [{ heartbeatAt: ago(99_000), stoppedAt: ago(90_000), shards: 0 }, false],
     [{ heartbeatAt: ago(99_000), stoppedAt: ago(90_000) }, true],
-  ])("%j may hold what could be handed back: %j", (fields, may) => {
+  ])("%j may hold leases: %j", (fields, may) => {
     expect(mayHoldLeases(worker(fields))).toBe(may);
   });
 
-  it("is named by its machine and process", () => {
+  it("is named by its host and process id", () => {
     expect(workerName("till-1:4182:9f")).toBe("till-1 4182");
     expect(workerName("memory")).toBe("memory");
   });
 });
 
-describe("the trend of one of them", () => {
-  it("is told by kind, project and name; nothing where nothing waited", () => {
+describe("a consumer's backlog trend", () => {
+  it("is looked up by kind, project and name, and is undefined without a backlog", () => {
     const of = { kind: "relay", project: "shop", name: "kafka" } as const;
     const trend = { ...TREND, lines: [{ ...of, waiting: [0, 4], ageMs: [0, 9] }] };
 
@@ -161,7 +161,7 @@ describe("the trend of one of them", () => {
   });
 });
 
-describe("what nobody looked at", () => {
+describe("missing samples", () => {
   const trend = (bucketMs: number, count: number, missing: number): Pipes["trend"] => ({
     ...TREND,
     bucketMs,
@@ -177,13 +177,13 @@ describe("what nobody looked at", () => {
       trend(14_400_000, 42, 5),
       "No sample was recorded in 5 of the 41 spans of 4 h before this one.",
     ],
-  ])("is told in the unit of the chart: %#", (of, words) => {
+  ])("are described in the chart's time unit: %#", (of, words) => {
     expect(missingInWords(of)).toBe(words);
   });
 });
 
-describe("the fence tokens of leases", () => {
-  it("are told as one, or from the least to the greatest", () => {
+describe("the fencing tokens of leases", () => {
+  it("are formatted as one token or a range", () => {
     const lease = { project: "shop", owner: "host:1:x", shards: 2, leasedUntil: NOW };
 
     expect(tokensInWords({ ...lease, lowestToken: "8", highestToken: "8" })).toBe("#8");
@@ -191,8 +191,8 @@ describe("the fence tokens of leases", () => {
   });
 });
 
-describe("the page in one line", () => {
-  it("counts what waits, relays, feeds by name, and workers that live", () => {
+describe("the page summary", () => {
+  it("counts pending deliveries, relays, distinct feeds and live workers", () => {
     const pipes = {
       now: NOW,
       isCut: true,
@@ -212,7 +212,7 @@ describe("the page in one line", () => {
   });
 });
 
-describe("who holds a topic up", () => {
+describe("a transaction that blocks a topic", () => {
   const holder = {
     topic: "events",
     pid: 4182,
@@ -224,7 +224,7 @@ describe("who holds a topic up", () => {
     now: NOW,
     oldestPendingAt: NOW,
   };
-  it("is named with its process and for how long, as far as may be seen", () => {
+  it("is described by its process and age, where these are visible", () => {
     expect(holderInWords(holder)).toBe(
       "A transaction of billing-import (server process 4182, open for 4 min 12 s) is older than the pending events.",
     );
@@ -234,7 +234,7 @@ describe("who holds a topic up", () => {
     expect(holderInWords({ ...holder, pid: null })).toBe("A prepared transaction is open.");
   });
 
-  it("is told only once it is open for longer than any publisher should be", () => {
+  it("is reported only when it has been open longer than a normal publish", () => {
     const brief = { ...holder, openSince: ago(800) };
     const unknown = { ...holder, openSince: null };
     expect(lastingHolders([brief, holder, unknown])).toEqual([holder, unknown]);

@@ -5,7 +5,6 @@ import type { RouterOutputs } from "@/trpc/react.tsx";
 import type { StateName } from "@/ui/state-table.ts";
 import type { TrendValue } from "@/ui/trend-runs.ts";
 
-/** Everything the page shows. */
 export type Pipes = RouterOutputs["pipes"]["get"];
 export type OutboxLine = Pipes["outbox"][number];
 export type Feed = Pipes["feeds"][number];
@@ -14,18 +13,22 @@ export type Holder = Pipes["holders"][number];
 export type Lease = Pipes["leases"][number];
 type TrendLine = Pipes["trend"]["lines"][number];
 
-/** How something stands, as its glyph, and in words. */
+/** A row's status icon and text. */
 export interface Standing {
   readonly state: StateName;
   readonly words: string;
 }
 
-/** A worker says that it lives every few seconds. */
-const SILENT_MS = 15_000;
-/** A feed whose oldest event is so old does not merely work through a burst. */
-const STILL_MS = 60_000;
+/** A worker without a heartbeat for this long is considered dead. Heartbeats are sent every few seconds. */
+const HEARTBEAT_TIMEOUT_MS = 15_000;
+/**
+ * A feed is stalled, not just working through a burst, once its oldest event and its last progress are both this old.
+ */
+const FEED_STALLED_MS = 60_000;
 
-/** What takes it; the project stands for events of types that no route takes, which become dead letters. */
+/**
+ * The kind of consumer. A row named after the project holds events that no route matches, which become dead letters.
+ */
 export function takerWords({ kind, project, name }: OutboxLine): "relay" | "machine" | "unrouted" {
   if (kind === "relay") return "relay";
   return name === project ? "unrouted" : "machine";
@@ -52,7 +55,7 @@ export function standingOfFeed(feed: Feed): Standing {
   if (feed.oldestAt === null) return { state: "done", words: "all delivered" };
   const ageMs = feed.now.getTime() - feed.oldestAt.getTime();
   const advancedMs = feed.now.getTime() - (feed.advancedAt ?? feed.registeredAt).getTime();
-  return ageMs > STILL_MS && advancedMs > STILL_MS
+  return ageMs > FEED_STALLED_MS && advancedMs > FEED_STALLED_MS
     ? { state: "stuck", words: "stalled" }
     : { state: "waiting", words: "moving" };
 }
@@ -60,46 +63,47 @@ export function standingOfFeed(feed: Feed): Standing {
 export function standingOfWorker(worker: Worker): Standing {
   const silentMs = worker.now.getTime() - worker.heartbeatAt.getTime();
   if (worker.stoppedAt !== null) return { state: "unreachable", words: "stopped" };
-  return silentMs > SILENT_MS
+  return silentMs > HEARTBEAT_TIMEOUT_MS
     ? { state: "failed", words: `no heartbeat for ${formatDuration(silentMs)}` }
     : { state: "done", words: "alive" };
 }
 
 /**
- * Whether it may still hold something that could be handed back: one that stopped, or was found gone, holds nothing once its leases are
- * over.
+ * Whether a worker that is no longer alive may still hold leases to release. One that stopped, or was marked as gone,
+ * holds none once they have expired.
  */
 export function mayHoldLeases(worker: Worker): boolean {
   if (standingOfWorker(worker).state === "done") return false;
   const silentMs = worker.now.getTime() - worker.heartbeatAt.getTime();
-  return worker.stoppedAt === null || worker.shards > 0 || silentMs < LEASES_OVER_MS;
+  return worker.stoppedAt === null || worker.shards > 0 || silentMs < LEASES_EXPIRED_MS;
 }
 
-/** Leases of calls last longest: a quarter of a minute, unless they are renewed. */
-const LEASES_OVER_MS = 60_000;
+/** By this time all of a worker's leases have expired. Call leases last longest: 15 s by default, unless renewed. */
+const LEASES_EXPIRED_MS = 60_000;
 
-/** How many events a partition has still to hand on, at most: those of other partitions between them are counted too. */
+/** An upper bound on a partition's undelivered events. It includes interleaved events of other partitions. */
 export function behindOf(feed: Pick<Feed, "behind" | "notNumbered" | "oldestAt">): number {
   return feed.oldestAt === null ? 0 : Number(feed.behind) + Number(feed.notNumbered);
 }
 
-/** Whatever publishes holds its topic up for a moment; this long is no moment. */
-const LASTING_MS = 5_000;
+/** Every publishing transaction blocks its topic briefly. Only those open for this long are reported. */
+const LONG_TRANSACTION_MS = 5_000;
 
-/** Transactions that hold feeds up and will not be over by the time they are read about. */
+/** The transactions that have blocked feeds long enough to report, or whose age is unknown. */
 export function lastingHolders(holders: readonly Holder[]): readonly Holder[] {
   return holders.filter(
-    ({ openSince, now }) => openSince === null || now.getTime() - openSince.getTime() >= LASTING_MS,
+    ({ openSince, now }) =>
+      openSince === null || now.getTime() - openSince.getTime() >= LONG_TRANSACTION_MS,
   );
 }
 
-/** The worker behind an id: `host:pid:…`. */
+/** A short display name for a worker id of the form `host:pid:…`. */
 export function workerName(id: string): string {
   const [host = id, pid] = id.split(":");
   return pid === undefined ? host : `${host} ${pid}`;
 }
 
-/** How much waited for one of them, bucket by bucket; undefined: nothing did. */
+/** A consumer's backlog per time bucket; undefined if it had none. */
 export function trendOf(
   { trend }: Pick<Pipes, "trend">,
   of: Pick<TrendLine, "kind" | "project" | "name">,
@@ -109,7 +113,10 @@ export function trendOf(
   )?.waiting;
 }
 
-/** In how much of the chart nobody looked; undefined: somebody always did. The running bucket is always looked at. */
+/**
+ * Describes how many of the chart's buckets have no sample; undefined if all have one. The current bucket always has a
+ * sample.
+ */
 export function missingInWords({ bucketMs, all, missing }: Pipes["trend"]): string | undefined {
   if (missing === 0) return undefined;
   const of = all.waiting.length - 1;
@@ -125,12 +132,12 @@ export function missingInWords({ bucketMs, all, missing }: Pipes["trend"]): stri
 const MINUTE_MS = 60_000;
 const HOUR_MS = 3_600_000;
 
-/** The fence tokens of some leases: `#812`, or the least and the greatest. */
+/** The leases' fencing tokens: `#812`, or the range from lowest to highest. */
 export function tokensInWords({ lowestToken, highestToken }: Lease): string {
   return lowestToken === highestToken ? `#${lowestToken}` : `#${lowestToken}–${highestToken}`;
 }
 
-/** The page in one line. */
+/** The page's one-line summary. */
 export function pipesInWords(pipes: Pipes): string {
   const waiting = pipes.outbox.reduce((sum, line) => sum + line.waiting, 0);
   const feeds = new Set(pipes.feeds.map(({ project, name }) => `${project}/${name}`)).size;
@@ -145,7 +152,7 @@ export function pipesInWords(pipes: Pipes): string {
   ].join(", ");
 }
 
-/** Who holds a topic up, and for how long. */
+/** Describes the transaction that blocks a topic, and how long it has been open. */
 export function holderInWords(holder: Holder): string {
   if (holder.pid === null) return "A prepared transaction is open.";
   const who = holder.application || holder.user || "a session";

@@ -4,7 +4,7 @@ import type { Pipes } from "./pipes.ts";
 /** A recurring schedule with its runs. */
 export type Schedule = Pipes["schedules"][number];
 
-/** A worker polls about once per second. */
+/** A run overdue by this much is late, since workers poll about once per second. */
 const LATE_MS = 10_000;
 
 const SKIP_REASONS = {
@@ -13,17 +13,16 @@ const SKIP_REASONS = {
   paused: "paused",
 } as const;
 
-/** `2027-01-01 03:00:00` */
+/** Formats as `2027-01-01 03:00:00`. */
 export function localWords(isoTime: string): string {
   return isoTime.slice(0, 19).replace("T", " ");
 }
 
-/** What a run does. */
 export function targetWords({ target }: Pick<Schedule, "target">): string {
   return "machine" in target ? `starts ${target.machine}` : `publishes ${target.type}`;
 }
 
-/** Which occurrences were skipped, and why. */
+/** Describes which occurrences were skipped, and why. */
 export function skipWords(run: Extract<Schedule["runs"][number], { kind: "skipped" }>): string {
   const until = run.until === run.scheduledFor ? "" : ` to ${localWords(run.until)}`;
   return `${localWords(run.scheduledFor)}${until} skipped: ${SKIP_REASONS[run.reason]}`;

@@ -96,7 +96,7 @@ it.each([
   expect(screen.queryByText(/the cause is fixed/) !== null).toBe(isOffered);
 });
 
-it("names a group of failed sagas by its step and error", async () => {
+it("describes a group of failed sagas by its step and error", async () => {
   const filter = { machine: "pay", failure: "b0d9", failedStep: "ship", failedWith: "timed out" };
   drawWithAnswers(<JobPage id="j-1" />, {
     "session.me": () => ({ permissions: [], role: "viewer" }),

@@ -16,7 +16,7 @@ export function isOfInstances({ kind }: Pick<Job, "kind">): boolean {
   return VERBS[kind] !== undefined;
 }
 
-/** What a job on instances does: `Send SHIPPED`, `Migrate to version 2`. */
+/** Describes an instance job's action: `Send SHIPPED`, `Migrate to version 2`. */
 export function actionWords({ kind, action }: Pick<Job, "kind" | "action">): string {
   const verb = VERBS[kind] ?? kind;
   if (kind === "send") return `${verb} ${String(action?.event)}`;
@@ -43,7 +43,7 @@ const FILTER_NAMES: Readonly<Record<string, string>> = {
   consideredMax: "incomplete: the filter considered only",
 };
 
-/** The filter that a job's instances were selected by. */
+/** Describes the filter that selected a job's instances. */
 export function instanceFilterWords(filter: Job["filter"]): string {
   return Object.entries(filter)
     .filter(([name]) => name !== "failure" || !("failedWith" in filter))

@@ -29,7 +29,7 @@ import { isNothingToApply, isOfInstances } from "./instance-job-words.ts";
 import { isMoving, type Job, jobTitle, stateLook } from "./job-words.ts";
 import { useSpeed } from "./use-speed.ts";
 
-/** One job: how far it has come, what each letter came to, and how to slow, stop or end it. */
+/** One job's progress, item outcomes and controls. */
 export function JobPage({ id }: { readonly id: string }) {
   const trpc = useTRPC();
   const query = useLiveQuery(
@@ -52,12 +52,12 @@ export function JobPage({ id }: { readonly id: string }) {
   }
   return (
     <QueryView query={query} what="the job" consequence="The job is unaffected." rows={10}>
-      {(job) => <Shown job={job} seenAtMs={query.dataUpdatedAt} />}
+      {(job) => <JobDetails job={job} seenAtMs={query.dataUpdatedAt} />}
     </QueryView>
   );
 }
 
-function Shown({ job, seenAtMs }: { readonly job: Job; readonly seenAtMs: number }) {
+function JobDetails({ job, seenAtMs }: { readonly job: Job; readonly seenAtMs: number }) {
   const me = useMe();
   const speed = useSpeed(job, seenAtMs);
   const { tone, glyph, label } = stateLook(job);

@@ -11,8 +11,8 @@ import {
 } from "./job-words.ts";
 import { speedOf } from "./use-speed.ts";
 
-describe("words about a job", () => {
-  it("say what it does, and how it stands", () => {
+describe("job labels", () => {
+  it("describe the job's kind and status", () => {
     expect(jobTitle({ kind: "replay", dryRun: true, letters: 1 })).toBe("Dry run of 1 dead letter");
     expect(jobTitle({ kind: "resolve", dryRun: false, letters: 209 })).toBe(
       "Resolution of 209 dead letters",
@@ -31,7 +31,7 @@ describe("words about a job", () => {
     expect(pauseWords({ pauseShare: 1 })).toBe("never");
   });
 
-  it("say of a letter what it came to, or would", () => {
+  it("describe an item's actual or predicted outcome", () => {
     const refused = { state: "failed", outcome: "refused" };
     expect(itemLook(refused, { kind: "replay", dryRun: true }).label).toBe("would be refused");
     expect(itemLook(refused, { kind: "replay", dryRun: false }).label).toBe("refused");
@@ -50,7 +50,7 @@ describe("words about a job", () => {
     ).toBe("held back");
   });
 
-  it("name the filter that is chosen, also one that only a link chooses, and one that finds nothing by now", () => {
+  it("include the selected filter, even if it is link-only or has no matches", () => {
     const job = {
       kind: "replay",
       dryRun: true,
@@ -70,14 +70,14 @@ describe("words about a job", () => {
     expect(labels("all")).not.toContain("Waiting 0");
   });
 
-  it("say what the letters were found by", () => {
+  it("describe the filter that selected the dead letters", () => {
     expect(filterWords({})).toBe("all open dead letters");
     expect(filterWords({ consumer: "mail", ids: 3 })).toBe("machine mail, selected manually: 3");
   });
 });
 
 describe("speedOf", () => {
-  it("is not known from one look, nor from two at once", () => {
+  it("requires two samples at least a second apart", () => {
     expect(speedOf([{ atMs: 0, ended: 5 }])).toBeUndefined();
     expect(
       speedOf([

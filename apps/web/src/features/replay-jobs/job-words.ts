@@ -8,13 +8,13 @@ import type { Share } from "@/ui/meter.tsx";
 import type { Tone } from "@/ui/state-table.ts";
 import { isOfInstances } from "./instance-job-words.ts";
 
-/** A bulk replay, a rehearsal of one, or letters being resolved. */
+/** A bulk operation on dead letters or instances, or a dry run of one. */
 export type Job = RouterOutputs["replayJobs"]["get"];
 type Item = RouterOutputs["replayJobs"]["items"][number];
-/** Which letters of a job are listed. */
+/** The filter for a job's item list. */
 export type Which = NonNullable<RouterInputs["replayJobs"]["items"]["which"]>;
 
-/** What a job does: `Replay of 209 letters`. */
+/** For example, `Replay of 209 dead letters`. */
 export function jobTitle({
   kind,
   dryRun,
@@ -30,7 +30,6 @@ const BULK_NOUNS: Readonly<Partial<Record<Job["kind"], string>>> = {
   cancel: "terminate",
 };
 
-/** What kind of job it is. */
 export function kindWords({ kind, dryRun }: Pick<Job, "kind" | "dryRun">): string {
   const noun = BULK_NOUNS[kind] ?? kind;
   if (isOfInstances({ kind })) return dryRun ? `Dry run: bulk ${noun}` : `Bulk ${noun}`;
@@ -38,13 +37,13 @@ export function kindWords({ kind, dryRun }: Pick<Job, "kind" | "dryRun">): strin
   return kind === "resolve" ? "Resolution" : "Replay";
 }
 
-interface StateLook {
+interface JobBadge {
   readonly label: string;
   readonly tone: Tone;
   readonly glyph: GlyphName;
 }
 
-/** A job's status. A finished job is green only if nothing failed, and it sent no imported messages. */
+/** A job's status badge. A finished job is green only if nothing failed and it sent no imported messages. */
 export function stateLook(
   job: Pick<
     Job,
@@ -58,7 +57,7 @@ export function stateLook(
     | "failedAgain"
     | "replay"
   >,
-): StateLook {
+): JobBadge {
   const { failedAgain = 0, replay } = job;
   switch (job.state) {
     case "running":
@@ -88,12 +87,12 @@ export function stateLook(
   }
 }
 
-/** Whether anything can still come of it. */
+/** Whether the job is running or still has items in flight. */
 export function isMoving({ state, open }: Pick<Job, "state" | "open">): boolean {
   return state === "running" || open > 0;
 }
 
-/** How the letters are spread, for one bar. */
+/** The item counts by status, for the progress bar. */
 export function sharesOf(job: Job): readonly Share[] {
   const {
     succeeded,
@@ -117,38 +116,38 @@ export function sharesOf(job: Job): readonly Share[] {
   return [
     { label: succeededWords(job), count: succeeded - sent, tone: "green" },
     ...(sent > 0 ? sends : []),
-    { label: failedWords(job), count: failed, tone: "red" },
+    { label: failedLabel(job), count: failed, tone: "red" },
     { label: "held back", count: held, tone: "amber" },
     { label: "skipped", count: skipped, tone: "plain" },
-    { label: openWords(job), count: open, tone: "blue" },
+    { label: inFlightLabel(job), count: open, tone: "blue" },
     { label: "waiting", count: waiting, tone: "faint" },
   ];
 }
 
-/** What it means here that a letter succeeded. */
+/** The label for this job's successful items. */
 export function succeededWords({ kind, dryRun }: Pick<Job, "kind" | "dryRun">): string {
   if (dryRun) return "passed";
   return kind === "resolve" ? "resolved" : "succeeded";
 }
 
 /** A restarted saga is in flight until it fails again or gets past the step that had failed. */
-function openWords({ kind, dryRun }: Pick<Job, "kind" | "dryRun">): string {
+function inFlightLabel({ kind, dryRun }: Pick<Job, "kind" | "dryRun">): string {
   return kind === "restart" && !dryRun ? "awaiting outcome" : "in flight";
 }
 
-function failedWords({ dryRun }: Pick<Job, "dryRun">): string {
+function failedLabel({ dryRun }: Pick<Job, "dryRun">): string {
   return dryRun ? "would fail" : "failed";
 }
 
-/** When a job pauses by itself. */
+/** Describes the job's auto-pause threshold. */
 export function pauseWords({ pauseShare }: Pick<Job, "pauseShare">): string {
   if (pauseShare >= 1) return "never";
   return `when more than ${Math.round(pauseShare * 100)} % fail`;
 }
 
 /**
- * Filters of the letters of a job, with how many each finds. The one that is `chosen` is among them also if it finds none, or is
- * only ever chosen by a link.
+ * The item filters with their counts. The `chosen` filter is always included, even if it has no matches or can be
+ * selected only by a link.
  */
 export function whichOptions(
   job: Job,
@@ -165,16 +164,16 @@ export function whichOptions(
     sent = 0,
     failedAgain = 0,
   } = job;
-  const sentWords = sent === succeeded ? "sent" : "succeeded or sent";
+  const sentLabel = sent === succeeded ? "sent" : "succeeded or sent";
   const counted: readonly (readonly [Which, string, number])[] = [
     ["all", "All", letters],
     ["notThrough", "Unsuccessful", failed + failedAgain + held + skipped],
-    ["succeeded", sent > 0 && !job.dryRun ? sentWords : succeededWords(job), succeeded],
+    ["succeeded", sent > 0 && !job.dryRun ? sentLabel : succeededWords(job), succeeded],
     ["failedAgain", "Failed again", failedAgain],
-    ["failed", failedWords(job), failed],
+    ["failed", failedLabel(job), failed],
     ["held", "Held back", held],
     ["skipped", "Skipped", skipped],
-    ["open", openWords(job), open],
+    ["open", inFlightLabel(job), open],
     ["waiting", "Waiting", waiting],
   ];
   return counted
@@ -209,7 +208,7 @@ const OUTCOMES: Readonly<Record<string, { readonly dry: string; readonly real: s
   lost: { dry: "unknown", real: "unknown" },
 };
 
-/** How one letter of a job stands. */
+/** An item's status label and tone. */
 export function itemLook(
   {
     state,
@@ -221,7 +220,7 @@ export function itemLook(
   { kind, dryRun }: Pick<Job, "kind" | "dryRun">,
 ): { readonly label: string; readonly tone: Tone } {
   const look = ITEM_STATES[state] ?? { label: state, tone: "plain" as const };
-  if (state === "open") return { ...look, label: openWords({ kind, dryRun }) };
+  if (state === "open") return { ...look, label: inFlightLabel({ kind, dryRun }) };
   if (outcome === null) return look;
   if (replay) return { label: replay.label.toLowerCase(), tone: SEND_LOOKS[replay.state].tone };
   if (sentAt) return { label: "would be sent", tone: "teal" };
@@ -243,7 +242,7 @@ export function itemLook(
   return { ...look, label: words ? words[dryRun ? "dry" : "real"] : outcome };
 }
 
-/** What its letters were found by, in words. */
+/** Describes the filter that selected the job's dead letters. */
 export function filterWords(filter: Readonly<Record<string, unknown>>): string {
   const names: Readonly<Record<string, string>> = {
     consumer: "machine",
@@ -274,7 +273,7 @@ const EXPLANATIONS: Readonly<Record<string, string>> = {
   failed: "No error was recorded; see the dead letter’s history.",
 };
 
-/** Why an item did not succeed: its error, or else what its status means. For one that did, its notes. */
+/** Why an item did not succeed: its error, or else an explanation of its status. For a successful item, its notes. */
 export function itemDetails(item: {
   readonly state: string;
   readonly outcome: string | null;

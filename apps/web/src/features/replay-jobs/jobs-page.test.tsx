@@ -18,13 +18,13 @@ const answers = {
 afterEach(cleanup);
 
 describe("JobsPage", () => {
-  it("says that there is nothing yet on its first page only", async () => {
+  it("shows the 'No replay jobs yet' message on an empty first page", async () => {
     address.search = "";
     drawWithAnswers(<JobsPage />, answers);
     expect(await screen.findByText("No replay jobs yet.")).toBeDefined();
   });
 
-  it("leads back to the first page from an empty one further on", async () => {
+  it("links back to the first page from an empty later page", async () => {
     address.search = "after=j-50";
     drawWithAnswers(<JobsPage />, answers);
     expect(await screen.findByText(/^No older results/)).toBeDefined();

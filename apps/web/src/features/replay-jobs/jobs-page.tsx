@@ -26,7 +26,7 @@ import { type Job, kindWords, sharesOf, stateLook } from "./job-words.ts";
 const PAGE_ROWS = 50;
 const REFRESH_MS = 500;
 
-/** What was replayed, rehearsed or resolved many letters at a time, the newest first. */
+/** Lists bulk jobs and their dry runs, newest first. */
 export function JobsPage() {
   const trpc = useTRPC();
   const url = useUrlParams();

@@ -2,7 +2,7 @@ import { useEffect, useState } from "react";
 import { endedOf } from "@/lib/replay-outcomes.ts";
 import { isMoving, type Job } from "./job-words.ts";
 
-/** A look at a job: when, and how many letters had ended. */
+/** How many of a job's items had finished at a given time. */
 export interface Sample {
   readonly atMs: number;
   readonly ended: number;
@@ -10,7 +10,7 @@ export interface Sample {
 
 const WINDOW_MS = 10_000;
 
-/** Letters a second over the last looks; undefined until there are two some time apart. Pure. */
+/** Items per second across the samples; undefined until they span at least a second. */
 export function speedOf(samples: readonly Sample[]): number | undefined {
   const [first] = samples;
   const last = samples.at(-1);
@@ -18,7 +18,7 @@ export function speedOf(samples: readonly Sample[]): number | undefined {
   return ((last.ended - first.ended) * 1_000) / (last.atMs - first.atMs);
 }
 
-/** How fast a job goes just now, from what this page has seen of it. */
+/** A job's current speed, measured from the updates that this page has received. */
 export function useSpeed(job: Job, seenAtMs: number): number | undefined {
   const [samples, setSamples] = useState<readonly Sample[]>([]);
   const ended = endedOf(job);

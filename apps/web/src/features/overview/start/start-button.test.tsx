@@ -12,7 +12,7 @@ vi.mock("next/navigation", () => ({
 
 beforeAll(() => {
   HTMLDialogElement.prototype.showModal = function show() {
-    this.open = true; // jsdom has no dialogs
+    this.open = true; // jsdom does not implement `showModal`
   };
 });
 afterEach(cleanup);
@@ -21,7 +21,7 @@ const type = (label: RegExp, value: string) =>
   fireEvent.change(screen.getByLabelText(label), { target: { value } });
 const submit = () => screen.getByRole<HTMLButtonElement>("button", { name: "Start" });
 
-it("prefills the input, needs a reason, shows a refusal at its field, and opens the new instance", async () => {
+it("prefills the input, requires a reason, shows a refusal at its field, and opens the new instance", async () => {
   drawWithAnswers(<StartButton machineIds={["booking"]} />, {
     "session.me": () => ({ permissions: ["view", "operate"] }),
     "machines.starts": () => [{ takes: "input", example: { value: { amount: 0 } } }],

@@ -11,10 +11,10 @@ import { type Start, StartForm } from "./start-form.tsx";
 
 const TITLE = "Start an instance";
 
-/** Opens the form, for roles that may operate. `?start=<machine>` in the URL opens it too. */
+/** Opens the start form, for users with the `operate` permission. `?start=<machine>` in the URL also opens it. */
 export function StartButton(props: {
   readonly machineIds: readonly string[];
-  /** The machine that the form opens with; default the first. */
+  /** The preselected machine. Defaults to the first. */
   readonly machineId?: string;
   readonly kind?: "solid";
 }) {
@@ -86,7 +86,6 @@ function StartChoices(props: {
   );
 }
 
-/** Chooses one of the machines. */
 export function MachineSelect(props: {
   readonly machineId: string;
   readonly machineIds: readonly string[];

@@ -18,7 +18,7 @@ export type Start = RouterOutputs["machines"]["starts"][number];
 export function StartForm(props: {
   readonly machineId: string;
   readonly start: Start;
-  /** The controls that choose the machine and the start. */
+  /** The controls for selecting the machine and how to start it. */
   readonly choices: ReactNode;
   readonly onClose: () => void;
 }) {
@@ -39,7 +39,7 @@ export function StartForm(props: {
     }),
   );
   const order = { machineId, subject: subject.trim(), takes, event, data };
-  // An answer is shown only while the form holds what it was about.
+  // Show a response only while the form still matches the request that produced it.
   const isAnswered = Object.entries(order).every(
     ([name, value]) => mutation.variables?.[name as keyof typeof order] === value,
   );

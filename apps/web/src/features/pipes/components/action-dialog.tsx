@@ -4,15 +4,15 @@ import { Dialog, DialogFooter } from "@/ui/dialog.tsx";
 import { ReasonField } from "@/ui/reason-field.tsx";
 
 /**
- * Something that is done to a pipe: what it asks for, what it would do, and the reason. It is done only after a dry run of the same
- * choice, and never by the Enter key.
+ * Dialog for an action on a feed, schedule or worker, with its fields, dry run result and reason. Confirming requires a
+ * dry run of the same inputs. Enter never confirms.
  */
 export function ActionDialog(props: {
   readonly title: string;
   readonly onClose: () => void;
-  /** Fields of the choice, if there is one. */
+  /** The action's input fields, if any. */
   readonly children?: ReactNode;
-  /** What the dry run said; undefined: it was not run for this choice. */
+  /** The dry run's result; undefined if none has run for the current inputs. */
   readonly wouldDo: ReactNode | undefined;
   readonly error: string | undefined;
   readonly isBusy: boolean;
@@ -20,7 +20,7 @@ export function ActionDialog(props: {
   readonly onDryRun?: () => void;
   readonly verb: string;
   readonly onDo: (reason: string) => void;
-  /** The same for a terminal. */
+  /** The equivalent CLI command. */
   readonly command?: string;
 }) {
   const { title, onClose, wouldDo, error, isBusy, verb } = props;

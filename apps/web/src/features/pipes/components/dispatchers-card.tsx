@@ -12,7 +12,7 @@ const PARTS = [
   { key: "deadLettered", label: "dead letter", tone: "red" },
 ] as const satisfies readonly (Omit<Share, "count"> & { key: string })[];
 
-/** What became of what machines and relays were given, by the engine's counts. */
+/** Delivery outcomes per machine and relay, from the engine's counters. */
 export function DispatchersCard(props: { readonly pipes: Pipes; readonly range: ChartRange }) {
   const { dispatchers, now } = props.pipes;
   const span = RANGE_WORDS[props.range];

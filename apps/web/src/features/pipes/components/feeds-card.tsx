@@ -10,11 +10,11 @@ import { behindOf, type Feed, type Pipes, standingOfFeed, trendOf, workerName } 
 import { StandingCell } from "./standing-cell.tsx";
 import { TrendCell } from "./trend-cell.tsx";
 
-/** How far each feed has come, who leads it, and what stands in its way. */
+/** Each feed partition's position, leader, lag and status. */
 export function FeedsCard(props: {
   readonly pipes: Pipes;
   readonly range: ChartRange;
-  /** Absent for those who may not. */
+  /** Undefined if the user lacks the `operate` permission. */
   readonly onMove: ((feed: Feed) => void) | undefined;
 }) {
   const { feeds, now } = props.pipes;

@@ -6,7 +6,7 @@ import { useReadAgain } from "@/trpc/read-again.ts";
 import { type Worker, workerName } from "../pipes.ts";
 import { ActionDialog } from "./action-dialog.tsx";
 
-/** Takes from a dead worker what it holds, so that others go on at once. */
+/** Releases a dead worker's leases so that other workers take over immediately. */
 export function HandBackDialog(props: { readonly worker: Worker; readonly onClose: () => void }) {
   const { worker, onClose } = props;
   const trpc = useTRPC();

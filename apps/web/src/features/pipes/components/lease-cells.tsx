@@ -2,10 +2,10 @@ import { formatDuration } from "@/lib/format-duration.ts";
 import { Td } from "@/ui/table.tsx";
 import { type Lease, tokensInWords, workerName } from "../pipes.ts";
 
-/** More holders than these are told as a number. */
+/** Further lease holders are shown only as a count. */
 const SHOWN = 3;
 
-/** Two cells: who holds the lanes, under which fence tokens, and how long the leases last unless they are renewed. */
+/** Two cells: the lease holders with their fencing tokens, and the time left on their leases. */
 export function LeaseCells(props: { readonly leases: readonly Lease[]; readonly now: Date }) {
   const { leases, now } = props;
   const shown = leases.slice(0, SHOWN);

@@ -19,7 +19,7 @@ const KINDS = [
 ] as const;
 type Kind = (typeof KINDS)[number]["value"];
 
-/** Puts a feed somewhere else: what follows is handed on, again if it was before. */
+/** Moves a feed's cursors. Events after the new position are delivered, including any already delivered. */
 export function MoveFeedDialog(props: { readonly feed: Feed; readonly onClose: () => void }) {
   const { feed, onClose } = props;
   const trpc = useTRPC();
@@ -33,10 +33,10 @@ export function MoveFeedDialog(props: { readonly feed: Feed; readonly onClose: (
   const choose = (next: Kind, value: string) => {
     setKind(next);
     setText(value);
-    dryRun.reset(); // it was of another choice
+    dryRun.reset(); // the dry run was for the previous target
   };
-  const to = startOf(kind, text);
-  const of = { project: feed.project, feed: feed.name };
+  const to = parseTarget(kind, text);
+  const feedKey = { project: feed.project, feed: feed.name };
   const failed = real.error ?? dryRun.error;
   return (
     <ActionDialog
@@ -52,10 +52,10 @@ export function MoveFeedDialog(props: { readonly feed: Feed; readonly onClose: (
       }
       error={to === undefined ? "no position and no time" : failed ? messageOf(failed) : undefined}
       isBusy={to === undefined || dryRun.isPending || real.isPending}
-      onDryRun={() => to && dryRun.mutate({ ...of, to, dryRun: true })}
+      onDryRun={() => to && dryRun.mutate({ ...feedKey, to, dryRun: true })}
       verb="Move feed"
-      onDo={(reason) => to && real.mutate({ ...of, to, dryRun: false, reason })}
-      command={`sagascope feeds move ${feed.name} --project ${feed.project} --to ${textOf(kind, text)} --reason … --yes`}
+      onDo={(reason) => to && real.mutate({ ...feedKey, to, dryRun: false, reason })}
+      command={`sagascope feeds move ${feed.name} --project ${feed.project} --to ${cliTarget(kind, text)} --reason … --yes`}
     >
       <Segmented
         label="Move to"
@@ -80,13 +80,13 @@ export function MoveFeedDialog(props: { readonly feed: Feed; readonly onClose: (
   );
 }
 
-function startOf(kind: Kind, text: string): Start | undefined {
+function parseTarget(kind: Kind, text: string): Start | undefined {
   if (kind === "earliest" || kind === "latest") return kind;
   if (kind === "position") return /^\d{1,19}$/.test(text) ? { position: text } : undefined;
   const time = new Date(text);
   return Number.isNaN(time.getTime()) ? undefined : { time };
 }
 
-function textOf(kind: Kind, text: string): string {
+function cliTarget(kind: Kind, text: string): string {
   return kind === "earliest" || kind === "latest" ? kind : text;
 }

@@ -11,7 +11,7 @@ import { LeaseCells } from "./lease-cells.tsx";
 import { StandingCell } from "./standing-cell.tsx";
 import { TrendCell } from "./trend-cell.tsx";
 
-/** What waits, for whom and since when. */
+/** The backlog and its age for each consumer. */
 export function OutboxCard(props: { readonly pipes: Pipes; readonly range: ChartRange }) {
   const { pipes, range } = props;
   const { outbox, isCut, now } = pipes;

@@ -5,7 +5,7 @@ import { useReadAgain } from "@/trpc/read-again.ts";
 import { type Schedule, targetWords } from "../schedules.ts";
 import { ActionDialog } from "./action-dialog.tsx";
 
-/** What an operator chose to do with a schedule. */
+/** A schedule and the action that the operator selected for it. */
 export interface ScheduleChoice {
   readonly schedule: Schedule;
   readonly action: RouterInputs["pipes"]["actOnSchedule"]["action"];
@@ -13,7 +13,6 @@ export interface ScheduleChoice {
 
 const VERBS = { pause: "Pause", resume: "Resume", run: "Run now" } as const;
 
-/** Asks for the reason of an action on a schedule. */
 export function ScheduleDialog(props: ScheduleChoice & { readonly onClose: () => void }) {
   const { schedule, action, onClose } = props;
   const { project, name } = schedule;

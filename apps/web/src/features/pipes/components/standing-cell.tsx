@@ -4,7 +4,6 @@ import { lookOf, TONE_TEXT } from "@/ui/state-table.ts";
 import { Td } from "@/ui/table.tsx";
 import type { Standing } from "../pipes.ts";
 
-/** How a row stands: its glyph, and what that means here. */
 export function StandingCell({ standing }: { readonly standing: Standing }) {
   const { state, words } = standing;
   return (

@@ -7,7 +7,7 @@ import type { Pipes } from "../pipes.ts";
 
 const MINUTES_SOON = 5;
 
-/** What falls due by itself: timers of charts, and events that were scheduled. */
+/** Upcoming chart timers and scheduled events. */
 export function TimersCard({ pipes }: { readonly pipes: Pipes }) {
   const { timers, scheduled } = pipes;
   const soon = timers.byMinute.slice(0, MINUTES_SOON).reduce((sum, count) => sum + count, 0);

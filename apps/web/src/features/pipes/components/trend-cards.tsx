@@ -6,7 +6,7 @@ import { Card, CardHeader } from "@/ui/card.tsx";
 import { TimeChart } from "@/ui/time-chart.tsx";
 import { missingInWords, type Pipes } from "../pipes.ts";
 
-/** How much waited and for how long, as workers recorded it once a minute. */
+/** Charts of the backlog's size and age, which workers sample once per minute. */
 export function TrendCards(props: { readonly pipes: Pipes; readonly range: ChartRange }) {
   const { trend, isCut } = props.pipes;
   const { all, now, sinceMs, bucketMs } = trend;
@@ -45,7 +45,7 @@ export function TrendCards(props: { readonly pipes: Pipes; readonly range: Chart
   );
 }
 
-/** What a point of the chart is. */
+/** The subtitle for each range, including how its points are aggregated. */
 const SPANS = {
   "15m": `last ${RANGE_WORDS["15m"]}`,
   "1h": `last ${RANGE_WORDS["1h"]}`,

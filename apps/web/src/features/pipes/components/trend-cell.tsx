@@ -2,7 +2,7 @@ import { Sparkline } from "@/ui/sparkline.tsx";
 import { Td } from "@/ui/table.tsx";
 import type { TrendValue } from "@/ui/trend-runs.ts";
 
-/** A cell with how much waited as far back as the page looks; nothing where nothing did. */
+/** A sparkline of the backlog over the page's time range, or "no backlog" if there was none. */
 export function TrendCell(props: {
   readonly values: readonly TrendValue[] | undefined;
   readonly isBad?: boolean;

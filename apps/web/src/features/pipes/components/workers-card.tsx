@@ -8,10 +8,10 @@ import { Time } from "@/ui/time.tsx";
 import { mayHoldLeases, type Pipes, standingOfWorker, type Worker, workerName } from "../pipes.ts";
 import { StandingCell } from "./standing-cell.tsx";
 
-/** Who works, and which share of the lanes each holds. */
+/** The workers and the shards that each one leases. */
 export function WorkersCard(props: {
   readonly pipes: Pipes;
-  /** Absent for those who may not. */
+  /** Undefined if the user lacks the `operate` permission. */
   readonly onHandBack: ((worker: Worker) => void) | undefined;
 }) {
   const { workers, now } = props.pipes;

@@ -58,7 +58,7 @@ describe("ApplyButton", () => {
     });
   });
 
-  it("waits for the dry run", () => {
+  it("stays disabled until the dry run has finished", () => {
     const { apply, confirm } = open({ ...DRY_RUN, succeeded: 20, waiting: 100 });
     confirm();
     expect(apply.disabled).toBe(true);

@@ -16,7 +16,7 @@ import { ReasonField } from "@/ui/reason-field.tsx";
 import { actionWords, isNothingToApply } from "../instance-job-words.ts";
 import type { Job } from "../job-words.ts";
 
-/** Applies the action of a dry run on instances, with a reason, a canary and a rate limit. */
+/** Starts the real job for a dry run on instances, with a reason, a canary and a rate limit. */
 export function ApplyButton({ job }: { readonly job: Job }) {
   const [open, setOpen] = useState(false);
   const title = `Apply to ${formatPlural(job.letters, "instance")}`;

@@ -13,7 +13,7 @@ import { filterWords, type Job, pauseWords } from "../job-words.ts";
 export type Approval = RouterOutputs["approvals"]["list"][number];
 type ErasurePlan = NonNullable<RouterOutputs["erasure"]["dryRun"]["plan"]>;
 
-/** `Replay 209 dead letters` */
+/** For example, `Replay 209 dead letters`. */
 export function approvalTitle({ permission, count, action, machineId }: Approval): string {
   if (permission === "erase") return "Erase a customer";
   if (permission === "operate") {
@@ -23,7 +23,7 @@ export function approvalTitle({ permission, count, action, machineId }: Approval
   return `${permission === "replay" ? "Replay" : "Resolve"} ${formatPlural(count ?? 0, "dead letter")}`;
 }
 
-/** What an approver needs in order to judge a request. */
+/** The details that an approver needs to decide on a request. */
 export function ApprovalFacts({ request }: { readonly request: Approval }) {
   const { permission, filter, dryRunId, targetId } = request;
   const facts: Record<string, ReactNode> = {

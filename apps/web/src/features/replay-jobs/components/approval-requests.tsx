@@ -78,7 +78,7 @@ function Request(props: {
     onSettled,
     onSuccess: (started: { readonly id: string }) => {
       if (permission !== "erase") return router.push(paths.replayJob(started.id));
-      // The cache holds the dry run under the same id, and the erased customer's data.
+      // The cache still holds the erased customer's data, and the dry run under the same id.
       void client.resetQueries({ queryKey: trpc.erasure.get.queryKey() });
       void client.invalidateQueries();
       router.push(paths.erasure(started.id));

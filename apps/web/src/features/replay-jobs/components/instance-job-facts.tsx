@@ -11,7 +11,6 @@ const wrapped = (text: string | null | undefined): ReactNode =>
     <span className="block max-h-40 overflow-y-auto whitespace-normal wrap-anywhere">{text}</span>
   ) : undefined;
 
-/** Which instances a job acts on, and what it does to them. */
 export function InstanceJobFacts({ job }: { readonly job: Job }) {
   const entries: readonly (readonly [string, ReactNode])[] = [
     ["action", wrapped(actionWords(job))],

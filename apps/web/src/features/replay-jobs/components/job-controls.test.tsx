@@ -18,22 +18,22 @@ const JOB = {
 
 const controls = (job: Job) => <JobControls job={job} mayChange roleName="responder" />;
 const rate = () => screen.getByRole<HTMLInputElement>("textbox", { name: /Rate/ });
-const atOnce = () => screen.getByRole<HTMLInputElement>("textbox", { name: /Concurrency/ });
+const concurrency = () => screen.getByRole<HTMLInputElement>("textbox", { name: /Concurrency/ });
 
 afterEach(cleanup);
 
 describe("JobControls", () => {
-  it("keeps a pace that is being typed when somebody else sets another, and shows theirs beside it", () => {
+  it("keeps an edited field when another user changes the limits, and updates the other field", () => {
     const { draw } = drawWithAnswers(controls(JOB), {});
     rate().focus();
     fireEvent.change(rate(), { target: { value: "50" } });
     draw(controls({ ...JOB, ratePerSecond: 7, parallel: 4 }));
     expect(rate().value).toBe("50");
     expect(document.activeElement).toBe(rate());
-    expect(atOnce().value).toBe("4");
+    expect(concurrency().value).toBe("4");
   });
 
-  it("sets what was typed, and leaves the focus where it was", async () => {
+  it("saves the typed limits and keeps the focus", async () => {
     const changed = { ...JOB, ratePerSecond: 50 };
     const { draw, callsOf } = drawWithAnswers(controls(JOB), {
       "replayJobs.setPace": () => changed,

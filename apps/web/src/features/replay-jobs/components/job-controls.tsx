@@ -26,26 +26,36 @@ const CHANGES: Readonly<Record<Change, { readonly label: string; readonly says: 
   },
 };
 
-/** Slow it, stop it, let it go on, end it; each for a reason where it is real. */
+/**
+ * Controls to change a job's limits, and to pause, resume or cancel it. Pausing, resuming or cancelling a real job
+ * requires a reason.
+ */
 export function JobControls(props: {
   readonly job: Job;
   readonly mayChange: boolean;
   readonly roleName: string | undefined;
 }) {
   const { job, mayChange, roleName } = props;
-  const [asked, setAsked] = useState<Change>();
+  const [pendingChange, setPendingChange] = useState<Change>();
   const canChange = mayChange && (job.state === "running" || job.state === "paused");
   const toggle = job.state === "paused" ? "resume" : "pause";
   useKeys(
     canChange
-      ? [{ keys: "p", label: `${toggle} the job`, group: "Job", run: () => setAsked(toggle) }]
+      ? [
+          {
+            keys: "p",
+            label: `${toggle} the job`,
+            group: "Job",
+            run: () => setPendingChange(toggle),
+          },
+        ]
       : [],
   );
   return (
     <Card label="Limits" className="flex-none">
       <CardHeader title="Limits" />
       <div className="px-3.5 py-2.5">
-        {canChange ? <PaceForm job={job} /> : <PaceFacts job={job} />}
+        {canChange ? <LimitsForm job={job} /> : <LimitsFacts job={job} />}
         {!mayChange && roleName !== undefined && job.state !== "done" && (
           <Note kind="info" className="mt-2.5" title={`The role ${roleName} is read-only.`}>
             Changing a job needs the responder role.
@@ -53,23 +63,28 @@ export function JobControls(props: {
         )}
         {canChange && (
           <div className="mt-3 flex gap-2">
-            <Button size="sm" onClick={() => setAsked(toggle)}>
+            <Button size="sm" onClick={() => setPendingChange(toggle)}>
               {CHANGES[toggle].label}
             </Button>
-            <Button size="sm" onClick={() => setAsked("cancel")}>
+            <Button size="sm" onClick={() => setPendingChange("cancel")}>
               Cancel the job…
             </Button>
           </div>
         )}
-        {canChange && asked && (
-          <ChangeForm key={asked} job={job} change={asked} onDone={() => setAsked(undefined)} />
+        {canChange && pendingChange && (
+          <ChangeForm
+            key={pendingChange}
+            job={job}
+            change={pendingChange}
+            onDone={() => setPendingChange(undefined)}
+          />
         )}
       </div>
     </Card>
   );
 }
 
-function PaceFacts({ job }: { readonly job: Job }) {
+function LimitsFacts({ job }: { readonly job: Job }) {
   return (
     <KeyValues
       entries={[
@@ -82,8 +97,10 @@ function PaceFacts({ job }: { readonly job: Job }) {
   );
 }
 
-/** Takes hold within a moment: the next letters go at the new pace. What somebody else sets shows where nothing is typed. */
-function PaceForm({ job }: { readonly job: Job }) {
+/**
+ * New limits apply to the next items dispatched. Another user's changes appear in the fields that have not been edited.
+ */
+function LimitsForm({ job }: { readonly job: Job }) {
   const trpc = useTRPC();
   const queryClient = useQueryClient();
   const [typed, setTyped] = useState<{ readonly rate?: string; readonly parallel?: string }>({});
@@ -96,14 +113,16 @@ function PaceForm({ job }: { readonly job: Job }) {
     }),
   );
   const ratePerSecond = rate.trim() === "" ? null : Number(rate);
-  const atOnce = Number(parallel);
-  const isSame = ratePerSecond === job.ratePerSecond && atOnce === job.parallel;
-  const fits =
-    (ratePerSecond === null || ratePerSecond > 0) && Number.isInteger(atOnce) && atOnce > 0;
+  const concurrency = Number(parallel);
+  const isSame = ratePerSecond === job.ratePerSecond && concurrency === job.parallel;
+  const isValid =
+    (ratePerSecond === null || ratePerSecond > 0) &&
+    Number.isInteger(concurrency) &&
+    concurrency > 0;
   const submit = (event: FormEvent) => {
     event.preventDefault();
     setPace.mutate(
-      { id: job.id, ratePerSecond, parallel: atOnce },
+      { id: job.id, ratePerSecond, parallel: concurrency },
       { onSuccess: () => setTyped((now) => (now === typed ? {} : now)) },
     );
   };
@@ -128,7 +147,7 @@ function PaceForm({ job }: { readonly job: Job }) {
         />
       </div>
       <div className="mt-2 flex items-center gap-2.5">
-        <Button size="sm" type="submit" disabled={isSame || !fits || setPace.isPending}>
+        <Button size="sm" type="submit" disabled={isSame || !isValid || setPace.isPending}>
           Save limits
         </Button>
         <span className="text-12 text-ink-3">auto-pause: {pauseWords(job)}</span>

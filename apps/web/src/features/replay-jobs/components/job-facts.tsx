@@ -5,7 +5,7 @@ import { IdText } from "@/ui/id-text.tsx";
 import { Time } from "@/ui/time.tsx";
 import { filterWords, type Job } from "../job-words.ts";
 
-/** Which letters, and how they go. */
+/** The job's frozen selection of dead letters, and its settings. */
 export function JobFacts({ job }: { readonly job: Job }) {
   const left = Object.entries(job.leftOut);
   return (

@@ -34,7 +34,7 @@ const WHICH = [
   "waiting",
 ];
 
-/** What each letter came to; filter and place stand in the URL. */
+/** The outcome of each item. The filter and page are stored in the URL. */
 export function JobItems({ job }: { readonly job: Job }) {
   const trpc = useTRPC();
   const url = useUrlParams();

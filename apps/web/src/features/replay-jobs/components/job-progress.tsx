@@ -7,7 +7,7 @@ import { Distribution } from "@/ui/meter.tsx";
 import { TONE_TEXT } from "@/ui/state-table.ts";
 import { type Job, sharesOf, stateLook } from "../job-words.ts";
 
-/** Preview, canary, run, end; and how many letters are where. */
+/** The job's phase (preview, canary, run, done) and its item counts by status. */
 export function JobProgress({ job }: { readonly job: Job }) {
   return (
     <Card label="Progress" className="flex-none">

@@ -12,14 +12,16 @@ import type { Job } from "../job-words.ts";
 
 const REFRESH_MS = 2_000;
 
-/** A job attempts each item once. This offers the dry run of a new job for those that failed or were held back. */
+/**
+ * A job attempts each item once. This note offers a dry run of a new job for the items that failed or were held back.
+ */
 export function LeftOpenNote({ job, mayRetry }: { readonly job: Job; readonly mayRetry: boolean }) {
   const trpc = useTRPC();
   const client = useTRPCClient();
   const router = useRouter();
   const isInstances = isOfInstances(job);
   const retry = useMutation({
-    /** @returns the address of the dry run; null if nothing is left to retry */
+    /** @returns the dry run's URL; null if nothing is left to retry */
     mutationFn: async (): Promise<string | null> => {
       if (!isInstances) {
         const { id, letters } = await client.replayJobs.selectFailed.mutate({ id: job.id });

@@ -3,7 +3,7 @@ import { Note } from "@/ui/note.tsx";
 import { Time } from "@/ui/time.tsx";
 import type { Job } from "../job-words.ts";
 
-/** What a job that sent imported messages is waiting for, or what is known of them. */
+/** For a job that sent imported messages, shows what it is waiting for, or their known outcome. */
 export function SendsNote({ job }: { readonly job: Job }) {
   const { replay, waitsUntil, sent = 0, failedAgain = 0 } = job;
   if (replay === undefined || failedAgain === sent) return null;
