@@ -6,7 +6,7 @@ import type { useViews, ViewPage } from "./use-views.ts";
 
 const NAME_MAX = 80;
 
-/** Keeps what the page shows under a name; the same name again replaces it. */
+/** Saves the page's current view under a name. Reusing a name replaces that view. */
 export function SaveViewForm(props: {
   readonly page: ViewPage;
   readonly query: string;

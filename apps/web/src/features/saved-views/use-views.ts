@@ -3,12 +3,11 @@ import { type RouterInputs, type RouterOutputs, useTRPC } from "@/trpc/react.tsx
 import { useReadAgain } from "@/trpc/read-again.ts";
 import { useMe } from "@/trpc/use-me.ts";
 
-/** A page whose filters can be kept under a name. */
+/** A page that supports saved views. */
 export type ViewPage = RouterInputs["views"]["list"]["page"];
-/** A filter that was kept under a name. */
 export type SavedView = RouterOutputs["views"]["list"]["views"][number];
 
-/** The views of a page, and what can be done with them. */
+/** A page's saved views, with the mutations and permissions for changing them. */
 export function useViews(page: ViewPage) {
   const trpc = useTRPC();
   const onSuccess = useReadAgain(trpc.views.list.queryFilter({ page }));

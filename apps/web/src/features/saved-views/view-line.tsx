@@ -3,7 +3,6 @@ import { IconButton } from "@/ui/button.tsx";
 import { Glyph } from "@/ui/glyph.tsx";
 import type { SavedView } from "./use-views.ts";
 
-/** One view: the way there, and the way to be rid of it. */
 export function ViewLine(props: {
   readonly view: SavedView;
   readonly href: string;

@@ -1,4 +1,4 @@
-/** What a view keeps of a page's URL: filters, order and columns, but not how far somebody has paged. */
+/** The part of a page's URL that a view saves: filters, order and columns, but not the page cursor. */
 export function viewQueryOf(search: string): string {
   const params = new URLSearchParams(search);
   params.delete("after");

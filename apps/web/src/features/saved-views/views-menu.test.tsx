@@ -27,13 +27,13 @@ async function drawMenu(count: number): Promise<void> {
   await screen.findByText("Stuck");
 }
 
-describe("the menu of views", () => {
-  it("says where it stops before the end", async () => {
+describe("ViewsMenu", () => {
+  it("notes when the list is truncated", async () => {
     await drawMenu(1_234);
     expect(screen.getByText("The first 1 of 1,234 views.")).toBeDefined();
   });
 
-  it("says nothing of the kind where all are listed", async () => {
+  it("shows no note when all views are listed", async () => {
     await drawMenu(1);
     expect(screen.queryByText(/^The first/)).toBeNull();
   });

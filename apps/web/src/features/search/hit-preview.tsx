@@ -6,7 +6,10 @@ import { SubjectPreview } from "./components/subject-preview.tsx";
 
 const INSTANCE = /^instance ([^/]+)\/(.+)$/s;
 
-/** What stands beside the palette's current line: for an order how it stands, for other things their whole name. */
+/**
+ * The preview beside the palette's highlighted result: the status of a subject or instance, or the full title of
+ * anything else.
+ */
 export function HitPreview({ item }: { readonly item: PaletteItem }) {
   if (item.id.startsWith("subject ")) return <SubjectPreview key={item.id} subject={item.title} />;
   const [, machineId, subject] = INSTANCE.exec(item.id) ?? [];

@@ -20,7 +20,7 @@ const GROUPS = {
   machine: { title: "Machines", glyph: "map" },
 } as const satisfies Record<Hit["kind"], { title: string; glyph: GlyphName }>;
 
-/** What a search gave, as groups of lines. */
+/** Convert a search response to palette groups. */
 export function toGroups({ groups }: Answer): PaletteGroup[] {
   return groups.map((group) => ({
     title: GROUPS[group.kind].title,
@@ -46,7 +46,7 @@ function toItem(hit: Hit): PaletteItem {
   };
 }
 
-/** The glyph and colour of a result: those of its status if it has one, or else of its kind. */
+/** The icon and colour of a result: those of its status if it has one, otherwise those of its kind. */
 export function lookOfHit(hit: {
   readonly kind: Hit["kind"];
   readonly displayStatus?: DisplayStatus;

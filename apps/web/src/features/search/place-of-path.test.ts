@@ -12,7 +12,7 @@ describe("placeOfPath", () => {
     ["/dead-letters", undefined],
     ["/dead-letters/jobs/j-1", undefined],
     ["/", undefined],
-  ])("knows what %s is of", (path, place) => {
+  ])("identifies the item shown at %s", (path, place) => {
     expect(placeOfPath(path)).toEqual(place);
   });
 });

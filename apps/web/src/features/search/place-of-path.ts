@@ -1,7 +1,7 @@
 import { decodeSegment } from "@/lib/paths.ts";
 import type { RouterInputs } from "@/trpc/react.tsx";
 
-/** The instance, conversation or dead letter whose page a path is of, if it is of one. */
+/** The instance, conversation or dead letter shown at a path; undefined for other pages. */
 export function placeOfPath(pathname: string): PlaceKey | undefined {
   const [, area, ...segments] = pathname.split("/").map(decodeSegment);
   const [first, second, ...rest] = segments;
@@ -14,5 +14,5 @@ export function placeOfPath(pathname: string): PlaceKey | undefined {
   return area === "dead-letters" ? { kind: "letter", place: first } : undefined;
 }
 
-/** A place that can be remembered. */
+/** Identifies an instance, conversation or dead letter that can be pinned or listed as recent. */
 export type PlaceKey = RouterInputs["places"]["visit"];

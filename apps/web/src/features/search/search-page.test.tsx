@@ -30,7 +30,7 @@ function draw(local: unknown, siblings: readonly string[]): void {
 afterEach(cleanup);
 
 describe("SearchPage", () => {
-  it("shows each console's results without waiting for the others, and accounts for every sibling", async () => {
+  it("shows each console's results as they arrive, and reports the status of every sibling", async () => {
     draw(found("/subjects/order-42"), Object.keys(SIBLINGS));
     await screen.findByRole("region", { name: "On eu" });
     expect(screen.getAllByRole("link").map((link) => link.getAttribute("href"))).toEqual([

@@ -14,7 +14,7 @@ import { TONE_TEXT } from "@/ui/state-table.ts";
 import { toGroups } from "./palette-answer.ts";
 import { useSiblingSearch } from "./use-sibling-search.ts";
 
-/** Everything that a text may mean; the same answers as the palette, on a page that can be linked to. */
+/** Shows the same results as the palette, on a page that can be linked to. */
 export function SearchPage({ text }: { readonly text: string }) {
   const trpc = useTRPC();
   const query = useQuery(trpc.search.all.queryOptions({ text }));

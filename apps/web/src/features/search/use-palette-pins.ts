@@ -8,7 +8,7 @@ import { usePlaces } from "./use-places.ts";
 type Place = RouterOutputs["places"]["list"][number];
 const PLACE = /^(instance|conversation|letter) (.+)$/s;
 
-/** What a person pinned and where they were last, for the palette; a hook that it calls while it is open. */
+/** The user's pinned and recent items. The palette calls this hook while it is open. */
 export function usePalettePins() {
   const { places, pin } = usePlaces(true);
   const known = places.data ?? [];
@@ -36,7 +36,7 @@ export function usePalettePins() {
   };
 }
 
-/** Instances, conversations and letters can be pinned; their items are named `<kind> <place>`. */
+/** Parses an item id of the form `<kind> <place>`. Only instances, conversations and dead letters can be pinned. */
 function placeOfItem(id: string): PlaceKey | undefined {
   const [, kind, place] = PLACE.exec(id) ?? [];
   return kind && place ? { kind: kind as PlaceKey["kind"], place } : undefined;

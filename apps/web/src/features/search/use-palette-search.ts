@@ -4,9 +4,9 @@ import { useTRPC } from "@/trpc/react.tsx";
 import type { PaletteResults } from "@/ui/palette-types.ts";
 import { toGroups } from "./palette-answer.ts";
 
-const FRESH_MS = 2_000; // going back to a query one letter ago asks nobody
+const FRESH_MS = 2_000; // deleting the last character reuses the cached results
 
-/** The search of the palette. The function stays the same for as long as the page lives. */
+/** The palette's search function. Its identity is stable for the lifetime of the page. */
 export function usePaletteSearch(): (text: string, signal: AbortSignal) => Promise<PaletteResults> {
   const trpc = useTRPC();
   const queryClient = useQueryClient();

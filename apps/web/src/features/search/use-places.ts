@@ -6,18 +6,18 @@ import { useReadAgain } from "@/trpc/read-again.ts";
 import type { PlaceKey } from "./place-of-path.ts";
 import { placeOfPath } from "./place-of-path.ts";
 
-/** Where a person was and what they pinned, and the way to pin; asked for while `wanted`. */
-export function usePlaces(wanted: boolean) {
+/** The user's recent and pinned places, and the mutation that pins one. The query runs only while `enabled` is true. */
+export function usePlaces(enabled: boolean) {
   const trpc = useTRPC();
   const refresh = useReadAgain(trpc.places.list.queryFilter());
   const places = useQuery(
-    trpc.places.list.queryOptions(undefined, { enabled: wanted, staleTime: 0 }),
+    trpc.places.list.queryOptions(undefined, { enabled: enabled, staleTime: 0 }),
   );
   const pin = useMutation(trpc.places.pin.mutationOptions({ onSuccess: refresh }));
   return { places, pin };
 }
 
-/** Remember each instance, conversation and dead letter whose page is opened; where that fails, nothing else does. */
+/** Records each visit to an instance, conversation or dead letter page. Failures are ignored. */
 export function useRememberPlaces(): void {
   const trpc = useTRPC();
   const place = placeOfPath(usePathname());

@@ -8,7 +8,7 @@ const FRESH_MS = 2_000;
 /** Each sibling has its own request, so that a slow one delays neither the local results nor another sibling's. */
 const ALONE = { ...ASKED_ALONE, abortOnUnmount: true } as const;
 
-/** Search every sibling console for a text; an empty text searches none. */
+/** Search every sibling console. Empty text sends no requests. */
 export function useSiblingSearch(text: string): PaletteSiblings {
   const trpc = useTRPC();
   const listed = useQuery(trpc.search.siblings.queryOptions());

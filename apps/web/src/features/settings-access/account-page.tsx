@@ -11,7 +11,7 @@ import { SecondFactor } from "./account/second-factor.tsx";
 import { Sessions } from "./account/sessions.tsx";
 import { useSignInWays } from "./use-sign-in-ways.ts";
 
-/** A person's own password, second factor and sessions. */
+/** The signed-in user's password, second factor and sessions. */
 export function AccountPage() {
   const trpc = useTRPC();
   const query = useQuery(trpc.account.get.queryOptions());

@@ -4,7 +4,7 @@ import { useQuery } from "@tanstack/react-query";
 import { useTRPC } from "@/trpc/react.tsx";
 import { SecondFactor } from "./account/second-factor.tsx";
 
-/** All that somebody sees who must set up a second factor first; then the console. */
+/** Replaces the console until the user has set up the second factor that their role requires. */
 export function EnrolFirst() {
   const trpc = useTRPC();
   const account = useQuery(trpc.account.get.queryOptions());

@@ -10,7 +10,7 @@ import { Button, ButtonLink } from "@/ui/button.tsx";
 import { Note } from "@/ui/note.tsx";
 import type { UserRow } from "./users/user-row.ts";
 
-/** Tells an admin, on every page, that accounts need review. */
+/** Shows admins a banner on every page while accounts need review. */
 export function ReviewBanner(): ReactNode {
   const trpc = useTRPC();
   const { data } = useQuery(trpc.users.list.queryOptions());

@@ -24,7 +24,7 @@ const read: ReadPage = {
   others: { "approvals.required": () => false },
 };
 
-// jsdom has no modal dialogs yet.
+// jsdom does not implement modal dialogs.
 beforeAll(() => {
   HTMLDialogElement.prototype.showModal = function show() {
     this.open = true;

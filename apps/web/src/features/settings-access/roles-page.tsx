@@ -14,7 +14,6 @@ import { PERMISSION_WORDS } from "./roles/permission-words.ts";
 import { RoleDialog } from "./roles/role-dialog.tsx";
 import type { RoleRow } from "./roles/role-row.ts";
 
-/** What people may do, by the name of their role. */
 export function RolesPage() {
   const [dialog, setDialog] = useState<{ readonly role?: RoleRow }>();
   return (

@@ -16,7 +16,7 @@ import { NewToken } from "./tokens/new-token.tsx";
 import { RevokeToken } from "./tokens/revoke-token.tsx";
 import type { TokenRow } from "./tokens/token-row.ts";
 
-/** Tokens for the command line, for sending events and for metrics. */
+/** Manages API tokens for the CLI, event ingestion and metrics. */
 export function TokensPage() {
   const [dialog, setDialog] = useState<{ readonly revoke?: TokenRow }>();
   const close = () => setDialog(undefined);

@@ -15,7 +15,6 @@ import { InviteUser } from "./users/invite-user.tsx";
 import type { UserRow } from "./users/user-row.ts";
 import { UsersTable } from "./users/users-table.tsx";
 
-/** Who may sign in, and what they may do. */
 export function UsersPage() {
   const [dialog, setDialog] = useState<{ readonly user?: UserRow }>();
   return (

@@ -23,7 +23,7 @@ const STATES = {
   missing: { words: "missing", tone: "red" },
 } as const satisfies Record<State, { words: string; tone: Tone }>;
 
-/** Which keys seal originals of dead letters and the secrets of alert channels. A key itself is shown nowhere. */
+/** Lists the keys that seal dead letter originals and alert channel secrets. Key values are never shown. */
 export function KeysPage() {
   return (
     <>

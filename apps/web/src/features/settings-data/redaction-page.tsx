@@ -4,7 +4,6 @@ import { PageTitle } from "@/ui/page-title.tsx";
 import { RulesCard } from "./components/rules-card.tsx";
 import { TryRedaction } from "./components/try-redaction.tsx";
 
-/** What is masked where people look, by whose rules, and a place to try it out. */
 export function RedactionPage() {
   return (
     <>

@@ -3,7 +3,7 @@ import { wordsOfRule } from "./redaction-words.ts";
 
 const BUILT_IN = { names: "the built-in ones", leftAlone: "", values: "by format" };
 
-describe("wordsOfRule", () => {
+describe("describeRedactionRule", () => {
   it.each([
     [{}, BUILT_IN],
     [{ extraKeys: ["lot", "bin"] }, { ...BUILT_IN, names: "the built-in ones, lot, bin" }],

@@ -2,14 +2,14 @@ import type { RouterOutputs } from "@/trpc/react.tsx";
 
 type Settings = RouterOutputs["settings"]["redactionRules"][number]["settings"];
 
-/** What a rule masks, in the words of its columns. */
+/** The text of a rule's table columns. */
 export interface RuleWords {
   readonly names: string;
   readonly leftAlone: string;
   readonly values: string;
 }
 
-/** Say what settings mean; what they leave out is as the built-in rule has it. */
+/** Describe redaction settings. Omitted settings take the built-in defaults. */
 export function wordsOfRule(settings: Settings): RuleWords {
   const { mode, keys, extraKeys = [], allowedKeys = [], values = true, emails = false } = settings;
   const base = keys ?? ["the built-in ones"];
@@ -17,10 +17,14 @@ export function wordsOfRule(settings: Settings): RuleWords {
   if (mode === "substrings") {
     return { names: `containing: ${names}`, leftAlone: "", values: "not scanned" };
   }
-  return { names, leftAlone: allowedKeys.join(", "), values: wordsOfValues(values, emails) };
+  return {
+    names,
+    leftAlone: allowedKeys.join(", "),
+    values: describeValueScanning(values, emails),
+  };
 }
 
-function wordsOfValues(values: boolean, emails: boolean): string {
+function describeValueScanning(values: boolean, emails: boolean): string {
   if (!values) return "not scanned";
   return emails ? "by format, including email addresses" : "by format";
 }

@@ -36,7 +36,7 @@ const cellsOf = (table: HTMLElement) =>
     .map((row) => within(row).getAllByRole("cell"));
 
 describe("RetentionPage", () => {
-  it("says for how long a project keeps what, and what it keeps for ever", async () => {
+  it("shows a project's retention periods, including data kept forever", async () => {
     const policy = { events: 30 * DAY_MS, operations: 90 * DAY_MS };
     draw({ ...RETENTION, policies: RETENTION.policies.map((each) => ({ ...each, policy })) });
     const [shop = []] = cellsOf(await screen.findByRole("table", { name: "Policies" }));
@@ -45,7 +45,7 @@ describe("RetentionPage", () => {
     ]);
   });
 
-  it("says of each table from when until when it reaches, and calls no day a week", async () => {
+  it("shows each partition's time range, without labelling daily partitions as weeks", async () => {
     const table = { what: "events" as const, rows: "7", bytes: "8192" };
     draw({
       ...RETENTION,

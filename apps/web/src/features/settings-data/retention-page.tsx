@@ -18,9 +18,9 @@ type Retention = RouterOutputs["settings"]["retention"];
 const DAY_MS = 86_400_000;
 /** Unlike other data, receipts expire by default. */
 const DEFAULT_RECEIPTS_MS = 7 * DAY_MS;
-const KEPT = ["events", "history", "instances", "receipts", "operations"] as const;
+const DATA_KINDS = ["events", "history", "instances", "receipts", "operations"] as const;
 
-/** What is kept and for how long, what it takes, and what another policy would take away. */
+/** Shows retention policies, a purge preview and the storage used by each partition. */
 export function RetentionPage() {
   const trpc = useTRPC();
   const query = useQuery(trpc.settings.retention.queryOptions());
@@ -48,7 +48,7 @@ export function RetentionPage() {
   );
 }
 
-function ageWords(keepMs: number | undefined): string {
+function formatRetention(keepMs: number | undefined): string {
   return keepMs === undefined ? "forever" : `${formatCount(Math.round(keepMs / DAY_MS))} d`;
 }
 
@@ -63,7 +63,7 @@ function PoliciesCard({ policies }: Pick<Retention, "policies">) {
           <Table caption="Policies">
             <TableHead>
               <Th>Project</Th>
-              {KEPT.map((what) => (
+              {DATA_KINDS.map((what) => (
                 <Th key={what} end>
                   {sentence(what)}
                 </Th>
@@ -76,15 +76,15 @@ function PoliciesCard({ policies }: Pick<Retention, "policies">) {
               {policies.map(({ project, policy, letters, notedAt }) => (
                 <Tr key={project}>
                   <Td className="font-strong">{project}</Td>
-                  {KEPT.map((what) => (
+                  {DATA_KINDS.map((what) => (
                     <Td key={what} end>
-                      {ageWords(
+                      {formatRetention(
                         policy[what] ?? (what === "receipts" ? DEFAULT_RECEIPTS_MS : undefined),
                       )}
                     </Td>
                   ))}
-                  <Td end>{ageWords(letters.resolvedMs)}</Td>
-                  <Td end>{ageWords(letters.unresolvedMs)}</Td>
+                  <Td end>{formatRetention(letters.resolvedMs)}</Td>
+                  <Td end>{formatRetention(letters.unresolvedMs)}</Td>
                   <Td end className="text-ink-3">
                     <Time at={notedAt} />
                   </Td>

@@ -1,16 +1,15 @@
 import type { GlyphName } from "@/ui/glyph-shapes.tsx";
 
-/** A page of the settings. */
 export interface SettingsEntry {
   readonly href: string;
   readonly label: string;
   readonly says: string;
   readonly glyph: GlyphName;
-  /** The permission without which the page shows nothing; absent where everybody has their own. */
+  /** The permission required to view the page; absent if every user can open it. */
   readonly needs?: string;
 }
 
-/** Every page of the settings, in the order of the index. */
+/** All settings pages, in display order. */
 export const SETTINGS_ENTRIES: readonly SettingsEntry[] = [
   {
     href: "/settings/account",

@@ -7,7 +7,7 @@ import { Glyph } from "@/ui/glyph.tsx";
 import { PageTitle } from "@/ui/page-title.tsx";
 import { SETTINGS_ENTRIES } from "./settings-entries.ts";
 
-/** Every page of the settings; those that a role may not open say so. */
+/** Lists all settings pages, and marks those that the user's role cannot open. */
 export function SettingsIndex() {
   const me = useMe();
   const may = (needs: string | undefined) =>

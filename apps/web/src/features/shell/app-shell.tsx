@@ -10,20 +10,23 @@ import { Palette, type PaletteProps } from "./palette/palette.tsx";
 import { Rail, type RailProps } from "./rail.tsx";
 import { type LiveState, ShellContext } from "./shell-context.ts";
 
-/** What the route's layout gives to the shell; it knows no data of its own. */
+/** The shell loads no data itself; the route's layout passes it all in. */
 export interface AppShellProps extends Omit<RailProps, "onKeys"> {
   readonly live: LiveState;
-  /** Pauses or follows again; without it the live dot is no button. */
+  /** Pauses or resumes live updates. Without it, the live indicator is disabled. */
   readonly onToggleLive?: () => void;
-  /** What changed while it was paused, in words. */
+  /** The kinds of data that changed while updates were paused, as display text. */
   readonly waiting?: readonly string[];
   readonly palette: Omit<PaletteProps, "open" | "onClose" | "places">;
-  /** Banners that every page shows: no worker alive, stream broken. */
+  /** Banners shown on every page, such as no live worker or disconnected updates. */
   readonly banner?: ReactNode;
   readonly children: ReactNode;
 }
 
-/** The frame around every signed-in page: rail, keys, palette. Pages stand inside as {@link Page}. */
+/**
+ * The frame around every signed-in page: sidebar, keyboard shortcuts and search palette. Its children render a {@link
+ * Page}.
+ */
 export function AppShell(props: AppShellProps) {
   const { live, onToggleLive, waiting, palette, banner, children, ...rail } = props;
   const [open, setOpen] = useState<"palette" | "keys">();

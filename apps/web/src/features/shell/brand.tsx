@@ -1,4 +1,4 @@
-/** The mark and the name; the name hides where the rail is narrow. */
+/** The logo and product name. The name is hidden when the sidebar is collapsed. */
 export function Brand() {
   return (
     <div className="flex h-7 items-center gap-[9px] px-1.5 text-14 font-semibold tracking-[-.012em]">

@@ -13,7 +13,7 @@ afterEach(() => {
 });
 
 describe("FailedPage", () => {
-  it("names a database outage and reloads when it is over", async () => {
+  it("reports a database outage and reloads when it ends", async () => {
     let database = "unreachable";
     vi.stubGlobal("fetch", async () => ({ json: async () => ({ database }) }));
     const onReload = vi.fn();

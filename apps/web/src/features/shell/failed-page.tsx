@@ -5,7 +5,7 @@ import { Card } from "@/ui/card.tsx";
 
 const POLL_MS = 3_000;
 
-const WORDS = {
+const MESSAGES = {
   checking: ["This page could not be loaded", "Checking the console and its database…"],
   database: [
     "The database is unreachable",
@@ -21,7 +21,7 @@ const WORDS = {
   ],
 } as const;
 
-type Diagnosis = keyof typeof WORDS;
+type Diagnosis = keyof typeof MESSAGES;
 
 async function diagnose(): Promise<Diagnosis> {
   try {
@@ -32,7 +32,10 @@ async function diagnose(): Promise<Diagnosis> {
   }
 }
 
-/** Replaces a page that failed to render. It names an outage and reloads once that is over. Visitors may not be signed in, so it shows no data. */
+/**
+ * Replaces a page that failed to render. Reports an outage and reloads when it ends. Shows no data, because the visitor
+ * may not be signed in.
+ */
 export function FailedPage(props: {
   /** The id under which the server logged the error. */
   readonly digest?: string | undefined;
@@ -56,7 +59,7 @@ export function FailedPage(props: {
       clearTimeout(timer);
     };
   }, [onReload]);
-  const [title, detail] = WORDS[diagnosis];
+  const [title, detail] = MESSAGES[diagnosis];
   return (
     <main className="grid min-h-dvh place-items-center p-5">
       <Card className="w-full max-w-90 p-5">

@@ -6,7 +6,7 @@ import { Label } from "../../ui/card.tsx";
 import { Dialog } from "../../ui/dialog.tsx";
 import { Kbd } from "../../ui/kbd.tsx";
 
-/** All keys that work on the page at hand, by group. */
+/** Lists the current page's keyboard shortcuts by group. */
 export function KeysDialog(props: { readonly open: boolean; readonly onClose: () => void }) {
   const latest = new Map(useRegisteredKeys().map((binding) => [binding.keys, binding]));
   const groups = [...groupBy(latest.values(), ({ group }) => group)];

@@ -3,7 +3,7 @@
 import { cx } from "../../lib/cx.ts";
 import { useShell } from "./shell-context.ts";
 
-const LOOKS = {
+const INDICATORS = {
   connecting: {
     word: "Connecting",
     dot: "bg-surface ring-2 ring-inset ring-line-control",
@@ -31,10 +31,10 @@ const LOOKS = {
   },
 } as const;
 
-/** Whether the page is live, and the switch between following and pausing. */
+/** Shows the status of live updates. Clicking it pauses or resumes them. */
 export function LiveDot() {
   const { live, onToggleLive, waiting = [] } = useShell();
-  const { word, dot, hint } = LOOKS[live];
+  const { word, dot, hint } = INDICATORS[live];
   return (
     <button
       type="button"
@@ -52,15 +52,15 @@ export function LiveDot() {
       <span role="status">
         {word}
         {live === "paused" && waiting.length > 0 && (
-          <span className="text-amber">: {waitingWords(waiting)}</span>
+          <span className="text-amber">: {describePendingChanges(waiting)}</span>
         )}
       </span>
     </button>
   );
 }
 
-/** `instances and dead letters changed`. */
-function waitingWords(waiting: readonly string[]): string {
+/** For example, `instances and dead letters changed`. */
+function describePendingChanges(waiting: readonly string[]): string {
   const last = waiting.at(-1);
   const words = waiting.length > 1 ? `${waiting.slice(0, -1).join(", ")} and ${last}` : last;
   return `${words} changed`;

@@ -2,7 +2,7 @@ import { describe, expect, it } from "vitest";
 import { initialsOf, isCurrent } from "./nav-entry.ts";
 
 describe("isCurrent", () => {
-  it("covers what lies under an entry and not what only begins alike", () => {
+  it("matches an entry's subpaths, but not paths that only share its prefix", () => {
     expect(isCurrent({ href: "/instances" }, "/instances/fulfil/order-42")).toBe(true);
     expect(isCurrent({ href: "/instances" }, "/instances-of")).toBe(false);
     expect(isCurrent({ href: "/" }, "/instances")).toBe(false);
@@ -11,7 +11,7 @@ describe("isCurrent", () => {
 });
 
 describe("initialsOf", () => {
-  it("takes the first and the last name", () => {
+  it("uses the first and last names", () => {
     expect(initialsOf("Mara Kovač")).toBe("MK");
     expect(initialsOf("admin")).toBe("A");
     expect(initialsOf("")).toBe("?");

@@ -1,34 +1,34 @@
 import type { GlyphName } from "../../ui/glyph-shapes.tsx";
 
-/** One place of the console. Only places that exist are given, so there are no dead links. */
+/** A navigation link. Only pages that exist are passed in, so there are no dead links. */
 export interface NavEntry {
   readonly href: string;
   readonly label: string;
   readonly glyph: GlyphName;
-  /** The letter after `g` that leads there. */
+  /** The key that opens this page when pressed after `g`. */
   readonly key?: string;
   readonly count?: number;
-  /** `bad` draws the count in red: something there needs a person. */
+  /** `bad` shows the count in red, meaning that the page needs attention. */
   readonly tone?: "plain" | "bad";
-  /** Entries of the second group stand under a line. */
+  /** Entries in `more` appear below a separator. */
   readonly group?: "main" | "more";
 }
 
-/** Whether a path is an entry or lies under it. */
+/** Whether a path is the entry's own or one of its subpaths. */
 export function isCurrent(entry: Pick<NavEntry, "href">, pathname: string): boolean {
   return entry.href === "/"
     ? pathname === "/"
     : pathname === entry.href || pathname.startsWith(`${entry.href}/`);
 }
 
-/** Who is signed in. */
+/** The signed-in user. */
 export interface ShellUser {
   readonly name: string;
   readonly email: string;
   readonly role: string;
 }
 
-/** The letters in a person's circle: `MK` for Mara Kovač. */
+/** The avatar's initials: `MK` for Mara Kovač. */
 export function initialsOf(name: string): string {
   const words = name
     .trim()

@@ -4,7 +4,7 @@ import { paths } from "@/lib/paths.ts";
 import { ButtonLink } from "@/ui/button.tsx";
 import { Card } from "@/ui/card.tsx";
 
-/** Stands where no page is. Nobody may be signed in, so it says nothing of the console. */
+/** The 404 page. Shows no console data, because the visitor may not be signed in. */
 export function NoSuchPage() {
   return (
     <main className="grid min-h-dvh place-items-center p-5">

@@ -9,15 +9,15 @@ import { LiveDot } from "./live-dot.tsx";
 import { useShell } from "./shell-context.ts";
 import { ZoneSwitch } from "./zone-switch.tsx";
 
-/** One step of the way to this page; the last one has no link. */
+/** A breadcrumb. The last one has no link. */
 export interface Crumb {
   readonly label: string;
   readonly href?: string;
 }
 
 /**
- * A page inside the shell: the bar with the way here, search and live dot, and under it the content.
- * `fit` keeps the page to one screen so that its panels scroll inside (from 1100 px up); `flow` lets it grow.
+ * A page inside the shell: a header with breadcrumbs, search and the live indicator, above the content. The `fit`
+ * layout limits the page to one screen so that its panels scroll (at widths from 1100 px); `flow` lets it grow.
  */
 export function Page(props: {
   readonly crumbs: readonly Crumb[];

@@ -10,7 +10,6 @@ import { isCurrent, type NavEntry, type ShellUser } from "./nav-entry.ts";
 import { ThemeSwitch } from "./theme-switch.tsx";
 import { UserMenu } from "./user-menu.tsx";
 
-/** What stands at the left of every page. */
 export interface RailProps {
   readonly project: { readonly name: string; readonly environment?: string };
   readonly nav: readonly NavEntry[];
@@ -19,7 +18,7 @@ export interface RailProps {
   readonly onSignOut?: () => void;
 }
 
-/** Brand, project, places, theme and person. It shrinks to its glyphs under 1280 px. */
+/** The left sidebar: logo, project, navigation, theme and user menu. Collapses to icons below 1280 px. */
 export function Rail({ project, nav, user, onKeys, onSignOut }: RailProps) {
   const main = nav.filter((entry) => entry.group !== "more");
   const more = nav.filter((entry) => entry.group === "more");

@@ -2,22 +2,23 @@
 
 import { createContext, useContext } from "react";
 
-/** Whether the page follows what happens: `connecting` until it does, `paused` by a person, `stale` because the stream broke. */
+/**
+ * The status of live updates: `connecting` until the stream opens, `paused` by the user, `stale` if the stream broke,
+ * and `unavailable` if the console cannot load data.
+ */
 export type LiveState = "connecting" | "live" | "paused" | "stale" | "unavailable";
 
-/** What the shell gives to the pages inside it. */
 export interface Shell {
   readonly live: LiveState;
   readonly onToggleLive?: () => void;
-  /** What changed while it was paused, in words. */
+  /** The kinds of data that changed while updates were paused, as display text. */
   readonly waiting?: readonly string[];
   readonly openPalette: () => void;
 }
 
-/** The shell around the current page. */
 export const ShellContext = createContext<Shell | undefined>(undefined);
 
-/** The shell around the current page. @throws Error if there is none, which is a mistake in the route's layout */
+/** @throws Error if called outside `AppShell`, which is a mistake in the route's layout */
 export function useShell(): Shell {
   const shell = useContext(ShellContext);
   if (!shell) throw new Error("useShell must be called inside AppShell");

@@ -12,7 +12,7 @@ const OPTIONS = [
 
 const GLYPHS = { light: "sun", dark: "moon", system: "screen" } as const;
 
-/** Light, dark or as the system; one button that walks through them where the rail is narrow. */
+/** Selects the light, dark or system theme. In the collapsed sidebar, one button cycles through them. */
 export function ThemeSwitch() {
   const { choice, setTheme, nextTheme } = useTheme();
   return (

@@ -5,7 +5,7 @@ import { UserMenu } from "./user-menu.tsx";
 afterEach(cleanup);
 
 describe("UserMenu", () => {
-  it("leads to what the person did, not to what everybody did", () => {
+  it("links to the audit log filtered to the current user", () => {
     const user = { name: "Mara Kovač", email: "mara+oncall@shop.example", role: "admin" };
     render(<UserMenu user={user} auditHref="/audit" onKeys={() => {}} />);
     fireEvent.keyDown(screen.getByRole("button"), { key: "Enter" });

@@ -5,7 +5,6 @@ import { Glyph } from "../../ui/glyph.tsx";
 import { Menu, MenuItem, MenuSeparator } from "../../ui/menu.tsx";
 import { initialsOf, type ShellUser } from "./nav-entry.ts";
 
-/** Who is signed in, the list of keys and the way out. */
 export function UserMenu(props: {
   readonly user: ShellUser;
   readonly auditHref?: string;

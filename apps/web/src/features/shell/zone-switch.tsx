@@ -4,7 +4,7 @@ import { chooseUtc, localZone, useTimeZone } from "@/lib/time-zone.ts";
 import { useHydrated } from "@/lib/use-hydrated.ts";
 import { Menu, MenuCheckItem } from "@/ui/menu.tsx";
 
-/** Names the time zone of every time on the page, and switches between the browser's zone and UTC. */
+/** Shows the time zone used for all times on the page, and switches between the browser's zone and UTC. */
 export function ZoneSwitch() {
   const zone = useTimeZone();
   const local = useHydrated() ? localZone() : "UTC";

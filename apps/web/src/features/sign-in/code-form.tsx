@@ -8,7 +8,7 @@ import { Note } from "@/ui/note.tsx";
 import { AccountCard } from "./components/account-card.tsx";
 import { signInWithCode } from "./sign-in.ts";
 
-/** The second step of a sign-in. */
+/** The second-factor step of signing in. */
 export function CodeForm(props: { readonly onDone: () => void; readonly onBack: () => void }) {
   const attempt = useMutation({ mutationFn: signInWithCode, onSuccess: props.onDone });
   const submit = (event: FormEvent<HTMLFormElement>) => {

@@ -11,7 +11,7 @@ import { Note } from "@/ui/note.tsx";
 import { AccountCard } from "./components/account-card.tsx";
 import { signIn } from "./sign-in.ts";
 
-/** Set a password by a one-time link, whose secret stands behind `#`, then sign in. */
+/** Sets a password through a one-time link, whose secret is in the URL fragment, then signs in. */
 export function LinkForm() {
   const token = useSyncExternalStore(
     () => () => {},
@@ -39,10 +39,10 @@ function Link({ token }: { readonly token: string }) {
   });
   if (link.isPending) return <Waiting />;
   if (link.isError)
-    return <NotGood title="The link could not be loaded" why={messageOf(link.error)} />;
+    return <LinkError title="The link could not be loaded" why={messageOf(link.error)} />;
   if (link.data === null) {
     return (
-      <NotGood
+      <LinkError
         title="This link is invalid"
         why="It was used, replaced or revoked, or has expired. Ask an admin for a new one."
       />
@@ -51,7 +51,7 @@ function Link({ token }: { readonly token: string }) {
   return <PasswordForm token={token} {...link.data} />;
 }
 
-function NotGood(props: { readonly title: string; readonly why: string }) {
+function LinkError(props: { readonly title: string; readonly why: string }) {
   return (
     <AccountCard title={props.title} onSubmit={(event) => event.preventDefault()}>
       <p className="text-12 text-ink-2">{props.why}</p>

@@ -12,18 +12,18 @@ import { CodeForm } from "./code-form.tsx";
 import { AccountCard } from "./components/account-card.tsx";
 import { landingOf, leaveForCompany, signIn } from "./sign-in.ts";
 
-/** The sign-in form; afterwards it opens the page that was asked for. */
+/** After signing in, opens the page that was originally requested. */
 export function SignInForm(props: {
   readonly next: string | null;
   readonly error: string | null;
   readonly isSsoOnly: boolean;
 }) {
   const [needsCode, setNeedsCode] = useState(false);
-  const land = () => window.location.assign(landingOf(props.next));
+  const redirect = () => window.location.assign(landingOf(props.next));
   const attempt = useMutation({
     mutationFn: ({ email, password }: { email: string; password: string }) =>
       signIn(email, password),
-    onSuccess: (answer) => (answer.needsCode ? setNeedsCode(true) : land()),
+    onSuccess: (answer) => (answer.needsCode ? setNeedsCode(true) : redirect()),
   });
   const submit = (event: FormEvent<HTMLFormElement>) => {
     event.preventDefault();
@@ -39,11 +39,11 @@ export function SignInForm(props: {
     return (
       <AccountCard title="Sign in" onSubmit={(event) => event.preventDefault()}>
         {failure}
-        <OtherWays next={props.next} />
+        <OtherSignInOptions next={props.next} />
       </AccountCard>
     );
   }
-  if (needsCode) return <CodeForm onDone={land} onBack={() => setNeedsCode(false)} />;
+  if (needsCode) return <CodeForm onDone={redirect} onBack={() => setNeedsCode(false)} />;
   return (
     <AccountCard title="Sign in" onSubmit={submit}>
       {failure}
@@ -66,16 +66,16 @@ export function SignInForm(props: {
       <Button type="submit" kind="solid" disabled={attempt.isPending}>
         Sign in
       </Button>
-      <OtherWays next={props.next} />
+      <OtherSignInOptions next={props.next} />
     </AccountCard>
   );
 }
 
-/** The company's own sign-in, and a first account, where there are such. */
-function OtherWays({ next }: { readonly next: string | null }) {
+/** The single sign-on and registration buttons, where enabled. */
+function OtherSignInOptions({ next }: { readonly next: string | null }) {
   const trpc = useTRPC();
   const ways = useQuery(trpc.welcome.ways.queryOptions());
-  const leave = useMutation({ mutationFn: () => leaveForCompany(landingOf(next)) });
+  const startSso = useMutation({ mutationFn: () => leaveForCompany(landingOf(next)) });
   if (ways.isError)
     return <Note kind="bad">Sign-in options could not be loaded. Reload the page.</Note>;
   if (!ways.data) return null;
@@ -86,13 +86,13 @@ function OtherWays({ next }: { readonly next: string | null }) {
         <Button
           type="button"
           kind={isSsoOnly ? "solid" : undefined}
-          disabled={leave.isPending}
-          onClick={() => leave.mutate()}
+          disabled={startSso.isPending}
+          onClick={() => startSso.mutate()}
         >
           Sign in with {companyName}
         </Button>
       )}
-      {leave.error && <Note kind="bad">{leave.error.message}</Note>}
+      {startSso.error && <Note kind="bad">{startSso.error.message}</Note>}
       {mayRegister && <ButtonLink href="/register">Create an account</ButtonLink>}
     </>
   );

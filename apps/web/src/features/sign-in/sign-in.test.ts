@@ -1,8 +1,8 @@
 import { describe, expect, it } from "vitest";
 import { landingOf } from "./sign-in.ts";
 
-describe("landingOf", () => {
-  it("goes to the page that was asked for", () => {
+describe("safeRedirectPath", () => {
+  it("returns the requested page", () => {
     expect(landingOf("/instances/fulfil/order-42?rev=3")).toBe("/instances/fulfil/order-42?rev=3");
   });
 
@@ -16,7 +16,7 @@ describe("landingOf", () => {
     "/\n\\evil.example",
     "/.//evil.example",
     "javascript:x",
-  ])("goes to the overview instead of %s", (next) => {
+  ])("returns the overview instead of %s", (next) => {
     expect(landingOf(next)).toBe("/");
   });
 });

@@ -1,13 +1,13 @@
 const FORBIDDEN = 403;
 const TOO_MANY_REQUESTS = 429;
 
-/** Why a sign-in did not work, in words for the form. */
+/** A failed sign-in, with a message suitable for the form. */
 export class SignInError extends Error {}
 
 /**
- * Open a session for this browser, or get as far as the second factor.
+ * Sign in with a password. Returns `needsCode` if a second factor is still required.
  *
- * @throws {SignInError} if the pair is wrong, or was tried too often
+ * @throws {SignInError} if the credentials are wrong, or after too many attempts
  */
 export async function signIn(
   email: string,
@@ -30,9 +30,9 @@ export async function signIn(
 }
 
 /**
- * Complete a sign-in with a code of the authenticator, or one of the recovery codes.
+ * Complete a sign-in with a TOTP code or a recovery code.
  *
- * @throws {SignInError} if it is wrong, was tried too often, or came too late
+ * @throws {SignInError} if the code is wrong, after too many attempts, or if the sign-in has expired
  */
 export async function signInWithCode(code: string): Promise<void> {
   const isTotp = /^\d{6}$/.test(code);
@@ -53,12 +53,21 @@ export async function signInWithCode(code: string): Promise<void> {
   throw new SignInError("The code is incorrect.");
 }
 
-/** Leave for the company's own sign-in, to come back to `landing`. @throws {SignInError} */
+/**
+ * Redirect to the single sign-on provider, which returns to `landing`.
+ *
+ * @throws {SignInError}
+ */
 export async function leaveForCompany(landing: string): Promise<void> {
   window.location.assign(await ssoAddress(landing));
 }
 
-/** Begin a single sign-on. @returns the provider's page @throws {SignInError} */
+/**
+ * Start a single sign-on.
+ *
+ * @returns the provider's URL
+ * @throws {SignInError}
+ */
 export async function ssoAddress(landing: string): Promise<string> {
   const response = await post("/api/auth/sign-in/social", {
     provider: "oidc",
@@ -70,7 +79,11 @@ export async function ssoAddress(landing: string): Promise<string> {
   return url;
 }
 
-/** Make an account for oneself, where that is allowed, and sign in. @throws {SignInError} */
+/**
+ * Register an account, if self-registration is enabled, and sign in.
+ *
+ * @throws {SignInError}
+ */
 export async function register(person: {
   readonly name: string;
   readonly email: string;
@@ -88,20 +101,24 @@ export async function register(person: {
   );
 }
 
-/** End this browser's session and leave for the sign-in page. */
+/** End this browser's session and go to the sign-in page. */
 export async function signOut(): Promise<void> {
   await post("/api/auth/sign-out", {});
   window.location.assign("/sign-in");
 }
 
-const NOWHERE = "http://nowhere.invalid";
+const PLACEHOLDER_ORIGIN = "http://nowhere.invalid";
 
-/** Where to go after a sign-in: the page that was asked for, if it is one of ours. */
+/**
+ * The path to open after signing in: `next` if it is on this origin, otherwise the overview. Prevents open redirects.
+ */
 export function landingOf(next: string | null): string {
-  if (next === null || !next.startsWith("/") || !URL.canParse(next, NOWHERE)) return "/";
-  // As a browser reads it: it skips line breaks and tabs, and takes a backslash for a slash.
-  const { origin, pathname, search, hash } = new URL(next, NOWHERE);
-  return origin === NOWHERE && !pathname.startsWith("//") ? pathname + search + hash : "/";
+  if (next === null || !next.startsWith("/") || !URL.canParse(next, PLACEHOLDER_ORIGIN)) return "/";
+  // Parse it as a browser would: line breaks and tabs are dropped, and a backslash counts as a slash.
+  const { origin, pathname, search, hash } = new URL(next, PLACEHOLDER_ORIGIN);
+  return origin === PLACEHOLDER_ORIGIN && !pathname.startsWith("//")
+    ? pathname + search + hash
+    : "/";
 }
 
 function post(path: string, body: unknown): Promise<Response> {

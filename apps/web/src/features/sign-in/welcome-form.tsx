@@ -7,7 +7,7 @@ import { AccountCard } from "./components/account-card.tsx";
 import { type NewAccount, NewAccountForm } from "./components/new-account-form.tsx";
 import { signIn, ssoAddress } from "./sign-in.ts";
 
-/** The form that makes the first admin from a one-time link, then signs in. */
+/** Creates the first admin from a one-time link, then signs in. */
 export function WelcomeForm({
   token,
   isSsoOnly,

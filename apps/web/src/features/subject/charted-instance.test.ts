@@ -25,11 +25,11 @@ describe("chartedInstance", () => {
       undefined,
       "payment",
     ],
-  ])("takes %s", (_what, causes, chosen, expected) => {
+  ])("selects %s", (_what, causes, chosen, expected) => {
     expect(chartedInstance(instances, causes, chosen)?.machineId).toBe(expected);
   });
 
-  it("takes the last to finish if none is active, and none of none", () => {
+  it("selects the last to finish if none is active, and nothing from an empty list", () => {
     const done = instances.map((instance) => ({ ...instance, status: "done" }));
     expect(chartedInstance(done, [], undefined)?.machineId).toBe("warehouse");
     expect(chartedInstance([], [], undefined)).toBeUndefined();

@@ -6,8 +6,8 @@ interface Candidate {
 }
 
 /**
- * The instance whose chart the subject page shows: the one that the user chose, else the one at the root of the diagnosis,
- * else the active one that moved last, else the last to finish.
+ * The instance whose chart the subject page shows. In order of preference: the user's choice, the root cause in the
+ * diagnosis, the most recently updated active instance, and the last to finish.
  */
 export function chartedInstance<Instance extends Candidate>(
   instances: readonly Instance[],

@@ -22,7 +22,10 @@ interface SubjectPageProps {
   readonly renderChain: (correlationId: string) => ReactNode;
 }
 
-/** One business key: the root cause, its machine's chart, the causation chain, every machine's position, and one timeline. */
+/**
+ * One subject: its root cause, the relevant chart, the causation chain, its state in each machine, and a combined
+ * timeline.
+ */
 export function SubjectPage({ subject, renderChart, renderChain }: SubjectPageProps) {
   const query = useDiagnosis(subject);
   const openLetters = query.data?.letters.length ?? 0;

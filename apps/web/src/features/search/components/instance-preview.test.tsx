@@ -22,7 +22,7 @@ describe("InstancePreview", () => {
   it.each([
     ["active", "an event"],
     ["done", "nothing"],
-  ])("says what an instance that is %s waits for", async (status, words) => {
+  ])("shows what an instance that is %s waits for", async (status, words) => {
     drawWithAnswers(<InstancePreview machineId="order" subject="order-42" />, {
       "instances.get": () => ({ ...INSTANCE, status }),
       "instances.history": () => ({ steps: [], more: false }),
@@ -30,7 +30,7 @@ describe("InstancePreview", () => {
     expect((await screen.findByText("waiting for")).nextElementSibling?.textContent).toBe(words);
   });
 
-  it("tells steps that could not be read from none", async () => {
+  it("shows an error, not an empty list, when the steps cannot be loaded", async () => {
     drawWithAnswers(<InstancePreview machineId="order" subject="order-42" />, {
       "instances.get": () => INSTANCE,
       "instances.history": () => {

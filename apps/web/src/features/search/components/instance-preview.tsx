@@ -14,7 +14,7 @@ type Step = RouterOutputs["instances"]["history"]["steps"][number];
 
 const STEPS_SHOWN = 6;
 
-/** How an order stands, at a glance: its last steps and what it waits for. */
+/** A summary of an instance: its last steps and what it is waiting for. */
 export function InstancePreview(key: { readonly machineId: string; readonly subject: string }) {
   const trpc = useTRPC();
   const instance = useQuery(trpc.instances.get.queryOptions(key));

@@ -1,7 +1,7 @@
 const TOO_MANY_REQUESTS = 429;
 
-/** Words for the codes that the server answers with; all others show what it said. */
-const WORDS: Readonly<Record<string, string>> = {
+/** Messages for known error codes. Other codes show the server's message. */
+const ERROR_MESSAGES: Readonly<Record<string, string>> = {
   INVALID_PASSWORD: "The password is incorrect.",
   PASSWORD_TOO_SHORT: "The password is too short.",
   PASSWORD_TOO_LONG: "The password is too long.",
@@ -14,11 +14,11 @@ const WORDS: Readonly<Record<string, string>> = {
   USER_ALREADY_EXISTS_USE_ANOTHER_EMAIL: "A user with this address already exists.",
 };
 
-/** Why a call did not work, in words for a form. */
+/** A failed auth request, with a message suitable for a form. */
 export class AuthCallError extends Error {}
 
 /**
- * Ask the sign-in for something under this browser's session.
+ * POST to an auth endpoint with this browser's session.
  *
  * @throws {AuthCallError}
  */
@@ -33,11 +33,11 @@ export async function callAuth<Answer>(path: string, body: unknown): Promise<Ans
   }
   const answer: unknown = await response.json().catch(() => ({}));
   if (response.ok) return answer as Answer;
-  throw new AuthCallError(wordsOf(response.status, answer));
+  throw new AuthCallError(errorMessage(response.status, answer));
 }
 
-function wordsOf(status: number, answer: unknown): string {
+function errorMessage(status: number, answer: unknown): string {
   if (status === TOO_MANY_REQUESTS) return "Too many attempts. Wait a minute, then try again.";
   const { code = "", message } = answer as { readonly code?: string; readonly message?: string };
-  return WORDS[code] ?? message ?? "That did not work.";
+  return ERROR_MESSAGES[code] ?? message ?? "That did not work.";
 }

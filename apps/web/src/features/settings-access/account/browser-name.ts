@@ -1,4 +1,4 @@
-/** The order matters: each browser also names those that it wants to pass for. */
+/** Order matters: a user agent string also names the browsers that it imitates. */
 const BROWSERS: readonly (readonly [RegExp, string])[] = [
   [/\bEdg\//, "Edge"],
   [/\bOPR\//, "Opera"],
@@ -15,7 +15,7 @@ const SYSTEMS: readonly (readonly [RegExp, string])[] = [
   [/\bLinux\b/, "Linux"],
 ];
 
-/** A browser in words, as far as it says what it is: "Firefox on Linux". */
+/** A display name for a user agent string, such as "Firefox on Linux". */
 export function browserName(userAgent: string | null): string {
   const name = (table: typeof BROWSERS) =>
     table.find(([pattern]) => pattern.test(userAgent ?? ""))?.[1];

@@ -8,13 +8,13 @@ import { TextField } from "@/ui/field.tsx";
 import { Note } from "@/ui/note.tsx";
 import { callAuth } from "./auth-call.ts";
 
-/** What an authenticator is told, and the codes for who loses it. */
+/** The TOTP URI for the authenticator app, and recovery codes in case the app is lost. */
 export interface EnrolmentKey {
   readonly totpURI: string;
   readonly backupCodes: readonly string[];
 }
 
-/** Show the key to an authenticator and ask for a first code, which proves that it has it. */
+/** Shows the TOTP key and asks for a first code, which proves that the authenticator app has it. */
 export function Enrolment(props: {
   readonly enrolment: EnrolmentKey;
   readonly onDone: () => void;
@@ -58,9 +58,9 @@ export function Enrolment(props: {
   );
 }
 
-const QUIET_MODULES = 4; // of white around it, as scanners need
+const QUIET_MODULES = 4; // the white margin that scanners require
 
-/** A QR code as one path, black on white in both themes, since scanners want it so. */
+/** Draws a QR code as one SVG path. It is black on white in both themes, because scanners expect that. */
 function QrCode({ text }: { readonly text: string }) {
   const code = qrcode(0, "M");
   code.addData(text);

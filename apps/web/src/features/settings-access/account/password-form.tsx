@@ -11,7 +11,7 @@ import { NewPasswordField } from "@/ui/new-password-field.tsx";
 import { Note } from "@/ui/note.tsx";
 import { callAuth } from "./auth-call.ts";
 
-/** Change one's password, by the old one; every other session ends. */
+/** Changing the password requires the current one, and ends all other sessions. */
 export function PasswordForm() {
   const trpc = useTRPC();
   const refresh = useReadAgain(trpc.account.sessions.queryFilter());

@@ -4,7 +4,7 @@ import { Button } from "@/ui/button.tsx";
 import { Note } from "@/ui/note.tsx";
 import { SecretOnce } from "../components/secret-once.tsx";
 
-/** Codes for who loses the authenticator; each works once. */
+/** Single-use codes for users who lose their authenticator. */
 export function RecoveryCodes(props: {
   readonly codes: readonly string[];
   readonly onDone: () => void;

@@ -13,7 +13,7 @@ import { callAuth } from "./auth-call.ts";
 import { Enrolment, type EnrolmentKey } from "./enrolment.tsx";
 import { RecoveryCodes } from "./recovery-codes.tsx";
 
-/** A code of an authenticator besides the password: set it up, get new recovery codes, take it away. */
+/** Lets the user set up TOTP, regenerate recovery codes, or remove the second factor. */
 export function SecondFactor({ isOn }: { readonly isOn: boolean }) {
   const trpc = useTRPC();
   const refresh = useReadAgain(trpc.account.get.queryFilter());
@@ -36,7 +36,7 @@ export function SecondFactor({ isOn }: { readonly isOn: boolean }) {
             }}
           />
         )}
-        {!codes && !key && isOn && <Keep onCodes={setCodes} onRemoved={refresh} />}
+        {!codes && !key && isOn && <ManageSecondFactor onCodes={setCodes} onRemoved={refresh} />}
         {!codes && !key && !isOn && <SetUp onKey={setKey} />}
       </div>
     </Card>
@@ -49,7 +49,7 @@ function SetUp({ onKey }: { readonly onKey: (key: EnrolmentKey) => void }) {
     onSuccess: onKey,
   });
   return (
-    <PasswordAsked
+    <PasswordPrompt
       words="Requires a code in addition to your password. You need an authenticator app."
       error={enable.error?.message}
       isPending={enable.isPending}
@@ -58,7 +58,7 @@ function SetUp({ onKey }: { readonly onKey: (key: EnrolmentKey) => void }) {
   );
 }
 
-function Keep(props: {
+function ManageSecondFactor(props: {
   readonly onCodes: (codes: readonly string[]) => void;
   readonly onRemoved: () => void;
 }) {
@@ -72,7 +72,7 @@ function Keep(props: {
     onSuccess: props.onRemoved,
   });
   return (
-    <PasswordAsked
+    <PasswordPrompt
       words="A code is required at every sign-in."
       error={(renew.error ?? remove.error)?.message}
       isPending={renew.isPending || remove.isPending}
@@ -84,8 +84,8 @@ function Keep(props: {
   );
 }
 
-/** Who walks by an open browser must not be able to do it. */
-function PasswordAsked(props: {
+/** Asks for the password again, so that access to an unattended browser is not enough to change the second factor. */
+function PasswordPrompt(props: {
   readonly words: string;
   readonly error: string | undefined;
   readonly isPending: boolean;

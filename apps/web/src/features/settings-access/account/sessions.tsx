@@ -13,7 +13,7 @@ import { browserName } from "./browser-name.ts";
 
 type SessionRow = RouterOutputs["account"]["sessions"][number];
 
-/** Where a person is signed in, and the way to end it. */
+/** Lists the user's sessions, with buttons to end them. */
 export function Sessions() {
   const trpc = useTRPC();
   const onSuccess = useReadAgain(trpc.account.sessions.queryFilter());

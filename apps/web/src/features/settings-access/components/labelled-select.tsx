@@ -1,10 +1,9 @@
 import type { ReactNode } from "react";
 import { Select } from "@/ui/field.tsx";
 
-/** A choice in a form, with its label above it. */
 export function LabelledSelect(props: {
   readonly label: string;
-  /** The row's own title says it already. */
+  /** Hides the visible label, for rows whose title already shows it. */
   readonly hideLabel?: boolean;
   readonly name?: string;
   readonly value?: string;

@@ -3,7 +3,7 @@
 import { useCopy } from "@/lib/use-copy.ts";
 import { Button } from "@/ui/button.tsx";
 
-/** A secret that is shown this once, to be copied. */
+/** Shows a secret that cannot be retrieved again, with a copy button. */
 export function SecretOnce(props: { readonly label: string; readonly secret: string }) {
   const { state, copy } = useCopy();
   return (

@@ -1,6 +1,5 @@
 import type { Permission } from "@/trpc/use-me.ts";
 
-/** What each permission lets people do, in words. */
 export const PERMISSION_WORDS = {
   view: "view every page",
   dryRun: "run dry runs",
@@ -14,5 +13,5 @@ export const PERMISSION_WORDS = {
   administer: "administer users, roles, tokens and settings",
 } as const satisfies Record<Permission, string>;
 
-/** All of them, in the order of the words. */
+/** All permissions, in display order. */
 export const ALL_PERMISSIONS = Object.keys(PERMISSION_WORDS) as readonly Permission[];

@@ -5,7 +5,7 @@ import { useTRPC } from "@/trpc/react.tsx";
 import { drawWithAnswers } from "@/trpc/testing/draw-with-answers.tsx";
 import { RoleDialog } from "./role-dialog.tsx";
 
-// jsdom has no modal dialogs yet.
+// jsdom does not implement modal dialogs.
 beforeAll(() => {
   HTMLDialogElement.prototype.showModal = function show() {
     this.open = true;
@@ -27,7 +27,7 @@ function Page() {
 }
 
 describe("RoleDialog", () => {
-  it("has the list read again although its first read, which looked before, is still under way", async () => {
+  it("refetches the list after saving, even while a stale first request is in flight", async () => {
     let end = (): void => {};
     const first = new Promise<unknown>((resolve) => {
       end = () => resolve([{ name: "viewer" }]);

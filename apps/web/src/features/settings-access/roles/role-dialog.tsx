@@ -16,7 +16,7 @@ import type { RoleRow } from "./role-row.ts";
 
 type Permissions = NonNullable<RouterInputs["roles"]["save"]["permissions"]>;
 
-/** Make a role, or change one of an admin's own. */
+/** Creates a role, or edits a custom one. */
 export function RoleDialog(props: {
   readonly open: boolean;
   readonly role: RoleRow | undefined;

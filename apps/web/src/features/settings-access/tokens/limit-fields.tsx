@@ -6,7 +6,7 @@ export function canBeLimited(scopes: readonly string[]): boolean {
   return scopes.length > 0 && !scopes.includes("administer") && !scopes.includes("metrics");
 }
 
-/** The lists that a limited token with these scopes needs. */
+/** The machine and topic lists that a limited token with these scopes requires. */
 export function LimitFields({ scopes }: { readonly scopes: readonly string[] }) {
   if (!canBeLimited(scopes)) {
     return (
@@ -37,7 +37,7 @@ export function LimitFields({ scopes }: { readonly scopes: readonly string[] }) 
   );
 }
 
-/** The lists that the form's {@link LimitFields} hold. */
+/** Read the lists from the form's {@link LimitFields}. */
 export function limitsOf(form: FormData): { machines?: string[]; topics?: string[] } {
   const namesOf = (list: string) =>
     String(form.get(list))

@@ -15,7 +15,7 @@ import { canBeLimited, LimitFields, limitsOf } from "./limit-fields.tsx";
 
 type Scopes = RouterInputs["tokens"]["create"]["scopes"];
 
-const SCOPE_WORDS = {
+const SCOPE_LABELS = {
   ingest: "ingest: send events only",
   client: "client: start instances, send them events and read their state",
   unmasked: "unmasked: with client, read contexts and results unmasked",
@@ -27,17 +27,20 @@ const SCOPE_WORDS = {
 
 const DAYS = [7, 30, 90, 365];
 
-/** Make a token and show it, once. */
+/** Creates a token and shows it once. */
 export function NewToken(props: { readonly open: boolean; readonly onClose: () => void }) {
   return (
     <Dialog open={props.open} onClose={props.onClose} label="New token">
-      <MakeToken onClose={props.onClose} />
+      <TokenCreation onClose={props.onClose} />
     </Dialog>
   );
 }
 
-/** Goes with the dialog: a token that comes after it was closed must not stand in the next one as if it were that one's. */
-function MakeToken({ onClose }: { readonly onClose: () => void }) {
+/**
+ * Holds the token in state that unmounts with the dialog, so that a response arriving after it closes does not appear
+ * the next time it opens.
+ */
+function TokenCreation({ onClose }: { readonly onClose: () => void }) {
   const [token, setToken] = useState<string>();
   if (token === undefined) return <TokenForm onDone={setToken} />;
   return (
@@ -89,7 +92,7 @@ function TokenForm({ onDone }: { readonly onDone: (token: string) => void }) {
       <fieldset>
         <legend className="mb-1 text-12 font-strong">Scope</legend>
         <div className="flex flex-col gap-2">
-          {Object.entries(SCOPE_WORDS).map(([scope, words]) => (
+          {Object.entries(SCOPE_LABELS).map(([scope, words]) => (
             <Checkbox
               key={scope}
               label={words}

@@ -16,7 +16,7 @@ import type { UserRow } from "./user-row.ts";
 
 type Kind = RouterInputs["users"]["change"]["kind"];
 
-/** Everything that can be done about one person. */
+/** The dialog with all admin actions for one user. */
 export function ChangeUser(props: {
   readonly user: UserRow | undefined;
   readonly onClose: () => void;
@@ -143,7 +143,7 @@ function Row(props: {
   );
 }
 
-/** The changes; each but a link closes the dialog once it worked. */
+/** The user mutations. Each closes the dialog on success, except a password reset, which shows its link. */
 function useChanges(onClose: () => void, onLink: (token: string) => void) {
   const trpc = useTRPC();
   const refresh = useReadAgain(trpc.users.list.queryFilter(), trpc.roles.list.queryFilter());

@@ -1,7 +1,7 @@
 import { describe, expect, it } from "vitest";
 import { disablingWords } from "./disabling-words.ts";
 
-describe("what shutting somebody out does", () => {
+describe("describeDisablingUser", () => {
   it.each([
     [{ theirs: 0, ofServices: 0 }, "Ends every session, and blocks sign-in"],
     [
@@ -12,7 +12,7 @@ describe("what shutting somebody out does", () => {
       { theirs: 2, ofServices: 1 },
       "Ends every session and 2 API tokens of theirs, and blocks sign-in. Still valid for services until revoked under API tokens: 1 token they created",
     ],
-  ])("is told of tokens too: %o", (tokens, words) => {
+  ])("includes the effect on API tokens: %o", (tokens, words) => {
     expect(disablingWords({ tokens })).toBe(words);
   });
 });

@@ -1,7 +1,7 @@
 import { formatPlural } from "@/lib/format-number.ts";
 import type { UserRow } from "./user-row.ts";
 
-/** What becomes of somebody's sessions and of the API tokens they made, once they are shut out. */
+/** Describes what disabling a user does to their sessions and to the API tokens that they created. */
 export function disablingWords({
   tokens: { theirs, ofServices },
 }: Pick<UserRow, "tokens">): string {

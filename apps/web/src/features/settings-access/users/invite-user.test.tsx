@@ -3,7 +3,7 @@ import { afterEach, beforeAll, describe, expect, it } from "vitest";
 import { drawWithAnswers } from "@/trpc/testing/draw-with-answers.tsx";
 import { InviteUser } from "./invite-user.tsx";
 
-// jsdom has no modal dialogs yet.
+// jsdom does not implement modal dialogs.
 beforeAll(() => {
   HTMLDialogElement.prototype.showModal = function show() {
     this.open = true;
@@ -18,7 +18,7 @@ const invite = (open: boolean) => <InviteUser open={open} onClose={() => {}} />;
 const make = () => screen.getByRole("button", { name: "Create link" });
 
 describe("InviteUser", () => {
-  it("shows no link of somebody before to whoever invites the next person", async () => {
+  it("does not show the previous invitation's link when reopened", async () => {
     let end = (): void => {};
     const invited = new Promise<{ readonly token: string }>((resolve) => {
       end = () => resolve({ token: "of-somebody-before" });
@@ -29,7 +29,7 @@ describe("InviteUser", () => {
     });
     fireEvent.submit(make().closest("form") as HTMLFormElement);
     await waitFor(() => expect(callsOf("users.invite")).toHaveLength(1));
-    draw(invite(false)); // closed before the answer came
+    draw(invite(false)); // closed before the response arrives
     await act(async () => end());
     draw(invite(true));
     expect(screen.queryByText(/of-somebody-before/)).toBeNull();

@@ -13,7 +13,7 @@ import { LabelledSelect } from "../components/labelled-select.tsx";
 import { useSignInWays } from "../use-sign-in-ways.ts";
 import { OneTimeLink } from "./one-time-link.tsx";
 
-/** Add somebody and show their one-time link. */
+/** Adds a user and shows their one-time link. */
 export function InviteUser(props: { readonly open: boolean; readonly onClose: () => void }) {
   return (
     <Dialog open={props.open} onClose={props.onClose} label="Invite a user">
@@ -22,7 +22,10 @@ export function InviteUser(props: { readonly open: boolean; readonly onClose: ()
   );
 }
 
-/** Goes with the dialog: a link that comes after it was closed must not stand in the next one, for somebody else. */
+/**
+ * Holds the token in state that unmounts with the dialog, so that a link arriving after it closes does not appear in
+ * the next user's invitation.
+ */
 function Invitation({ onClose }: { readonly onClose: () => void }) {
   const [token, setToken] = useState<string>();
   return token === undefined ? (

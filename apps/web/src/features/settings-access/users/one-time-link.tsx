@@ -4,7 +4,10 @@ import { Button } from "@/ui/button.tsx";
 import { Note } from "@/ui/note.tsx";
 import { SecretOnce } from "../components/secret-once.tsx";
 
-/** A link that sets a password. The secret stands behind `#`, which no browser sends and no server logs. */
+/**
+ * A link for setting a password. The secret is in the URL fragment, which browsers do not send, so it stays out of
+ * server logs.
+ */
 export function OneTimeLink(props: {
   readonly token: string;
   readonly days: number;

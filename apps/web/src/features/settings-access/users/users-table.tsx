@@ -11,7 +11,6 @@ const STATES = {
   disabled: { tone: "red", word: "Disabled" },
 } as const;
 
-/** One row a person. */
 export function UsersTable(props: {
   readonly users: readonly UserRow[];
   readonly onChange: (user: UserRow) => void;
@@ -57,7 +56,7 @@ function UserCells({ user, onChange }: { readonly user: UserRow; readonly onChan
       <Td>{user.email}</Td>
       <Td>{user.role ?? <span className="text-ink-3">none</span>}</Td>
       <Td className="text-ink-2">
-        {waysOf(user, isSsoOnly) || <span className="text-ink-3">{unused}</span>}
+        {signInMethodsLabel(user, isSsoOnly) || <span className="text-ink-3">{unused}</span>}
       </Td>
       <Td end className="max-drawer:hidden">
         {user.sessions}
@@ -78,7 +77,7 @@ function UserCells({ user, onChange }: { readonly user: UserRow; readonly onChan
   );
 }
 
-function waysOf(user: UserRow, isSsoOnly: boolean): string {
+function signInMethodsLabel(user: UserRow, isSsoOnly: boolean): string {
   const ways = [
     !isSsoOnly && user.hasPassword && (user.hasSecondFactor ? "password and code" : "password"),
     user.hasCompanySignIn && "single sign-on",

@@ -8,10 +8,10 @@ import { Button } from "@/ui/button.tsx";
 import { Card, CardHeader } from "@/ui/card.tsx";
 import { TextField } from "@/ui/field.tsx";
 
-const KEPT = ["events", "history", "instances", "receipts", "operations"] as const;
-type Days = Readonly<Record<(typeof KEPT)[number], string>>;
+const DATA_KINDS = ["events", "history", "instances", "receipts", "operations"] as const;
+type Days = Readonly<Record<(typeof DATA_KINDS)[number], string>>;
 
-/** What would go if so little were kept. Nothing goes. */
+/** Previews what the given retention periods would delete, without deleting anything. */
 export function PurgePreview() {
   const trpc = useTRPC();
   const [days, setDays] = useState<Days>({
@@ -21,22 +21,22 @@ export function PurgePreview() {
     receipts: "",
     operations: "",
   });
-  const [asked, setAsked] = useState<Days>();
+  const [submitted, setSubmitted] = useState<Days>();
   const input = Object.fromEntries(
-    KEPT.flatMap((what) => (asked?.[what] ? [[what, Number(asked[what])]] : [])),
+    DATA_KINDS.flatMap((what) => (submitted?.[what] ? [[what, Number(submitted[what])]] : [])),
   );
   const preview = useQuery(
-    trpc.settings.previewPurge.queryOptions(input, { enabled: asked !== undefined }),
+    trpc.settings.previewPurge.queryOptions(input, { enabled: submitted !== undefined }),
   );
   const submit = (event: FormEvent) => {
     event.preventDefault();
-    setAsked(days);
+    setSubmitted(days);
   };
   return (
     <Card label="Purge preview">
       <CardHeader title="Purge preview" sub="for a retention period in days; nothing is deleted" />
       <form onSubmit={submit} className="flex flex-wrap items-end gap-3 p-3.5">
-        {KEPT.map((what) => (
+        {DATA_KINDS.map((what) => (
           <TextField
             key={what}
             label={sentence(what)}

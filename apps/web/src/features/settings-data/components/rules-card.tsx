@@ -10,7 +10,7 @@ import { wordsOfRule } from "../redaction-words.ts";
 
 type Rules = RouterOutputs["settings"]["redactionRules"];
 
-/** What is masked now where people look, and of whom, as projects registered it. */
+/** The active redaction rules for each project and machine, as registered by workers. */
 export function RulesCard() {
   const trpc = useTRPC();
   const query = useQuery(trpc.settings.redactionRules.queryOptions());

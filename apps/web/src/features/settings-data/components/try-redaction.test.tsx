@@ -17,7 +17,7 @@ const preview = (masked: readonly object[]) => ({ text: '{"email":"[masked]"}', 
 afterEach(cleanup);
 
 describe("TryRedaction", () => {
-  it("asks nothing before it is told to, and then only once at a time", async () => {
+  it("sends a request only on click, and only one at a time", async () => {
     const { callsOf } = drawWithAnswers(<TryRedaction />, {
       ...RULES,
       [PATH]: () => SILENCE,
@@ -35,7 +35,7 @@ describe("TryRedaction", () => {
     ["BAD_REQUEST", "this is no JSON"],
     ["FORBIDDEN", "the role 'clerk' may not do this"],
   ] as const)(
-    "says why it shows nothing, and not that nothing is masked: %s",
+    "shows the error instead of reporting that nothing is masked: %s",
     async (code, why) => {
       drawWithAnswers(<TryRedaction />, {
         ...RULES,
@@ -50,7 +50,7 @@ describe("TryRedaction", () => {
     },
   );
 
-  it("says what is masked and by what, or that nothing is", async () => {
+  it("lists each masked field with its reason, or reports that there are none", async () => {
     const answers = [preview([{ path: "/email", by: "key" }]), preview([])];
     drawWithAnswers(<TryRedaction />, { ...RULES, [PATH]: () => answers.shift() });
     fireEvent.click(show());
@@ -63,7 +63,7 @@ describe("TryRedaction", () => {
     expect(screen.queryByText("/email")).toBeNull();
   });
 
-  it("tries the rules that are chosen: typed ones, everybody's, or a machine's", async () => {
+  it("previews with the selected rules: typed, shared or a machine's", async () => {
     const { callsOf } = drawWithAnswers(<TryRedaction />, {
       ...RULES,
       [PATH]: () => preview([]),

@@ -19,12 +19,12 @@ const SAMPLE = `{
 
 const TYPED = "typed";
 const SHARED = "shared";
-/** In front of a machine's name, so that none is taken for one of the two others. */
-const OF_MACHINE = "machine ";
+/** Prefixes machine names so that they cannot collide with `TYPED` or `SHARED`. */
+const MACHINE_PREFIX = "machine ";
 
 const namesOf = (text: string) => text.split(",").flatMap((name) => name.trim() || []);
 
-/** Tries out what is masked of a payload, by typed rules or by registered ones. Nothing of it is stored. */
+/** Previews the redaction of a payload with typed or registered rules. Nothing is stored. */
 export function TryRedaction() {
   const trpc = useTRPC();
   const { data: rules = [] } = useQuery(trpc.settings.redactionRules.queryOptions());
@@ -34,15 +34,16 @@ export function TryRedaction() {
   const [allowedKeys, setAllowedKeys] = useState("");
   const [emails, setEmails] = useState(false);
   const preview = useMutation(trpc.settings.previewRedaction.mutationOptions());
-  const triedRules = () => {
+  const selectedRules = () => {
     if (by === SHARED) return { kind: SHARED } as const;
-    if (by !== TYPED) return { kind: "machine", machineId: by.slice(OF_MACHINE.length) } as const;
+    if (by !== TYPED)
+      return { kind: "machine", machineId: by.slice(MACHINE_PREFIX.length) } as const;
     const names = { extraKeys: namesOf(extraKeys), allowedKeys: namesOf(allowedKeys) };
     return { kind: TYPED, ...names, emails } as const;
   };
   const submit = (event: FormEvent) => {
     event.preventDefault();
-    preview.mutate({ payload, by: triedRules() });
+    preview.mutate({ payload, by: selectedRules() });
   };
   return (
     <div className="grid gap-3.5 drawer:grid-cols-2">
@@ -69,7 +70,7 @@ export function TryRedaction() {
             {rules.map(
               ({ machineId }) =>
                 machineId !== undefined && (
-                  <option key={machineId} value={`${OF_MACHINE}${machineId}`}>
+                  <option key={machineId} value={`${MACHINE_PREFIX}${machineId}`}>
                     Rules of {machineId}
                   </option>
                 ),
@@ -111,7 +112,7 @@ export function TryRedaction() {
           }
         />
         {preview.data ? (
-          <Shown preview={preview.data} />
+          <PreviewResult preview={preview.data} />
         ) : (
           <EmptyState title="No preview yet." because="filtered" />
         )}
@@ -120,7 +121,7 @@ export function TryRedaction() {
   );
 }
 
-function Shown({ preview: { text, masked } }: { readonly preview: Preview }) {
+function PreviewResult({ preview: { text, masked } }: { readonly preview: Preview }) {
   return (
     <>
       <div className="overflow-auto p-3.5">

@@ -14,12 +14,15 @@ interface ListProps {
   readonly current: string | undefined;
   readonly onHover: (item: PaletteItem) => void;
   readonly onOpen: (item: PaletteItem, inNewTab: boolean) => void;
-  /** Why there is nothing, in words. */
+  /** The message to show when there are no results. */
   readonly empty: string | undefined;
   readonly isPinned: (item: PaletteItem) => boolean | undefined;
 }
 
-/** What was found, by kind. The focus stays in the box; the current item is told by `aria-activedescendant`. */
+/**
+ * The results, grouped by kind. Focus stays in the search input, which identifies the current item with
+ * `aria-activedescendant`.
+ */
 export function PaletteList(props: ListProps) {
   const { id, groups, empty } = props;
   return (
@@ -50,8 +53,8 @@ function PaletteOption(props: ListProps & { readonly item: PaletteItem }) {
   const { id, item, query, current, onHover, onOpen, isPinned } = props;
   const on = item.id === current;
   return (
-    // biome-ignore lint/a11y/useKeyWithClickEvents: the keys are the box's
-    // biome-ignore lint/a11y/useFocusableInteractive: the focus stays in the box
+    // biome-ignore lint/a11y/useKeyWithClickEvents: the search input handles the keys
+    // biome-ignore lint/a11y/useFocusableInteractive: focus stays in the search input
     <div
       id={`${id}-${item.id}`}
       role="option"
@@ -90,7 +93,7 @@ function PaletteOption(props: ListProps & { readonly item: PaletteItem }) {
 
 function Marked({ text, query }: { readonly text: string; readonly query: string }) {
   return matchedPieces(text, query).map((piece, index) =>
-    // biome-ignore lint/suspicious/noArrayIndexKey: a piece is its place
+    // biome-ignore lint/suspicious/noArrayIndexKey: a piece is identified by its position
     piece.hit ? <mark key={index}>{piece.text}</mark> : <span key={index}>{piece.text}</span>,
   );
 }

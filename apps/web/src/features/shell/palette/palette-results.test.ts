@@ -13,7 +13,7 @@ const results: PaletteResults = {
 };
 
 describe("the palette's results", () => {
-  it("move round at both ends, across groups", () => {
+  it("wrap around at both ends, across groups", () => {
     const groups = visibleGroups(results, undefined);
     expect(movedItem(groups, "b", 1)?.id).toBe("c");
     expect(movedItem(groups, "c", 1)?.id).toBe("a");
@@ -21,14 +21,14 @@ describe("the palette's results", () => {
     expect(movedItem(groups, "gone", 1)?.id).toBe("a");
   });
 
-  it("narrow by kind with Tab, skip empty kinds and come back to all", () => {
+  it("filter by kind with Tab, skipping empty kinds and cycling back to all", () => {
     expect(nextGroup(results, undefined)).toBe("Orders");
     expect(nextGroup(results, "Orders")).toBe("Envelopes");
     expect(nextGroup(results, "Envelopes")).toBeUndefined();
     expect(visibleGroups(results, "Envelopes").map((group) => group.title)).toEqual(["Envelopes"]);
   });
 
-  it("mark the part that matched, whatever its case", () => {
+  it("highlight the matching text, ignoring case", () => {
     expect(matchedPieces("Order-42", "order-4")).toEqual([
       { text: "Order-4", hit: true },
       { text: "2", hit: false },

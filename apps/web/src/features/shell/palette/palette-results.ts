@@ -1,9 +1,8 @@
 import type { PaletteGroup, PaletteItem, PaletteResults } from "../../../ui/palette-types.ts";
 
-/** Nothing was asked yet. */
 export const NO_RESULTS: PaletteResults = { groups: [], found: 0 };
 
-/** The groups that are shown: all of them, or the one that Tab narrowed to. */
+/** The non-empty groups, or only the one selected with Tab. */
 export function visibleGroups(
   results: PaletteResults,
   only: string | undefined,
@@ -12,13 +11,13 @@ export function visibleGroups(
   return only === undefined ? groups : groups.filter((group) => group.title === only);
 }
 
-/** The group that Tab narrows to next; after the last one, all of them again. */
+/** The group that Tab selects next; undefined after the last, meaning all groups. */
 export function nextGroup(results: PaletteResults, only: string | undefined): string | undefined {
   const titles = visibleGroups(results, undefined).map((group) => group.title);
   return only === undefined ? titles[0] : titles[titles.indexOf(only) + 1];
 }
 
-/** The item that an arrow key moves to; it goes round at both ends. */
+/** The item that an arrow key moves to, wrapping around at both ends. */
 export function movedItem(
   groups: readonly PaletteGroup[],
   current: string | undefined,
@@ -30,7 +29,7 @@ export function movedItem(
   return items[(at + step + items.length) % items.length];
 }
 
-/** A text in pieces, those that match the query marked; the case does not matter. */
+/** Split text into pieces and mark the first case-insensitive match of the query. */
 export function matchedPieces(
   text: string,
   query: string,

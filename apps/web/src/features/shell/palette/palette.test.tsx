@@ -25,7 +25,7 @@ const PINS: PalettePins = {
 };
 const usePins = () => PINS;
 
-// jsdom has no modal dialogs yet.
+// jsdom does not implement modal dialogs.
 beforeAll(() => {
   HTMLDialogElement.prototype.showModal = function show() {
     this.open = true;
@@ -46,12 +46,12 @@ const open = (search: (query: string) => Promise<PaletteResults>, onClose = () =
 const options = () => screen.getAllByRole("option").map((option) => option.textContent);
 
 describe("Palette", () => {
-  it("offers the places of the console before anything is typed", () => {
+  it("lists the console's pages before anything is typed", () => {
     open(async () => RESULTS);
     expect(options()).toEqual([expect.stringContaining("Dead letters")]);
   });
 
-  it("offers what is kept at hand before anything is typed, and pins with Alt and P what can be pinned", async () => {
+  it("lists pinned items before anything is typed, and toggles a pin with Alt+P", async () => {
     const places = [{ href: "/dead", label: "Dead letters", glyph: "letter" }] as const;
     const search = async () => RESULTS;
     render(<Palette open onClose={() => {}} search={search} places={places} usePins={usePins} />);
@@ -61,10 +61,10 @@ describe("Palette", () => {
     expect(toggle).toHaveBeenCalledTimes(1);
     fireEvent.keyDown(box, { key: "ArrowDown" });
     fireEvent.keyDown(box, { key: "π", code: "KeyP", altKey: true });
-    expect(toggle).toHaveBeenCalledTimes(1); // a page of the console cannot be pinned
+    expect(toggle).toHaveBeenCalledTimes(1); // a console page cannot be pinned
   });
 
-  it("opens what the arrow keys chose and closes itself", async () => {
+  it("opens the item selected with the arrow keys, and closes", async () => {
     const onClose = vi.fn();
     const box = open(async () => RESULTS, onClose);
     fireEvent.change(box, { target: { value: "42" } });
@@ -77,7 +77,7 @@ describe("Palette", () => {
     expect(onClose).toHaveBeenCalled();
   });
 
-  it("opens a new tab with ⌘ and Enter", async () => {
+  it("opens a new tab with ⌘+Enter", async () => {
     const tab = vi.spyOn(window, "open").mockReturnValue(null);
     const box = open(async () => RESULTS);
     fireEvent.change(box, { target: { value: "42" } });
@@ -87,7 +87,7 @@ describe("Palette", () => {
     expect(push).not.toHaveBeenCalled();
   });
 
-  it("narrows by kind with Tab", async () => {
+  it("filters by kind with Tab", async () => {
     const box = open(async () => RESULTS);
     fireEvent.change(box, { target: { value: "42" } });
     await waitFor(() => expect(options()).toHaveLength(2));
@@ -96,7 +96,7 @@ describe("Palette", () => {
     expect(options()).toEqual(["0198-42"]);
   });
 
-  it("tells a failed search from an empty one", async () => {
+  it("distinguishes a failed search from an empty result", async () => {
     const box = open(async (query) => {
       if (query === "x") return { groups: [], found: 0 };
       throw new Error("the database did not answer");
@@ -107,7 +107,7 @@ describe("Palette", () => {
     await screen.findByText(/The search failed: the database did not answer. There may be matches/);
   });
 
-  it("opens with Enter what answers all that was typed, never an answer to less", async () => {
+  it("on Enter, waits for the full query's results instead of opening a stale one", async () => {
     const order = (name: string): PaletteResults => ({
       found: 1,
       groups: [
@@ -134,7 +134,7 @@ describe("Palette", () => {
     expect(push.mock.calls).toEqual([["/order-421"]]);
   });
 
-  it("opens nothing while an input method puts a word together", async () => {
+  it("ignores Enter during IME composition", async () => {
     const box = open(async () => RESULTS);
     fireEvent.change(box, { target: { value: "42" } });
     await waitFor(() => expect(options()).toHaveLength(2));
@@ -142,7 +142,7 @@ describe("Palette", () => {
     expect(push).not.toHaveBeenCalled();
   });
 
-  it("does not count what it could not look for", async () => {
+  it("shows no result count when the search fails", async () => {
     const box = open(async () => {
       throw new Error("the database did not answer");
     });
@@ -151,7 +151,7 @@ describe("Palette", () => {
     expect(screen.queryByText(/0 found/)).toBeNull();
   });
 
-  it("waits with Enter for a sibling console only if this one found nothing", async () => {
+  it("on Enter, waits for a sibling console only if there are no local results", async () => {
     const href = "https://eu.test/o";
     const pending = {
       groups: [],

@@ -21,19 +21,18 @@ import {
   usePaletteSearch,
 } from "./use-palette-search.ts";
 
-/** What the palette needs: how to search, and how to preview what is found. */
 export interface PaletteProps {
   readonly open: boolean;
   readonly onClose: () => void;
-  /** A stable function; it is called as the query changes. */
+  /** Called whenever the query changes. Must have a stable identity. */
   readonly search: PaletteSearch;
-  /** The places of the console, shown before anything is typed. */
+  /** The console's pages, listed before anything is typed. */
   readonly places: readonly NavEntry[];
-  /** What stands at the right of the list for the current item. */
+  /** Renders the current item's preview to the right of the list. */
   readonly Preview?: ComponentType<{ readonly item: PaletteItem }>;
-  /** A hook: what the person keeps at hand, asked for while the palette is open. */
+  /** A hook that returns the user's pinned and recent items. Called only while the palette is open. */
   readonly usePins?: () => PalettePins;
-  /** A hook: what sibling consoles find for a query, or nothing for an empty one. */
+  /** A hook that returns sibling consoles' results for a query, and none for an empty query. */
   readonly useSiblings?: (query: string) => PaletteSiblings;
 }
 
@@ -41,7 +40,7 @@ const NO_PINS: PalettePins = { groups: [], isPinned: () => undefined, toggle: ()
 const useNoPins = () => NO_PINS;
 const useNoSiblings = (): PaletteSiblings => ({ groups: [], notes: [], busy: false });
 
-/** One box for everything: orders, envelopes, correlations, letters, machines. Opens with ⌘K or `/`. */
+/** Global search for subjects, envelopes, conversations, dead letters and machines. Opens with ⌘K or `/`. */
 export function Palette(props: PaletteProps) {
   return (
     <Modal
@@ -79,8 +78,8 @@ function PaletteBody(props: PaletteProps) {
   const items = groups.flatMap((group) => group.items);
   const current = items.find((item) => item.id === chosen) ?? items[0];
 
-  const isBehind = isSearching || (siblings.busy && items.length === 0);
-  const [awaited, setAwaited] = useState<{ readonly inNewTab: boolean }>();
+  const areResultsPending = isSearching || (siblings.busy && items.length === 0);
+  const [pendingOpen, setPendingOpen] = useState<{ readonly inNewTab: boolean }>();
 
   const open = (item: PaletteItem, inNewTab: boolean) => {
     onClose();
@@ -93,15 +92,16 @@ function PaletteBody(props: PaletteProps) {
       document.getElementById(`${id}-${item.id}`)?.scrollIntoView({ block: "nearest" });
     }
   };
-  // Enter came before the answer to what was typed: what it meant is the first of that, not of an answer to less.
+  // If Enter was pressed before the current query's results arrived, open the first of them once they do, not a stale
+  // result.
   useEffect(() => {
-    if (awaited === undefined || isBehind) return;
-    setAwaited(undefined);
-    if (current) open(current, awaited.inNewTab);
+    if (pendingOpen === undefined || areResultsPending) return;
+    setPendingOpen(undefined);
+    if (current) open(current, pendingOpen.inNewTab);
   });
   const onKeyDown = (event: KeyboardEvent) => {
-    if (event.nativeEvent.isComposing) return; // Enter ends a word that an input method puts together
-    // By its place on the keyboard: with Alt a letter is often another sign.
+    if (event.nativeEvent.isComposing) return; // during IME composition, Enter confirms the composed text
+    // Match the physical key, because Alt often changes the character that a letter key produces.
     const run = keyAction(event.altKey && event.code === "KeyP" ? "Alt+p" : event.key);
     if (!run) return;
     event.preventDefault();
@@ -114,8 +114,8 @@ function PaletteBody(props: PaletteProps) {
       return () => pins.toggle(current);
     }
     if (key === "Tab" && query !== "") return () => setOnly(nextGroup(shown, only));
-    if (key === "Enter" && isBehind && chosen === undefined) {
-      return (event) => setAwaited({ inNewTab: event.metaKey || event.ctrlKey });
+    if (key === "Enter" && areResultsPending && chosen === undefined) {
+      return (event) => setPendingOpen({ inNewTab: event.metaKey || event.ctrlKey });
     }
     if (key === "Enter" && current) {
       return (event) => open(current, event.metaKey || event.ctrlKey);
@@ -124,12 +124,12 @@ function PaletteBody(props: PaletteProps) {
   };
 
   return (
-    // biome-ignore lint/a11y/noStaticElementInteractions: it catches the keys of the input inside
+    // biome-ignore lint/a11y/noStaticElementInteractions: handles key events that bubble up from the input
     <div onKeyDown={onKeyDown} className="flex min-h-0 flex-col">
       <div className="flex h-13.5 flex-none items-center gap-3 border-b border-line pr-4 pl-4.5">
         <Glyph name="search" className="text-ink-2" />
         <input
-          // biome-ignore lint/a11y/noAutofocus: a search box that was asked for has the focus
+          // biome-ignore lint/a11y/noAutofocus: the user opened the palette in order to type
           autoFocus
           role="combobox"
           aria-label="Search"
@@ -142,7 +142,7 @@ function PaletteBody(props: PaletteProps) {
           value={query}
           onChange={(event) => {
             setQuery(event.target.value);
-            setAwaited(undefined);
+            setPendingOpen(undefined);
             setChosen(undefined);
             setOnly(undefined);
           }}
@@ -150,7 +150,7 @@ function PaletteBody(props: PaletteProps) {
         />
         <SearchNote
           query={query}
-          state={{ ...state, results: shown, busy: state.busy || isBehind }}
+          state={{ ...state, results: shown, busy: state.busy || areResultsPending }}
         />
         <span className="max-narrow:hidden">
           <Kbd keys="Escape" />
@@ -170,7 +170,7 @@ function PaletteBody(props: PaletteProps) {
           current={current?.id}
           onHover={(item) => setChosen(item.id)}
           onOpen={open}
-          empty={emptyWords(query, state, siblings)}
+          empty={emptyMessage(query, state, siblings)}
           isPinned={pins.isPinned}
         />
         {Preview && current && query !== "" && (
@@ -227,7 +227,7 @@ function SiblingNotes(props: { readonly siblings: PaletteSiblings; readonly fail
   );
 }
 
-function emptyWords(
+function emptyMessage(
   query: string,
   state: PaletteSearchState,
   siblings: PaletteSiblings,

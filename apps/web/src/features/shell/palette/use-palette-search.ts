@@ -4,29 +4,28 @@ import { useEffect, useState } from "react";
 import type { PaletteResults } from "../../../ui/palette-types.ts";
 import { NO_RESULTS } from "./palette-results.ts";
 
-/** Long enough to leave out the letters of a word that is being typed, short enough not to be felt. */
-const QUIET_MS = 80;
+/** Long enough to skip keystrokes within a word, and short enough not to be noticed. */
+const DEBOUNCE_MS = 80;
 
-/** Finds what a query means; a newer query aborts an older one by its signal. */
+/** Runs a search. `signal` is aborted when a newer query replaces this one. */
 export type PaletteSearch = (query: string, signal: AbortSignal) => Promise<PaletteResults>;
 
-/** Where a search stands. Old results stay in sight while newer ones are on their way. */
+/** Previous results stay visible while a newer search is in flight. */
 export interface PaletteSearchState {
   readonly results: PaletteResults;
-  /** The query that they, or the failure, are the answer to. */
+  /** The query that produced `results` or `failed`. */
   readonly of: string;
   readonly busy: boolean;
   readonly failed?: string;
 }
 
-const NOT_ASKED: PaletteSearchState = { results: NO_RESULTS, of: "", busy: false };
+const INITIAL_STATE: PaletteSearchState = { results: NO_RESULTS, of: "", busy: false };
 
-/** Runs the search as the query changes. */
 export function usePaletteSearch(query: string, search: PaletteSearch): PaletteSearchState {
-  const [state, setState] = useState<PaletteSearchState>(NOT_ASKED);
+  const [state, setState] = useState<PaletteSearchState>(INITIAL_STATE);
   useEffect(() => {
     if (query.trim() === "") {
-      setState(NOT_ASKED);
+      setState(INITIAL_STATE);
       return;
     }
     const abort = new AbortController();
@@ -39,7 +38,7 @@ export function usePaletteSearch(query: string, search: PaletteSearch): PaletteS
           !abort.signal.aborted &&
           setState({ results: NO_RESULTS, of, busy: false, failed: messageOf(error) }),
       );
-    }, QUIET_MS);
+    }, DEBOUNCE_MS);
     return () => {
       clearTimeout(timer);
       abort.abort();

@@ -1,7 +1,7 @@
 import type { FormEvent, ReactNode } from "react";
 import { Card } from "@/ui/card.tsx";
 
-/** The one form of a page without the console around it, which would keep the theme in step. */
+/** The form layout for pages outside the console's shell, such as sign-in. */
 export function AccountCard(props: {
   readonly title: string;
   readonly lead?: string;
@@ -14,7 +14,7 @@ export function AccountCard(props: {
         <p className="text-12 font-semibold text-ink-3">Sagascope</p>
         <h1 className="text-20 font-semibold tracking-[-.018em]">{props.title}</h1>
         {props.lead && <p className="mt-1 text-12 text-ink-2">{props.lead}</p>}
-        {/* Were a browser to send it by itself: `post` keeps the password out of the address. */}
+        {/* If the browser submits the form natively, `post` keeps the password out of the URL. */}
         <form method="post" className="mt-4 flex flex-col gap-3" onSubmit={props.onSubmit}>
           {props.children}
         </form>

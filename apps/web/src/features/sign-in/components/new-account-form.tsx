@@ -6,20 +6,19 @@ import { NewPasswordField } from "@/ui/new-password-field.tsx";
 import { Note } from "@/ui/note.tsx";
 import { AccountCard } from "./account-card.tsx";
 
-/** Who an account is for, as they say it themselves. */
 export interface NewAccount {
   readonly name: string;
   readonly email: string;
   readonly password: string;
 }
 
-/** The form that makes an account and opens the console with it. */
+/** Creates an account and opens the console with it. */
 export function NewAccountForm(props: {
   readonly title: string;
   readonly lead?: string;
-  /** On the button. */
+  /** The submit button's label. */
   readonly verb: string;
-  /** Makes the account and signs in. May return the address to open next. */
+  /** Creates the account and signs in. May return the URL to open next. */
   readonly make: (account: NewAccount) => Promise<unknown>;
   readonly isPasswordless?: boolean;
   readonly children?: ReactNode;

@@ -6,7 +6,7 @@ import { Card, CardHeader } from "@/ui/card.tsx";
 import { StateGlyph } from "@/ui/chip.tsx";
 import { Time } from "@/ui/time.tsx";
 
-/** The subject's open dead letters, including those of relays, feeds and other consumers that are no machine. */
+/** The subject's open dead letters, including those of relays, feeds and other non-machine consumers. */
 export function OpenLettersCard({ letters }: Pick<SubjectDiagnosis, "letters">) {
   return (
     <Card label="Open dead letters" className="overflow-hidden">

@@ -5,7 +5,7 @@ import { Card, CardHeader } from "@/ui/card.tsx";
 import { StatusBadge } from "@/ui/status-badge.tsx";
 import { Time } from "@/ui/time.tsx";
 
-/** Where the subject is in each machine, in the order in which the instances started. */
+/** The subject's state in each machine, ordered by the instances' start times. */
 export function PositionsCard({ instances }: Pick<SubjectReport, "instances">) {
   return (
     <Card label="Machines" className="overflow-hidden">

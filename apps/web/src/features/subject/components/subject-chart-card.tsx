@@ -13,7 +13,7 @@ export type RenderChart = (key: {
   readonly subject: string;
 }) => ReactNode;
 
-/** The chart of the subject's most relevant instance. Choosing another machine puts it in the URL. */
+/** The chart of the subject's most relevant instance. Selecting another machine stores the choice in the URL. */
 export function SubjectChartCard(
   props: Pick<SubjectDiagnosis, "diagnosis" | "instances"> & { readonly renderChart: RenderChart },
 ) {

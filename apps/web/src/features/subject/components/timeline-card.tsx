@@ -21,7 +21,7 @@ const LOOKS = {
   resolution: { glyph: "st-done", tone: "green" },
 } as const satisfies Record<Entry["kind"], { glyph: GlyphName; tone: Tone }>;
 
-/** What happened to a subject in all machines, oldest first. */
+/** The subject's history across all machines, oldest first. */
 export function TimelineCard({ subject }: { readonly subject: string }) {
   const trpc = useTRPC();
   const query = useLiveQuery(
