@@ -1,19 +1,18 @@
 import type { ChartGraph, GraphState, GraphTransition } from "@sagascope/core/internal/charts";
 import { eventWords } from "@/lib/event-words.ts";
 
-/** How a part of a chart differs from the other version's. */
 export type GraphDifference = "added" | "removed" | "changed";
 
-/** One difference in words. */
+/** A difference as a row of the list. */
 export interface DifferenceLine {
   readonly kind: GraphDifference;
   readonly part: "state" | "transition" | "timeout";
-  /** The state it is about: of a transition, the one it leaves. */
+  /** The affected state. For a transition, its source. */
   readonly state: string;
   readonly what: string;
 }
 
-/** What differs in one of the two versions, for its drawing. */
+/** The differences to mark on one version's drawing. */
 export interface SideDifferences {
   /** By path. */
   readonly states: Readonly<Record<string, GraphDifference>>;
@@ -21,7 +20,6 @@ export interface SideDifferences {
   readonly transitions: Readonly<Record<string, GraphDifference>>;
 }
 
-/** How two versions of a chart differ. */
 export interface GraphComparison {
   readonly before: SideDifferences;
   readonly after: SideDifferences;
@@ -34,8 +32,8 @@ interface Pair {
 }
 
 /**
- * Compare two versions of a chart as their drawings show them: states by path, transitions by where they leave and what
- * triggers them. A renamed state is one that was removed and one that was added: that they are the same is not known.
+ * Compares what the drawings of two chart versions show. States are matched by path, and transitions by source and
+ * trigger. Renames cannot be detected, so they appear as a removal and an addition.
  */
 export function compareGraphs(before: ChartGraph, after: ChartGraph): GraphComparison {
   const states = pairStates(before, after);
@@ -109,17 +107,17 @@ function stateChanges(before: GraphState, after: GraphState): readonly string[] 
   ];
 }
 
-/** The id counts too: it is the name under which a chart takes the answer. */
+/** Includes the invoke id, because the chart receives the service's result under that id. */
 function servicesOf({ invokes }: GraphState): string {
   return invokes.map(({ id, src }) => (id === src ? src : `${src} as ${id}`)).join(", ");
 }
 
-/** What two transitions have to have in common to be taken for the same one, the most first. */
-const KEYS: readonly ((transition: GraphTransition) => string | undefined)[] = [
+/** Keys for matching a transition across versions, strictest first. */
+const MATCH_KEYS: readonly ((transition: GraphTransition) => string | undefined)[] = [
   ({ from, event, guard, to }) => [from, event, guard, to.join(" ")].join("|"),
   ({ from, event, guard }) => [from, event, guard].join("|"),
   ({ from, event }) => [from, event].join("|"),
-  // Only its delay is another: a timeout that leads where it led.
+  // A timeout with the same target and a different delay.
   ({ from, kind, guard, to }) =>
     kind === "after" ? [from, guard, to.join(" ")].join("|") : undefined,
 ];
@@ -131,7 +129,7 @@ function pairTransitions(
   const pairs: Pair[] = [];
   let ones = [...before];
   let others = [...after];
-  for (const keyOf of KEYS) {
+  for (const keyOf of MATCH_KEYS) {
     const rest: GraphTransition[] = [];
     for (const one of ones) {
       const key = keyOf(one);

@@ -16,13 +16,13 @@ import { InstancePair } from "./components/instance-pair.tsx";
 import { InstancePicker } from "./components/instance-picker.tsx";
 import { VersionPair } from "./components/version-pair.tsx";
 
-/** How the two sides are drawn; the charts' own feature does that. */
+/** Renderers for the two sides. They are passed in because the chart-drawing feature draws them. */
 export interface CompareDrawings {
   readonly renderVersion: (side: ChartSide) => ReactNode;
   readonly renderInstance: (side: InstanceSide) => ReactNode;
 }
 
-/** Two instances, or two versions of a chart, side by side; which ones stands in the URL. */
+/** Compares the two instances or chart versions that the URL names. */
 export function ComparePage(drawings: CompareDrawings) {
   const url = useUrlParams();
   const comparison = readComparison(url);

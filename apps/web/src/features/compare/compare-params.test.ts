@@ -7,7 +7,7 @@ const read = (query: string) => {
 };
 
 describe("readComparison", () => {
-  it("reads two instances, whose subjects may hold slashes", () => {
+  it("parses two instances whose subjects may contain slashes", () => {
     const name = { machineId: "order", subject: "shop/42" };
     expect(read(`a=${writeName(name)}&b=order/43`)).toEqual({
       kind: "instances",
@@ -16,12 +16,12 @@ describe("readComparison", () => {
     });
   });
 
-  it("reads two versions, or leaves open which", () => {
+  it("parses two versions, and leaves invalid ids undefined", () => {
     expect(read("machine=order&from=3&to=7")).toMatchObject({ kind: "versions", from: 3, to: 7 });
     expect(read("machine=order&from=x")).toMatchObject({ kind: "versions", from: undefined });
   });
 
-  it("is nothing where a name is malformed", () => {
+  it("returns no comparison for a malformed instance name", () => {
     for (const query of ["", "a=order", "a=/42", "a=order/"]) {
       expect(read(query)).toEqual({ kind: "none" });
     }

@@ -1,12 +1,11 @@
 import type { UrlParams } from "@/lib/use-url-params.ts";
 
-/** Names an instance. */
 export interface InstanceName {
   readonly machineId: string;
   readonly subject: string;
 }
 
-/** What a URL asks to compare, as far as it does. */
+/** The comparison that the URL requests, which may be incomplete. */
 export type Comparison =
   | { readonly kind: "none" }
   | {
@@ -17,7 +16,7 @@ export type Comparison =
   | {
       readonly kind: "versions";
       readonly machineId: string;
-      /** Ids of chart versions; absent, the newest but one and the newest. */
+      /** Chart version ids. They default to the previous and the current version. */
       readonly from: number | undefined;
       readonly to: number | undefined;
     };
@@ -31,7 +30,7 @@ export function readComparison(url: Pick<UrlParams, "get">): Comparison {
   return { kind: "versions", machineId, from: readId(url.get("from")), to: readId(url.get("to")) };
 }
 
-/** `machine/subject`; a subject may hold slashes, a machine's name may not. */
+/** `machine/subject`. A subject may contain slashes, but a machine name may not. */
 export function writeName({ machineId, subject }: InstanceName): string {
   return `${machineId}/${subject}`;
 }

@@ -1,24 +1,24 @@
 import { describe, expect, it } from "vitest";
 import { partingOf } from "./compare-steps.ts";
 
-const way = (...steps: string[]) =>
+const stepsFrom = (...steps: string[]) =>
   steps.map((step) => {
     const [event = "", state = ""] = step.split(">");
     return { event, states: [state] };
   });
 
-describe("partingOf", () => {
-  it("is the first step that differs in what moved it or in where it led", () => {
-    expect(partingOf(way("A>a", "B>b"), way("A>a", "C>b"))).toBe(1);
-    expect(partingOf(way("A>a", "B>b"), way("A>a", "B>c"))).toBe(1);
+describe("findDivergence", () => {
+  it("returns the first step that differs in its event or resulting states", () => {
+    expect(partingOf(stepsFrom("A>a", "B>b"), stepsFrom("A>a", "C>b"))).toBe(1);
+    expect(partingOf(stepsFrom("A>a", "B>b"), stepsFrom("A>a", "B>c"))).toBe(1);
   });
 
-  it("is where the shorter one ends, if it went the same way", () => {
-    expect(partingOf(way("A>a"), way("A>a", "B>b"))).toBe(1);
+  it("returns the end of the shorter history if it is a prefix of the other", () => {
+    expect(partingOf(stepsFrom("A>a"), stepsFrom("A>a", "B>b"))).toBe(1);
   });
 
-  it("is nowhere where both did the same", () => {
-    expect(partingOf(way("A>a"), way("A>a"))).toBeUndefined();
+  it("returns undefined for identical histories", () => {
+    expect(partingOf(stepsFrom("A>a"), stepsFrom("A>a"))).toBeUndefined();
     expect(partingOf([], [])).toBeUndefined();
   });
 });

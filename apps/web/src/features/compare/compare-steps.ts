@@ -1,10 +1,10 @@
-/** What of a step tells its way: what moved the instance, and where it stood then. */
+/** The parts of a step that are compared: its event and resulting states. */
 export interface StepWay {
   readonly event: string;
   readonly states: readonly string[];
 }
 
-/** The first step, by its place from 0, at which two instances did not do the same; undefined if neither did anything else. */
+/** The index of the first step at which two histories differ, or undefined if they are identical. */
 export function partingOf(one: readonly StepWay[], other: readonly StepWay[]): number | undefined {
   const length = Math.max(one.length, other.length);
   for (let at = 0; at < length; at += 1) {

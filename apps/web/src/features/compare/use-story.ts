@@ -5,10 +5,10 @@ import { useCharts } from "@/trpc/use-charts.ts";
 import { useLiveQuery } from "@/trpc/use-live-query.ts";
 import type { InstanceName } from "./compare-params.ts";
 
-/** So many steps are read of each side, ten pages: more rows than these nobody compares one by one. */
+/** The most steps loaded per instance (ten pages). More would be too many to compare by eye. */
 const STEPS_READ_MAX = 2_000;
 
-/** An instance, its newest steps and the chart versions they were made on; the first two are live. */
+/** Loads an instance, its latest steps and the chart versions they ran on. The instance and its steps update live. */
 export function useStory({ machineId, subject }: InstanceName) {
   const trpc = useTRPC();
   const key = { machineId, subject };
@@ -26,5 +26,5 @@ export function useStory({ machineId, subject }: InstanceName) {
   return { instance, history, story: known };
 }
 
-/** What is known of one of the two, once both its reads have answered. */
+/** Available once both the instance and its history have loaded. */
 export type Story = NonNullable<ReturnType<typeof useStory>["story"]>;

@@ -1,2 +1,2 @@
-/** What the rest of the console may use of this feature. */
+/** The conversation-graph feature's exports for the rest of the console. */
 export { ConversationGraph } from "./view/conversation-graph.tsx";

@@ -10,7 +10,7 @@ import type { InstanceStory } from "../compare-slots.ts";
 
 type Side = Pick<InstanceStory, "instance" | "revision">;
 
-/** What the two know differently: the first one's values as removed lines, the second one's as added ones. */
+/** A diff of the two contexts, with the first instance's values as removed lines and the second's as added lines. */
 export function ContextCard(props: { readonly first: Side; readonly second: Side }) {
   const { first, second } = props;
   const trpc = useTRPC();

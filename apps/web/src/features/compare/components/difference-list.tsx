@@ -4,13 +4,13 @@ import { ScrollArea } from "@/ui/scroll-area.tsx";
 import { Table, TableHead, Td, Th, Tr } from "@/ui/table.tsx";
 import type { DifferenceLine, GraphDifference } from "../compare-graphs.ts";
 
-const LOOKS = {
+const STYLES = {
   added: { sign: "+", tone: "text-green" },
   removed: { sign: "−", tone: "text-red" },
   changed: { sign: "≠", tone: "text-amber" },
 } as const satisfies Record<GraphDifference, { readonly sign: string; readonly tone: string }>;
 
-/** Every difference in words, in the order of the chart. */
+/** Lists every difference in chart order. */
 export function DifferenceList({ lines }: { readonly lines: readonly DifferenceLine[] }) {
   if (lines.length === 0) {
     return <EmptyState title="No visible differences." className="min-h-20" />;
@@ -27,8 +27,8 @@ export function DifferenceList({ lines }: { readonly lines: readonly DifferenceL
         <tbody>
           {lines.map(({ kind, part, state, what }) => (
             <Tr key={`${kind} ${part} ${state} ${what}`}>
-              <Td className={cx("font-strong", LOOKS[kind].tone)}>
-                <span aria-hidden="true">{LOOKS[kind].sign} </span>
+              <Td className={cx("font-strong", STYLES[kind].tone)}>
+                <span aria-hidden="true">{STYLES[kind].sign} </span>
                 {kind}
               </Td>
               <Td className="text-ink-2">{part}</Td>

@@ -10,7 +10,7 @@ vi.mock("next/navigation", () => ({
   useSearchParams: () => new URLSearchParams(address.query),
 }));
 beforeAll(() => {
-  Element.prototype.scrollIntoView = () => {}; // jsdom lays nothing out
+  Element.prototype.scrollIntoView = () => {}; // not implemented by jsdom
 });
 afterEach(cleanup);
 
@@ -31,7 +31,7 @@ const instance = ({ subject }: { readonly subject: string }) => ({
 });
 
 describe("InstancePair", () => {
-  it("draws an old step in the chart version that it was made on, and says which", async () => {
+  it("draws an old step with the chart version it ran on, and names that version", async () => {
     address.query = "at=1";
     drawWithAnswers(
       <InstancePair
@@ -60,7 +60,7 @@ describe("InstancePair", () => {
     address.query = "";
   });
 
-  it("leaves what it knew under a warning when one side cannot be read any more", async () => {
+  it("keeps the last data and shows a warning when reloading one side fails", async () => {
     let isGone = false;
     const { readAgain } = drawWithAnswers(
       <InstancePair

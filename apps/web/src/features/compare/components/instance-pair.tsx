@@ -21,22 +21,25 @@ interface PairProps {
   readonly renderInstance: (side: InstanceSide) => ReactNode;
 }
 
-/** Two instances side by side: where their paths part, where only one of them was, and what they know differently. */
+/**
+ * Two instances side by side: where their paths diverge, which states only one visited, and how their contexts differ.
+ */
 export function InstancePair({ first, second, renderInstance }: PairProps) {
   const one = useStory(first);
   const other = useStory(second);
   if (isNotFound(one.instance.error)) return <Missing name={first} />;
   if (isNotFound(other.instance.error)) return <Missing name={second} />;
   const queries = [one.instance, one.history, other.instance, other.history];
-  const unread = queries.find(({ data }) => data === undefined);
-  // What could not be read at all goes before what is being read, and that before what could not be read anew.
+  const pending = queries.find(({ data }) => data === undefined);
+  // Choose the query whose status to show: a failed first load, then a pending load, then a failed refetch.
   const failed = queries.filter(({ isError }) => isError);
-  const told = failed.find(({ data }) => data === undefined) ?? unread ?? failed[0] ?? one.instance;
+  const shownQuery =
+    failed.find(({ data }) => data === undefined) ?? pending ?? failed[0] ?? one.instance;
   const { story: left } = one;
   const { story: right } = other;
   return (
     <QueryView
-      query={told as typeof one.instance}
+      query={shownQuery as typeof one.instance}
       what="the two instances"
       consequence="The instances may still be running."
       rows={12}
@@ -88,7 +91,7 @@ function Pair(props: {
         sub={
           one.isReading || other.isReading
             ? "loading older steps…"
-            : partingWords(parting, isCut, one)
+            : describeDivergence(parting, isCut, one)
         }
         actions={
           <>
@@ -128,13 +131,13 @@ function Pair(props: {
   );
 }
 
-/** The row of steps that a URL names, counted from 1; the newest steps have none. */
+/** Converts the URL's 1-based step number to a row index. Undefined selects the latest step. */
 function readRow(text: string | undefined, length: number): number | undefined {
   const row = Number(text);
   return Number.isInteger(row) && row >= 1 && row < length ? row - 1 : undefined;
 }
 
-function partingWords(parting: number | undefined, isCut: boolean, one: Story): string {
+function describeDivergence(parting: number | undefined, isCut: boolean, one: Story): string {
   if (isCut) return "too many steps to find the divergence; the newest are shown";
   if (parting === undefined) return "both took the same path";
   const before = one.steps[parting - 1]?.states.join(" and ");

@@ -14,7 +14,7 @@ import { type InstanceName, writeName } from "../compare-params.ts";
 
 const SHOWN = 50;
 
-/** Chooses what an instance is compared with: another one of its machine. */
+/** Selects another instance of the same machine to compare with. */
 export function InstancePicker({ first }: { readonly first: InstanceName }) {
   const trpc = useTRPC();
   const url = useUrlParams();

@@ -6,10 +6,10 @@ import { Card, CardHeader } from "@/ui/card.tsx";
 import type { InstanceSide, InstanceStory } from "../compare-slots.ts";
 import type { Story } from "../use-story.ts";
 
-/** A story as of a step; the newest one where there is no `revision`. */
+/** An instance's history as of `revision`, or as of the latest step if that is undefined. */
 export type StoryAt = Story & Pick<InstanceStory, "revision">;
 
-/** Both charts, each in the version that its instance stood on at the step. */
+/** Draws each instance with the chart version it was on at the selected step. */
 export function InstanceSides(props: {
   readonly one: StoryAt;
   readonly other: StoryAt;

@@ -8,7 +8,7 @@ import type { InstanceStory } from "../compare-slots.ts";
 
 type Steps = InstanceStory["steps"];
 
-/** The steps of both, row by row; from where their paths part, rows are marked. */
+/** Both instances' steps side by side. Rows are highlighted from the step at which they diverge. */
 export function StepTable(props: {
   readonly one: Steps;
   readonly other: Steps;

@@ -22,7 +22,7 @@ interface VersionPairProps {
   readonly renderVersion: (side: ChartSide) => ReactNode;
 }
 
-/** Two versions of a chart side by side, with what differs marked on both and listed. */
+/** Two versions of a chart side by side, with their differences marked and listed. */
 export function VersionPair({ machineId, versions, more, sides, renderVersion }: VersionPairProps) {
   const url = useUrlParams();
   const { from, to } = sides;

@@ -1,30 +1,28 @@
 import type { Box, Point } from "../../../lib/geometry.ts";
 import type { GraphItem } from "./fold-envelopes.ts";
 
-/** Height of a box. */
 export const BOX_HEIGHT = 42;
-/** Room for the columns' heads over the first lane. */
+/** The height of the column headers above the first lane. */
 export const HEAD_HEIGHT = 30;
 
-/** A service, and the envelopes that are its own. */
+/** The row that holds one service's envelopes. */
 export interface Lane {
   readonly name: string;
-  /** `payment v5`, or that there is no chart. */
+  /** The machine and version (`payment v5`), or a note that the service has no chart. */
   readonly subtitles: readonly string[];
   readonly count: number;
   readonly y: number;
   readonly height: number;
 }
 
-/** A box in its place. */
 export interface PlacedItem {
   readonly item: GraphItem;
   readonly box: Box;
   readonly prefix: string;
   readonly word: string;
-  /** Seconds since the first envelope, by the clocks: `6.20 s`. */
+  /** The time since the first envelope according to the timestamps, such as `6.20 s`. */
   readonly seconds: string;
-  /** Under the box: why it is a dead letter, or that it is expected. */
+  /** Text below the box: the reason for a dead letter, or that the envelope is expected. */
   readonly captions: readonly string[];
 }
 
@@ -35,12 +33,11 @@ export interface PlacedLink {
   readonly points: readonly Point[];
 }
 
-/** A conversation with a place for everything. */
 export interface ConversationLayout {
   readonly width: number;
   readonly height: number;
   readonly lanes: readonly Lane[];
-  /** The middle of each column. */
+  /** The x coordinate of each column's centre. */
   readonly hops: readonly number[];
   readonly items: readonly PlacedItem[];
   readonly links: readonly PlacedLink[];

@@ -1,4 +1,4 @@
-// Draws conversations beside the page, so that ten thousand envelopes never hold up a click.
+// Layout runs in this web worker, so that 10,000 envelopes do not block the UI.
 import { createDrawer, type DrawRequest } from "./drawer.ts";
 
 const draw = createDrawer();

@@ -1,7 +1,9 @@
-/** What was done with one envelope; times in milliseconds since 1970. */
+/** How one envelope was published and processed. Times are epoch milliseconds. */
 export interface Deeds {
   readonly seq: string;
-  /** The step that published it: its number, the chart's event, and whether an event, a call's result or a timer set it off. */
+  /**
+   * The step that published it: its revision, the chart event, and whether an event, call result or timer triggered it.
+   */
   readonly publishedBy: {
     readonly revision: number;
     readonly event: string;

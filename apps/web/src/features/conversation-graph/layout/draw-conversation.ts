@@ -8,35 +8,33 @@ import { layoutTime, type TimeLayout } from "./layout-time.ts";
 import type { Causation } from "./read-causation.ts";
 import { shortHash } from "./short-hash.ts";
 
-/** The ways to look at a conversation. */
 export type ConversationViewName = "graph" | "sequence" | "time";
 
-/** What a drawing is made by. */
 export interface DrawingOptions {
   readonly view: ConversationViewName;
   readonly folding: Folding;
-  /** What was done with the envelopes that are drawn, as far as it was read. */
+  /** The activity of the drawn envelopes, as far as it has loaded. */
   readonly deeds: readonly Deeds[];
   readonly expected?: readonly ExpectedEnvelope[];
 }
 
-/** How much of a conversation is drawn, and how much stands behind what is drawn. */
+/** How many of a conversation's envelopes are drawn, stacked or hidden. */
 export interface DrawingCounts {
   readonly envelopes: number;
   readonly services: number;
-  /** Envelopes that have a box of their own. */
+  /** Envelopes that have their own box. */
   readonly drawn: number;
-  /** Those in stacks, and how many stacks there are. */
+  /** Envelopes in stacks, and the number of stacks. */
   readonly folded: number;
   readonly stacks: number;
-  /** Those behind shut boxes, and how many of these there are. */
+  /** Envelopes hidden behind collapsed boxes, and the number of collapsed boxes. */
   readonly hidden: number;
   readonly shut: number;
-  /** Causes that are named and not recorded. */
+  /** Causes that are referenced but were not recorded. */
   readonly gaps: number;
 }
 
-/** The boxes of a conversation and a place for each in one of the views. */
+/** A conversation's boxes and their layout in one view. */
 export interface Drawing {
   readonly items: readonly GraphItem[];
   readonly counts: DrawingCounts;
@@ -46,7 +44,7 @@ export interface Drawing {
     | ({ readonly view: "time" } & TimeLayout);
 }
 
-/** Draws a conversation. Pure; takes time in proportion to the number of envelopes, and gives at most some hundred boxes. */
+/** Pure. Runs in time linear in the number of envelopes, and returns at most a few hundred boxes. */
 export function drawConversation(causation: Causation, options: DrawingOptions): Drawing {
   const folded = foldEnvelopes(causation, options.folding);
   const items = [...folded, ...expectedItems(folded, options.expected ?? [])];
@@ -85,7 +83,7 @@ function countsOf(causation: Causation, items: readonly GraphItem[]): DrawingCou
   };
 }
 
-/** What the charts lead one to expect, behind the boxes that it follows. */
+/** Boxes for the envelopes that the charts predict, each placed after its cause. */
 function expectedItems(
   items: readonly GraphItem[],
   expected: readonly ExpectedEnvelope[],

@@ -2,20 +2,21 @@ import { type Drawing, type DrawingOptions, drawConversation } from "./draw-conv
 import { type ConversationSource, readEnvelopes } from "./envelope-facts.ts";
 import { type Causation, readCausation } from "./read-causation.ts";
 
-/** A drawing that is wanted. */
 export interface DrawRequest {
   readonly id: number;
-  /** Only when it is another than the last one's. */
+  /** Sent only when it differs from the previous request's. */
   readonly source?: ConversationSource;
   readonly options: DrawingOptions;
 }
 
-/** What came of it. */
 export type DrawAnswer =
   | { readonly id: number; readonly drawing: Drawing }
   | { readonly id: number; readonly error: string };
 
-/** Draws what it is asked to; it keeps the last conversation that it read, since opening a stack changes nothing of that. */
+/**
+ * Returns a request handler that caches the last conversation's causation, since options such as expanding a stack do
+ * not change it.
+ */
 export function createDrawer(): (request: DrawRequest) => DrawAnswer {
   let causation: Causation | undefined;
   return ({ id, source, options }) => {

@@ -6,34 +6,34 @@ import {
 import { namesakeRef } from "../../../lib/event-ref.ts";
 import { groupBy } from "../../../lib/group-by.ts";
 
-/** What became of an envelope, as far as it is known: every one of them was recorded. */
+/** An envelope's known status. `recorded` means that it has no pending delivery or dead letter. */
 export type EnvelopeStatus = "recorded" | "waiting" | "dead-letter";
 
-/** One envelope of a conversation, as far as its drawing needs it. */
+/** The fields of an envelope that the drawing needs. */
 export interface EnvelopeFacts {
-  /** Where it was recorded, to ask for what was done with it. */
+  /** Its stored sequence number, used to fetch its activity. */
   readonly seq: string;
   readonly id: string;
   readonly type: string;
   readonly source: string;
   readonly machineId?: string;
   readonly machineVersion?: string;
-  /** The observed service that sent it, by the name its project gives it. */
+  /** The project's name for the observed service that sent it. */
   readonly service?: string;
   readonly topic?: string;
-  /** Id of the envelope that led to this one; it may not be recorded. */
+  /** The id of the envelope that caused this one, which may not have been recorded. */
   readonly causationId?: string;
-  /** When it was recorded, in milliseconds since 1970: a caption, never an order. */
+  /** When it was recorded, in epoch milliseconds. The order comes from causation, not from this time. */
   readonly atMs: number;
   readonly status: EnvelopeStatus;
   readonly attempts?: number;
-  /** Why it is a dead letter, in a few words. */
+  /** A short reason for the dead letter. */
   readonly error?: string;
-  /** Who gave up on it or has still to act on it. */
+  /** The consumers that dead-lettered it or have not processed it yet. */
   readonly consumers?: readonly string[];
 }
 
-/** An envelope that the chart of a machine leads one to expect. */
+/** An envelope that a machine's chart predicts. */
 export interface ExpectedEnvelope {
   readonly type: string;
   readonly causationId: string;
@@ -41,7 +41,7 @@ export interface ExpectedEnvelope {
   readonly source: string;
 }
 
-/** What is out of the ordinary about envelopes: who has still to act on one, and who gave up. */
+/** The pending deliveries and dead letters of a conversation's envelopes. */
 export interface EnvelopeMarks {
   readonly waiting: readonly {
     readonly eventId: string;
@@ -56,27 +56,27 @@ export interface EnvelopeMarks {
   }[];
 }
 
-/** Everything that a drawing of a conversation starts from. */
+/** The input for drawing a conversation. */
 export interface ConversationSource {
   readonly pages: readonly SkeletonPage[];
   readonly marks: EnvelopeMarks;
 }
 
-/** The envelopes of a conversation, each once, with the worst that became of it. */
+/** Decodes and deduplicates a conversation's envelopes, and gives each its most severe status. */
 export function readEnvelopes({ pages, marks }: ConversationSource): EnvelopeFacts[] {
   const letters = groupBy(marks.letters, ({ envelopeId }) => envelopeId);
   const waiting = groupBy(marks.waiting, ({ eventId }) => eventId);
   const seen = new Map<string, SkeletonEnvelope[]>();
   return pages.flatMap(decodeSkeleton).flatMap((recorded): EnvelopeFacts[] => {
     const { id, seq, source, topic, type } = recorded;
-    const namesakes = seen.get(id) ?? [];
-    if (namesakes.some((one) => one.source === source && one.topic === topic && one.type === type))
-      return []; // its sender repeated it
-    seen.set(id, [...namesakes, recorded]);
-    const row = namesakes.length === 0 ? recorded : { ...recorded, id: namesakeRef(id, seq) };
+    const sameId = seen.get(id) ?? [];
+    if (sameId.some((one) => one.source === source && one.topic === topic && one.type === type))
+      return []; // a duplicate from its sender
+    seen.set(id, [...sameId, recorded]);
+    const row = sameId.length === 0 ? recorded : { ...recorded, id: namesakeRef(id, seq) };
     const { machineId, machineVersion, service, causationId, ...facts } = row;
     const dead = letters.get(row.id) ?? [];
-    const held = waiting.get(row.id) ?? [];
+    const pending = waiting.get(row.id) ?? [];
     const [letter] = dead;
     return [
       {
@@ -85,16 +85,16 @@ export function readEnvelopes({ pages, marks }: ConversationSource): EnvelopeFac
         ...(machineVersion === null ? {} : { machineVersion }),
         ...(service === null ? {} : { service }),
         ...(causationId === null ? {} : { causationId }),
-        status: letter ? "dead-letter" : held.length > 0 ? "waiting" : "recorded",
-        attempts: letter?.attempts ?? held[0]?.attempts,
+        status: letter ? "dead-letter" : pending.length > 0 ? "waiting" : "recorded",
+        attempts: letter?.attempts ?? pending[0]?.attempts,
         error: letter?.causeTitle,
-        consumers: [...dead.map(({ consumer }) => consumer), ...held.map(({ sink }) => sink)],
+        consumers: [...dead.map(({ consumer }) => consumer), ...pending.map(({ sink }) => sink)],
       },
     ];
   });
 }
 
-/** The service an envelope belongs to: its machine, else who it is observed to be of, else its source without the leading slash. */
+/** The envelope's machine, else its observed service, else its source without the leading slash. */
 export function laneOf({
   machineId,
   service,
@@ -103,7 +103,7 @@ export function laneOf({
   return machineId ?? service ?? (source.replace(/^\/+/, "") || source);
 }
 
-/** A type in two parts: `card.charge.declined` is read `card.charge`, `declined`. */
+/** Splits a type at its last dot: `card.charge.declined` becomes `card.charge` and `declined`. */
 export function typeParts(type: string): { readonly prefix: string; readonly word: string } {
   const dot = type.lastIndexOf(".");
   return dot <= 0 || dot === type.length - 1

@@ -12,7 +12,7 @@ const fold = (
 const kinds = (items: ReturnType<typeof fold>) => items.map(({ kind, count }) => [kind, count]);
 
 describe("foldEnvelopes", () => {
-  it("shows a cause that is not recorded as a gap, once for all that hang on it", () => {
+  it("shows an unrecorded cause as one gap for all of its effects", () => {
     const items = fold([envelope("a", "lost"), envelope("b", "lost"), envelope("c", "a")]);
     expect(items.map(({ id, kind, hop }) => [id, kind, hop])).toEqual([
       ["gap lost", "gap", 0],
@@ -22,14 +22,14 @@ describe("foldEnvelopes", () => {
     ]);
   });
 
-  it("counts many missing causes in one gap", () => {
-    const hanging = Array.from({ length: 30 }, (_, index) => envelope(`${index}`, `lost-${index}`));
-    const [gap, ...rest] = fold(hanging.map((one) => ({ ...one, type: "shop.late" })));
+  it("combines many missing causes into one gap", () => {
+    const orphans = Array.from({ length: 30 }, (_, index) => envelope(`${index}`, `lost-${index}`));
+    const [gap, ...rest] = fold(orphans.map((one) => ({ ...one, type: "shop.late" })));
     expect(gap).toMatchObject({ kind: "gap", count: 30 });
     expect(kinds(rest)).toEqual([["stack", 30]]);
   });
 
-  it("folds more than six of one type and cause, and counts them", () => {
+  it("stacks and counts more than six envelopes with the same type and cause", () => {
     const items = fold([envelope("placed"), ...many(215, "placed"), envelope("x", "placed")]);
     expect(items.map(({ kind, count, id }) => [kind, count, id === "x"])).toEqual([
       ["envelope", 1, false],
@@ -38,12 +38,12 @@ describe("foldEnvelopes", () => {
     ]);
   });
 
-  it("leaves six alone", () => {
+  it("does not stack six envelopes", () => {
     const items = fold([envelope("placed"), ...many(6, "placed")]);
     expect(items.filter(({ kind }) => kind === "stack")).toEqual([]);
   });
 
-  it("groups by lane whatever the types are, and says how many types", () => {
+  it("groups by lane regardless of type, and counts the types", () => {
     const mixed = [
       ...many(5, "placed", { type: "stock.taken" }),
       ...many(5, "placed", { type: "stock.put" }).map((one) => ({ ...one, id: `put-${one.id}` })),
@@ -57,13 +57,13 @@ describe("foldEnvelopes", () => {
     });
   });
 
-  it("shows a page one by one where repeats are not grouped, and counts the rest", () => {
+  it("shows the first page individually and stacks the rest when grouping is off", () => {
     const items = fold([envelope("placed"), ...many(100, "placed")], { by: "none" });
     expect(items.filter(({ kind }) => kind === "envelope")).toHaveLength(PAGE + 1);
     expect(items.at(-1)).toMatchObject({ kind: "stack", count: 100 - PAGE });
   });
 
-  it("unfolds by pages without ever capping", () => {
+  it("expands a stack page by page until all of it is shown", () => {
     const envelopes = [envelope("placed"), ...many(2 * PAGE, "placed")];
     const group = fold(envelopes).find(({ kind }) => kind === "stack")?.group ?? "";
     const paged = fold(envelopes, { opened: { [group]: 1 } });
@@ -74,7 +74,7 @@ describe("foldEnvelopes", () => {
     expect(whole).toHaveLength(2 * PAGE + 1);
   });
 
-  it("takes the one that is looked at out of its stack, with all that led to it", () => {
+  it("takes the selected envelope and its causes out of their stacks", () => {
     const first = many(300, "placed");
     const answers = first.map(({ id }) => envelope(`${id}-answer`, id, { type: "stock.noted" }));
     const items = fold([envelope("placed"), ...first, ...answers], { reveal: "placed-211-answer" });
@@ -82,7 +82,7 @@ describe("foldEnvelopes", () => {
     expect(single).toEqual(["placed", "placed-211", "placed-211-answer"]);
   });
 
-  it("groups the effects of a stack in their turn, so that large conversations stay small", () => {
+  it("also stacks the effects of a stack, so that large conversations stay small", () => {
     const first = many(3000, "placed");
     const answers = first.map(({ id }) => envelope(`${id}-answer`, id, { type: "stock.noted" }));
     expect(kinds(fold([envelope("placed"), ...first, ...answers]))).toEqual([
@@ -92,7 +92,7 @@ describe("foldEnvelopes", () => {
     ]);
   });
 
-  it("shuts what follows a box when asked to, and says how much that is", () => {
+  it("hides and counts the descendants of a collapsed box", () => {
     const envelopes = [envelope("a"), envelope("b", "a"), envelope("c", "b"), envelope("d", "a")];
     const key = fold(envelopes).find(({ id }) => id === "b")?.key ?? "";
     const items = fold(envelopes, { shut: [key] });
@@ -103,7 +103,7 @@ describe("foldEnvelopes", () => {
     ]);
   });
 
-  it("shuts what there is no room for, and opens it for whoever asks", () => {
+  it("collapses boxes beyond the limit, and expands them on request", () => {
     const chain = Array.from({ length: 60 }, (_, index) =>
       envelope(`${index}`, index === 0 ? undefined : `${index - 1}`),
     );
@@ -115,14 +115,14 @@ describe("foldEnvelopes", () => {
     expect(fold(chain, { opened }, 20)).toHaveLength(21);
   });
 
-  it("cuts causes that go in a circle, and loses nothing", () => {
-    const circle = [
+  it("breaks causation cycles without losing envelopes", () => {
+    const cycle = [
       envelope("a", "c"),
       envelope("b", "a"),
       envelope("c", "b"),
       envelope("me", "me"),
     ];
-    const items = fold(circle);
+    const items = fold(cycle);
     expect(items.map(({ id }) => id).sort()).toEqual(["a", "b", "c", "me"]);
     expect(Math.max(...items.map(({ hop }) => hop))).toBe(2);
   });

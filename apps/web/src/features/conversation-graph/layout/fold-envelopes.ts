@@ -3,81 +3,84 @@ import { type EnvelopeFacts, type EnvelopeStatus, laneOf } from "./envelope-fact
 import type { Causation } from "./read-causation.ts";
 import { shortHash } from "./short-hash.ts";
 
-/** Siblings of one type (or lane) and cause are folded when there are more of them than this. */
+/** Siblings with the same type (or lane) and cause are stacked when there are more than this many. */
 export const FOLD_ABOVE = 6;
-/** How many more of a stack one click shows, and how many there are at first where repeats are not grouped. */
+/** How many envelopes of a stack one click reveals, and how many are shown initially when grouping is off. */
 export const PAGE = 24;
-/** Boxes that are drawn unless somebody opens more, and with whatever somebody opened. */
+/** The box limit by default, and for boxes that the user expanded. */
 export const BOXES_MAX = 240;
 export const BOXES_MAX_OPENED = 600;
-/** Boxes side by side under one cause; beyond it coarser groups are made. */
+/** The most sibling boxes under one cause. Above this, coarser groups are used. */
 const SIBLINGS_MAX = 40;
 
-/** How repeats are put together. */
+/** How repeated envelopes are grouped. */
 export type Grouping = "type" | "lane" | "none";
 
-/** What somebody chose to see. */
+/** The user's choices of what to group, expand and collapse. */
 export interface Folding {
   readonly by: Grouping;
-  /** Pages of stacks that were asked for, and things that are open although there is little room, by key. */
+  /** By key: how many pages of a stack are shown, or that a box is expanded beyond the default limit. */
   readonly opened: Readonly<Record<string, number>>;
-  /** Keys of boxes behind which nothing is drawn. */
+  /** The keys of collapsed boxes, whose descendants are hidden. */
   readonly shut: readonly string[];
-  /** Id of an envelope that has a box of its own in any case, with all that led to it. */
+  /** The id of an envelope that always gets its own box, as do its causes. */
   readonly reveal?: string;
 }
 
-/** What is shown before anybody chose. */
 export const PLAIN_FOLDING: Folding = { by: "type", opened: {}, shut: [] };
 
-/** One box of the drawing: an envelope, a stack of alike ones, the place of some that are not recorded, or one that is yet to come. */
+/**
+ * One box of the drawing: an envelope, a stack of similar envelopes, a gap for unrecorded causes, or an expected
+ * envelope.
+ */
 export interface GraphItem {
   /** Envelope id, `stack …`, `gap …` or `expected …`; stable while envelopes are added. */
   readonly id: string;
-  /** Short, for the address: what opens and closes behind it. */
+  /** A short key that identifies the box in the URL when it is expanded or collapsed. */
   readonly key: string;
   readonly kind: "envelope" | "stack" | "gap" | "expected";
-  /** Of the first; of a gap the id that is missing. */
+  /** The first envelope's type. For a gap, the missing id. */
   readonly type: string;
-  /** How many different types there are in it. */
+  /** The number of distinct types. */
   readonly types: number;
   readonly lane: string;
-  /** How many causes lie before it. */
+  /** The length of its chain of causes. */
   readonly hop: number;
-  /** Place in the causal order, of the first in it. */
+  /** The first envelope's position in the causal order. */
   readonly rank: number;
-  /** The box that led to this one. */
+  /** The id of the box that caused this one. */
   readonly cause: string | undefined;
   readonly first: EnvelopeFacts | undefined;
-  /** Envelopes in it; of a gap the causes that are missing. */
+  /** The number of envelopes. For a gap, the number of missing causes. */
   readonly count: number;
-  /** What to unfold a stack by. */
+  /** A stack's key in `Folding.opened`. */
   readonly group: string | undefined;
-  /** The worst that became of any in it; letters are never hidden in a stack. */
+  /** The most severe status of its envelopes, so that a stack never hides a dead letter. */
   readonly status: EnvelopeStatus | "gap" | "expected";
-  /** How many dead letters there are in it, and one of them. */
+  /** The number of dead letters, and the first of them. */
   readonly deadCount: number;
   readonly dead: EnvelopeFacts | undefined;
   readonly attempts: number;
-  /** When the first and the last of them were recorded. */
+  /** When its first and last envelopes were recorded. */
   readonly fromMs: number;
   readonly toMs: number;
-  /** Envelopes that follow it, near and far, drawn or not. */
+  /** The number of direct and indirect descendants, whether drawn or not. */
   readonly after: number;
-  /** What follows is not drawn. */
+  /** Whether the box is collapsed, which hides its descendants. */
   readonly isShut: boolean;
 }
 
-type Made = { -readonly [Key in keyof GraphItem]: GraphItem[Key] };
+type MutableItem = { -readonly [Key in keyof GraphItem]: GraphItem[Key] };
 
 interface Level {
-  readonly cause: Made | undefined;
+  readonly cause: MutableItem | undefined;
   readonly envelopes: readonly EnvelopeFacts[];
 }
 
 /**
- * Puts together what repeats, and closes what there is no room for, so that a conversation of any size becomes a few hundred boxes. Every
- * envelope is counted: it has a box, is in a stack, or is among those that follow a shut box.
+ * Stacks repeated envelopes and collapses boxes beyond the limit, so that a conversation of any size becomes at most a
+ * few hundred boxes. Every envelope is counted: it has its own box, is in a stack, or is a descendant of a collapsed
+ * box.
  */
 export function foldEnvelopes(
   causation: Causation,
@@ -86,12 +89,12 @@ export function foldEnvelopes(
 ): readonly GraphItem[] {
   const reveal = pathTo(causation, folding.reveal);
   const shut = new Set(folding.shut);
-  const items: Made[] = [];
+  const items: MutableItem[] = [];
   const levels: Level[] = [
     { cause: undefined, envelopes: causation.roots },
     ...gapsOf(causation, reveal),
   ];
-  // The end of the list moves while it is read: `shift` would take the square of its length.
+  // The queue grows during the loop. It is read by index, because `shift` would take quadratic time.
   for (let at = 0; at < levels.length; at++) {
     const level = levels[at];
     if (!level) break;
@@ -109,7 +112,11 @@ export function foldEnvelopes(
   }
   return items;
 
-  function isClosed(cause: Made, effects: readonly EnvelopeFacts[], wouldBe: number): boolean {
+  function isClosed(
+    cause: MutableItem,
+    effects: readonly EnvelopeFacts[],
+    wouldBe: number,
+  ): boolean {
     if (shut.has(cause.key)) return true;
     if (effects.some(({ id }) => reveal.has(id))) return false;
     return wouldBe > (cause.key in folding.opened ? BOXES_MAX_OPENED : boxesMax);
@@ -123,7 +130,7 @@ function pathTo({ byId, causeOf }: Causation, id: string | undefined): ReadonlyS
 }
 
 interface MadeItem {
-  readonly item: Made;
+  readonly item: MutableItem;
   readonly members: readonly EnvelopeFacts[];
 }
 
@@ -147,7 +154,7 @@ function itemsOf(
   });
 }
 
-/** By type and lane as long as there is room; else by lane, else all together. */
+/** Groups by type and lane if that fits `SIBLINGS_MAX`, else by lane, else into a single group. */
 function groupsOf(
   envelopes: readonly EnvelopeFacts[],
   by: Grouping,
@@ -162,14 +169,14 @@ function groupsOf(
   return boxes(coarse) <= SIBLINGS_MAX ? coarse : new Map([["all", [...envelopes]]]);
 }
 
-const WORST: readonly EnvelopeStatus[] = ["dead-letter", "waiting", "recorded"];
+const STATUS_PRECEDENCE: readonly EnvelopeStatus[] = ["dead-letter", "waiting", "recorded"];
 
 function makeItem(
   causation: Causation,
   id: string,
   kind: "envelope" | "stack",
   members: readonly EnvelopeFacts[],
-  cause: Made | undefined,
+  cause: MutableItem | undefined,
   group?: string,
 ): MadeItem {
   const [first] = members;
@@ -177,7 +184,7 @@ function makeItem(
     members.reduce((total, each) => total + of(each), 0);
   const most = (of: (one: EnvelopeFacts) => number, start: number) =>
     members.reduce((so, each) => Math.max(so, of(each)), start);
-  const item: Made = {
+  const item: MutableItem = {
     id,
     kind,
     group,
@@ -190,7 +197,8 @@ function makeItem(
     rank: first ? (causation.rankOf.get(first.id) ?? 0) : 0,
     cause: cause?.id,
     count: members.length,
-    status: WORST.find((one) => members.some(({ status }) => status === one)) ?? "recorded",
+    status:
+      STATUS_PRECEDENCE.find((one) => members.some(({ status }) => status === one)) ?? "recorded",
     deadCount: sum(({ status }) => (status === "dead-letter" ? 1 : 0)),
     dead: members.find(({ status }) => status === "dead-letter"),
     attempts: most(({ attempts }) => attempts ?? 1, 1),
@@ -202,7 +210,7 @@ function makeItem(
   return { item, members };
 }
 
-/** Missing causes, put together by the lane of what hangs on them where there are many. */
+/** Creates gaps for missing causes. If there are many, they are merged by the lane of their effects. */
 function gapsOf(causation: Causation, reveal: ReadonlySet<string>): readonly Level[] {
   const gaps = [...causation.gaps].map(([id, hanging]) => ({ ids: [id], hanging }));
   const byLane = groupBy(gaps, ({ hanging: [first] }) => (first ? laneOf(first) : ""));
@@ -223,12 +231,12 @@ function gapsOf(causation: Causation, reveal: ReadonlySet<string>): readonly Lev
   });
 }
 
-/** A gap stands in the lane of what hangs on it, since nobody knows its own. */
+/** A gap is placed in the lane of its effects, since its own lane is unknown. */
 function gapItem(
   causation: Causation,
   ids: readonly string[],
   hanging: readonly EnvelopeFacts[],
-): Made {
+): MutableItem {
   const id = ids.length === 1 ? `gap ${ids[0]}` : `gaps ${ids.length} ${ids[0]}`;
   const { item } = makeItem(causation, id, "stack", hanging, undefined);
   return {
@@ -242,7 +250,7 @@ function gapItem(
     dead: undefined,
     attempts: 1,
     toMs: item.fromMs,
-    rank: item.rank - 0.5, // before what hangs on it
+    rank: item.rank - 0.5, // sorts before its effects
     after: item.after + hanging.length,
   };
 }

@@ -42,12 +42,12 @@ describe("layoutConversation", () => {
     return found;
   };
 
-  it("counts what is drawn, what is folded and what is missing", () => {
+  it("counts drawn, stacked and missing envelopes", () => {
     expect(counts).toMatchObject({ envelopes: 37, drawn: 7, folded: 30, stacks: 1, gaps: 1 });
     expect(counts).toMatchObject({ services: 5, shut: 0, hidden: 0 });
   });
 
-  it("gives each service a lane with its machine or that it has no chart", () => {
+  it("gives each service a lane, subtitled with its machine or as having no chart", () => {
     expect(
       layout.lanes.map(({ name, subtitles, count }) => [name, subtitles.join(" "), count]),
     ).toEqual([
@@ -59,7 +59,7 @@ describe("layoutConversation", () => {
     ]);
   });
 
-  it("calls an observed service by its name and says where it is observed", () => {
+  it("labels an observed service with its name and topics", () => {
     const carrier = { source: "/eu/carrier", service: "carrier", topic: "parcels" };
     const { lanes } = draw([
       envelope("packed"),
@@ -72,7 +72,7 @@ describe("layoutConversation", () => {
     ]);
   });
 
-  it("puts no box on another and each into its lane", () => {
+  it("places each box inside its lane without overlaps", () => {
     for (const [index, one] of layout.items.entries()) {
       for (const other of layout.items.slice(index + 1)) {
         expect(overlap(one.box, other.box), `${one.item.id} on ${other.item.id}`).toBe(false);
@@ -83,7 +83,7 @@ describe("layoutConversation", () => {
     }
   });
 
-  it("runs a chain of one service straight and always to the right", () => {
+  it("draws a chain within one service straight, and every arrow rightwards", () => {
     expect(box("start").box.y).toBe(box("placed").box.y);
     expect(layout.links.find(({ to }) => to === "start")?.points).toHaveLength(2);
     for (const { points } of layout.links) {
@@ -91,7 +91,7 @@ describe("layoutConversation", () => {
     }
   });
 
-  it("never hides a letter: in a stack it decides how the stack looks", () => {
+  it("marks a stack that contains a dead letter", () => {
     const stack = draw([
       envelope("placed"),
       ...many(9, "placed"),
@@ -108,7 +108,7 @@ describe("layoutConversation", () => {
     });
   });
 
-  it("says why there is a letter and what is expected", () => {
+  it("captions dead letters with their reason, and marks expected envelopes", () => {
     expect(box("letter").captions).toEqual(["dead letter, 5 attempts", "template not found"]);
     expect(box("expected declined stock.released")).toMatchObject({
       item: { status: "expected" },
@@ -116,7 +116,7 @@ describe("layoutConversation", () => {
     });
   });
 
-  it("lays out nothing without falling over", () => {
+  it("handles an empty conversation", () => {
     expect(draw([])).toMatchObject({ counts: { drawn: 0 }, layout: { items: [], lanes: [] } });
   });
 });

@@ -17,12 +17,14 @@ const WIDTH_MIN = 110;
 const WIDTH_MAX = 176;
 const BOX_PADDING = 18;
 const LEFT = 14;
-/** Room between columns, for arrows and for what stands at the end of a shut box. */
+/** The space between columns, for arrows and a collapsed box's marker. */
 const GUTTER = 27;
-/** Each further arrow that bends in a gutter widens it by this. */
+/** The extra gutter width for each additional arrow that bends in it. */
 const TRACK = 8;
 
-/** Lays out a conversation: a lane a service, a column a hop of causation, boxes on the row of their cause where it is free. Pure. */
+/**
+ * Lays out one lane per service and one column per causation hop. A box goes in its cause's row if that is free. Pure.
+ */
 export function layoutConversation(
   items: readonly GraphItem[],
   { lanes, firstAtMs }: Pick<Causation, "lanes" | "firstAtMs">,
@@ -68,7 +70,7 @@ function describe(item: GraphItem, firstAtMs: number): Omit<PlacedItem, "item" |
   if (item.kind === "gap") {
     return { prefix: "not recorded", word: item.type, seconds: "", captions: [] };
   }
-  const parts = wordsOf(item);
+  const parts = typeLabel(item);
   if (item.kind === "expected") return { ...parts, seconds: "", captions: ["expected next"] };
   return {
     ...parts,
@@ -77,7 +79,7 @@ function describe(item: GraphItem, firstAtMs: number): Omit<PlacedItem, "item" |
   };
 }
 
-function wordsOf(item: GraphItem): Pick<PlacedItem, "prefix" | "word"> {
+function typeLabel(item: GraphItem): Pick<PlacedItem, "prefix" | "word"> {
   if (item.types <= 1) return typeParts(item.type);
   return { prefix: formatPlural(item.types, "type"), word: formatPlural(item.count, "envelope") };
 }

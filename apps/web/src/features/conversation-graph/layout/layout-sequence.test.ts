@@ -5,7 +5,7 @@ import { layoutSequence } from "./layout-sequence.ts";
 import { readCausation } from "./read-causation.ts";
 import { at, envelope, many } from "./testing/make-envelopes.ts";
 
-const NOTHING: Omit<Deeds, "seq"> = { publishedBy: null, taken: [], calls: [], timers: [] };
+const NO_ACTIVITY: Omit<Deeds, "seq"> = { publishedBy: null, taken: [], calls: [], timers: [] };
 
 describe("layoutSequence", () => {
   const causation = readCausation([
@@ -27,12 +27,12 @@ describe("layoutSequence", () => {
     ...many(30, "charge", { source: "/warehouse", ...at(12) }),
   ]);
   const taken = [{ machineId: "ledger", atMs: 0 }];
-  const deeds = new Map([["placed", { ...NOTHING, seq: "placed", taken }]]);
+  const deeds = new Map([["placed", { ...NO_ACTIVITY, seq: "placed", taken }]]);
   const { rows, lifelines } = layoutSequence(foldEnvelopes(causation), causation, deeds);
   const row = (id: string) => rows.find(({ item }) => item.id === id);
   const arrivals = (id: string) => row(id)?.arrivals.map(({ lane, how }) => [lane, how]);
 
-  it("puts messages into causal order, whatever the clocks say", () => {
+  it("orders messages by causation regardless of timestamps", () => {
     expect(rows.map(({ item }) => item.id).slice(0, 4)).toEqual([
       "placed",
       "charge",
@@ -41,7 +41,7 @@ describe("layoutSequence", () => {
     ]);
   });
 
-  it("has a lifeline for everyone who said or took something", () => {
+  it("has a lifeline for every producer and consumer", () => {
     expect(lifelines.map(({ name }) => name)).toEqual([
       "order",
       "payment",
@@ -54,7 +54,7 @@ describe("layoutSequence", () => {
     expect(new Set(lifelines.map(({ x }) => x)).size).toBe(lifelines.length);
   });
 
-  it("tells who took a message from who went on because of it, gave up or has still to act", () => {
+  it("distinguishes confirmed, inferred, dead-lettered and pending deliveries", () => {
     expect(arrivals("placed")).toEqual([
       ["payment", "led-on"],
       ["order", "led-on"],
@@ -64,7 +64,7 @@ describe("layoutSequence", () => {
     expect(arrivals("held")).toEqual([["ship", "waiting"]]);
   });
 
-  it("counts what is in a stack", () => {
+  it("shows the number of envelopes in a stack", () => {
     expect(rows.at(-1)?.words).toBe("30 × stock.level.changed");
   });
 });

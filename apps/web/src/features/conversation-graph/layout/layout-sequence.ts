@@ -4,25 +4,27 @@ import type { GraphItem } from "./fold-envelopes.ts";
 import type { Causation } from "./read-causation.ts";
 import { secondsWords } from "./seconds-words.ts";
 
-/** Height of a message's row. */
 export const MESSAGE_HEIGHT = 34;
-/** Room for the heads of the lifelines. */
+/** The height of the lifeline headers. */
 export const LIFELINE_HEAD = 44;
-/** Between the heads and the first message. */
+/** The gap between the headers and the first message. */
 const TOP = 10;
 
-/** A service or machine, and when it had a part in it. */
+/** The vertical line of a service or machine. */
 export interface Lifeline {
   readonly name: string;
   readonly subtitle: string;
-  /** Its middle. */
+  /** Its centre. */
   readonly x: number;
 }
 
-/** How a message came to somebody. */
+/**
+ * A message's status at a consumer. `taken` is a recorded consumption, and `led-on` is inferred from an envelope that
+ * the consumer published as a result.
+ */
 export type Arrival = "taken" | "led-on" | "waiting" | "dead-letter";
 
-/** One message, from who said it to whoever took it. */
+/** One message, from its producer to its consumers. */
 export interface MessageRow {
   readonly item: GraphItem;
   readonly y: number;
@@ -34,12 +36,11 @@ export interface MessageRow {
   }[];
   readonly words: string;
   readonly seconds: string;
-  /** Where its words may stand. */
+  /** The horizontal space available for its label. */
   readonly labelX: number;
   readonly labelWidth: number;
 }
 
-/** A conversation as a sequence of messages between lifelines. */
 export interface SequenceLayout {
   readonly width: number;
   readonly height: number;
@@ -48,16 +49,16 @@ export interface SequenceLayout {
 }
 
 const FIRST_X = 120;
-const APART_MIN = 150;
-const APART_MAX = 280;
-/** Around the words of a message. */
+const SPACING_MIN = 150;
+const SPACING_MAX = 280;
+/** The padding around a message's label. */
 const PADDING = 30;
 const FONT_PX = 11;
 const GLYPH = 24;
 
 /**
- * Puts each message on a row of its own, after what led to it. Who took a message is told by what was done with it; as long as that is
- * not known, by whose messages it led to.
+ * Puts each message in its own row, after its cause. Its consumers come from its activity or, until that has loaded,
+ * from the producers of the messages it caused.
  */
 export function layoutSequence(
   items: readonly GraphItem[],
@@ -72,13 +73,15 @@ export function layoutSequence(
     names.add(lane);
     for (const arrival of arrivals.get(id) ?? []) names.add(arrival.lane);
   }
-  const widest = inOrder.map((item) => textWidth(wordsOf(item), "mono", FONT_PX) + PADDING + GLYPH);
-  const apart = Math.ceil(
-    widest.reduce((so, width) => Math.min(APART_MAX, Math.max(so, width)), APART_MIN),
+  const widest = inOrder.map(
+    (item) => textWidth(messageLabel(item), "mono", FONT_PX) + PADDING + GLYPH,
   );
-  const xOf = new Map([...names].map((name, at) => [name, FIRST_X + at * apart]));
+  const spacing = Math.ceil(
+    widest.reduce((so, width) => Math.min(SPACING_MAX, Math.max(so, width)), SPACING_MIN),
+  );
+  const xOf = new Map([...names].map((name, at) => [name, FIRST_X + at * spacing]));
   return {
-    width: FIRST_X + names.size * apart,
+    width: FIRST_X + names.size * spacing,
     height: LIFELINE_HEAD + TOP + inOrder.length * MESSAGE_HEIGHT + MESSAGE_HEIGHT,
     lifelines: [...xOf].map(([name, x]) => ({
       name,
@@ -97,27 +100,27 @@ export function layoutSequence(
         x,
         arrivals: to,
         y: LIFELINE_HEAD + TOP + at * MESSAGE_HEIGHT,
-        words: wordsOf(item),
+        words: messageLabel(item),
         seconds: item.kind === "gap" ? "" : secondsWords(item.fromMs - firstAtMs),
-        ...labelOf(x, to, apart),
+        ...labelPosition(x, to, spacing),
       };
     }),
   };
 }
 
-function wordsOf({ kind, type, types, count }: GraphItem): string {
+function messageLabel({ kind, type, types, count }: GraphItem): string {
   if (kind === "gap")
     return count === 1 ? `not recorded ${type.slice(0, 8)}` : `${count} not recorded`;
   const what = types > 1 ? `${types} types` : type;
   return count > 1 ? `${count} × ${what}` : what;
 }
 
-/** The words stand on the right of their sender, or on the left if everybody who took it stands there. */
-function labelOf(x: number, to: readonly { readonly x: number }[], apart: number) {
+/** The label goes right of the producer, or left of it if all consumers are on the left. */
+function labelPosition(x: number, to: readonly { readonly x: number }[], spacing: number) {
   const isLeft = to.some((one) => one.x < x) && to.every((one) => one.x <= x);
   return {
-    labelX: isLeft ? x - apart + PADDING / 2 : x + PADDING / 2,
-    labelWidth: apart - PADDING,
+    labelX: isLeft ? x - spacing + PADDING / 2 : x + PADDING / 2,
+    labelWidth: spacing - PADDING,
   };
 }
 
