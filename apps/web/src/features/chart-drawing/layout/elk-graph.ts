@@ -55,7 +55,7 @@ const SAGA: LayoutOptions = {
 
 export type Direction = "RIGHT" | "DOWN";
 
-/** Labels are placed beside vertical arrows, so they add no space between layers and the gaps must be wider. */
+/** Labels are placed beside vertical arrows, where their height spaces the layers. */
 const BY_DIRECTION: Readonly<Record<Direction, LayoutOptions>> = {
   RIGHT: {},
   DOWN: {

@@ -45,14 +45,14 @@ describe("layoutTime", () => {
   const row = (id: string) => layout.rows.find(({ item }) => item.id === id);
   const bar = (id: string, kind: string) => row(id)?.bars.filter((one) => one.kind === kind) ?? [];
 
-  it("spans from the first moment to the last, and a timer of an hour does not stretch it", () => {
+  it("spans from the first to the last recorded time, and is not stretched by a one-hour timer", () => {
     expect(layout.spanMs).toBe(10_000);
     expect(row("placed")?.at).toBe(0);
     expect(row("charged")?.at).toBeCloseTo(0.6);
     expect(bar("charged", "timer")).toMatchObject([{ from: 0.6, to: 1 }]);
   });
 
-  it("shows how long an envelope waited to be taken, and which services were called, with failed tries", () => {
+  it("shows the wait until consumption, and service calls with their failed attempts", () => {
     expect(bar("placed", "taking")).toMatchObject([
       { from: 0, to: 0.1, words: "consumed by payment after 1 s" },
     ]);
@@ -68,7 +68,7 @@ describe("layoutTime", () => {
     expect(bar("placed", "retry").map(({ from }) => from)).toEqual([0.2, 0.4]);
   });
 
-  it("ends the name of a call where the next one begins, of several that begin together all but the last", () => {
+  it("cuts off a call's name where the next call starts, and names only the last of simultaneous calls", () => {
     const call = (src: string, from: number, to: number) => ({
       src,
       status: "done",
@@ -95,36 +95,36 @@ describe("layoutTime", () => {
     ]);
   });
 
-  it("says what set off the step that published an envelope", () => {
+  it("describes the trigger of the step that published an envelope", () => {
     expect(bar("charged", "lead")).toMatchObject([
       { from: 0, to: 0.6, words: "once done.charge, 6 s after its cause" },
     ]);
   });
 
-  it("draws what waits up to the end", () => {
+  it("extends a pending delivery's bar to the end", () => {
     expect(bar("held", "waiting")).toMatchObject([{ from: 0.7, to: 1, words: "waits for ship" }]);
   });
 
-  it("keeps an effect under its cause though its clock says that it was before, and says so", () => {
+  it("keeps an effect below its cause and flags it when its timestamp is earlier", () => {
     expect(row("early")?.y).toBeGreaterThan(row("charged")?.y ?? Number.NaN);
     expect(row("early")?.isBeforeCause).toBe(true);
     expect(row("charged")?.isBeforeCause).toBe(false);
   });
 
-  it("draws a stack from its first to its last", () => {
+  it("draws a stack's bar from its first envelope to its last", () => {
     const stack = layout.rows.find(({ item }) => item.kind === "stack");
     expect(stack?.bars.filter(({ kind }) => kind === "group")).toMatchObject([
       { from: 0.8, to: 1, words: "9 envelopes within 2 s" },
     ]);
   });
 
-  it("lays out nothing without falling over", () => {
+  it("handles an empty conversation", () => {
     expect(layoutTime([], readCausation([]), new Map())).toMatchObject({ rows: [], height: 0 });
   });
 });
 
 describe("timeTicks", () => {
-  it("has two to seven round moments for any span", () => {
+  it("returns two to seven round ticks for any span", () => {
     for (let spanMs = 1; spanMs < 40 * 86_400_000; spanMs *= 1.37) {
       const ticks = timeTicks(spanMs);
       expect(ticks.length, `${spanMs}`).toBeGreaterThanOrEqual(2);

@@ -6,38 +6,36 @@ import type { Causation } from "./read-causation.ts";
 import { secondsWords } from "./seconds-words.ts";
 import { timeTicks } from "./time-ticks.ts";
 
-/** Height of a row of the waterfall. */
 export const ROW_HEIGHT = 30;
 
-/** A stretch of time, from 0 for the first moment to 1 for the last. */
+/** A time interval, as fractions of the conversation's span from 0 to 1. */
 export interface Bar {
   readonly kind: "lead" | "taking" | "waiting" | "group" | "call" | "retry" | "timer";
   readonly from: number;
   readonly to: number;
-  /** What it is, and how long it took. */
+  /** Its description, including its duration. */
   readonly words: string;
   readonly hasFailed: boolean;
-  /** Of the service that was called. */
+  /** The called service's name. */
   readonly name?: string;
-  /** Where the name has to end: at the bar's end, or where the next one with a name begins. */
+  /** Where the name is cut off: at the end of the bar or the start of the next named bar. */
   readonly nameTo?: number;
 }
 
-/** One envelope, stack or gap, and what took time because of it. */
+/** An envelope, stack or gap, with bars for the work that it caused. */
 export interface TimeRow {
   readonly item: GraphItem;
   readonly y: number;
-  /** How deep it is in the tree of causes. */
+  /** Its depth in the causation tree. */
   readonly depth: number;
-  /** Where it was recorded; of a gap there is no such moment. */
+  /** When it was recorded, as a fraction of the span. Undefined for gaps and expected envelopes. */
   readonly at: number | undefined;
   readonly seconds: string;
   readonly bars: readonly Bar[];
-  /** Clocks say that it was recorded before what led to it. */
+  /** Its timestamp is earlier than its cause's, because of clock skew. */
   readonly isBeforeCause: boolean;
 }
 
-/** A conversation over time. */
 export interface TimeLayout {
   readonly height: number;
   readonly rows: readonly TimeRow[];
@@ -45,12 +43,13 @@ export interface TimeLayout {
   readonly spanMs: number;
 }
 
-/** A conversation that took no time still has a width. */
+/** Gives an instantaneous conversation a non-zero span. */
 const SPAN_MIN_MS = 1;
 
 /**
- * Puts each box on a row under what led to it, with a point where it was recorded and a bar for what took time: until it was taken, calls
- * of services with their failed tries, timers that run. Order comes from causation; only the bars come from clocks.
+ * Puts each box in a row below its cause, with a point at its recorded time. Bars show the wait until consumption,
+ * service calls with their failed attempts, and running timers. Rows are ordered by causation; only the bars use
+ * timestamps.
  */
 export function layoutTime(
   items: readonly GraphItem[],
@@ -89,7 +88,7 @@ export function layoutTime(
   };
 }
 
-/** Each after what led to it, siblings in causal order. */
+/** Depth-first order of the causation tree, with siblings in causal order. */
 function treeOf(
   items: readonly GraphItem[],
 ): readonly { readonly item: GraphItem; readonly depth: number }[] {
@@ -143,22 +142,22 @@ function barsOf(
   });
   const bars: Bar[] = [];
   if (cause && cause.kind !== "gap") {
-    const why = leadWords(deeds);
+    const why = describeTrigger(deeds);
     bars.push(
       bar(
         "lead",
         cause.fromMs,
         item.fromMs,
-        `${why}${lasted(cause.fromMs, item.fromMs)} after its cause`,
+        `${why}${formatElapsed(cause.fromMs, item.fromMs)} after its cause`,
       ),
     );
   }
   if (item.kind === "stack") {
-    const words = `${item.count} envelopes within ${lasted(item.fromMs, item.toMs)}`;
+    const words = `${item.count} envelopes within ${formatElapsed(item.fromMs, item.toMs)}`;
     return [...bars, bar("group", item.fromMs, item.toMs, words)];
   }
   for (const { machineId, atMs } of deeds?.taken ?? []) {
-    const words = `consumed by ${machineId} after ${lasted(item.fromMs, atMs)}`;
+    const words = `consumed by ${machineId} after ${formatElapsed(item.fromMs, atMs)}`;
     bars.push(bar("taking", item.fromMs, atMs, words));
   }
   if (item.status === "waiting") {
@@ -173,7 +172,7 @@ function barsOf(
   return bars.map((one) => (one.name === undefined ? one : { ...one, nameTo: nameEnd(one, bars) }));
 }
 
-/** Calls that run side by side share a row: no name is written over another one. */
+/** Concurrent calls share a row, so a name ends where the next begins. */
 function nameEnd(bar: Bar, bars: readonly Bar[]): number {
   const at = bars.indexOf(bar);
   const next = bars.filter(
@@ -183,7 +182,7 @@ function nameEnd(bar: Bar, bars: readonly Bar[]): number {
   return Math.min(bar.to, ...next.map(({ from }) => from));
 }
 
-/** A call as a whole, and before it the tries that failed: each from when the one before had failed. */
+/** One bar for the whole call, and a marker at the time of each failed attempt. */
 function callBars(
   call: Deeds["calls"][number],
   lastMs: number,
@@ -192,16 +191,16 @@ function callBars(
   const { src, status, attempts, createdAtMs, startedAtMs, finishedAtMs, failedAtMs } = call;
   const start = startedAtMs ?? createdAtMs;
   const end = finishedAtMs ?? lastMs;
-  const tries = attempts > 1 ? `, ${attempts} attempts` : "";
+  const attemptsSuffix = attempts > 1 ? `, ${attempts} attempts` : "";
   const took =
     finishedAtMs === null
       ? `${status}, not finished`
-      : `${status} after ${lasted(createdAtMs, end)}`;
+      : `${status} after ${formatElapsed(createdAtMs, end)}`;
   const failed = status === "dead";
   return [
     {
-      ...bar("call", Math.min(createdAtMs, start), end, `${src} ${took}${tries}`, failed),
-      name: `${src}${tries}`,
+      ...bar("call", Math.min(createdAtMs, start), end, `${src} ${took}${attemptsSuffix}`, failed),
+      name: `${src}${attemptsSuffix}`,
     },
     ...failedAtMs.map((atMs, at) =>
       bar("retry", atMs, atMs, `${src}: attempt ${at + 1} failed`, true),
@@ -209,13 +208,13 @@ function callBars(
   ];
 }
 
-function leadWords(deeds: Deeds | undefined): string {
+function describeTrigger(deeds: Deeds | undefined): string {
   const by = deeds?.publishedBy;
   if (!by) return "";
   if (by.kind === "timer") return `after the timer ${by.event} fired, `;
   return by.kind === "effect" ? `once ${by.event}, ` : "";
 }
 
-function lasted(fromMs: number, toMs: number): string {
+function formatElapsed(fromMs: number, toMs: number): string {
   return formatDuration(Math.abs(toMs - fromMs));
 }

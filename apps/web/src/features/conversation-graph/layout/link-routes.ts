@@ -2,7 +2,7 @@ import { groupBy } from "../../../lib/group-by.ts";
 import type { GraphItem } from "./fold-envelopes.ts";
 import type { Rows } from "./place-rows.ts";
 
-/** The tracks that arrows bend in. */
+/** The vertical tracks that arrows use in the gutters between columns. */
 export interface LinkRoutes {
   /** How many tracks the gutter after each column needs. */
   readonly tracks: readonly number[];
@@ -16,7 +16,7 @@ interface Bend {
   readonly start: number;
 }
 
-/** Arrows of one cause share a track; those of different causes share one only where they do not meet. */
+/** Arrows from the same cause share a track. Those from different causes share one only if they do not overlap. */
 export function linksOf(items: readonly GraphItem[], rowOf: Rows["rowOf"]): LinkRoutes {
   const byHop = new Map<number, Bend[]>();
   const effects = groupBy(items, ({ cause }) => cause);
@@ -34,15 +34,15 @@ export function linksOf(items: readonly GraphItem[], rowOf: Rows["rowOf"]): Link
   }
   const tracks: number[] = [];
   const trackOfCause = new Map<string, number>();
-  for (const [hop, bends] of byHop) tracks[hop] = assign(bends, trackOfCause);
+  for (const [hop, bends] of byHop) tracks[hop] = assignTracks(bends, trackOfCause);
   return { tracks, trackOf: (cause) => trackOfCause.get(cause) ?? 0 };
 }
 
-/** Arrows that start lower bend earlier: then those that lead down past them do not cross their first stretch. */
-function assign(bends: readonly Bend[], into: Map<string, number>): number {
+/** Arrows that start lower bend earlier, so that arrows passing down from above do not cross their first segment. */
+function assignTracks(bends: readonly Bend[], into: Map<string, number>): number {
   const placed: Bend[][] = [];
   for (const bend of [...bends].sort((a, b) => b.start - a.start)) {
-    let track = placed.findIndex((others) => others.every((other) => !meet(bend, other)));
+    let track = placed.findIndex((others) => others.every((other) => !overlaps(bend, other)));
     if (track === -1) track = placed.push([]) - 1;
     placed[track]?.push(bend);
     into.set(bend.cause, track);
@@ -50,6 +50,6 @@ function assign(bends: readonly Bend[], into: Map<string, number>): number {
   return placed.length;
 }
 
-function meet(a: Bend, b: Bend): boolean {
+function overlaps(a: Bend, b: Bend): boolean {
   return a.from <= b.to && b.from <= a.to;
 }

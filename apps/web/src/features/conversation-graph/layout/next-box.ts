@@ -1,10 +1,9 @@
 import type { ConversationLayout } from "./conversation-layout.ts";
 import type { GraphItem } from "./fold-envelopes.ts";
 
-/** The keys that lead from one box to another. */
 export type MoveKey = "ArrowLeft" | "ArrowRight" | "ArrowUp" | "ArrowDown";
 
-/** The box that an arrow key leads to: the cause to the left, the first effect to the right, the neighbour in the column up and down. */
+/** Left moves to the cause, right to the first effect, and up and down within the column. */
 export function nextBox(
   layout: ConversationLayout,
   from: string,
@@ -20,7 +19,7 @@ export function nextBox(
   return column[column.indexOf(here) + (key === "ArrowDown" ? 1 : -1)]?.item.id;
 }
 
-/** The row that an arrow key leads to where rows stand under each other: the next or the one before, its cause, its first effect. */
+/** For row-based views: left moves to the cause, right to the first effect, and up and down to the adjacent row. */
 export function nextRow(
   rows: readonly { readonly item: GraphItem }[],
   from: string,

@@ -1,6 +1,6 @@
 import type { GraphItem } from "./fold-envelopes.ts";
 
-/** The boxes from one back to the first of its chain. */
+/** The ids of a box and its causes, back to the root. */
 export function pathToFirst(
   items: readonly GraphItem[],
   id: string | undefined,

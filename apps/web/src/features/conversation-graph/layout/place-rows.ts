@@ -1,32 +1,32 @@
 import { BOX_HEIGHT, HEAD_HEIGHT, type PlacedItem } from "./conversation-layout.ts";
 
-/** A lane's place from top to bottom. */
+/** A lane's vertical extent. */
 export interface PlacedRow {
   readonly lane: string;
   readonly y: number;
   readonly height: number;
 }
 
-/** Where every box stands from top to bottom. */
+/** The vertical positions of all boxes and lanes. */
 export interface Rows {
   readonly rowOf: (id: string) => { readonly row: number; readonly y: number };
   readonly lanes: readonly PlacedRow[];
   readonly height: number;
 }
 
-/** Over the first row of a lane, for a pill on a box's upper edge; between rows; and a line of caption under a box. */
+/** The space above a lane's first row (for a pill on a box's top edge), between rows, and for one caption line. */
 const LANE_TOP = 14;
 const ROW_GAP = 14;
 const CAPTION = 14;
 const LANE_BOTTOM = 14;
-/** A lane's head has a name, a line or two under it and its count. */
+/** Fits a lane header's name, two subtitle lines and count. */
 const LANE_MIN = 108;
 
 type Described = Pick<PlacedItem, "item" | "captions">;
 
 /**
- * Gives each box a row of its lane: the row of its cause if that is in the same lane and free, so that chains run straight; else the
- * first free one. Lanes stand in the order in which causation first reaches them.
+ * Assigns each box a row in its lane. A box takes its cause's row if that is in the same lane and free, so that chains
+ * run straight, and otherwise the first free row. Lanes are ordered by their first appearance in the causal order.
  */
 export function placeRows(described: readonly Described[]): Rows {
   const rows = assignRows(described);
@@ -43,7 +43,7 @@ export function placeRows(described: readonly Described[]): Rows {
   return stackLanes(lanes, described, rows);
 }
 
-/** Room for the edges of a stack, and for the pill of a stack or a shut box. */
+/** The space for a stack's edges, and for the pill of a stack or collapsed box. */
 const STACK_BELOW = 14;
 
 function stackLanes(

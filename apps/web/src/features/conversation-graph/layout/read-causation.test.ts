@@ -7,7 +7,7 @@ import { layoutTime } from "./layout-time.ts";
 import { readCausation } from "./read-causation.ts";
 import { at, envelope } from "./testing/make-envelopes.ts";
 
-/** Any conversation: causes may be missing, come later in the list or go in circles, and clocks say anything. */
+/** Arbitrary conversations. Causes may be missing, listed after their effects or cyclic, and timestamps are random. */
 const conversations = fc
   .array(
     fc.record({
@@ -38,7 +38,7 @@ const foldings = fc.record({
 });
 
 describe("readCausation", () => {
-  it("takes the order from causation even when clocks say otherwise", () => {
+  it("orders by causation even when timestamps disagree", () => {
     const { inOrder } = readCausation([
       envelope("third", "second", at(1)),
       envelope("first", undefined, at(9)),
@@ -47,7 +47,7 @@ describe("readCausation", () => {
     expect(inOrder.map(({ id }) => id)).toEqual(["first", "second", "third"]);
   });
 
-  it("puts every envelope after its cause, once, for any clocks, gaps, circles and order of the list", {
+  it("lists every envelope once and after its cause, for any timestamps, gaps, cycles and input order", {
     timeout: 120_000,
   }, () => {
     fc.assert(
@@ -68,7 +68,7 @@ describe("readCausation", () => {
     );
   });
 
-  it("counts all that follow an envelope, near and far", () => {
+  it("counts an envelope's direct and indirect descendants", () => {
     const { afterOf } = readCausation([
       envelope("a"),
       envelope("b", "a"),
@@ -81,7 +81,7 @@ describe("readCausation", () => {
 });
 
 describe("all three views", () => {
-  it("lose no envelope and show none twice, whatever is grouped, and count what is behind shut boxes", {
+  it("account for every envelope exactly once under any grouping, including those behind collapsed boxes", {
     timeout: 120_000,
   }, () => {
     fc.assert(
@@ -109,7 +109,7 @@ describe("all three views", () => {
     );
   });
 
-  it("draw each box after the one that led to it", { timeout: 120_000 }, () => {
+  it("draw each box after its cause", { timeout: 120_000 }, () => {
     fc.assert(
       fc.property(conversations, foldings, (envelopes, folding) => {
         const causation = readCausation(envelopes);
@@ -142,7 +142,7 @@ describe("all three views", () => {
     strangers: () => ids.map((id) => envelope(`${id}`)),
   };
   for (const [shape, envelopes] of Object.entries(shapes)) {
-    it(`stay small for ${shape} of ten thousand`, { timeout: 120_000 }, () => {
+    it(`stay small for ${shape} of 10,000 envelopes`, { timeout: 120_000 }, () => {
       const causation = readCausation(envelopes());
       for (const by of ["type", "lane", "none"] as const) {
         const reveal = shape === "a chain" ? "77" : "7777";

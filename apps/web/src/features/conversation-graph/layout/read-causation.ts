@@ -1,31 +1,31 @@
 import { type EnvelopeFacts, laneOf } from "./envelope-facts.ts";
 
-/** The envelopes of one service. */
+/** A summary of one service's envelopes. */
 export interface LaneFacts {
   readonly count: number;
-  /** `payment v5`, or where it is observed, or that there is no chart. */
+  /** The machine and version (`payment v5`), the observed topics, or a note that there is no chart. */
   readonly subtitles: readonly string[];
 }
 
-/** Who caused whom. */
+/** A conversation's causation tree, with indexes. */
 export interface Causation {
-  /** Each envelope after its cause. */
+  /** Every envelope follows its cause. */
   readonly inOrder: readonly EnvelopeFacts[];
   readonly byId: ReadonlyMap<string, EnvelopeFacts>;
-  /** Without those that close a circle. */
+  /** Omits links that would close a cycle. */
   readonly causeOf: ReadonlyMap<string, string>;
-  /** What an envelope led to, in order. */
+  /** An envelope's direct effects, in order. */
   readonly effectsOf: ReadonlyMap<string, readonly EnvelopeFacts[]>;
-  /** Those without a cause. */
+  /** Envelopes without a cause. */
   readonly roots: readonly EnvelopeFacts[];
-  /** Those that hang on a cause that is not recorded, by its id. */
+  /** Envelopes whose cause was not recorded, by the missing cause's id. */
   readonly gaps: ReadonlyMap<string, readonly EnvelopeFacts[]>;
-  /** Its place in the order. */
+  /** Each envelope's index in `inOrder`. */
   readonly rankOf: ReadonlyMap<string, number>;
-  /** How many envelopes follow it, near and far. */
+  /** Each envelope's number of direct and indirect descendants. */
   readonly afterOf: ReadonlyMap<string, number>;
   readonly lanes: ReadonlyMap<string, LaneFacts>;
-  /** The earliest and the latest of all clocks. */
+  /** The earliest and latest timestamps. */
   readonly firstAtMs: number;
   readonly lastAtMs: number;
 }
@@ -33,14 +33,14 @@ export interface Causation {
 interface Ranked {
   readonly envelope: EnvelopeFacts;
   readonly hop: number;
-  /** Never before its cause's, whatever the clocks say. */
+  /** The timestamp, raised to its cause's if it is earlier. */
   readonly effectiveMs: number;
 }
 
 /**
- * Reads the order of a conversation from causation alone. Clocks only decide between envelopes of which neither led to the other, and a
- * clock that runs behind is set to its cause's. Causes that go in a circle are cut where the circle began. The order does not depend on
- * the order of the list. Takes n log n.
+ * Orders a conversation by causation. Timestamps only order envelopes that are causally unrelated, and one that is
+ * earlier than its cause's is raised to it. A causation cycle is cut at the link that closes it. The result does not
+ * depend on the input order. O(n log n).
  */
 export function readCausation(envelopes: readonly EnvelopeFacts[]): Causation {
   const byId = new Map(
@@ -78,7 +78,7 @@ export function readCausation(envelopes: readonly EnvelopeFacts[]): Causation {
   };
 }
 
-/** Unlike `localeCompare`, the same on every machine. */
+/** Unlike `localeCompare`, gives the same order on every machine. */
 function compareText(a: string, b: string): number {
   if (a === b) return 0;
   return a < b ? -1 : 1;
@@ -90,7 +90,7 @@ function append(map: Map<string, EnvelopeFacts[]>, key: string, envelope: Envelo
   else map.set(key, [envelope]);
 }
 
-/** The cause of each envelope, without those that close a circle. */
+/** Maps each envelope to its cause, omitting links that would close a cycle. */
 function causesOf(byId: ReadonlyMap<string, EnvelopeFacts>): ReadonlyMap<string, string> {
   const causes = new Map<string, string>();
   const settled = new Set<string>();

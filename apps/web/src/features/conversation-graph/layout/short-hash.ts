@@ -2,8 +2,8 @@ const OFFSET = 0x811c9dc5;
 const PRIME = 0x01000193;
 
 /**
- * A name of at most seven letters and digits for an address (FNV-1a, 32 bits). Two of the few hundred things of a drawing share one about
- * once in a hundred thousand drawings; then both open together.
+ * A key of at most seven letters and digits, for URLs (32-bit FNV-1a). With a few hundred boxes, about one drawing in
+ * 100,000 has a collision, which only makes two boxes expand together.
  */
 export function shortHash(text: string): string {
   let hash = OFFSET;

@@ -1,13 +1,13 @@
 import type { CSSProperties, KeyboardEvent, ReactNode, RefObject } from "react";
 import { cx } from "../../../lib/cx.ts";
 
-/** A surface that scrolls, and on it one drawing. */
+/** The scroll container of a drawing. */
 export function CanvasSurface(props: {
   readonly scroller: RefObject<HTMLDivElement | null>;
   readonly onKeyDown: (event: KeyboardEvent) => void;
-  /** How far from the edges an item that is scrolled to has to stay. */
+  /** Sets the scroll padding, which keeps an item away from the edges when it is scrolled into view. */
   readonly className: string;
-  /** What kind of drawing it is, and what it shows, for who does not see it. */
+  /** The drawing's role description and accessible name. */
   readonly kind: string;
   readonly label: string;
   readonly drawingClass?: string;
@@ -16,7 +16,7 @@ export function CanvasSurface(props: {
 }) {
   const { scroller, onKeyDown, className, kind, label, drawingClass, drawingStyle } = props;
   return (
-    // biome-ignore lint/a11y/noStaticElementInteractions: it catches the arrow keys of the items inside
+    // biome-ignore lint/a11y/noStaticElementInteractions: handles arrow keys that bubble up from its items
     <div
       ref={scroller}
       className={cx("relative min-h-0 flex-1 overflow-auto", className)}

@@ -13,7 +13,7 @@ const VIEWS: readonly Segment<ConversationViewName>[] = [
   { value: "time", label: "Time", glyph: "st-waiting" },
 ];
 
-/** Which view is shown, what is drawn and what is folded, and how to change that. */
+/** The toolbar: view switch, counts of drawn and stacked envelopes, grouping and zoom. */
 export function ConversationBar(props: {
   readonly view: ConversationViewName;
   readonly onView: (view: ConversationViewName) => void;
@@ -30,7 +30,7 @@ export function ConversationBar(props: {
     <div className="flex min-h-9.5 flex-none flex-wrap items-center gap-x-4 gap-y-1 border-b border-line py-1 pr-2 pl-3">
       <Segmented label="View" value={props.view} options={VIEWS} onChange={props.onView} />
       <span className="min-w-0 flex-1 truncate text-12 text-ink-3" role="status">
-        {props.counts && `${countWords(props.counts)}. `}
+        {props.counts && `${describeCounts(props.counts)}. `}
         Order comes from causation, not from clocks.
       </span>
       <div className="ml-auto flex flex-none items-center gap-4">
@@ -58,7 +58,7 @@ export function ConversationBar(props: {
   );
 }
 
-function countWords({ drawn, folded, stacks, hidden, shut, gaps }: DrawingCounts): string {
+function describeCounts({ drawn, folded, stacks, hidden, shut, gaps }: DrawingCounts): string {
   const parts = [`${formatCount(drawn)} drawn`];
   if (stacks > 0) parts.push(`${formatCount(folded)} in ${formatPlural(stacks, "group")}`);
   if (shut > 0)

@@ -9,12 +9,12 @@ import { LaneHeads } from "./lane-heads.tsx";
 import { type CanvasProps, useCanvas } from "./use-canvas.ts";
 import { isInView } from "./use-view.ts";
 
-/** Width of the lanes' heads. */
+/** The width of the lane headers. */
 export const LANE_HEAD = 98;
-/** A column's head is at most so wide. */
+/** The maximum width of a column header. */
 const HOP_WIDTH = 60;
 
-/** The graph on a surface that scrolls; lanes' and columns' heads stay in sight. Only what is near the view is in the document. */
+/** The graph view, with sticky lane and column headers. Only items near the viewport are rendered. */
 export function ConversationCanvas(props: CanvasProps & { readonly layout: ConversationLayout }) {
   const { scroller, drawing, layout, zoom, path } = props;
   const { view, onKeyDown, isHeld, itemProps } = useCanvas(props, zoom);
@@ -34,7 +34,7 @@ export function ConversationCanvas(props: CanvasProps & { readonly layout: Conve
         width: layout.width + LANE_HEAD,
         height: layout.height,
         minWidth: "100%",
-        minHeight: "100%", // a small one fills its place
+        minHeight: "100%", // a small graph still fills its container
       }}
     >
       <LaneHeads lanes={layout.lanes} isShown={isShown} />

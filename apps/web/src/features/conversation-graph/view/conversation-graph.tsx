@@ -20,26 +20,25 @@ import { useDrawing } from "./use-drawing.ts";
 import { readViewState, toggle, unfold, type ViewChange } from "./view-state.ts";
 
 const ZOOMS = [0.4, 0.5, 0.6, 0.75, 0.9, 1, 1.2, 1.5] as const;
-const NORMAL = 5;
-const NEARLY = 0.9;
-/** How many times as wide as the page the axis of time is. */
+const DEFAULT_ZOOM_INDEX = 5;
+const AUTO_FIT_ZOOM_MIN = 0.9;
+/** Zoom levels of the time axis, as multiples of the page width. */
 const STRETCHES = [1, 2, 4, 8, 16, 32] as const;
-const NO_DEEDS: readonly Deeds[] = [];
+const NO_ACTIVITY: readonly Deeds[] = [];
 const NO_PATH: ReadonlySet<string> = new Set();
 
-/** What of a conversation is drawn, for whoever shows more of it. */
+/** Reported through `onDrawn`, so that the parent can load details of the drawn envelopes. */
 export interface Drawn {
-  /** Positions of the envelopes that have a box of their own. */
+  /** The sequence numbers of the envelopes that have their own box. */
   readonly seqs: readonly string[];
   readonly counts: DrawingCounts;
 }
 
-/** What the drawing of a conversation needs. */
 export interface ConversationGraphProps {
   readonly source: ConversationSource;
-  /** What was done with the envelopes that are drawn, as far as it was read. */
+  /** The activity of the drawn envelopes, as far as it has loaded. */
   readonly deeds?: readonly Deeds[];
-  /** Envelopes that a chart leads one to expect next. */
+  /** Envelopes that a chart predicts next. */
   readonly expected?: readonly ExpectedEnvelope[];
   /** Id of the envelope whose details are shown elsewhere. */
   readonly selected?: string;
@@ -49,11 +48,11 @@ export interface ConversationGraphProps {
 }
 
 /**
- * A conversation in three views of one selection: who caused what, who told whom, and how long it took. Which view, what is grouped and
- * what is open stands in the address. It fills its place.
+ * Shows a conversation as a causation graph, a sequence diagram or a timeline, with a shared selection. The view,
+ * grouping and expanded boxes are stored in the URL. It fills its parent.
  */
 export function ConversationGraph(props: ConversationGraphProps) {
-  const { source, deeds = NO_DEEDS, expected, selected, onSelect, onDrawn, className } = props;
+  const { source, deeds = NO_ACTIVITY, expected, selected, onSelect, onDrawn, className } = props;
   const url = useUrlParams();
   const state = useViewState(url.get);
   const { view, folding, showPath } = state;
@@ -74,7 +73,7 @@ export function ConversationGraph(props: ConversationGraphProps) {
   const change = (to: ViewChange) => url.set(to, "push");
   const onToggle = (item: GraphItem) => {
     change(toggle(state, item));
-    // What is looked at must not vanish behind a box that is shut.
+    // If collapsing would hide the selected envelope, select the collapsed box instead.
     if (!item.isShut && item.first && path.has(item.id)) onSelect(item.first.id);
   };
   const onView = (next: ConversationViewName) =>
@@ -155,10 +154,10 @@ function Canvas(props: CanvasProps) {
   return <TimeCanvas {...props} layout={layout} />;
 }
 
-/** The same object as long as the address says the same, so that nothing is drawn anew. */
+/** Returns the same object while the URL parameters are unchanged, to avoid redrawing. */
 function useViewState(get: (name: string) => string | undefined) {
   const key = ["view", "group", "open", "shut", "path"].map((name) => get(name) ?? "").join("|");
-  // biome-ignore lint/correctness/useExhaustiveDependencies: the key holds all that is read
+  // biome-ignore lint/correctness/useExhaustiveDependencies: `key` covers every parameter that is read
   return useMemo(() => readViewState(get), [key]);
 }
 
@@ -169,7 +168,7 @@ function drawnOf({ items, counts }: Drawing): Drawn {
   };
 }
 
-/** How large things are: graph and sequence as a whole, time along its axis. */
+/** Zoom scales the whole graph or sequence view, but only the axis of the time view. */
 function useZoom(
   drawing: Drawing | undefined,
   scroller: React.RefObject<HTMLDivElement | null>,
@@ -178,7 +177,7 @@ function useZoom(
   readonly step: (by: number) => void;
   readonly fit: () => void;
 } {
-  const [zoom, setZoom] = useState<number>(NORMAL);
+  const [zoom, setZoom] = useState<number>(DEFAULT_ZOOM_INDEX);
   const [stretch, setStretch] = useState(0);
   const layout = drawing?.layout;
   const isTime = layout?.view === "time";
@@ -202,13 +201,13 @@ function useZoom(
       ),
     );
   };
-  // A graph that only just does not fit is shown whole.
+  // A graph that is only slightly too wide is zoomed out to fit.
   const isReady = layout?.view === "graph";
-  // biome-ignore lint/correctness/useExhaustiveDependencies: only once, later the zoom is the reader's
+  // biome-ignore lint/correctness/useExhaustiveDependencies: runs only once; after that the user controls the zoom
   useEffect(() => {
     if (layout?.view !== "graph") return;
     const whole = (scroller.current?.clientWidth ?? 0) / (layout.width + LANE_HEAD);
-    if (whole < 1 && whole >= NEARLY) fit();
+    if (whole < 1 && whole >= AUTO_FIT_ZOOM_MIN) fit();
   }, [isReady]);
   return { value: isTime ? (STRETCHES[stretch] ?? 1) : (ZOOMS[zoom] ?? 1), step, fit };
 }

@@ -6,10 +6,10 @@ import { ARROW_GAP, ARROW_RADIUS, ArrowLine } from "../../../ui/arrow-line.tsx";
 import type { ConversationLayout, PlacedItem, PlacedLink } from "../layout/conversation-layout.ts";
 import { isInView } from "./use-view.ts";
 
-/** A drawing with more arrows than this goes without halos. */
-const HALOS_UNTIL = 300;
+/** Halos are omitted when more arrows than this are shown. */
+const HALO_ARROWS_MAX = 300;
 
-/** The arrows from causes to effects; those of the selected path lie on top. */
+/** The arrows from causes to effects. The selected path is drawn on top. */
 export const ConversationLinks = memo(function ConversationLinks(props: {
   readonly layout: ConversationLayout;
   readonly path: ReadonlySet<string>;
@@ -19,7 +19,7 @@ export const ConversationLinks = memo(function ConversationLinks(props: {
   const byId = new Map(layout.items.map((one) => [one.item.id, one]));
   const shown = layout.links
     .filter(({ points }) => isInView(boundsOf(points, 0), view))
-    .map((link) => ({ link, look: lookOf(link, byId, path) }))
+    .map((link) => ({ link, look: linkStyle(link, byId, path) }))
     .sort((a, b) => ORDER.indexOf(a.look) - ORDER.indexOf(b.look));
   return (
     <svg
@@ -30,7 +30,7 @@ export const ConversationLinks = memo(function ConversationLinks(props: {
     >
       {shown.map(({ link, look }) => (
         <g key={link.to} className={`arrow a-${look}`}>
-          {shown.length <= HALOS_UNTIL && (
+          {shown.length <= HALO_ARROWS_MAX && (
             <path
               d={roundedPath(link.points, ARROW_RADIUS, ARROW_GAP)}
               style={{ stroke: "var(--surface)", strokeWidth: 5, opacity: 0.9 }}
@@ -45,13 +45,13 @@ export const ConversationLinks = memo(function ConversationLinks(props: {
 });
 
 const ORDER = ["rest", "possible", "visited", "failed"] as const;
-type LinkLook = (typeof ORDER)[number];
+type LinkStyle = (typeof ORDER)[number];
 
-function lookOf(
+function linkStyle(
   link: PlacedLink,
   byId: ReadonlyMap<string, PlacedItem>,
   path: ReadonlySet<string>,
-): LinkLook {
+): LinkStyle {
   const status = byId.get(link.to)?.item.status;
   if (status === "dead-letter") return "failed";
   if (status === "expected") return "possible";

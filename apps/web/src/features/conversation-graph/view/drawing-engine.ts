@@ -2,44 +2,43 @@ import type { Drawing, DrawingOptions } from "../layout/draw-conversation.ts";
 import { createDrawer, type DrawAnswer, type DrawRequest } from "../layout/drawer.ts";
 import type { ConversationSource } from "../layout/envelope-facts.ts";
 
-/** Draws conversations, one drawing at a time. */
+/** Computes one drawing at a time. */
 export interface DrawingEngine {
-  /** Ask for a drawing; one that waits while another is made gives way to it. */
+  /** Requests a drawing. While one is being computed, only the latest request is kept. */
   ask(source: ConversationSource, options: DrawingOptions): void;
   close(): void;
 }
 
-/** What is told of each drawing. */
 export interface DrawingListener {
   readonly onDrawing: (drawing: Drawing) => void;
   readonly onError: (reason: string) => void;
 }
 
-interface Wanted {
+interface PendingRequest {
   readonly source: ConversationSource;
   readonly options: DrawingOptions;
 }
 
-/** An engine in a worker of its own; where none can be started it draws in place. */
+/** Draws in a web worker, or on the main thread if the worker cannot start. */
 export function createDrawingEngine(listener: DrawingListener): DrawingEngine {
   let id = 0;
-  let wanted: Wanted | undefined;
+  let pending: PendingRequest | undefined;
   let isBusy = false;
   let isClosed = false;
-  let known: ConversationSource | undefined;
+  let sentSource: ConversationSource | undefined;
   let send: ((request: DrawRequest) => void) | undefined;
 
   function next() {
-    if (isBusy || isClosed || !wanted || !send) return;
-    const { source, options } = wanted;
-    wanted = undefined;
+    if (isBusy || isClosed || !pending || !send) return;
+    const { source, options } = pending;
+    pending = undefined;
     isBusy = true;
     const request = { id: ++id, options };
-    send(source === known ? request : { ...request, source });
-    known = source;
+    send(source === sentSource ? request : { ...request, source });
+    sentSource = source;
   }
 
-  function take(answer: DrawAnswer) {
+  function handleAnswer(answer: DrawAnswer) {
     isBusy = false;
     if (isClosed) return;
     if ("error" in answer) listener.onError(answer.error);
@@ -47,11 +46,11 @@ export function createDrawingEngine(listener: DrawingListener): DrawingEngine {
     next();
   }
 
-  function drawInPlace() {
+  function drawOnMainThread() {
     const draw = createDrawer();
-    known = undefined;
+    sentSource = undefined;
     isBusy = false;
-    send = (request) => take(draw(request));
+    send = (request) => handleAnswer(draw(request));
     next();
   }
 
@@ -59,13 +58,13 @@ export function createDrawingEngine(listener: DrawingListener): DrawingEngine {
     if (message === "ready") {
       send = (request) => worker?.postMessage(request);
       next();
-    } else take(message);
-  }, drawInPlace);
-  if (!worker) queueMicrotask(drawInPlace);
+    } else handleAnswer(message);
+  }, drawOnMainThread);
+  if (!worker) queueMicrotask(drawOnMainThread);
 
   return {
     ask(source, options) {
-      wanted = { source, options };
+      pending = { source, options };
       next();
     },
     close() {
@@ -84,6 +83,6 @@ function startWorker(
     type: "module",
   });
   worker.addEventListener("message", ({ data }) => onMessage(data));
-  worker.addEventListener("error", onFailure, { once: true }); // it could not be loaded
+  worker.addEventListener("error", onFailure, { once: true }); // the worker failed to load
   return worker;
 }

@@ -24,7 +24,7 @@ const OUTLINES = {
   gap: "rest",
 } as const satisfies Record<GraphItem["status"], Outline>;
 
-/** One envelope, a stack of alike ones, or the place of one that is not recorded. Processed is the rule and carries no glyph. */
+/** An envelope, a stack of similar envelopes, or a gap for an unrecorded one. The normal status has no icon. */
 export const EnvelopeBox = memo(function EnvelopeBox(props: BoxProps) {
   const { placed, onPath } = props;
   const { item, box, prefix, word, seconds } = placed;
@@ -48,7 +48,7 @@ export const EnvelopeBox = memo(function EnvelopeBox(props: BoxProps) {
         className="relative flex h-full w-full flex-col justify-center rounded-2! px-[9px] text-left outline-offset-2"
       >
         {status === "gap" ? (
-          <GapWords id={word} count={item.count} />
+          <GapLabel id={word} count={item.count} />
         ) : (
           <>
             <span className="w-full truncate font-mono text-10 leading-4 tracking-[-.02em] text-ink-2">
@@ -103,7 +103,7 @@ function GapOutline({ box }: { readonly box: PlacedItem["box"] }) {
   );
 }
 
-function GapWords({ id, count }: { readonly id: string; readonly count: number }) {
+function GapLabel({ id, count }: { readonly id: string; readonly count: number }) {
   return (
     <span className="flex w-full items-start gap-1.5 text-ink-2">
       <Glyph name="gap" size="sm" className="mt-px" />
@@ -120,7 +120,9 @@ function GapWords({ id, count }: { readonly id: string; readonly count: number }
 const PILL =
   "absolute inline-flex h-[18px] items-center gap-1 rounded-full border bg-surface px-[7px] text-10 leading-none whitespace-nowrap";
 
-/** On the upper edge what became of it; on the lower one how many more a stack has, and how many follow a shut box. */
+/**
+ * The top edge shows the status. The bottom edge shows how many more envelopes a stack holds, or a collapsed box hides.
+ */
 function Pills({ placed, onUnfold, onToggle }: BoxProps) {
   const { item } = placed;
   const { status, attempts } = item;
@@ -144,7 +146,7 @@ function Pills({ placed, onUnfold, onToggle }: BoxProps) {
       {item.group !== undefined && (
         <button
           type="button"
-          tabIndex={-1} // "m" is the keyboard's way
+          tabIndex={-1} // keyboard users press "m"
           aria-label={`Show more of ${item.type}`}
           onClick={() => onUnfold(item.group ?? "")}
           className={cx(PILL, LOWER, "right-1.5")}
@@ -160,13 +162,15 @@ function Pills({ placed, onUnfold, onToggle }: BoxProps) {
 
 const LOWER = "-bottom-[13px] h-5 border-line-control font-strong text-ink hover:bg-surface-2";
 
-/** How many follow a shut box; beside an open one, under the pointer, a way to shut it. */
+/**
+ * Shows how many envelopes a collapsed box hides. On an expanded box, it is a collapse button that appears on hover.
+ */
 function AfterPill({ item, onToggle }: { readonly item: GraphItem } & Pick<BoxProps, "onToggle">) {
   const { isShut, after } = item;
   return (
     <button
       type="button"
-      tabIndex={-1} // "e" is the keyboard's way
+      tabIndex={-1} // keyboard users press "e"
       aria-label={`${isShut ? "Show" : "Hide"} the ${formatCount(after)} after ${item.type}`}
       onClick={() => onToggle(item)}
       className={

@@ -3,11 +3,11 @@ import { cx } from "../../../lib/cx.ts";
 import type { GraphItem } from "../layout/fold-envelopes.ts";
 import type { ItemProps } from "./use-canvas.ts";
 
-/** What selects an item, in each of the views; a stack, or what is not recorded, has a first envelope or none. */
+/** Selects an item in any of the views. A stack selects its first envelope, and a gap selects nothing. */
 export function ItemButton(
   props: Pick<ItemProps, "isSelected" | "inTabOrder" | "onFocus" | "onSelect"> & {
     readonly item: GraphItem;
-    /** All that is said of it, for who does not see it. */
+    /** The accessible name. */
     readonly label: string;
     readonly className: string;
     readonly children: ReactNode;

@@ -2,8 +2,8 @@ import { formatPlural } from "../../../lib/format-number.ts";
 import type { GraphItem } from "../layout/fold-envelopes.ts";
 
 /**
- * What stands in a box or row, as somebody hears it who does not see it: first what is written there, word for word, since
- * people speak it to choose it (WCAG 2.5.3), then what stands beside it.
+ * The accessible name of a box or row. It starts with the exact visible text, so that voice control users can speak it
+ * (WCAG 2.5.3), and continues with the details shown beside it.
  */
 export function itemWords(item: GraphItem, written: string, beside = item.lane): string {
   const { kind, status, deadCount, dead, attempts, isShut, after, count } = item;

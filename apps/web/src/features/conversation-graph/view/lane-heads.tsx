@@ -1,7 +1,7 @@
 import { formatPlural } from "../../../lib/format-number.ts";
 import { HEAD_HEIGHT, type Lane } from "../layout/conversation-layout.ts";
 
-/** The services at the left edge: name, machines, how many envelopes. They stay while the graph scrolls under them. */
+/** Sticky headers at the left edge, with each service's name, machines and envelope count. */
 export function LaneHeads(props: {
   readonly lanes: readonly Lane[];
   readonly isShown: (lane: Lane) => boolean;

@@ -6,7 +6,10 @@ import type { GraphItem } from "../layout/fold-envelopes.ts";
 const PILL =
   "inline-flex h-[18px] flex-none items-center gap-1 rounded-full border border-line-control bg-surface px-[7px] text-10 leading-none font-strong whitespace-nowrap text-ink hover:bg-surface-2";
 
-/** What a row can show more of: a page of its stack, and what follows it. Keys do the same. */
+/**
+ * Buttons that show another page of a stack or expand a collapsed row. They are outside the tab order because both have
+ * keyboard shortcuts.
+ */
 export function RowPills(props: {
   readonly item: GraphItem;
   readonly onUnfold: (group: string) => void;
@@ -52,7 +55,7 @@ const STATUS_GLYPHS = {
   expected: { name: "st-possible", hue: "text-blue" },
 } as const;
 
-/** What became of what a row stands for; that it went as it should carries no glyph. */
+/** A row's status icon. The normal status has none. */
 export function StatusGlyph({ item }: { readonly item: GraphItem }) {
   if (item.status === "recorded") return null;
   const { name, hue } = STATUS_GLYPHS[item.status];

@@ -11,23 +11,23 @@ import { RowPills, StatusGlyph } from "./row-pills.tsx";
 import { type CanvasProps, type ItemProps, useCanvas } from "./use-canvas.ts";
 import { isInView } from "./use-view.ts";
 
-/** A short drawing still fills its place. */
-const AT_LEAST_ALL = { minWidth: "100%", minHeight: "100%" } as const;
-/** Half of the widest head of a lifeline. */
+/** A small drawing still fills its container. */
+const FILL_CONTAINER = { minWidth: "100%", minHeight: "100%" } as const;
+/** Half the maximum width of a lifeline header. */
 const HEAD_HALF = 75;
-/** A message that nobody is known to have taken ends so far from its sender. */
+/** The arrow length for a message without a known consumer. */
 const STUB = 26;
-/** A message to oneself goes so far out and comes back so much lower. */
+/** The width and height of the loop for a message from a lifeline to itself. */
 const LOOP = { out: 22, down: 10 } as const;
 const LINE_Y = 24;
-const LOOKS = {
+const ARRIVAL_STYLES = {
   taken: "rest",
   "led-on": "rest",
   waiting: "possible",
   "dead-letter": "failed",
 } as const satisfies Record<Arrival, string>;
 
-/** Lifelines of services and machines, and between them the messages in causal order, one under the other. */
+/** A sequence diagram of services and machines, with messages in causal order. */
 export function SequenceCanvas(props: CanvasProps & { readonly layout: SequenceLayout }) {
   const { scroller, drawing, layout, zoom } = props;
   const { view, onKeyDown, isHeld, itemProps } = useCanvas(props, zoom);
@@ -45,7 +45,7 @@ export function SequenceCanvas(props: CanvasProps & { readonly layout: SequenceL
       className="scroll-pt-14 scroll-pr-6 scroll-pb-4 scroll-pl-6"
       kind="sequence"
       label={`${drawing.counts.drawn} messages`}
-      drawingStyle={{ zoom, width: layout.width, height: layout.height, ...AT_LEAST_ALL }}
+      drawingStyle={{ zoom, width: layout.width, height: layout.height, ...FILL_CONTAINER }}
     >
       <Heads lifelines={lifelines} />
       {lifelines.map(({ name, x }) => (
@@ -131,9 +131,9 @@ function Lines({ row, onPath }: { readonly row: MessageRow; readonly onPath: boo
       {arrivals.map(({ lane, x: to, how }) => (
         <g
           key={lane}
-          className={`arrow a-${LOOKS[how] === "rest" && onPath ? "visited" : LOOKS[how]}`}
+          className={`arrow a-${ARRIVAL_STYLES[how] === "rest" && onPath ? "visited" : ARRIVAL_STYLES[how]}`}
         >
-          <ArrowLine points={wayTo(x, to)} />
+          <ArrowLine points={arrowPoints(x, to)} />
         </g>
       ))}
       {arrivals.length === 0 && (
@@ -155,7 +155,7 @@ function Lines({ row, onPath }: { readonly row: MessageRow; readonly onPath: boo
   );
 }
 
-function wayTo(from: number, to: number) {
+function arrowPoints(from: number, to: number) {
   if (from !== to) {
     return [
       { x: from, y: LINE_Y },

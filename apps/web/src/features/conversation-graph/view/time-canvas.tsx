@@ -11,16 +11,17 @@ import { itemWords } from "./item-words.ts";
 import { RowPills, StatusGlyph } from "./row-pills.tsx";
 import { type CanvasProps, type ItemProps, useCanvas } from "./use-canvas.ts";
 
-/** Height of the axis. */
-const AXIS = 30;
+const AXIS_HEIGHT = 30;
 const INDENT = 12;
-/** Deeper rows are not moved further in: a chain of a hundred would leave no room for names. */
+/** Deeper rows are not indented further, since a long chain would leave no space for names. */
 const INDENTS_MAX = 9;
-/** Rows beyond the edges, so that scrolling does not show them appear. */
-const ROWS_BEYOND = 12;
-/** A call that takes less of the axis than this has no room for its name; its row says it all the same. */
+/** Extra rows rendered outside the viewport, so that they do not visibly appear while scrolling. */
+const OVERSCAN_ROWS = 12;
+/**
+ * A call shorter than this fraction of the axis has no space for its name. The row's accessible name still includes it.
+ */
 const NAMED_FROM = 0.05;
-/** Space at the right end, so that the last moment is not on the edge. */
+/** Right padding, which keeps the last timestamp off the edge. */
 const END = 28;
 
 const BARS = {
@@ -33,12 +34,12 @@ const BARS = {
   timer: "top-[22px] h-0 border-t-2 border-dotted border-teal",
 } as const satisfies Record<Bar["kind"], string>;
 
-/** A waterfall: rows in causal order, each under what led to it, with bars on one axis of time. */
+/** A waterfall chart: rows in causal order, with bars on a shared time axis. */
 export function TimeCanvas(props: CanvasProps & { readonly layout: TimeLayout }) {
   const { scroller, drawing, layout, zoom } = props;
   const { view, onKeyDown, isHeld, itemProps } = useCanvas(props, 1);
-  const first = Math.floor(((view?.y ?? 0) - AXIS) / ROW_HEIGHT) - ROWS_BEYOND;
-  const last = first + Math.ceil((view?.height ?? 900) / ROW_HEIGHT) + 2 * ROWS_BEYOND;
+  const first = Math.floor(((view?.y ?? 0) - AXIS_HEIGHT) / ROW_HEIGHT) - OVERSCAN_ROWS;
+  const last = first + Math.ceil((view?.height ?? 900) / ROW_HEIGHT) + 2 * OVERSCAN_ROWS;
   const rows = layout.rows.filter(({ item }, at) => (at >= first && at <= last) || isHeld(item));
   return (
     <CanvasSurface
@@ -47,7 +48,11 @@ export function TimeCanvas(props: CanvasProps & { readonly layout: TimeLayout })
       className="@container scroll-pt-10 scroll-pb-4"
       kind="waterfall"
       label={`${drawing.counts.drawn} envelopes over time`}
-      drawingStyle={{ width: `${zoom * 100}%`, height: layout.height + AXIS, minHeight: "100%" }}
+      drawingStyle={{
+        width: `${zoom * 100}%`,
+        height: layout.height + AXIS_HEIGHT,
+        minHeight: "100%",
+      }}
     >
       <Axis ticks={layout.ticks} />
       {rows.map((row) => (
@@ -57,7 +62,7 @@ export function TimeCanvas(props: CanvasProps & { readonly layout: TimeLayout })
   );
 }
 
-/** The names take a third of a narrow page and at most 340 px. */
+/** The name column takes a third of the width, up to 340 px. */
 const NAMES = "w-[min(340px,34cqw)]";
 const BESIDE_NAMES = "left-[min(340px,34cqw)]";
 
@@ -66,7 +71,7 @@ function Axis({ ticks }: Pick<TimeLayout, "ticks">) {
     <>
       <div
         className="sticky top-0 z-20 border-b border-line bg-surface"
-        style={{ height: AXIS }}
+        style={{ height: AXIS_HEIGHT }}
         aria-hidden="true"
       >
         <div className={cx("sticky left-0 z-10 h-full bg-surface", NAMES)} />
@@ -82,7 +87,10 @@ function Axis({ ticks }: Pick<TimeLayout, "ticks">) {
           ))}
         </div>
       </div>
-      <div className={cx("absolute bottom-0", BESIDE_NAMES)} style={{ right: END, top: AXIS }}>
+      <div
+        className={cx("absolute bottom-0", BESIDE_NAMES)}
+        style={{ right: END, top: AXIS_HEIGHT }}
+      >
         {ticks.map(({ at }) => (
           <span
             key={at}
@@ -105,7 +113,7 @@ function Row(props: RowProps) {
   return (
     <div
       className={cx("absolute inset-x-0", isSelected && "bg-blue-tint/40")}
-      style={{ top: y + AXIS, height: ROW_HEIGHT }}
+      style={{ top: y + AXIS_HEIGHT, height: ROW_HEIGHT }}
     >
       <Name {...props} />
       <div className={cx("absolute inset-y-0", BESIDE_NAMES)} style={{ right: END }}>
@@ -137,7 +145,7 @@ function Row(props: RowProps) {
   );
 }
 
-/** As wide as its bar at most, or as the part of it before the next call. */
+/** The name is limited to its bar's width, or to the part before the next call. */
 function CallName({ bar: { name, from, to, nameTo = to } }: { readonly bar: Bar }) {
   if (name === undefined || nameTo - from <= NAMED_FROM) return null;
   return (
@@ -174,12 +182,12 @@ function Name(props: RowProps) {
       <ItemButton
         {...props}
         item={item}
-        label={[itemWords(item, writtenWords(item), seconds), words].filter(Boolean).join(", ")}
+        label={[itemWords(item, typeLabelText(item), seconds), words].filter(Boolean).join(", ")}
         className="flex h-[22px] min-w-0 items-center gap-1.5 rounded-1! px-1 text-left hover:bg-surface-2"
       >
         <StatusGlyph item={item} />
         <span className={cx("min-w-0 truncate text-12", onPath && "font-strong")}>
-          {item.kind === "gap" ? <GapWords item={item} /> : <TypeWords item={item} {...parts} />}
+          {item.kind === "gap" ? <GapLabel item={item} /> : <TypeLabel item={item} {...parts} />}
         </span>
       </ItemButton>
       {isBeforeCause && (
@@ -196,13 +204,13 @@ function Name(props: RowProps) {
   );
 }
 
-/** What `TypeWords` writes. */
-function writtenWords({ kind, count, type, types, lane }: GraphItem): string {
+/** The text that `TypeLabel` renders. */
+function typeLabelText({ kind, count, type, types, lane }: GraphItem): string {
   const times = kind === "stack" ? `${count} × ` : "";
   return `${times}${types > 1 ? `${types} types` : type} ${lane}`;
 }
 
-function TypeWords(props: {
+function TypeLabel(props: {
   readonly item: GraphItem;
   readonly prefix: string;
   readonly word: string;
@@ -224,7 +232,7 @@ function TypeWords(props: {
   );
 }
 
-function GapWords({ item }: { readonly item: GraphItem }) {
+function GapLabel({ item }: { readonly item: GraphItem }) {
   return (
     <span className="text-ink-3">
       not recorded{" "}

@@ -7,7 +7,7 @@ import type { GraphItem } from "../layout/fold-envelopes.ts";
 import { useRoving } from "./use-roving.ts";
 import { useView } from "./use-view.ts";
 
-/** What each of the three views is given. */
+/** The props that all three views share. */
 export interface CanvasProps {
   readonly scroller: RefObject<HTMLDivElement | null>;
   readonly drawing: Drawing;
@@ -16,11 +16,11 @@ export interface CanvasProps {
   readonly selected: string | undefined;
   readonly onSelect: (id: string) => void;
   readonly onUnfold: (group: string) => void;
-  /** Show or hide what follows an item. */
+  /** Expands or collapses an item's descendants. */
   readonly onToggle: (item: GraphItem) => void;
 }
 
-/** How an item stands among the others of its view, and what it answers with. */
+/** An item's selection and focus state, and its callbacks. */
 export interface ItemProps extends Pick<CanvasProps, "onSelect" | "onUnfold" | "onToggle"> {
   readonly onPath: boolean;
   readonly isSelected: boolean;
@@ -28,16 +28,16 @@ export interface ItemProps extends Pick<CanvasProps, "onSelect" | "onUnfold" | "
   readonly onFocus: (id: string) => void;
 }
 
-/** What the three views have in common: what is in sight, what is kept beside that, and how an item stands. */
+/** The viewport, keyboard handling and item state that all three views share. */
 interface Canvas {
   readonly view: Box | undefined;
   readonly onKeyDown: (event: KeyboardEvent) => void;
-  /** Whether an item is in the document wherever the view is: somebody has it in hand. */
+  /** Whether an item stays rendered outside the viewport, because it is selected or is the tab stop. */
   readonly isHeld: (item: GraphItem) => boolean;
   readonly itemProps: (item: GraphItem) => ItemProps;
 }
 
-/** `zoom` is that of the drawing's own pixels, 1 where it grows in another way. */
+/** `zoom` is the drawing's CSS zoom. Pass 1 for a view that scales in another way. */
 export function useCanvas(props: CanvasProps, zoom: number): Canvas {
   const { scroller, drawing, path, selected, onSelect, onUnfold, onToggle } = props;
   const view = useView(scroller, zoom);

@@ -5,13 +5,17 @@ import type { Drawing, DrawingOptions } from "../layout/draw-conversation.ts";
 import type { ConversationSource } from "../layout/envelope-facts.ts";
 import { createDrawingEngine, type DrawingEngine } from "./drawing-engine.ts";
 
-/** Where a drawing stands; while a next one is made, the last one is shown. */
+/** The previous drawing is kept while the next one is computed. */
 export interface DrawingState {
   readonly drawing: Drawing | undefined;
   readonly error: string | undefined;
 }
 
-/** Draws a conversation beside the page, anew when something changes. @param options - made anew only when they differ */
+/**
+ * Draws a conversation in a web worker, and redraws it when an argument changes.
+ *
+ * @param options - must be memoised, since every new object causes a redraw
+ */
 export function useDrawing(source: ConversationSource, options: DrawingOptions): DrawingState {
   const [state, setState] = useState<DrawingState>({ drawing: undefined, error: undefined });
   const engine = useRef<DrawingEngine>(undefined);

@@ -4,7 +4,7 @@ import { afterEach, beforeAll, describe, expect, it, vi } from "vitest";
 import type { Drawing } from "../layout/draw-conversation.ts";
 import { useRoving } from "./use-roving.ts";
 
-// jsdom lays nothing out and escapes nothing.
+// jsdom implements neither `scrollIntoView` nor `CSS.escape`.
 beforeAll(() => {
   Element.prototype.scrollIntoView = () => {};
   vi.stubGlobal("CSS", { escape: (text: string) => text });
@@ -23,7 +23,7 @@ function Boxes() {
   const scroller = useRef<HTMLDivElement>(null);
   const { inTabOrder, onFocus, onKeyDown } = useRoving(scroller, DRAWING, undefined);
   return (
-    // biome-ignore lint/a11y/noStaticElementInteractions: as the drawings have it
+    // biome-ignore lint/a11y/noStaticElementInteractions: mirrors the real drawings
     <div ref={scroller} onKeyDown={onKeyDown}>
       {DRAWING.items.map(({ id }) => (
         <button
@@ -41,7 +41,7 @@ function Boxes() {
 }
 
 describe("useRoving", () => {
-  it("moves by arrow keys, and leaves those with a modifier to the browser, whose way back they are", () => {
+  it("moves with arrow keys, and leaves modified ones such as Alt+Left to the browser", () => {
     render(<Boxes />);
     const two = screen.getByRole("button", { name: "two" });
     act(() => two.focus());

@@ -6,15 +6,18 @@ import { type MoveKey, nextBox, nextRow } from "../layout/next-box.ts";
 
 const MOVES: ReadonlySet<string> = new Set(["ArrowLeft", "ArrowRight", "ArrowUp", "ArrowDown"]);
 
-/** One box of a drawing is in the order of the tab key; arrows move on from it. */
+/** A roving tabindex: one box is in the tab order, and arrow keys move between boxes. */
 export interface Roving {
-  /** The box that the tab key reaches. */
+  /** The id of the box that is the tab stop. */
   readonly inTabOrder: string | undefined;
   readonly onFocus: (id: string) => void;
   readonly onKeyDown: (event: KeyboardEvent) => void;
 }
 
-/** Moves the focus between boxes, of which only those near the view are in the document. */
+/**
+ * Moves the focus between boxes. Only boxes near the viewport are rendered, so the target is focused after the next
+ * render.
+ */
 export function useRoving(
   scroller: RefObject<HTMLDivElement | null>,
   { items, layout }: Drawing,
@@ -31,7 +34,7 @@ export function useRoving(
     onKeyDown: (event) => {
       const from = event.target instanceof HTMLElement ? event.target.dataset.box : undefined;
       if (from === undefined || !MOVES.has(event.key)) return;
-      if (event.altKey || event.metaKey || event.ctrlKey) return; // the browser's own, such as the way back
+      if (event.altKey || event.metaKey || event.ctrlKey) return; // leave browser shortcuts such as Back alone
       const key = event.key as MoveKey;
       const next =
         layout.view === "graph" ? nextBox(layout, from, key) : nextRow(layout.rows, from, key);

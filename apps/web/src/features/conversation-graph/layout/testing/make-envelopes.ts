@@ -2,7 +2,6 @@ import type { EnvelopeFacts } from "../envelope-facts.ts";
 
 const STARTED_MS = Date.UTC(2026, 7, 21, 12, 31, 52);
 
-/** An envelope that `causationId` led to; plain unless told. */
 export function envelope(
   id: string,
   causationId?: string,
@@ -20,7 +19,7 @@ export function envelope(
   };
 }
 
-/** So many alike ones of one cause. */
+/** `count` similar envelopes with the same cause. */
 export function many(
   count: number,
   causationId: string,
@@ -31,7 +30,7 @@ export function many(
   );
 }
 
-/** Some seconds after the first. */
+/** A timestamp `seconds` after the conversation's start. */
 export function at(seconds: number): { readonly atMs: number } {
   return { atMs: STARTED_MS + seconds * 1_000 };
 }
