@@ -75,7 +75,8 @@ function findRemoved(
 ): ReadonlySet<string> {
   const present = new Set(latest);
   const covered = isCut ? shown.indexOf(latest.at(-1) ?? "") : shown.length;
-  // A page that ends in an unknown row has either moved up from below or been replaced from above.
+  // If the page ends in a row that is not shown, rows were either pulled up from the next page or pushed off by new
+  // ones. Only missing rows before the last surviving row are certainly removed.
   const end = covered >= 0 ? covered : shown.findLastIndex((id) => present.has(id)) + 1;
   return new Set(shown.slice(0, end).filter((id) => !present.has(id)));
 }

@@ -16,18 +16,18 @@ const INPUT =
 
 interface FieldProps {
   readonly label: ReactNode;
-  /** A quiet word after the label: "required, kept in the audit". */
+  /** Muted text after the label: "required, recorded in the audit log". */
   readonly hint?: ReactNode;
-  /** What is wrong with it; read out when it appears. */
+  /** A validation error, announced by screen readers when it appears. */
   readonly error?: string;
 }
 
 /**
- * Whether what is put into a field would be lost: React holds its value and has not taken over yet. Fields that keep
- * their own value, as those of the sign-in do for password managers, lose nothing.
+ * Whether input would be lost because the field is controlled and not yet hydrated. Uncontrolled fields, which the
+ * sign-in form uses for password managers, lose nothing.
  */
-function useDeaf(held: unknown): boolean {
-  return !useHydrated() && held !== undefined;
+function useAwaitsHydration(controlledValue: unknown): boolean {
+  return !useHydrated() && controlledValue !== undefined;
 }
 
 function Field(
@@ -51,7 +51,6 @@ function Field(
   );
 }
 
-/** A line of text with its label. */
 export function TextField({
   label,
   hint,
@@ -60,7 +59,7 @@ export function TextField({
   ...rest
 }: FieldProps & InputHTMLAttributes<HTMLInputElement>) {
   const id = useId();
-  const deaf = useDeaf(rest.value);
+  const awaitsHydration = useAwaitsHydration(rest.value);
   return (
     <Field id={id} label={label} hint={hint} error={error} className={className}>
       <input
@@ -69,13 +68,12 @@ export function TextField({
         aria-describedby={`${id}-error`}
         className={cx(INPUT, "h-7.5")}
         {...rest}
-        readOnly={rest.readOnly || deaf}
+        readOnly={rest.readOnly || awaitsHydration}
       />
     </Field>
   );
 }
 
-/** Several lines of text with their label, as a reason needs. */
 export function TextArea({
   label,
   hint,
@@ -84,7 +82,7 @@ export function TextArea({
   ...rest
 }: FieldProps & ComponentProps<"textarea">) {
   const id = useId();
-  const deaf = useDeaf(rest.value);
+  const awaitsHydration = useAwaitsHydration(rest.value);
   return (
     <Field id={id} label={label} hint={hint} error={error} className={className}>
       <textarea
@@ -93,18 +91,18 @@ export function TextArea({
         aria-describedby={`${id}-error`}
         className={cx(INPUT, "block h-13.5 resize-none leading-[19px]")}
         {...rest}
-        readOnly={rest.readOnly || deaf}
+        readOnly={rest.readOnly || awaitsHydration}
       />
     </Field>
   );
 }
 
-/** A moment in local time, small and with its label before it, as filters have it. */
+/** A compact date and time input with an inline label, for filters. */
 export function MomentInput({
   label,
   ...rest
 }: { readonly label: string } & InputHTMLAttributes<HTMLInputElement>) {
-  const deaf = useDeaf(rest.value);
+  const awaitsHydration = useAwaitsHydration(rest.value);
   return (
     <label className="inline-flex items-center gap-1.5 text-12 text-ink-2">
       {label}
@@ -112,27 +110,27 @@ export function MomentInput({
         type="datetime-local"
         className="h-6.5 rounded-2 border border-line-control bg-surface px-[9px] text-12"
         {...rest}
-        readOnly={rest.readOnly || deaf}
+        readOnly={rest.readOnly || awaitsHydration}
       />
     </label>
   );
 }
 
-/** A choice in a list, drawn as a button: "Any consumer ⌄". `label` is its name and is not shown. */
+/** A select styled as a button: "Any consumer ⌄". `label` is the accessible name and is not shown. */
 export function Select({
   label,
   className,
   children,
   ...rest
 }: { readonly label: string } & SelectHTMLAttributes<HTMLSelectElement>) {
-  const deaf = useDeaf(rest.value);
+  const awaitsHydration = useAwaitsHydration(rest.value);
   return (
     <span className={cx("relative inline-flex", className)}>
       <select
         aria-label={label}
         className="h-6.5 appearance-none rounded-2 border border-line-strong bg-surface pr-6.5 pl-[9px] text-12 font-medium shadow-1 hover:bg-surface-2"
         {...rest}
-        disabled={rest.disabled || deaf}
+        disabled={rest.disabled || awaitsHydration}
       >
         {children}
       </select>
@@ -145,7 +143,6 @@ export function Select({
   );
 }
 
-/** A box to tick, with its words. */
 export function Checkbox({
   label,
   hideLabel,
@@ -155,7 +152,7 @@ export function Checkbox({
   InputHTMLAttributes<HTMLInputElement>,
   "type"
 >) {
-  const deaf = useDeaf(rest.checked);
+  const awaitsHydration = useAwaitsHydration(rest.checked);
   return (
     <label
       className={cx("relative inline-flex cursor-pointer items-center gap-2 text-12", className)}
@@ -164,7 +161,7 @@ export function Checkbox({
         type="checkbox"
         className="peer absolute size-[15px] opacity-0"
         {...rest}
-        disabled={rest.disabled || deaf}
+        disabled={rest.disabled || awaitsHydration}
       />
       <span className="grid size-[15px] flex-none place-items-center rounded-[3px] border border-line-control bg-surface text-transparent peer-checked:border-(--solid) peer-checked:bg-solid peer-checked:text-on-solid peer-focus-visible:outline-2 peer-focus-visible:outline-offset-2 peer-focus-visible:outline-focus peer-disabled:bg-surface-2">
         <Glyph name="check" size="xs" />

@@ -14,60 +14,60 @@ const input = (value: string) => (
 );
 const field = () => screen.getByLabelText<HTMLInputElement>("Find");
 const type = (text: string) => fireEvent.change(field(), { target: { value: text } });
-const rest = (ms = 250) => act(() => void vi.advanceTimersByTime(ms));
+const advanceTime = (ms = 250) => act(() => void vi.advanceTimersByTime(ms));
 
 describe("FilterInput", () => {
   beforeEach(() => void onChange.mockClear());
 
-  it("keeps what is typed while the page, through its address, comes to an earlier text", () => {
+  it("keeps newer input when the URL catches up with an earlier value", () => {
     const { rerender } = render(input(""));
     type("order-4");
-    rest();
+    advanceTime();
     expect(onChange).toHaveBeenLastCalledWith("order-4");
     type("order-42");
-    rerender(input("order-4")); // the address follows in its own time
+    rerender(input("order-4")); // the URL updates asynchronously
     expect(field().value).toBe("order-42");
-    rest();
+    advanceTime();
     expect(onChange).toHaveBeenLastCalledWith("order-42");
     type("order-421");
-    rest();
+    advanceTime();
     rerender(input("order-42"));
     expect(field().value).toBe("order-421");
   });
 
-  it("keeps a space on which the typing rests, and asks once", () => {
+  it("keeps a trailing space when typing pauses, and calls onChange once", () => {
     const { rerender } = render(input(""));
     type("card ");
-    rest();
+    advanceTime();
     rerender(input("card"));
     expect(field().value).toBe("card ");
     for (let again = 0; again < 3; again += 1) {
       rerender(input("card"));
-      rest();
+      advanceTime();
     }
     expect(onChange).toHaveBeenCalledTimes(1);
   });
 
-  it("asks although the page around it is drawn more often than the typing rests", () => {
+  it("calls onChange even if the parent rerenders faster than the debounce", () => {
     const { rerender } = render(input(""));
     type("card");
     for (let again = 0; again < 5; again += 1) {
-      rest(100);
+      advanceTime(100);
       rerender(input(""));
     }
     expect(onChange).toHaveBeenCalledWith("card");
   });
 
-  it("follows the address where somebody else changes it: a link, Back, Clear filters", () => {
+  it("follows external changes of the value, such as a link, Back or Clear filters", () => {
     const { rerender } = render(input("order-42"));
     type("order-421");
-    rest();
+    advanceTime();
     rerender(input("order-421"));
     rerender(input("order-42"));
     expect(field().value).toBe("order-42");
     rerender(input(""));
     expect(field().value).toBe("");
-    rest();
+    advanceTime();
     expect(onChange).toHaveBeenCalledTimes(1);
   });
 });

@@ -2,11 +2,11 @@ import { useEffect, useRef, useState } from "react";
 import { useHydrated } from "../lib/use-hydrated.ts";
 import { Glyph } from "./glyph.tsx";
 
-const TYPING_MS = 200; // a word is asked for once, not letter by letter
+const DEBOUNCE_MS = 200; // avoids a request per keystroke
 
 /**
- * A text that a list is narrowed by. What is typed is told once the typing rests; nothing typed is undefined. The page comes back
- * with it in its own time, as what stands in an address does: that never takes away what was typed since.
+ * A debounced text filter. Empty text is reported as undefined. `value` usually comes back asynchronously through the
+ * URL, and that echo never overwrites newer input.
  */
 export function FilterInput(props: {
   readonly value: string;
@@ -14,19 +14,19 @@ export function FilterInput(props: {
   /** Its accessible name. */
   readonly label: string;
   readonly placeholder: string;
-  /** Its width. */
+  /** Sets its width. */
   readonly className: string;
 }) {
   const { value, onChange, label, placeholder, className } = props;
   const [typed, setTyped] = useState(value);
   const hydrated = useHydrated();
-  const sent = useRef<readonly string[]>([]); // told to the page, which has not come back with it yet
+  const sent = useRef<readonly string[]>([]); // passed to `onChange`, but not yet echoed back in `value`
   const latest = useRef({ value, onChange });
   latest.current = { value, onChange };
   useEffect(() => {
     const at = sent.current.indexOf(value);
     sent.current = at < 0 ? [] : sent.current.slice(at + 1);
-    if (at < 0) setTyped(value); // somebody else changed it: a link, Back, a button that clears
+    if (at < 0) setTyped(value); // an external change, such as a link, Back or a clear button
   }, [value]);
   useEffect(() => {
     const text = typed.trim();
@@ -34,7 +34,7 @@ export function FilterInput(props: {
     const timer = setTimeout(() => {
       sent.current = [...sent.current, text];
       latest.current.onChange(text || undefined);
-    }, TYPING_MS);
+    }, DEBOUNCE_MS);
     return () => clearTimeout(timer);
   }, [typed]);
   return (

@@ -1,17 +1,17 @@
 import type { ReactNode } from "react";
 import { Select } from "./field.tsx";
 
-/** An optional filter with one value. A value that the URL has but the options lack is offered too. */
+/** An optional single-value filter. If the URL has a value that is not among the options, it is added to them. */
 export function FilterSelect(props: {
   readonly label: string;
-  /** The option that removes the filter. */
+  /** The label of the option that removes the filter. */
   readonly any: string;
   readonly value: string | undefined;
   readonly options: readonly string[] | undefined;
   readonly labelOf?: (value: string) => ReactNode;
   readonly onChange: (value: string | undefined) => void;
   readonly className?: string;
-  /** Follows the options. */
+  /** Rendered after the options. */
   readonly children?: ReactNode;
 }) {
   const { any, value, options = [], labelOf, onChange, children, ...select } = props;

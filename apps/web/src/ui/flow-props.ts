@@ -11,7 +11,6 @@ export const READ_ONLY_FLOW = {
   proOptions: { hideAttribution: true },
 } as const;
 
-/** The look of a React Flow minimap. */
 export const MINIMAP_LOOK = {
   className: "m-2! overflow-hidden rounded-2 shadow-2",
   bgColor: "var(--surface)",

@@ -134,5 +134,4 @@ export const GLYPH_SHAPES = {
   screen: Monitor,
 } satisfies Record<string, LucideIcon>;
 
-/** The name of an icon. */
 export type GlyphName = keyof typeof GLYPH_SHAPES;

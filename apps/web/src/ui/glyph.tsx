@@ -1,10 +1,10 @@
 import { cx } from "../lib/cx.ts";
 import { GLYPH_SHAPES, type GlyphName } from "./glyph-shapes.tsx";
 
-/** 16, 14 and 12 px; the smallest has a heavier line so that it keeps its weight. */
+/** 16, 14 and 12 px. The smallest has a thicker stroke, so that it looks equally bold. */
 const SIZES = { md: "size-4", sm: "size-3.5", xs: "size-3 [stroke-width:2.4]" } as const;
 
-/** What a glyph needs; without a `label` it is decoration and hidden from assistive technology. */
+/** Without a `label` the icon is decorative, and hidden from assistive technology. */
 export interface GlyphProps {
   readonly name: GlyphName;
   readonly size?: keyof typeof SIZES;
@@ -12,7 +12,7 @@ export interface GlyphProps {
   readonly label?: string;
 }
 
-/** A drawing in the current text colour. */
+/** An icon in the current text colour. */
 export function Glyph({ name, size = "md", className, label }: GlyphProps) {
   const Icon = GLYPH_SHAPES[name];
   return (

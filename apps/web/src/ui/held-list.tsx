@@ -6,8 +6,8 @@ import { formatKnownCount } from "../lib/format-number.ts";
 import type { Hold } from "../lib/use-held-list.ts";
 
 /**
- * Wraps the scrolling part of a list from `useHeldList`. It offers pending changes in a button that takes no space, so that
- * nothing shifts, and strikes through the rows (by `data-row`) that left the list.
+ * Wraps the scrolling part of a list from `useHeldList`. Offers pending changes in a floating button, so that the
+ * layout does not shift, and strikes through the rows (by `data-row`) that left the list.
  */
 export function HeldList(props: {
   readonly hold: Hold;

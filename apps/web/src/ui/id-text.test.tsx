@@ -2,7 +2,7 @@ import { cleanup, fireEvent, render, screen } from "@testing-library/react";
 import { afterEach, describe, expect, it, vi } from "vitest";
 import { IdText } from "./id-text.tsx";
 
-/** A page over plain http has no clipboard, as jsdom has none. */
+/** jsdom has no Clipboard API, like a page served over plain http. */
 const execCommand = vi.fn<(command: string) => boolean>();
 document.execCommand = execCommand;
 
@@ -22,7 +22,7 @@ describe("IdText", () => {
     expect(writeText).toHaveBeenCalledWith("0198c6f1-0000-7000-8000-00000000b6e3");
   });
 
-  it("copies over plain http too, leaves nothing behind and the focus where it was", async () => {
+  it("copies over plain http too, removing its temporary field and restoring the focus", async () => {
     let marked: string | undefined;
     execCommand.mockImplementation(() => {
       marked = document.querySelector("textarea")?.value;
@@ -39,7 +39,7 @@ describe("IdText", () => {
     expect(document.activeElement).toBe(button);
   });
 
-  it("says where nothing was copied", async () => {
+  it("reports when copying fails", async () => {
     execCommand.mockReturnValue(false);
     render(<IdText id="order-42" />);
     fireEvent.click(screen.getByRole("button"));

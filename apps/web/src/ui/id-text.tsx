@@ -12,7 +12,7 @@ const HUES = {
   failed: "text-red",
 } as const;
 
-/** An id, cut in its middle, with the whole on hover and in its accessible name. Clicking copies it. */
+/** An id with its middle elided. The full id is in the tooltip and the accessible name. Clicking copies it. */
 export function IdText(props: {
   readonly id: string;
   readonly lengthMax?: number;

@@ -1,24 +1,25 @@
 import { taggedDigits } from "@sagascope/core/internal/json-text";
 
-/** What a piece of JSON text is, which decides its colour. `mask` stands for a value that was taken out before it came here. */
+/** Determines a token's colour. `mask` represents a value that the server redacted. */
 export type JsonTokenKind = "key" | "string" | "literal" | "mark" | "mask";
 
-/** A piece of one line. */
 export interface JsonToken {
   readonly kind: JsonTokenKind;
   readonly text: string;
 }
 
-/** One line of JSON, with its depth. */
 export interface JsonLine {
   readonly depth: number;
   readonly tokens: readonly JsonToken[];
 }
 
-/** What redaction leaves in place of a value. */
+/** The placeholder for a redacted value. */
 export const MASK = "***";
 
-/** Deeper than this nobody reads; the engine refuses such envelopes, and this view must not overflow on one. */
+/**
+ * Guards against a stack overflow on deeply nested data, which the engine refuses as an envelope but this view may
+ * still show.
+ */
 const DEPTH_MAX = 64;
 
 interface Layout {
@@ -26,14 +27,13 @@ interface Layout {
 }
 
 /**
- * JSON as coloured lines: two spaces a level, objects and arrays that fit into `widthMax` characters on one line.
- * Redacted values become `mask` tokens.
+ * Tokenise JSON into lines, indented by two spaces per level. Objects and arrays that fit in `widthMax` characters stay
+ * on one line. Redacted values become `mask` tokens.
  */
 export function jsonLines(value: unknown, widthMax = 56): readonly JsonLine[] {
   return linesOf(value, 0, [], [], { widthMax });
 }
 
-/** How many values were redacted. */
 export function countMasks(value: unknown): number {
   if (value === MASK) return 1;
   return childrenOf(value).reduce((sum, [, child]) => sum + countMasks(child), 0);
@@ -67,7 +67,7 @@ function linesOf(
   ];
 }
 
-/** A value on one line. */
+/** Tokenise a value as a single line. */
 export function inline(value: unknown, depth = 0): readonly JsonToken[] {
   if (value === MASK) return [{ kind: "mask", text: "redacted" }];
   if (typeof value === "string") return [{ kind: "string", text: JSON.stringify(value) }];

@@ -7,7 +7,7 @@ import { Button } from "./button.tsx";
 import { Glyph } from "./glyph.tsx";
 import { inline, type JsonToken, type JsonTokenKind, jsonLines } from "./json-lines.ts";
 
-/** More lines than this are shown on demand, so that one large envelope does not hold up a page. */
+/** Further lines are shown on demand, so that a large envelope does not slow the page. */
 const LINES_MAX = 300;
 
 const HUES = {
@@ -20,7 +20,7 @@ const HUES = {
 
 const MONO = "font-mono text-[11.5px] leading-[18px] tracking-[-.015em] whitespace-pre";
 
-/** A chip in place of a value that was taken out before it came here; it does not tell the value's length. */
+/** A chip in place of a redacted value. It does not reveal the value's length. */
 export function Mask({ children = "redacted" }: { readonly children?: ReactNode }) {
   return (
     <span className="mx-px inline-flex h-[15px] items-center gap-1 rounded-[3px] bg-surface-3 px-[5px] align-[-3px] font-sans text-[10px] leading-[15px] font-medium text-ink-2">
@@ -30,7 +30,7 @@ export function Mask({ children = "redacted" }: { readonly children?: ReactNode 
   );
 }
 
-/** JSON in colours, with redacted values as chips. */
+/** Syntax-highlighted JSON, with redacted values as chips. */
 export function JsonView(props: {
   readonly value: unknown;
   readonly widthMax?: number;
@@ -44,10 +44,10 @@ export function JsonView(props: {
   const shown = whole ? lines : lines.slice(0, LINES_MAX);
   return (
     <div className={props.className}>
-      {/* biome-ignore lint/a11y/noNoninteractiveTabindex: long lines scroll sideways, also by keyboard */}
+      {/* keyboard users must be able to scroll long lines sideways */}
       <pre tabIndex={0} className={cx(MONO, "overflow-x-auto")}>
         {shown.map((line, index) => (
-          // biome-ignore lint/suspicious/noArrayIndexKey: a line is its place
+          // biome-ignore lint/suspicious/noArrayIndexKey: a line is identified by its index
           <div key={index} style={{ paddingLeft: `${line.depth * 2}ch` }}>
             <Tokens tokens={line.tokens} />
           </div>
@@ -62,7 +62,7 @@ export function JsonView(props: {
   );
 }
 
-/** One value on one line; `plain` leaves the colours out, as on a tint that is a colour itself. */
+/** A value on one line. `plain` omits the colours, for use on a tinted background. */
 export function JsonInline(props: { readonly value: unknown; readonly plain?: boolean }) {
   return (
     <span className={MONO}>
@@ -75,10 +75,10 @@ function Tokens(props: { readonly tokens: readonly JsonToken[]; readonly plain?:
   const { tokens, plain } = props;
   return tokens.map(({ kind, text }, index) =>
     kind === "mask" ? (
-      // biome-ignore lint/suspicious/noArrayIndexKey: a token is its place
+      // biome-ignore lint/suspicious/noArrayIndexKey: a token is identified by its index
       <Mask key={index}>{text}</Mask>
     ) : (
-      // biome-ignore lint/suspicious/noArrayIndexKey: a token is its place
+      // biome-ignore lint/suspicious/noArrayIndexKey: a token is identified by its index
       <span key={index} className={plain ? undefined : HUES[kind]}>
         {text}
       </span>

@@ -3,9 +3,9 @@
 import { useEffect, useState } from "react";
 import { cx } from "../lib/cx.ts";
 
-/** Before this nobody notices a wait; showing bars earlier only flickers. */
+/** Shorter waits are not noticeable, so an earlier skeleton would only flicker. */
 const BARS_AFTER_MS = 150;
-/** From here on a person wants to know that time is passing. */
+/** Longer waits also show the elapsed time. */
 const ELAPSED_AFTER_MS = 500;
 const TICK_MS = 100;
 
@@ -21,9 +21,9 @@ function useElapsedMs(): number {
   return elapsedMs;
 }
 
-/** Grey bars of the final layout after 150 ms, and the time that has passed after 500 ms. */
+/** Shows skeleton rows after 150 ms, and the elapsed time after 500 ms. */
 export function LoadingState(props: {
-  /** What is being read: "Reading letters". */
+  /** For example "Loading dead letters". */
   readonly label: string;
   readonly rows?: number;
   readonly className?: string;

@@ -3,5 +3,5 @@ const LOOK =
 
 /** A menu's button in a page's header, styled like a plain button. */
 export const MENU_BUTTON = `${LOOK} h-7.5 px-[11px]`;
-/** The same in a card's header. */
+/** The same for a card's header. */
 export const SMALL_MENU_BUTTON = `${LOOK} h-6.5 px-[9px] text-12`;

@@ -121,7 +121,6 @@ export function MenuCheckItem(props: {
   );
 }
 
-/** A line between groups of entries. */
 export function MenuSeparator() {
   return <div className="-mx-[5px] my-[5px] h-px bg-line" role="presentation" />;
 }

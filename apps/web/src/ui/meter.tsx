@@ -12,7 +12,7 @@ const FILLS = {
   teal: "bg-teal",
 } as const satisfies Record<Tone, string>;
 
-/** How far something is: a thin bar. `share` runs from 0 to 1. */
+/** A thin progress bar. `share` is from 0 to 1. */
 export function Meter(props: {
   readonly share: number;
   readonly label: string;
@@ -37,14 +37,13 @@ export function Meter(props: {
   );
 }
 
-/** One share of a distribution. */
 export interface Share {
   readonly label: string;
   readonly count: number;
   readonly tone: Tone;
 }
 
-/** How a number is made up, as one split bar; the counts are its accessible name. */
+/** A total's breakdown as a stacked bar. The counts are its accessible name. */
 export function Distribution(props: {
   readonly shares: readonly Share[];
   readonly className?: string;
@@ -70,7 +69,6 @@ export function Distribution(props: {
   );
 }
 
-/** The key to a distribution's colours. */
 export function Legend(props: { readonly entries: readonly Pick<Share, "label" | "tone">[] }) {
   return (
     <span className="inline-flex flex-wrap gap-x-3.5 text-11 text-ink-2">

@@ -1,7 +1,7 @@
 import { PASSWORD_LENGTH_MAX, PASSWORD_LENGTH_MIN } from "../lib/password-length.ts";
 import { TextField } from "./field.tsx";
 
-/** Where a password is set: it says what is refused, and lets password managers make one up. */
+/** A field for setting a password. It states the minimum length, and lets password managers generate one. */
 export function NewPasswordField(props: {
   readonly label: string;
   readonly name: string;

@@ -10,7 +10,7 @@ const KINDS = {
   info: { box: "bg-surface-2 inset-ring-line-strong", hue: "text-ink-2", glyph: "info" },
 } as const satisfies Record<string, { box: string; hue: string; glyph: GlyphName }>;
 
-/** A banner: what is so, in one bold sentence, and what it means. `warn` and `bad` are announced. */
+/** A banner with a bold one-sentence title and an explanation. Screen readers announce `warn` and `bad`. */
 export function Note(props: {
   readonly kind: keyof typeof KINDS;
   readonly title?: ReactNode;

@@ -6,10 +6,9 @@ const FIELDS = [
   { name: "pauseAt", label: "Pause above", hint: "% failed" },
 ] as const;
 
-/** A job's limits as the form starts with them; `numbersOf` parses them. */
+/** The form's initial job limits; `parseJobPacing` parses them. */
 export const DEFAULT_PACE = { canary: "5", rate: "", pauseAt: "20" };
 
-/** The limits of a job. */
 export function PaceFields(props: {
   readonly value: typeof DEFAULT_PACE;
   readonly onChange: (pace: typeof DEFAULT_PACE) => void;

@@ -2,7 +2,7 @@ import type { ReactNode } from "react";
 import { cx } from "../lib/cx.ts";
 import { Label } from "./card.tsx";
 
-/** The title of a page with what qualifies it beside it and its actions at the end. `mono` is for a business key. */
+/** A page's title, with details beside it and actions at the end of the row. Use `mono` for a subject. */
 export function PageTitle(props: {
   readonly title: ReactNode;
   readonly mono?: boolean;
@@ -30,7 +30,7 @@ export function PageTitle(props: {
   );
 }
 
-/** One answer: the question in small, the answer in ink, what it rests on in grey. */
+/** One cell of a page's summary: a small question, its answer, and supporting detail in grey. */
 export interface Answer {
   readonly question: string;
   readonly answer: ReactNode;
@@ -45,7 +45,7 @@ const ANSWER_TONES = {
   violet: "text-violet",
 } as const;
 
-/** The answers a page opens with: where it is, what brought it there, what may come, what is in the way. */
+/** The summary at the top of a page, such as the current state, its cause, what comes next and what blocks it. */
 export function Answers(props: { readonly label: string; readonly answers: readonly Answer[] }) {
   return (
     <section

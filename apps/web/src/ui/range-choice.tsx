@@ -1,7 +1,6 @@
 import { CHART_RANGES, type ChartRange } from "../lib/chart-range.ts";
 import { Segmented } from "./segmented.tsx";
 
-/** How far back the charts of a page look. */
 export function RangeChoice(props: {
   readonly value: ChartRange | undefined;
   readonly onChange: (range: ChartRange) => void;

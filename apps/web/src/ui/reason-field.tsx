@@ -1,10 +1,9 @@
 import type { ComponentProps } from "react";
 import { TextArea } from "./field.tsx";
 
-/** As long as the audit takes it. */
+/** The audit log's limit. */
 const REASON_MAX = 1_000;
 
-/** Why somebody acts, in words of their own. */
 export function ReasonField({
   onChange,
   ...rest

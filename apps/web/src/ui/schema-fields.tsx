@@ -4,7 +4,7 @@ import { Table, TableHead, Td, Th } from "./table.tsx";
 
 const INDENT_PX = 14;
 
-/** A field of data, as its schema says it; those inside an object follow it, one deeper. */
+/** A field from a JSON Schema. An object's fields follow it in the list, with `depth` + 1. */
 export interface SchemaField {
   readonly path: string;
   readonly name: string;
@@ -14,11 +14,10 @@ export interface SchemaField {
   readonly meaning: string;
 }
 
-/** What data has to look like, field by field. How much room the meaning has is for the page to say. */
+/** A table of a schema's fields. The caller renders the description cell, and so controls its width. */
 export function SchemaFields(props: {
   readonly fields: readonly SchemaField[];
   readonly rowClass?: (field: SchemaField) => string | undefined;
-  /** The cell of what a field means. */
   readonly renderMeaning: (field: SchemaField) => ReactNode;
 }) {
   const { fields, rowClass, renderMeaning } = props;

@@ -1,12 +1,12 @@
 import type { ReactNode } from "react";
 
 /**
- * A part of a page that scrolls by itself and may hold nothing but text. It can be reached with Tab, so that it scrolls by
- * keyboard in every browser (WCAG 2.1.1); a part that always has links or buttons in it needs no such thing.
+ * A scroll container that may contain only text. It is focusable, so that it scrolls by keyboard in every browser (WCAG
+ * 2.1.1). Not needed if the content always has links or buttons.
  */
 export function ScrollArea(props: {
   readonly as?: "div" | "ol";
-  /** Its size and which way it scrolls. */
+  /** Sets its size and scroll direction. */
   readonly className: string;
   readonly children: ReactNode;
 }) {

@@ -4,7 +4,7 @@ import { cx } from "../lib/cx.ts";
 import { Glyph } from "./glyph.tsx";
 import type { GlyphName } from "./glyph-shapes.tsx";
 
-/** One choice of a segmented control; with `iconOnly` the words are only its name. */
+/** With `iconOnly`, the label is only the accessible name and tooltip. */
 export interface Segment<Value extends string> {
   readonly value: Value;
   readonly label: string;
@@ -12,7 +12,7 @@ export interface Segment<Value extends string> {
   readonly iconOnly?: boolean;
 }
 
-/** A choice of few, all in sight. */
+/** A segmented control, for a few options that are all visible. */
 export function Segmented<Value extends string>(props: {
   readonly label: string;
   readonly value: Value;

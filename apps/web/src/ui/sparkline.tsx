@@ -5,13 +5,13 @@ const WIDTH = 150;
 const PAD = 2.5;
 
 /**
- * A trend as a line with a tint under it, in the current colour and as wide as its place; where nobody looked, it is broken. It is
- * decoration beside a number.
+ * A decorative area chart beside a number, in the current colour and at full width. Missing samples leave gaps in the
+ * line.
  */
 export function Sparkline(props: {
   readonly values: readonly TrendValue[];
   readonly height?: number;
-  /** Where the scale starts; by default the least value, so that a flat line still lies low. */
+  /** The bottom of the scale. Defaults to the minimum value, so that a flat line stays at the bottom. */
   readonly from?: number;
   readonly className?: string;
 }) {
@@ -38,7 +38,7 @@ export function Sparkline(props: {
   );
 }
 
-/** Line and tint in a box of 150 × `height`, each of as many pieces as the trend has. */
+/** The line and area paths in a box of 150 × `height`, with one subpath per run of known values. */
 function sparkPaths(values: readonly TrendValue[], height: number, from?: number) {
   const known = values.filter((value) => value !== null);
   const low = from ?? Math.min(...known);

@@ -7,7 +7,7 @@ afterEach(() => {
   vi.useRealTimers();
 });
 
-/** What a screen reader has of it: each change of that is read out once more. */
+/** The text that a screen reader sees. Every change to it is announced again. */
 const heard = () => {
   const alert = screen.getByRole("alert").cloneNode(true) as HTMLElement;
   for (const silent of alert.querySelectorAll("[aria-hidden=true]")) silent.remove();
@@ -15,7 +15,7 @@ const heard = () => {
 };
 
 describe("StaleBanner", () => {
-  it("counts for the eye, and is read out once", () => {
+  it("updates the visible age, but is announced only once", () => {
     vi.useFakeTimers({ now: new Date("2026-08-21T14:47:03.000Z") });
     render(
       <StaleBanner since={new Date("2026-08-21T14:46:53.000Z")} reason="The database is gone." />,

@@ -5,7 +5,7 @@ import { useNow } from "../lib/use-now.ts";
 import { Note } from "./note.tsx";
 import { Time } from "./time.tsx";
 
-/** Says that what is on the page is old, since when, and what is being done about it. The old rows stay under it. */
+/** Warns that the page's data is stale, with its age and the reason. The old rows stay below it. */
 export function StaleBanner(props: {
   readonly since: Date;
   readonly reason: string;
@@ -19,7 +19,7 @@ export function StaleBanner(props: {
       className={props.className}
       title={
         <>
-          {/* What changes in an alert is read out anew: for the ear it stays the same. */}
+          {/* Screen readers announce an alert again whenever it changes, so their text stays constant. */}
           <span aria-hidden="true">This page is {formatDuration(ageMs)} old.</span>
           <span className="sr-only">
             This page is as of <Time at={props.since} />.

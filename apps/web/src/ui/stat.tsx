@@ -4,13 +4,13 @@ import { cx } from "../lib/cx.ts";
 import { StateGlyph } from "./chip.tsx";
 import type { StateName } from "./state-table.ts";
 
-/** A big number that leads to its list: glyph and word, number, what it means, its trend. */
+/** A headline number that links to its list, with an icon, label, detail and trend. */
 export function Stat(props: {
   readonly state: StateName;
   readonly label: string;
   readonly value: string;
   readonly detail?: ReactNode;
-  /** A tooltip: what is counted, where the label alone does not say. */
+  /** A tooltip that defines what is counted, if the label is not enough. */
   readonly definition?: string;
   readonly href: string;
   readonly trend?: ReactNode;

@@ -4,13 +4,13 @@ import type { Outline } from "./state-table.ts";
 const RADIUS = 6;
 const INSET = 3.5;
 
-/** The outline of a state: line, dashes and tint by what the state is; `double` draws the second line of an end. */
+/** A state node's border and fill. `double` adds the inner line of a final state. */
 export function StateOutline(props: {
   readonly outline: Outline;
   readonly width: number;
   readonly height: number;
   readonly double: boolean;
-  /** Of its corners, in pixels. */
+  /** The corner radius, in pixels. */
   readonly radius?: number;
   readonly className?: string;
 }) {

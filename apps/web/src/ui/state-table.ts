@@ -1,9 +1,9 @@
 import type { GlyphName } from "./glyph-shapes.tsx";
 
-/** The hues a state can have; `plain` is ink on a neutral surface. */
+/** A state's colour. `plain` is the text colour on a neutral surface. */
 export type Tone = "plain" | "faint" | "blue" | "green" | "red" | "violet" | "amber" | "teal";
 
-/** How the box of a state is drawn in a chart; the widths and dashes stand in `chart.css`. */
+/** The style of a state's box in a chart. Widths and dashes are defined in `chart.css`. */
 export type Outline =
   | "rest"
   | "visited"
@@ -22,13 +22,13 @@ interface StateLook {
   readonly tone: Tone;
   readonly glyph: GlyphName;
   readonly outline: Outline;
-  /** Whether a token stands on a node in this state. */
+  /** Whether a node in this state shows the token that marks the current position. */
   readonly token?: true;
-  /** Whether its node has a second line inside, as a final state has. */
+  /** Whether its node has a double border, like a final state. */
   readonly double?: true;
 }
 
-/** The one table from a state to its word, colour, glyph and outline, for charts, lists, timelines and palette alike. */
+/** The label, colour, icon and outline of each state, shared by charts, lists, timelines and the palette. */
 export const STATES = {
   rest: { label: "Not visited", tone: "faint", glyph: "instances", outline: "rest" },
   active: { label: "Active", tone: "blue", glyph: "st-active", outline: "active", token: true },
@@ -73,15 +73,12 @@ export const STATES = {
   },
 } as const satisfies Record<string, StateLook>;
 
-/** One of the states that LOOK names. */
 export type StateName = keyof typeof STATES;
 
-/** The look of a state. */
 export function lookOf(state: StateName): StateLook {
   return STATES[state];
 }
 
-/** Text colour for each tone. */
 export const TONE_TEXT = {
   plain: "text-ink-2",
   faint: "text-ink-3",
@@ -93,7 +90,7 @@ export const TONE_TEXT = {
   teal: "text-teal",
 } as const satisfies Record<Tone, string>;
 
-/** Text, tint and outline for each tone, as chips wear them. */
+/** A chip's text, background and outline classes for each tone. */
 export const TONE_CHIP = {
   plain: "text-ink-2 bg-surface-2 inset-ring-line-strong",
   faint: "text-ink-2 bg-surface-2 inset-ring-line",

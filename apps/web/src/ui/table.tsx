@@ -1,7 +1,7 @@
 import type { HTMLAttributes, ReactNode, TdHTMLAttributes, ThHTMLAttributes } from "react";
 import { cx } from "../lib/cx.ts";
 
-/** A table with 32 px rows. Its `caption` is read out, not shown. */
+/** A table with 32 px rows. Its `caption` is only for screen readers. */
 export function Table(props: {
   readonly caption: string;
   readonly children: ReactNode;

@@ -10,7 +10,7 @@ const TABS = [
 afterEach(cleanup);
 
 describe("Tabs", () => {
-  it("moves by arrow keys, and leaves those with a modifier to the browser, whose way back they are", () => {
+  it("moves by arrow keys, but leaves modified arrow keys to the browser's history navigation", () => {
     const onChange = vi.fn();
     render(
       <Tabs label="Instance details" value="timeline" tabs={TABS} onChange={onChange}>

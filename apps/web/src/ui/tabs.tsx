@@ -3,14 +3,16 @@
 import { type KeyboardEvent, type ReactNode, useId } from "react";
 import { cx } from "../lib/cx.ts";
 
-/** One tab; `count` stands small beside its words. */
 export interface Tab<Value extends string> {
   readonly value: Value;
   readonly label: string;
   readonly count?: number | string;
 }
 
-/** Tabs over one panel. Arrow keys move between tabs, as the ARIA pattern asks; `aside` stands at the far end. */
+/**
+ * Tabs over one panel. Arrow keys move between tabs, as in the ARIA pattern. `aside` is shown at the end of the tab
+ * row.
+ */
 export function Tabs<Value extends string>(props: {
   readonly label: string;
   readonly value: Value;
@@ -23,7 +25,7 @@ export function Tabs<Value extends string>(props: {
   const id = useId();
   const { tabs, value, onChange } = props;
   const move = (event: KeyboardEvent<HTMLDivElement>) => {
-    if (event.altKey || event.metaKey || event.ctrlKey) return; // the browser's own, such as the way back
+    if (event.altKey || event.metaKey || event.ctrlKey) return; // browser shortcuts, such as Back
     const step = event.key === "ArrowRight" ? 1 : event.key === "ArrowLeft" ? -1 : 0;
     if (step === 0) return;
     const at = tabs.findIndex((tab) => tab.value === value);

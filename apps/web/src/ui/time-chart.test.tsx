@@ -17,7 +17,7 @@ describe("TimeChart", () => {
     ).container;
   const titles = (of: Element) => [...of.querySelectorAll("title")].map((each) => each.textContent);
 
-  it("breaks the line where nobody looked, shades it, and says so; a zero is a zero", () => {
+  it("shows missing samples as a shaded, labelled gap, distinct from zero", () => {
     const chart = draw([2, 0, null, null, 5, 3]);
 
     expect(chart.querySelectorAll("[data-gap]")).toHaveLength(1);
@@ -33,7 +33,7 @@ describe("TimeChart", () => {
     ]);
   });
 
-  it("tells a reader the value at the end and the most, and that the last one is not known", () => {
+  it("gives screen readers the last and the maximum value, or notes that the last is unknown", () => {
     expect(draw([2, 7, 3, 1]).querySelector("svg")?.getAttribute("aria-label")).toBe(
       "Waiting: waiting 1 at the end, 7 at most",
     );
@@ -42,7 +42,7 @@ describe("TimeChart", () => {
     );
   });
 
-  it("draws one line where somebody always looked, and nothing where nobody did", () => {
+  it("draws one line if no sample is missing, and none if all are", () => {
     expect(draw([1, 2, 3, 4]).querySelectorAll("path[stroke]")).toHaveLength(1);
     expect(draw([null, null, null, null]).querySelectorAll("path[stroke]")).toHaveLength(0);
   });

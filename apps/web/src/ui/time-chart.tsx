@@ -7,7 +7,6 @@ import { niceTicks } from "./chart-scale.ts";
 import { TONE_TEXT, type Tone } from "./state-table.ts";
 import { gapsOf, knownRuns, runPath, type TrendValue } from "./trend-runs.ts";
 
-/** One row of values, by bucket. */
 export interface ChartSeries {
   readonly label: string;
   readonly tone: Tone;
@@ -20,9 +19,9 @@ const X_LABELS = 4;
 const BAR_SHARE = 0.72;
 
 /**
- * Values over time with an axis: one series as a line with a tint under it, several as bars that stand on each other. Where nobody
- * looked the line is broken and the ground is shaded: that is no zero. What a bucket holds is told when it is pointed at; to a reader
- * the whole is a picture with a sentence, and the numbers stand in the lists that the page links to.
+ * A time series chart: one series is drawn as an area, several as stacked bars. Missing samples break the line and are
+ * shaded, to distinguish them from zero. Hovering shows a bucket's values. Screen readers get a one-sentence summary;
+ * the numbers are in the lists that the page links to.
  */
 export function TimeChart(props: {
   readonly label: string;
@@ -87,7 +86,7 @@ export function TimeChart(props: {
           ))}
         {totals.map((total, at) => (
           <rect
-            // biome-ignore lint/suspicious/noArrayIndexKey: a bucket is its place
+            // biome-ignore lint/suspicious/noArrayIndexKey: a bucket is identified by its index
             key={at}
             x={(at * WIDTH) / length}
             width={WIDTH / length}
@@ -146,7 +145,7 @@ function Line(props: {
   );
 }
 
-/** What is not known: shaded from half way to the last value that is known to half way to the next. */
+/** Shades each run of missing samples, extending halfway to the known values on either side. */
 function Gaps({ values }: { readonly values: readonly TrendValue[] }) {
   const step = WIDTH / Math.max(1, values.length - 1);
   return gapsOf(values).map(({ from, length }) => {
@@ -183,7 +182,7 @@ function StackedBars(props: {
         const top = yOf(under + value);
         return (
           <rect
-            // biome-ignore lint/suspicious/noArrayIndexKey: a bucket is its place
+            // biome-ignore lint/suspicious/noArrayIndexKey: a bucket is identified by its index
             key={at}
             x={(at + (1 - BAR_SHARE) / 2) * step}
             width={step * BAR_SHARE}

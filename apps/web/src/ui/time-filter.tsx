@@ -6,7 +6,7 @@ import { MomentInput, Select } from "./field.tsx";
 
 const EXACT = "exact";
 
-/** What a time filter is set to: a preset, an exact range, or neither. */
+/** A preset, an exact range, or neither. */
 export interface TimeChoice extends ExactRange {
   readonly preset?: string | undefined;
 }
@@ -14,7 +14,7 @@ export interface TimeChoice extends ExactRange {
 /** Filters a list by a preset such as "Last 15 minutes", or by an exact range in the chosen time zone. */
 export function TimeFilter(props: {
   readonly label: string;
-  /** The option that filters nothing. */
+  /** The label of the option that removes the filter. */
   readonly any: string;
   readonly presets: readonly { readonly value: string; readonly label: string }[];
   readonly value: TimeChoice;

@@ -9,12 +9,15 @@ const zone = Intl.DateTimeFormat().resolvedOptions().timeZone;
 afterEach(cleanup);
 
 describe("Time", () => {
-  it.each(["clock", "ms"] as const)("names the day of a time (%s) that is not of today", (show) => {
-    const now = new Date();
-    const weekAgo = new Date(now.getTime() - 7 * DAY_MS);
-    render(<Time at={weekAgo} show={show} />);
-    expect(screen.getByRole("time").textContent).toBe(
-      `${formatDay(weekAgo, now, zone)} ${formatClock(weekAgo, zone, show === "ms")}`,
-    );
-  });
+  it.each(["clock", "ms"] as const)(
+    "includes the date in a time (%s) that is not today",
+    (show) => {
+      const now = new Date();
+      const weekAgo = new Date(now.getTime() - 7 * DAY_MS);
+      render(<Time at={weekAgo} show={show} />);
+      expect(screen.getByRole("time").textContent).toBe(
+        `${formatDay(weekAgo, now, zone)} ${formatClock(weekAgo, zone, show === "ms")}`,
+      );
+    },
+  );
 });

@@ -5,9 +5,9 @@ import { formatClock, formatDay, formatFull, formatMoment, isSameDay } from "../
 import { useNow, useTimeZone } from "../lib/use-now.ts";
 
 /**
- * An instant. `clock` is the time of day, `ms` has milliseconds, both with the day when it is not today; `moment` is as short as it
- * can be and still be unmistakable, `age` is how long ago it was. The whole instant with its zone stands on hover, and in the
- * machine-readable attribute.
+ * A timestamp. `clock` is the time of day and `ms` adds milliseconds; both include the date unless it is today.
+ * `moment` is the shortest unambiguous form, and `age` is relative. The tooltip and the `datetime` attribute have the
+ * full timestamp.
  */
 export function Time(props: {
   readonly at: Date;
@@ -39,7 +39,7 @@ function timeWords(at: Date, show: string, now: Date | undefined, zone: string):
   return age === "now" ? age : `${age} ago`;
 }
 
-/** How long something has run since `since`, in whole seconds after its `lead`: `for 12 s`; under a second `just now`. */
+/** The time since `since` in whole seconds, prefixed by `lead`: `for 12 s`. Under a second it shows `just now`. */
 export function Elapsed(props: {
   readonly since: Date;
   readonly lead?: string;
@@ -63,7 +63,10 @@ const SECOND_MS = 1_000;
 
 const TENTHS_UNTIL_MS = 30_000;
 
-/** What is left until `dueAt`; it ticks ten times a second under 30 s and once a second before. Late ones read `+38 min`. */
+/**
+ * The time until `dueAt`, updated ten times per second under 30 s and otherwise once per second. Overdue times show as
+ * `+38 min`.
+ */
 export function Countdown(props: { readonly dueAt: Date; readonly className?: string }) {
   const coarse = useNow();
   const leftMs = coarse ? props.dueAt.getTime() - coarse.getTime() : undefined;

@@ -52,7 +52,7 @@ describe.each([
     }
   });
 
-  it("keep ink readable on every tint", () => {
+  it("keep text readable on every tint", () => {
     for (const hue of HUES) {
       expect(ratio("ink", `${hue}-tint`), `ink on ${hue}-tint`).toBeGreaterThanOrEqual(7);
       expect(ratio("ink-2", `${hue}-tint`), `ink-2 on ${hue}-tint`).toBeGreaterThanOrEqual(4.5);
@@ -66,7 +66,7 @@ describe.each([
     }
   });
 
-  it("keep the words on filled buttons at 4.5:1", () => {
+  it("keep the labels of filled buttons at 4.5:1", () => {
     expect(ratio("on-solid", "solid")).toBeGreaterThanOrEqual(4.5);
     expect(ratio("on-danger", "danger-solid")).toBeGreaterThanOrEqual(4.5);
   });

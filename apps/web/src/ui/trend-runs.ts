@@ -1,16 +1,16 @@
-/** A value of a trend; null: nobody looked, so that nobody knows. */
+/** `null` means that no sample was recorded. */
 export type TrendValue = number | null;
 
-/** Neighbouring values of one kind. */
+/** Consecutive values that are either all known or all missing. */
 interface TrendRun {
-  /** Place of the first of them. */
+  /** The index of the first value. */
   readonly from: number;
   /** Empty for a gap. */
   readonly values: readonly number[];
   readonly length: number;
 }
 
-/** A trend as stretches that are known and gaps between them, in their order. */
+/** Split a trend into alternating runs of known values and gaps. */
 function trendRuns(values: readonly TrendValue[]): readonly TrendRun[] {
   const runs: { from: number; values: number[]; length: number }[] = [];
   values.forEach((value, at) => {
@@ -24,22 +24,19 @@ function trendRuns(values: readonly TrendValue[]): readonly TrendRun[] {
   return runs;
 }
 
-/** The stretches of a trend that are known. */
 export function knownRuns(values: readonly TrendValue[]): readonly TrendRun[] {
   return trendRuns(values).filter((run) => run.values.length > 0);
 }
 
-/** The stretches of a trend in which nobody looked. */
 export function gapsOf(values: readonly TrendValue[]): readonly TrendRun[] {
   return trendRuns(values).filter((run) => run.values.length === 0);
 }
 
 /**
- * A run as a line: a path through its values, or a dash as wide as its place for one that stands alone, since a single point has no
- * length to be seen.
+ * The SVG path of a run. A lone value becomes a short dash, because a single point would be invisible.
  *
- * @param step - from one place to the next
- * @param width - of the picture, which nothing leaves
+ * @param step - the horizontal distance between two values
+ * @param width - the chart's width, to which the path is clamped
  */
 export function runPath(
   { from, values }: TrendRun,
@@ -61,7 +58,7 @@ export function runPath(
   };
 }
 
-/** Of a place, so that dashes do not touch what stands beside them. */
+/** A dash's width as a fraction of `step`, so that it does not touch its neighbours. */
 const DASH_SHARE = 0.8;
 
 function round(value: number): number {

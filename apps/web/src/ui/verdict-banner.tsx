@@ -3,7 +3,7 @@ import { Glyph } from "./glyph.tsx";
 import type { GlyphName } from "./glyph-shapes.tsx";
 import { TONE_TEXT, type Tone } from "./state-table.ts";
 
-/** What something came to, or would: one line that is read first. */
+/** A one-line summary of an actual or predicted outcome. */
 export interface Verdict {
   readonly title: string;
   readonly detail: string;
@@ -19,10 +19,10 @@ const TONES = {
   plain: "bg-surface-2 border-line",
 } as const satisfies Record<Verdict["tone"], string>;
 
-/** A verdict over what explains it; it is read out when it changes. */
+/** Shows a verdict above its details. Screen readers announce changes. */
 export function VerdictBanner(props: {
   readonly verdict: Verdict;
-  /** How far it is set in, in line with what stands below; 14 px by default. */
+  /** Horizontal padding, to align with the content below; 14 px by default. */
   readonly className?: string;
 }) {
   const { title, detail, tone, glyph } = props.verdict;

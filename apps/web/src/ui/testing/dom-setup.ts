@@ -1,14 +1,14 @@
 import { cleanup, configure } from "@testing-library/react";
 import { afterAll } from "vitest";
 
-/** A busy machine is slow, not wrong: what is looked for may come late, and only what never comes is to fail. */
+/** A generous timeout, so that a slow, busy machine does not fail tests. */
 const WAIT_MS = 15_000;
 
 configure({ asyncUtilTimeout: WAIT_MS });
 
 // The next test file gets the same window.
 afterAll(() => {
-  if (typeof window === "undefined") return; // a file that asks for the node environment
+  if (typeof window === "undefined") return; // a test file that uses the node environment
   cleanup();
   document.body.replaceChildren();
   localStorage.clear();
