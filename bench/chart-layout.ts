@@ -14,8 +14,8 @@ import { layoutChart } from "../apps/web/src/features/chart-drawing/layout/layou
 import { layoutInTracks } from "../apps/web/src/features/chart-drawing/layout/layout-in-tracks.ts";
 import { largeCharts } from "../apps/web/src/features/chart-drawing/layout/testing/large-charts.ts";
 import { runElk } from "../apps/web/src/lib/elk/elk-engine.ts";
-import { currentHouse } from "../e2e/fixtures/house.ts";
 import { ADMIN } from "../e2e/fixtures/people.ts";
+import { currentTestStack } from "../e2e/fixtures/test-stack.ts";
 import setUp from "../e2e/global-setup.ts";
 import { accountPages } from "../e2e/pages/account-pages.ts";
 import { chartGraph } from "../packages/core/src/charts/graph.ts";
@@ -154,7 +154,7 @@ for (const shape of ["tree", "nested"]) {
 }
 const tearDown = await setUp();
 try {
-  const stack = currentHouse();
+  const stack = currentTestStack();
   const charts = largeCharts(DRAWN);
   await seed(stack.dataDir, charts);
   const browser = await chromium.launch({

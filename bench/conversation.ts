@@ -8,8 +8,8 @@ import { loadavg } from "node:os";
 import path from "node:path";
 import { chromium, type Page, type Response } from "@playwright/test";
 import pg from "pg";
-import { currentHouse } from "../e2e/fixtures/house.ts";
 import { ADMIN } from "../e2e/fixtures/people.ts";
+import { currentTestStack } from "../e2e/fixtures/test-stack.ts";
 import setUp from "../e2e/global-setup.ts";
 import { accountPages } from "../e2e/pages/account-pages.ts";
 import { describeProcessors, writeResults } from "./comparison/write-results.ts";
@@ -123,7 +123,7 @@ async function measure(page: Page, url: string) {
 
 const tearDown = await setUp();
 try {
-  const stack = currentHouse();
+  const stack = currentTestStack();
   await seed(stack.dataDir);
   const browser = await chromium.launch({
     executablePath: process.env.CHROMIUM_PATH ?? "/usr/bin/chromium",

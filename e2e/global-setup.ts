@@ -5,8 +5,8 @@ import path from "node:path";
 import { createInterface } from "node:readline";
 import { request } from "@playwright/test";
 import { TIER } from "../scripts/vitest/test-tier.ts";
-import { adminSession, HOUSE_VARIABLES, type House, ROOT } from "./fixtures/house.ts";
 import { ADMIN } from "./fixtures/people.ts";
+import { adminSession, ROOT, TEST_STACK_VARIABLES, type TestStack } from "./fixtures/test-stack.ts";
 
 const START = path.join(ROOT, "scripts/start.mjs");
 /** npm sets this for `npm start`. It makes the stack stop whenever its parent exits. */
@@ -42,16 +42,20 @@ export default async function setUp(): Promise<() => Promise<void>> {
 }
 
 /** The stack's first line of output contains its URLs. */
-function untilReady(child: ChildProcess): Promise<Pick<House, "url" | "welcomeUrl" | "worldUrl">> {
+function untilReady(
+  child: ChildProcess,
+): Promise<Pick<TestStack, "url" | "welcomeUrl" | "worldUrl">> {
   return new Promise((resolve, reject) => {
-    child.once("exit", (code) => reject(new Error(`the house did not come up: exit code ${code}`)));
-    if (child.stdout === null) return reject(new Error("the house has no output"));
+    child.once("exit", (code) =>
+      reject(new Error(`the test stack did not start: exit code ${code}`)),
+    );
+    if (child.stdout === null) return reject(new Error("the test stack has no output stream"));
     createInterface({ input: child.stdout }).once("line", (line) => resolve(JSON.parse(line)));
   });
 }
 
 /** Create the first admin and save their session, as `first-start.spec.ts` does. */
-async function createAdmin({ url, welcomeUrl, dataDir }: House): Promise<void> {
+async function createAdmin({ url, welcomeUrl, dataDir }: TestStack): Promise<void> {
   const api = await request.newContext({
     baseURL: url,
     extraHTTPHeaders: { origin: url },
@@ -69,9 +73,9 @@ function readToken(dataDir: string): string {
   return readFileSync(path.join(dataDir, "ingest.token"), "utf8").trim();
 }
 
-function exportToEnv(testStack: House): void {
-  for (const [name, variable] of Object.entries(HOUSE_VARIABLES)) {
-    process.env[variable] = testStack[name as keyof House];
+function exportToEnv(testStack: TestStack): void {
+  for (const [name, variable] of Object.entries(TEST_STACK_VARIABLES)) {
+    process.env[variable] = testStack[name as keyof TestStack];
   }
 }
 

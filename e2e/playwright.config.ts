@@ -1,7 +1,7 @@
 import { defineConfig } from "@playwright/test";
 import { IS_SOAK } from "../packages/core/src/testing/fixtures/soak.ts";
 import { selectTier, TIER } from "../scripts/vitest/test-tier.ts";
-import { adminSession } from "./fixtures/house.ts";
+import { adminSession } from "./fixtures/test-stack.ts";
 
 /** Runs Chromium as root on a small machine, without background network requests. */
 const CHROMIUM_ARGS = [

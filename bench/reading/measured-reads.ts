@@ -19,11 +19,11 @@ import { TENANT_ORDERS_FROM } from "../seeding/seed-statements.ts";
 export interface MeasuredRead {
   readonly kind: "search" | "list" | "facets" | "conversation" | "letters" | "overview" | "pipes";
   readonly what: string;
-  run(doors: Doors): Promise<unknown>;
+  run(doors: ReadDatabaseHandles): Promise<unknown>;
 }
 
 /** The two database handles that the console's server uses. */
-export interface Doors {
+export interface ReadDatabaseHandles {
   readonly prisma: PrismaClient;
   readonly pool: pg.Pool;
 }

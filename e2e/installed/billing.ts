@@ -4,7 +4,7 @@ import { cpSync } from "node:fs";
 import path from "node:path";
 import { expect, test } from "@playwright/test";
 import pg from "pg";
-import { ROOT } from "../fixtures/house.ts";
+import { ROOT } from "../fixtures/test-stack.ts";
 import { createDatabase } from "./deployment.ts";
 import { createFolder, type Folder, freePort } from "./folder.ts";
 

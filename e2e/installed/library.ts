@@ -1,6 +1,6 @@
 import path from "node:path";
 import { expect } from "@playwright/test";
-import { ROOT } from "../fixtures/house.ts";
+import { ROOT } from "../fixtures/test-stack.ts";
 import type { Folder } from "./folder.ts";
 
 /** Check that the entry points export the same objects to `import` and `require`, and pass a strict `tsc` from both. */

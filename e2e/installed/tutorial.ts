@@ -1,8 +1,8 @@
 import { readFileSync } from "node:fs";
 import path from "node:path";
 import { type Browser, expect, test } from "@playwright/test";
-import { ROOT } from "../fixtures/house.ts";
 import { ADMIN } from "../fixtures/people.ts";
+import { ROOT } from "../fixtures/test-stack.ts";
 import { accountPages } from "../pages/account-pages.ts";
 import { asyncapiPage } from "../pages/asyncapi-page.ts";
 import { instancePage } from "../pages/instance-page.ts";

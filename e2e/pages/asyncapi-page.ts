@@ -49,7 +49,7 @@ export function asyncapiPage(page: Page) {
       await dialog.getByRole("button", { name: "Import", exact: true }).click();
     },
     /** Delete the open document and confirm the dialog. */
-    async forget() {
+    async deleteImport() {
       await page.getByRole("button", { name: "Delete this import…" }).click();
       const question = page.getByRole("dialog", { name: "Delete this import" });
       await question.getByRole("button", { name: /^Delete \d+ version/ }).click();

@@ -5,7 +5,7 @@ export function bulkDialog(page: Page) {
   const dialog = page.getByRole("dialog");
   return {
     dialog,
-    rehearsal: dialog.getByRole("region", { name: "Dry run" }),
+    dryRunReport: dialog.getByRole("region", { name: "Dry run" }),
     listed: (name: "Included" | "Excluded") =>
       dialog.getByRole("list", { name }).getByRole("listitem"),
     first: dialog.getByLabel(/^Canary size/),

@@ -59,7 +59,7 @@ export function instancePage(page: Page) {
         .getByRole("dialog")
         .locator("footer")
         .getByRole("button", { name: "Cancel and compensate" }),
-      doIt: page.getByRole("button", { name: /^(Send|Resume|Skip|Rewind|Terminate) the/ }),
+      submit: page.getByRole("button", { name: /^(Send|Resume|Skip|Rewind|Terminate) the/ }),
     },
     exportMenu: page.getByRole("button", { name: "Export the chart" }),
     saveAs: (kind: "SVG" | "PNG") => page.getByRole("menuitem", { name: `Save as ${kind}` }),

@@ -37,7 +37,7 @@ export function lettersPage(page: Page) {
     chooseEverything: () => list.getByRole("button", { name: /^Select all/ }).click(),
     act: (name: string) => list.getByRole("button", { name, exact: true }).click(),
     cause: (text: string | RegExp) => causes.getByRole("button").filter({ hasText: text }),
-    care: page.getByRole("region", { name: "Assignee and notes" }),
+    triage: page.getByRole("region", { name: "Assignee and notes" }),
     tryAgain: () => list.getByRole("button", { name: "Try again" }).click(),
     unreadable: page.getByText("Dead letters could not be loaded"),
   };

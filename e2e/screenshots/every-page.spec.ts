@@ -1,10 +1,10 @@
 import { existsSync } from "node:fs";
 import path from "node:path";
 import type { Page } from "@playwright/test";
-import { consoleRoutes, isOfRoute } from "../fixtures/console-routes.ts";
-import { ROOT } from "../fixtures/house.ts";
+import { consoleRoutes, matchesConsoleRoute } from "../fixtures/console-routes.ts";
 import { ADMIN } from "../fixtures/people.ts";
 import { expect, test } from "../fixtures/test.ts";
+import { ROOT } from "../fixtures/test-stack.ts";
 import { orderDetails, type Till } from "../fixtures/till.ts";
 import type { World } from "../fixtures/world.ts";
 import type { OperationsPages } from "../pages/operations-pages.ts";
@@ -87,7 +87,7 @@ test("takes a screenshot of every page in the light and dark themes", async ({
   bulk,
   job,
   operations,
-  house,
+  testStack,
   till,
   world,
 }) => {
@@ -104,7 +104,7 @@ test("takes a screenshot of every page in the light and dark themes", async ({
 
   await page.goto("/sign-in");
   await take("sign-in");
-  await page.goto(house.welcomeUrl);
+  await page.goto(testStack.welcomeUrl);
   await take("welcome");
   await account.createAdmin(ADMIN);
   await expect(shell.person).toBeVisible();
@@ -123,7 +123,7 @@ test("takes a screenshot of every page in the light and dark themes", async ({
   await letters.open();
   await letters.chooseEverything();
   await letters.act("Replay…");
-  await expect(bulk.rehearsal).toContainText("dead letters checked; nothing was changed");
+  await expect(bulk.dryRunReport).toContainText("dead letters checked; nothing was changed");
   await take("bulk-replay");
   await bulk.first.fill("1");
   await bulk.reason.fill("does the card company answer again?");
@@ -172,7 +172,9 @@ test("takes a screenshot of every page in the light and dark themes", async ({
     await takeBare(page, name);
     taken.push(page.url());
   }
-  const missing = consoleRoutes().filter((route) => !taken.some((url) => isOfRoute(url, route)));
+  const missing = consoleRoutes().filter(
+    (route) => !taken.some((url) => matchesConsoleRoute(url, route)),
+  );
   expect(missing, "take a picture of each page in this spec").toEqual([]);
 });
 

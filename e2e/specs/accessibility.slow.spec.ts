@@ -1,9 +1,9 @@
 import { AxeBuilder } from "@axe-core/playwright";
 import type { Page } from "@playwright/test";
 import { sized } from "../../packages/core/src/testing/fixtures/soak.ts";
-import { consoleRoutes, isOfRoute } from "../fixtures/console-routes.ts";
-import { adminSession } from "../fixtures/house.ts";
+import { consoleRoutes, matchesConsoleRoute } from "../fixtures/console-routes.ts";
 import { test as base, expect } from "../fixtures/test.ts";
+import { adminSession } from "../fixtures/test-stack.ts";
 import { orderDetails } from "../fixtures/till.ts";
 import type { AsyncapiPage } from "../pages/asyncapi-page.ts";
 import type { Shell } from "../pages/shell.ts";
@@ -11,10 +11,10 @@ import type { Shell } from "../pages/shell.ts";
 /** These tests only read, so they share a page and its cache of compiled scripts. */
 const test = base.extend<object, { sharedPage: Page }>({
   sharedPage: [
-    async ({ browser, house }, use, { project }) => {
-      const storageState = adminSession(house.dataDir);
+    async ({ browser, testStack }, use, { project }) => {
+      const storageState = adminSession(testStack.dataDir);
       const context = await browser.newContext({
-        baseURL: house.url,
+        baseURL: testStack.url,
         viewport: project.use.viewport,
         storageState,
       });
@@ -141,7 +141,8 @@ test.describe("there are no serious accessibility violations", () => {
 
   test("the list of URLs covers every console page", () => {
     const missing = consoleRoutes().filter(
-      (route) => ![...ADDRESSES, LETTER_ROUTE].some((address) => isOfRoute(address, route)),
+      (route) =>
+        ![...ADDRESSES, LETTER_ROUTE].some((address) => matchesConsoleRoute(address, route)),
     );
     expect(missing, "name an address of each page in this spec").toEqual([]);
   });
@@ -163,14 +164,14 @@ test.describe("there are no serious accessibility violations", () => {
     await checkBothThemes(page, shell, false);
   });
 
-  test("on the public pages, which need no sign-in", async ({ page, asyncapi, house }) => {
+  test("on the public pages, which need no sign-in", async ({ page, asyncapi, testStack }) => {
     await page.goto("/asyncapi");
     await asyncapi.openToPublic.click();
     await expect(asyncapi.publicPages).toBeVisible();
     try {
       for (const file of ["index.html", "machine/payment.html"]) {
         await page.emulateMedia({ colorScheme: "light" });
-        const answer = await page.goto(`${house.url}/public/asyncapi/${file}`);
+        const answer = await page.goto(`${testStack.url}/public/asyncapi/${file}`);
         expect(answer?.status()).toBe(200);
         expect(await seriousViolations(page)).toEqual([]);
         await page.emulateMedia({ colorScheme: "dark" });

@@ -1,8 +1,8 @@
 import type { Page } from "@playwright/test";
 import { asyncapiExamples } from "../../packages/core/src/testing/fixtures/asyncapi-examples.ts";
 import { sized } from "../../packages/core/src/testing/fixtures/soak.ts";
-import type { House } from "../fixtures/house.ts";
 import { expect, test } from "../fixtures/test.ts";
+import type { TestStack } from "../fixtures/test-stack.ts";
 
 const MAIL = (required: string) => `asyncapi: 3.0.0
 info: { title: Mail, version: "${required.length}" }
@@ -68,7 +68,7 @@ test.describe("documents of systems and services", () => {
   }) => {
     await asyncapi.import(MAIL("to"), "mail-of-old");
     await expect(asyncapi.title).toHaveText("Mail");
-    await asyncapi.forget();
+    await asyncapi.deleteImport();
     await expect(page).toHaveURL("/asyncapi");
     await expect(asyncapi.machine("order")).toBeVisible();
     await expect(asyncapi.service("mail-of-old")).toHaveCount(0);
@@ -80,10 +80,10 @@ test.describe("documents of systems and services", () => {
     asyncapi,
     page,
     browser,
-    house,
+    testStack,
   }) => {
     const stranger = await (await browser.newContext({ storageState: undefined })).newPage();
-    const index = `${house.url}/public/asyncapi/index.html`;
+    const index = `${testStack.url}/public/asyncapi/index.html`;
     expect((await stranger.goto(index))?.status()).toBe(404);
     await page.goto("/asyncapi");
     await asyncapi.openToPublic.click();
@@ -104,8 +104,12 @@ test.describe("the official viewer", () => {
     ["machine", "fulfil", "xsm.fulfil.START"],
     ["system", "shop", "parcel.scanned"],
   ] as const) {
-    test(`shows the document of ${name} without an error`, async ({ asyncapi, page, house }) => {
-      const problems = collectProblems(page, house);
+    test(`shows the document of ${name} without an error`, async ({
+      asyncapi,
+      page,
+      testStack,
+    }) => {
+      const problems = collectProblems(page, testStack);
       await asyncapi.openViewer(kind, name);
       await expect(asyncapi.viewer).toContainText(text);
 
@@ -117,8 +121,8 @@ test.describe("the official viewer", () => {
   const examples = asyncapiExamples().filter((_example, at) => at % sized(7, 1) === 0);
   for (const { file, text } of examples) {
     const title = /^ {2}title: *['"]?(.*?)['"]?$/m.exec(text)?.[1] ?? "";
-    test(`shows the example ${file} without an error`, async ({ asyncapi, page, house }) => {
-      const problems = collectProblems(page, house);
+    test(`shows the example ${file} without an error`, async ({ asyncapi, page, testStack }) => {
+      const problems = collectProblems(page, testStack);
       await asyncapi.import(text, file);
       await expect(asyncapi.title).toHaveText(title);
       await asyncapi.openViewer("import", file);
@@ -150,7 +154,7 @@ test.describe("the official viewer", () => {
 const BLOCKED_IMAGE_ERROR = /^Loading the image '.*' violates .* directive: "img-src data:"/;
 
 /** Collect page errors, console errors and responses from other origins. */
-function collectProblems(page: Page, { url }: House): string[] {
+function collectProblems(page: Page, { url }: TestStack): string[] {
   const problems: string[] = [];
   page.on("pageerror", (error) => problems.push(error.message));
   page.on("console", (line) => {

@@ -6,17 +6,17 @@ import { consoleProgram } from "../../apps/worker/src/services/up/programs.ts";
 import { NEXT_ENV } from "../../apps/worker/src/services/up/stack-settings.ts";
 import { migrate } from "../../prisma/src/migrate.ts";
 import { databaseUrlOf } from "../fixtures/database.ts";
-import { ROOT } from "../fixtures/house.ts";
 import { expect, test } from "../fixtures/test.ts";
+import { ROOT } from "../fixtures/test-stack.ts";
 
 const NAME = "console_alone";
 
 test("a built console without a worker evaluates alerts, and accepts events without the Next.js router", async ({
-  house,
+  testStack,
 }) => {
-  const admin = new pg.Pool({ connectionString: databaseUrlOf(house), max: 1 });
+  const admin = new pg.Pool({ connectionString: databaseUrlOf(testStack), max: 1 });
   await admin.query(`CREATE DATABASE ${NAME}`);
-  const url = Object.assign(new URL(databaseUrlOf(house)), { pathname: `/${NAME}` }).href;
+  const url = Object.assign(new URL(databaseUrlOf(testStack)), { pathname: `/${NAME}` }).href;
   await migrate(url);
   const pool = new pg.Pool({ connectionString: url, max: 1 }).on("error", () => undefined);
   const port = await findFreePort();

@@ -7,7 +7,7 @@ const DETAILS = { ...orderDetails(), customer: NAME, email: "zelda.quorn@example
 
 test("erases a customer after a dry run, and then no table has the name", async ({
   page,
-  house,
+  testStack,
   till,
   world,
   instances,
@@ -18,7 +18,7 @@ test("erases a customer after a dry run, and then no table has the name", async 
   const mutate = async (path: string, json: object) => {
     const response = await page.request.post(`/api/trpc/${path}`, {
       data: { json },
-      headers: { origin: house.url },
+      headers: { origin: testStack.url },
     });
     expect(response.ok(), await response.text()).toBe(true);
     return (await response.json()).result.data.json;

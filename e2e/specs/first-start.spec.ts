@@ -1,6 +1,6 @@
-import { adminSession } from "../fixtures/house.ts";
 import { ADMIN } from "../fixtures/people.ts";
 import { expect, test } from "../fixtures/test.ts";
+import { adminSession } from "../fixtures/test-stack.ts";
 import { accountPages } from "../pages/account-pages.ts";
 
 test.describe("first start", () => {
@@ -15,19 +15,19 @@ test.describe("first start", () => {
     browser,
     account,
     shell,
-    house,
+    testStack,
   }) => {
-    await page.goto(house.welcomeUrl);
+    await page.goto(testStack.welcomeUrl);
     await expect(account.welcomeTitle).toBeVisible();
     await account.createAdmin(ADMIN);
     await expect(shell.person).toContainText(ADMIN.name);
 
     const stranger = await browser.newPage();
-    await stranger.goto(house.welcomeUrl);
+    await stranger.goto(testStack.welcomeUrl);
     await expect(accountPages(stranger).usedTitle).toBeVisible();
     const again = await stranger.request.post("/api/trpc/welcome.createAdmin", {
-      headers: { origin: house.url },
-      data: { json: { ...tokenOf(house.welcomeUrl), ...ADMIN, email: "mallory@example.com" } },
+      headers: { origin: testStack.url },
+      data: { json: { ...tokenOf(testStack.welcomeUrl), ...ADMIN, email: "mallory@example.com" } },
     });
     expect(again.status()).toBe(403);
     await stranger.close();
@@ -37,7 +37,7 @@ test.describe("first start", () => {
     page,
     account,
     shell,
-    house,
+    testStack,
   }) => {
     await page.goto("/instances");
     await account.signIn({ ...ADMIN, password: "the difference engine" });
@@ -52,7 +52,7 @@ test.describe("first start", () => {
 
     await account.signIn(ADMIN);
     await expect(shell.currentPlace).toHaveText(/Instances/);
-    await page.context().storageState({ path: adminSession(house.dataDir) });
+    await page.context().storageState({ path: adminSession(testStack.dataDir) });
   });
 });
 

@@ -1,8 +1,8 @@
 import type { Page } from "@playwright/test";
 import { hostileRequest } from "../../packages/core/src/testing/fixtures/hostile-requests.ts";
 import { sized } from "../../packages/core/src/testing/fixtures/soak.ts";
-import type { House } from "../fixtures/house.ts";
 import { expect, test } from "../fixtures/test.ts";
+import type { TestStack } from "../fixtures/test-stack.ts";
 import { orderDetails, tillEvent } from "../fixtures/till.ts";
 
 /** Known XSS payloads, placed in every text field of an event. */
@@ -53,10 +53,14 @@ async function open(page: Page, place: string): Promise<void> {
   await expect(page.getByRole("main")).not.toContainText("Loading");
 }
 
-async function send(house: House, headers: Readonly<Record<string, string>>, body: Uint8Array) {
-  const answer = await fetch(`${house.url}/api/events/commands`, {
+async function send(
+  testStack: TestStack,
+  headers: Readonly<Record<string, string>>,
+  body: Uint8Array,
+) {
+  const answer = await fetch(`${testStack.url}/api/events/commands`, {
     method: "POST",
-    headers: { ...headers, authorization: `Bearer ${house.ingestToken}` },
+    headers: { ...headers, authorization: `Bearer ${testStack.ingestToken}` },
     body: body as Uint8Array<ArrayBuffer>,
   });
   const { ids = [] } = (await answer.json()) as { readonly ids?: readonly string[] };
@@ -79,8 +83,8 @@ test("every page shows the markup in an event as text", async ({ page, till, dat
     await till.postEvent(placed);
     await till.postEvent(unknown);
     const ids = [placed.id, unknown.id];
-    await expect.poll(async () => (await database.becameOf(ids)).waiting).toBe(0);
-    const { letters, instances, events } = await database.becameOf(ids);
+    await expect.poll(async () => (await database.eventOutcomes(ids)).waiting).toBe(0);
+    const { letters, instances, events } = await database.eventOutcomes(ids);
     expect(instances).toEqual([{ machine: "order", subject }]);
     expect(letters).toHaveLength(1);
 
@@ -121,7 +125,7 @@ test("every page shows the markup in an event as text", async ({ page, till, dat
 // `hostile-input.slow.test.tsx` renders the dead letters and envelopes of such requests.
 test("the server handles hostile requests, and shows the instances that they start as text", async ({
   page,
-  house,
+  testStack,
   database,
 }) => {
   const { expectText } = watchForInjection(page);
@@ -129,7 +133,7 @@ test("the server handles hostile requests, and shows the instances that they sta
   const acceptedIds: string[] = [];
   for (let index = 0; index < REQUESTS; index += 1) {
     const { kind, headers, body } = hostileRequest(SEED, index, NAMES);
-    const { status, ids } = await send(house, headers, body);
+    const { status, ids } = await send(testStack, headers, body);
     expect([202, 400, 413, 415], `request ${index}, ${kind}`).toContain(status);
     statuses.add(status);
     acceptedIds.push(...ids);
@@ -138,9 +142,9 @@ test("the server handles hostile requests, and shows the instances that they sta
   expect(acceptedIds.length).toBeGreaterThan(REQUESTS / 20);
   try {
     await expect
-      .poll(async () => (await database.becameOf(acceptedIds)).waiting, { timeout: 120_000 })
+      .poll(async () => (await database.eventOutcomes(acceptedIds)).waiting, { timeout: 120_000 })
       .toBe(0);
-    const { letters, instances } = await database.becameOf(acceptedIds);
+    const { letters, instances } = await database.eventOutcomes(acceptedIds);
     expect(letters.length).toBeGreaterThan(REQUESTS / 40);
     for (const { machine, subject } of instances) {
       await open(page, `/instances/${segment(machine)}/${segment(subject)}`);

@@ -2,7 +2,7 @@ import { copyFileSync } from "node:fs";
 import path from "node:path";
 import { pathToFileURL } from "node:url";
 import { expect, test } from "@playwright/test";
-import { ROOT } from "../fixtures/house.ts";
+import { ROOT } from "../fixtures/test-stack.ts";
 import { buildImage, runComposeFile } from "../installed/deployment.ts";
 import { createFolder, type Folder, freePort } from "../installed/folder.ts";
 import { checkEntryPoints } from "../installed/library.ts";

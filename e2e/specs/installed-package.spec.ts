@@ -1,5 +1,5 @@
 import { expect, test } from "@playwright/test";
-import { ROOT } from "../fixtures/house.ts";
+import { ROOT } from "../fixtures/test-stack.ts";
 import { createFolder, type Folder, freePort, type Running } from "../installed/folder.ts";
 import { checkBrokenEdits } from "../installed/reloading.ts";
 import { followTutorial, packInto } from "../installed/tutorial.ts";

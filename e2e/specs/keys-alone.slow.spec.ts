@@ -67,7 +67,7 @@ test.describe("keyboard-only use", () => {
       await expect(letters.links).toHaveCount(UNPAID.length - 1);
       await keys.press(page.getByRole("button", { name: /^Select all/ }));
       await keys.press(page.getByRole("button", { name: "Replay…", exact: true }));
-      await expect(bulk.rehearsal).toContainText("2 dead letters checked; nothing was changed");
+      await expect(bulk.dryRunReport).toContainText("2 dead letters checked; nothing was changed");
       await keys.write(bulk.first, "1");
       await keys.write(bulk.reason, "the card company answers");
       await keys.press(bulk.confirm(/^Replay 2 dead letters$/));
@@ -91,13 +91,13 @@ test.describe("keyboard-only use", () => {
 
     // First, because the held call times out and ends the saga after about 46 s.
     await keys.press(instance.act);
-    const { dialog, outcome, reason, doIt } = instance.actions;
+    const { dialog, outcome, reason, submit } = instance.actions;
     await expect(dialog).toBeVisible();
     const what = page.getByRole("group", { name: "Action" });
     await keys.press(what.getByRole("button", { name: "Terminate" }));
     await expect(outcome).toContainText("Would succeed");
     await keys.write(reason, "the customer changed her mind");
-    await keys.press(doIt);
+    await keys.press(submit);
     await expect(outcome).toContainText("Done");
     await page.keyboard.press("Escape");
     await expect(dialog).toBeHidden();

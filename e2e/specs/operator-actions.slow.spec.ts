@@ -20,7 +20,7 @@ async function act(
   name: string,
   fillIn: () => Promise<void> = async () => undefined,
 ) {
-  const { dialog, kind, dryRun, outcome, reason, doIt } = instance.actions;
+  const { dialog, kind, dryRun, outcome, reason, submit } = instance.actions;
   await keys.press(instance.act);
   await keys.press(kind(name));
   await fillIn();
@@ -28,7 +28,7 @@ async function act(
   await expect(outcome).toBeFocused();
   await expect(outcome).toContainText(name === "Resume" ? "Would retry the call" : "Would succeed");
   await keys.write(reason, "agreed on the phone");
-  await keys.press(doIt);
+  await keys.press(submit);
   await expect(outcome).toContainText("Done");
   await expect(outcome).toBeFocused();
   await page.keyboard.press("Escape");

@@ -5,7 +5,7 @@ const LATER = "?delayMs=3600000&key=e2e-reminder";
 test("shows workers and timers, and lists an event scheduled over HTTP until the CLI cancels it", async ({
   pipes,
   page,
-  house,
+  testStack,
   database,
   commandLine,
 }) => {
@@ -16,9 +16,9 @@ test("shows workers and timers, and lists an event scheduled over HTTP until the
   await expect(pipes.timers).toContainText("Scheduled events0");
 
   const event = { specversion: "1.0", id: "later-1", source: "/e2e", subject: "order-470" };
-  const answer = await page.request.post(`${house.url}/api/events/commands${LATER}`, {
+  const answer = await page.request.post(`${testStack.url}/api/events/commands${LATER}`, {
     headers: {
-      authorization: `Bearer ${house.ingestToken}`,
+      authorization: `Bearer ${testStack.ingestToken}`,
       "content-type": "application/cloudevents+json",
     },
     data: { ...event, type: "shop.order.place" },

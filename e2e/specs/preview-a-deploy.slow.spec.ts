@@ -1,7 +1,7 @@
 import { spawnSync } from "node:child_process";
 import path from "node:path";
-import { ROOT } from "../fixtures/house.ts";
 import { expect, test } from "../fixtures/test.ts";
+import { ROOT } from "../fixtures/test-stack.ts";
 import { placing } from "../fixtures/till.ts";
 import { instanceJobDialogs } from "../pages/instance-job-dialogs.ts";
 
@@ -30,20 +30,20 @@ test("a bulk dry run offers to replay exactly the dead letters that would succee
   await letters.open(`?q=${SUBJECT_PREFIX}`);
   await letters.chooseEverything();
   await letters.act("Replay…");
-  await expect(bulk.rehearsal).toContainText("3 of 5 dead letters would succeed.");
+  await expect(bulk.dryRunReport).toContainText("3 of 5 dead letters would succeed.");
   const offer = page.getByRole("button", { name: "Replay those that would succeed" });
 
   await test.step("the dry run's own page offers it too", async () => {
-    await bulk.rehearsal.getByRole("link", { name: "These 2 dead letters" }).click();
+    await bulk.dryRunReport.getByRole("link", { name: "These 2 dead letters" }).click();
     await expect(page).toHaveURL(/replay-jobs/);
     await expect(offer).toBeVisible();
     await page.goBack();
   });
 
-  await bulk.rehearsal.getByRole("button", { name: "Replay those that would succeed" }).click();
+  await bulk.dryRunReport.getByRole("button", { name: "Replay those that would succeed" }).click();
   await expect(bulk.dialog).toHaveAccessibleName("Replay 3 dead letters");
   expect((await bulk.listed("Included").allTextContents()).sort()).toEqual(fixed);
-  await expect(bulk.rehearsal).toContainText("3 dead letters checked");
+  await expect(bulk.dryRunReport).toContainText("3 dead letters checked");
   await expect(offer).toBeHidden();
   await bulk.reason.fill("the route exists now");
   await bulk.confirm(/^Replay 3 dead letters$/).click();
@@ -58,7 +58,7 @@ test("the instances that a deploy would affect open as a list, for a bulk action
   instances,
   till,
   world,
-  house,
+  testStack,
   database,
 }) => {
   await world.hold("card");
@@ -83,7 +83,7 @@ test("the instances that a deploy would affect open as a list, for a bulk action
     "--save",
     "--json",
   ];
-  const env = { ...process.env, SAGASCOPE_DATA: house.dataDir };
+  const env = { ...process.env, SAGASCOPE_DATA: testStack.dataDir };
   const { stdout } = spawnSync(process.execPath, args, { env, encoding: "utf8" });
   const groups: { kind: string; event: string; saved: { url: string } }[] =
     JSON.parse(stdout).history.groups;

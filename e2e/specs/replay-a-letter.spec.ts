@@ -17,7 +17,7 @@ test.describe("replay a dead letter", () => {
     world,
     commandLine,
     database,
-    house,
+    testStack,
   }) => {
     const bodies = collectBodies(page);
     await letters.open(`?q=${ORDER}`);
@@ -60,7 +60,7 @@ test.describe("replay a dead letter", () => {
       await letter.reason.fill("   ");
       await expect(letter.replay).toBeDisabled();
       const blank = await page.request.post("/api/trpc/deadLetters.replay", {
-        headers: { origin: house.url },
+        headers: { origin: testStack.url },
         data: { json: { id, reason: " " } },
       });
       expect(blank.status()).toBe(400);

@@ -39,8 +39,8 @@ test.describe("bulk replay of dead letters", () => {
 
     await test.step("a dry run of exactly that selection predicts the outcome and changes nothing", async () => {
       await expect(bulk.dialog).toHaveAccessibleName("Replay 4 dead letters");
-      await expect(bulk.rehearsal).toContainText("4 dead letters checked; nothing was changed");
-      await expect(bulk.rehearsal).toContainText("would call a service again");
+      await expect(bulk.dryRunReport).toContainText("4 dead letters checked; nothing was changed");
+      await expect(bulk.dryRunReport).toContainText("would call a service again");
       for (const order of ORDERS) expect(await charges(order)).toBe(0);
     });
 

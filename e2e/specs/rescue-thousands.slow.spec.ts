@@ -81,15 +81,15 @@ test.describe("bulk replay of one cause among many dead letters", () => {
       await letters.chooseEverything();
       await letters.act("Replay…");
       await expect(bulk.dialog).toHaveAccessibleName(`Replay ${GROUP} dead letters`);
-      await expect(bulk.rehearsal).toContainText(
+      await expect(bulk.dryRunReport).toContainText(
         `${GROUP} dead letters checked; nothing was changed`,
       );
-      await expect(bulk.rehearsal).toContainText("would call a service again");
+      await expect(bulk.dryRunReport).toContainText("would call a service again");
     });
     const selection = new URL(page.url()).searchParams.get("selection") ?? "";
-    const { rehearsed } = await database.jobsOf(selection);
-    expect(rehearsed).toHaveLength(1);
-    const [dryRunId = ""] = rehearsed;
+    const { dryRuns } = await database.jobsOf(selection);
+    expect(dryRuns).toHaveLength(1);
+    const [dryRunId = ""] = dryRuns;
     expect(await commandLine.showJob(dryRunId)).toMatchObject({ dryRun: true, succeeded: GROUP });
     expect(await database.jobLetters(dryRunId)).toEqual({ succeeded: GROUP, resolved: 0 });
 

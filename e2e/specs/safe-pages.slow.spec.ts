@@ -1,7 +1,7 @@
 import { readdirSync, readFileSync } from "node:fs";
 import path from "node:path";
-import { ROOT } from "../fixtures/house.ts";
 import { expect, test } from "../fixtures/test.ts";
+import { ROOT } from "../fixtures/test-stack.ts";
 
 const STATIC = path.join(ROOT, "apps/web/.next/static");
 /** Matches code that reads or declares a setting, but not a setting's name in a user-facing sentence. */
@@ -60,14 +60,14 @@ test("the sign-in form never puts the password in a URL when its scripts have no
 });
 
 test("no script or style sheet sent to browsers contains a secret or server-only code", async ({
-  house,
+  testStack,
 }) => {
   const secrets = ["auth.secret", "seal.keys", "ingest.token"].map((file) =>
-    readFileSync(path.join(house.dataDir, file), "utf8").trim(),
+    readFileSync(path.join(testStack.dataDir, file), "utf8").trim(),
   );
   const keys = secrets.flatMap((text) => text.split(/[,:]/)).filter((part) => part.length >= 16);
   const { databaseUrl } = JSON.parse(
-    readFileSync(path.join(house.dataDir, "running.json"), "utf8"),
+    readFileSync(path.join(testStack.dataDir, "running.json"), "utf8"),
   );
   const { password } = new URL(databaseUrl);
   const ours = ["INSERT INTO sagascope", "BETTER_AUTH_SECRET", "DATABASE_URL", "node:crypto"];

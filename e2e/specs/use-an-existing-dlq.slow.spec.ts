@@ -9,15 +9,15 @@ import {
   isServerMissing,
   TEST_RABBITMQ_URL,
 } from "../../packages/core/src/testing/fixtures/test-servers.ts";
-import { ROOT } from "../fixtures/house.ts";
 import { expect, test } from "../fixtures/test.ts";
+import { ROOT } from "../fixtures/test-stack.ts";
 
 const EXAMPLE = path.join(ROOT, "examples/dead-letter-queue");
 
 // This spec adds a second project to the shared console, so its file name must sort after the other specs.
 test("imports the example's RabbitMQ dead-letter queue, edits one order and replays another", async ({
   page,
-  house,
+  testStack,
   letters,
   letter,
   database,
@@ -28,8 +28,8 @@ test("imports the example's RabbitMQ dead-letter queue, edits one order and repl
     ...process.env,
     AMQP_URL: TEST_RABBITMQ_URL,
     BILLING_QUEUE: rabbit.origin,
-    SAGASCOPE_DATA: house.dataDir,
-    SAGASCOPE_SEAL_KEYS: readFileSync(dataFolderAt(house.dataDir).sealKeysFile, "utf8").trim(),
+    SAGASCOPE_DATA: testStack.dataDir,
+    SAGASCOPE_SEAL_KEYS: readFileSync(dataFolderAt(testStack.dataDir).sealKeysFile, "utf8").trim(),
   };
   const stops: (() => Promise<unknown>)[] = [];
   const run = (...args: string[]) => {

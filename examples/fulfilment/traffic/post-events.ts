@@ -1,7 +1,7 @@
 import type { CloudEvent } from "./order-events.ts";
 
 /** The console's HTTP event endpoint. */
-export interface EventDoor {
+export interface ShopEventEndpoint {
   readonly url: string;
   readonly token: string;
 }
@@ -20,7 +20,7 @@ const RETRYABLE_STATUSES = new Set([408, 429, 500, 502, 503, 504]);
  * several. Safe to repeat, because events are deduplicated by id.
  */
 export async function postEvents(
-  endpoint: EventDoor,
+  endpoint: ShopEventEndpoint,
   events: readonly CloudEvent[],
 ): Promise<PostOutcome> {
   const [only] = events;

@@ -113,11 +113,14 @@ export {
   type TokenScope,
   verifyApiToken,
 } from "./stores/postgres/access/api-tokens.ts";
-export { endTokensOf, PERSONAL_SCOPES } from "./stores/postgres/access/end-tokens-of.ts";
 export { findTokenOwners } from "./stores/postgres/access/find-token-owners.ts";
 export { type ApiTokenView, listApiTokens } from "./stores/postgres/access/list-api-tokens.ts";
 export { revokeApiToken } from "./stores/postgres/access/revoke-api-token.ts";
-export { forgetOldRateLimits, takePermits } from "./stores/postgres/access/take-permits.ts";
+export {
+  PERSONAL_SCOPES,
+  revokePersonalTokens,
+} from "./stores/postgres/access/revoke-personal-tokens.ts";
+export { deleteExpiredRateLimits, takePermits } from "./stores/postgres/access/take-permits.ts";
 export type { TokenLimits } from "./stores/postgres/access/token-limits.ts";
 export { openChannel } from "./stores/postgres/alerts/channel-secrets.ts";
 export {
@@ -147,19 +150,19 @@ export { canListen } from "./stores/postgres/connections/can-listen.ts";
 export { CONSOLE_POOL } from "./stores/postgres/connections/open-pool.ts";
 export { type CountedSpan, readCounts, readTotals } from "./stores/postgres/counts/read-counts.ts";
 export { archiveLetters } from "./stores/postgres/dead-letters/archive-letters.ts";
+export {
+  assignLetterGroup,
+  assignSelection,
+  type CauseTriage,
+  findCauseTriage,
+  noteLetterGroup,
+} from "./stores/postgres/dead-letters/cause-triage.ts";
 export { chooseLetterProject } from "./stores/postgres/dead-letters/choose-project.ts";
 export {
   countLetters,
   countOpenLetters,
   type LetterCounts,
 } from "./stores/postgres/dead-letters/count-letters.ts";
-export {
-  assignLetterGroup,
-  assignSelection,
-  findLetterCare,
-  type LetterCare,
-  noteLetterGroup,
-} from "./stores/postgres/dead-letters/letter-care.ts";
 export {
   LETTER_STATES,
   type LetterSearch,
@@ -193,7 +196,7 @@ export {
   type UnsealRequest,
   unsealLetter,
 } from "./stores/postgres/dead-letters/unseal-letter.ts";
-export { forgetImport, importDocument } from "./stores/postgres/documents/imports.ts";
+export { deleteImportedDocument, importDocument } from "./stores/postgres/documents/imports.ts";
 export {
   type DocumentVersion,
   findDocument,
@@ -306,7 +309,6 @@ export {
 export { countDueTimers, type DueTimers } from "./stores/postgres/timers/count-due-timers.ts";
 export { findProjectKeyMismatch } from "./stores/postgres/workers/check-seal-keys.ts";
 export { endAbandonedSessions } from "./stores/postgres/workers/end-abandoned-sessions.ts";
-export { handBackLeases } from "./stores/postgres/workers/hand-back-leases.ts";
 export {
   type HeldInstances,
   listHeldInstances,
@@ -319,6 +321,7 @@ export {
 export { listStalledWork, type StalledWork } from "./stores/postgres/workers/list-stalled-work.ts";
 export { listWorkers, type WorkerView } from "./stores/postgres/workers/list-workers.ts";
 export { heldBecause } from "./stores/postgres/workers/missing-versions.ts";
+export { releaseWorkerLeases } from "./stores/postgres/workers/release-worker-leases.ts";
 export { retireWorker } from "./stores/postgres/workers/retire-worker.ts";
 export { workerIsAlive } from "./stores/postgres/workers/worker-is-alive.ts";
 export { runInSlices } from "./verify/pausable.ts";

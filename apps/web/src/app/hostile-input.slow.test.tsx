@@ -10,7 +10,7 @@ import {
   dispatchHostile,
   HOSTILE_COUNT,
   type HostileAnswer,
-  takeHostile,
+  ingestHostileRequests,
 } from "@/server/testing/hostile-flow.ts";
 import { readEnvelope, readLetter } from "@/server/testing/hostile-reads.ts";
 import { dangersIn, drawStill } from "@/trpc/testing/draw-still.tsx";
@@ -52,7 +52,7 @@ describe("thousands of hostile requests", () => {
     const counts = { asked: 0, taken: 0 };
     const envelopePages = createPageCheck();
     const letterPages = createPageCheck();
-    for await (const answers of takeHostile()) {
+    for await (const answers of ingestHostileRequests()) {
       for (const answer of answers) {
         const { kind } = answer.request;
         statuses.set(kind, (statuses.get(kind) ?? new Set()).add(statusOf(answer)));

@@ -10,10 +10,10 @@ import { eventually, startTestEngine } from "@sagascope/core/testing";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { createMachine, fromPromise } from "xstate";
 import { readEnvelopes } from "@/features/conversation-graph/layout/envelope-facts.ts";
-import { narrowDoors } from "@/server/access/narrow-doors.ts";
+import { narrowDatabase } from "@/server/access/narrow-database.ts";
 import { getConversation } from "@/server/reads/conversations/get-conversation.ts";
 import { getSkeleton } from "@/server/reads/conversations/get-skeleton.ts";
-import { listDeeds } from "@/server/reads/conversations/list-deeds.ts";
+import { listEnvelopeActivity } from "@/server/reads/conversations/list-envelope-activity.ts";
 import { getEnvelope } from "@/server/reads/envelopes/get-envelope.ts";
 import { listHistory } from "@/server/reads/instances/list-history.ts";
 import { listTimeline } from "@/server/reads/subjects/list-timeline.ts";
@@ -89,7 +89,7 @@ beforeAll(async () => {
 });
 afterAll(() => database.drop());
 
-const seenBy = (machine: string) => narrowDoors(database.pool, [machine]).prisma;
+const seenBy = (machine: string) => narrowDatabase(database.pool, [machine]).prisma;
 
 describe("events of three sources with one id and one subject", () => {
   it("show a limited role only its machine's event", async () => {
@@ -120,7 +120,10 @@ describe("events of three sources with one id and one subject", () => {
       takers,
     );
     expect(shown.map(({ letters }) => letters.length)).toEqual([0, 0, 1]);
-    const deeds = await listDeeds(prisma, { correlationId, seqs: boxes.map(({ seq }) => seq) });
+    const deeds = await listEnvelopeActivity(prisma, {
+      correlationId,
+      seqs: boxes.map(({ seq }) => seq),
+    });
     expect(deeds.map(({ taken }) => taken.map(({ machineId }) => machineId))).toEqual(takers);
     expect(deeds.map(({ calls }) => calls.map(({ src }) => src))).toEqual([
       ["score"],

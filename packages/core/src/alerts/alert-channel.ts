@@ -52,6 +52,6 @@ export interface AlertMessage {
 }
 
 /** A one-line summary: `[raised] mail: 3 new dead letters`. */
-export function lineOf({ kind, summary }: AlertMessage): string {
+export function alertSummaryLine({ kind, summary }: AlertMessage): string {
   return `[${kind}] ${summary}`;
 }

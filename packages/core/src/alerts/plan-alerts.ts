@@ -1,5 +1,5 @@
 import type { AlertReading, AlertRule, OpenAlert } from "./alert-rule.ts";
-import { summaryOf } from "./alert-words.ts";
+import { summaryOf } from "./alert-summary.ts";
 
 /**
  * How long a value must stay below the threshold before its alert recovers, so that a flapping signal notifies only

@@ -2,7 +2,7 @@ import { describe, expect, it, vi } from "vitest";
 import { silentLogger } from "../kernel/logger.ts";
 import type { AlertReading } from "./alert-rule.ts";
 import type { AlertStore, ClaimedNotice } from "./alert-store.ts";
-import { beginLook, outcomeOfFailure, RETRY_DELAYS_MS } from "./watch-alerts.ts";
+import { beginAlertEvaluation, outcomeOfFailure, RETRY_DELAYS_MS } from "./watch-alerts.ts";
 
 describe("a notification that could not be sent", () => {
   it("is retried with increasing delays", () => {
@@ -43,15 +43,15 @@ describe("an alert evaluation", () => {
     };
 
     due.push(notice("slow"));
-    const first = await beginLook(options);
+    const first = await beginAlertEvaluation(options);
     due.push(notice("quick"));
-    const second = await beginLook(options);
-    await second.told;
+    const second = await beginAlertEvaluation(options);
+    await second.sending;
 
     expect([first.changes, second.changes]).toEqual([1, 1]);
     expect(told).toEqual(["quick"]);
     answer();
-    await first.told;
+    await first.sending;
     expect(told).toEqual(["quick", "slow"]);
     expect(settled).toEqual(["quick", "slow"]);
   });
@@ -62,7 +62,7 @@ describe("an alert evaluation", () => {
     const problem = "its secrets cannot be decrypted";
     due.push({ ...notice("1"), channel: undefined, problem });
     const options = { store: { ...store, settleNotice }, owner: "w", logger: silentLogger };
-    await (await beginLook({ ...options, send: async () => undefined })).told;
+    await (await beginAlertEvaluation({ ...options, send: async () => undefined })).sending;
     expect(settleNotice).toHaveBeenCalledWith("1", {
       kind: "again",
       error: problem,

@@ -34,7 +34,7 @@ export interface AlertWatchOptions {
 }
 
 /** What one evaluation did. */
-export interface AlertLook {
+export interface AlertEvaluation {
   readonly leads: boolean;
   readonly changes: number;
   readonly notices: number;
@@ -44,12 +44,12 @@ export interface AlertLook {
  * Run one evaluation: if this process is the leader, evaluate all rules and send the due notifications. Notifications
  * are stored with their alert, so after a crash between the two steps the next evaluation by any process sends them.
  */
-export async function lookAtAlerts(
+export async function evaluateAlerts(
   options: AlertWatchOptions,
   now = new Date(),
-): Promise<AlertLook> {
-  const { told, ...look } = await beginLook(options, now);
-  await told;
+): Promise<AlertEvaluation> {
+  const { sending, ...look } = await beginAlertEvaluation(options, now);
+  await sending;
   return look;
 }
 
@@ -60,13 +60,13 @@ export async function lookAtAlerts(
  * @returns the counts, and `sending`, which resolves once every notification has been sent or rescheduled, and never
  *   rejects
  */
-export async function beginLook(
+export async function beginAlertEvaluation(
   options: AlertWatchOptions,
   now = new Date(),
-): Promise<AlertLook & { readonly told: Promise<void> }> {
+): Promise<AlertEvaluation & { readonly sending: Promise<void> }> {
   const { store, owner } = options;
   if (!(await store.lead(owner, LEAD_LEASE_MS))) {
-    return { leads: false, changes: 0, notices: 0, told: Promise.resolve() };
+    return { leads: false, changes: 0, notices: 0, sending: Promise.resolve() };
   }
   const rules = await store.rules();
   const open = await store.open();
@@ -75,8 +75,8 @@ export async function beginLook(
   if (changes.length > 0) await store.apply(owner, changes, now);
   await store.forget(RETENTION_MS);
   const notices = await store.claimNotices(NOTICES_MAX, VISIBILITY_TIMEOUT_MS);
-  const told = sendAll(options, notices);
-  return { leads: true, changes: changes.length, notices: notices.length, told };
+  const sending = sendAll(options, notices);
+  return { leads: true, changes: changes.length, notices: notices.length, sending };
 }
 
 /** A notification whose outcome could not be recorded becomes due again when its claim expires. */
@@ -84,8 +84,8 @@ async function sendAll(
   options: AlertWatchOptions,
   notices: readonly ClaimedNotice[],
 ): Promise<void> {
-  const told = await Promise.allSettled(notices.map((notice) => sendAndSettle(options, notice)));
-  for (const each of told) {
+  const sending = await Promise.allSettled(notices.map((notice) => sendAndSettle(options, notice)));
+  for (const each of sending) {
     if (each.status === "fulfilled") continue;
     options.logger.warn("could not record the result of an alert notification", {
       error: each.reason,

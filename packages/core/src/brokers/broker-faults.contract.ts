@@ -16,8 +16,8 @@ import { killedConsumerCase } from "./contract/killed-consumer.contract.ts";
 import {
   EACH,
   endedConsumerCase,
-  publishSurely,
-  runThrough,
+  publishWithRetry,
+  runUnderFault,
 } from "./contract/run-through.contract.ts";
 
 /** The faults that can be injected. An unsupported one is a string with the reason, which appears in a test title. */
@@ -54,14 +54,14 @@ export function brokerFaultsContract(can: FaultAbilities, open: () => BrokerFaul
   });
 
   it("loses nothing and keeps each subject's order while connections are cut [ORD-03]", async () => {
-    await runThrough(connect, async () => open().cut());
+    await runUnderFault(connect, async () => open().cut());
   });
 
   const unless = can.restarts === true ? "" : `; the server is not killed, because ${can.restarts}`;
   it(`loses nothing and keeps each subject's order while the server is unreachable${unless} [ORD-03]`, async () => {
     const [watching, topic] = [connect(), newTopic()];
     await watching.createTopics([topic]);
-    await runThrough(connect, async () => {
+    await runUnderFault(connect, async () => {
       open().away(true);
       try {
         await untilUnreachable(watching, topic);
@@ -76,7 +76,7 @@ export function brokerFaultsContract(can: FaultAbilities, open: () => BrokerFaul
     const [broker, topic] = [connect(options), newTopic()];
     await broker.createTopics([topic]);
     const numbers = Array.from({ length: EACH }, (_, n) => n);
-    for (const n of numbers) await publishSurely(broker, topic, "order-1", n);
+    for (const n of numbers) await publishWithRetry(broker, topic, "order-1", n);
     const subscription = broker.subscribe(topic, { windowMax: 8 });
     const first = await subscription.take(1);
     open().away(true);
@@ -175,7 +175,7 @@ function restartCases(connect: () => Broker, open: () => BrokerFaults): void {
   };
 
   it("loses nothing and keeps each subject's order when the server is killed and restarted [ORD-03]", async () => {
-    await runThrough(connect, restart);
+    await runUnderFault(connect, restart);
   });
 
   it("keeps confirmed messages in order across a kill and restart, as `survivesRestart` declares", async () => {
@@ -187,7 +187,7 @@ function restartCases(connect: () => Broker, open: () => BrokerFaults): void {
     const { survivesRestart } = broker.capabilities;
     // If the capability names a condition instead (Redis: `appendonly`), the test server meets it.
     expect([true, expect.stringContaining("appendonly")]).toContainEqual(survivesRestart);
-    await publishSurely(broker, topic, "order-1", EACH);
+    await publishWithRetry(broker, topic, "order-1", EACH);
     const numbers = (await consume(connect(), topic, EACH + 1)).map(numberOf);
     expect(numbers).toEqual(Array.from({ length: EACH + 1 }, (_, n) => n));
   });

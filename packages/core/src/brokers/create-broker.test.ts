@@ -22,7 +22,7 @@ function setup(
     readonly fetched?: () => Promise<void>;
   } = {},
 ) {
-  const told: string[] = [];
+  const events: string[] = [];
   let inflow: Inflow | undefined;
   let nowMs = 0;
   const driver: BrokerDriver = {
@@ -38,11 +38,11 @@ function setup(
         pause: async () => {
           if (options.bringsWhilePausing) given.push([arrivalOf("late-1", "late")]);
         },
-        close: async () => void told.push("closed"),
+        close: async () => void events.push("closed"),
       };
     },
     createTopics: async () => undefined,
-    close: async () => void told.push("disconnected"),
+    close: async () => void events.push("disconnected"),
   };
   const due: (() => void)[] = [];
   const after = (_delayMs: number, run: () => void) => {
@@ -53,9 +53,9 @@ function setup(
   const broker = createBroker(
     driver,
     {
-      onDisconnect: () => told.push("gone"),
-      onReconnect: () => told.push("back"),
-      onRefused: (error) => told.push(`refused: ${(error as Error).message}`),
+      onDisconnect: () => events.push("gone"),
+      onReconnect: () => events.push("back"),
+      onRefused: (error) => events.push(`refused: ${(error as Error).message}`),
       ...(options.logger === undefined ? {} : { logger: options.logger }),
     },
     clock,
@@ -64,16 +64,16 @@ function setup(
     body: Buffer.from(encodeEnvelope(createEnvelope({ type: "t", id: name, subject }))),
     headers: {},
     redeliveries: 0,
-    ack: async () => void told.push(`ack ${name}`),
+    ack: async () => void events.push(`ack ${name}`),
     requeue: async () => ({ kind: "kept" }),
     release: async (wasHandedOut) => {
       await turnOfTheLoop(); // simulates a round trip
-      told.push(`release ${name}${wasHandedOut ? " out" : ""}`);
+      events.push(`release ${name}${wasHandedOut ? " out" : ""}`);
     },
   });
   return {
     broker,
-    told,
+    events,
     bring: (...names: readonly [string, string][]) => {
       const arrivals = names.map(([name, subject]) => arrivalOf(name, subject));
       inflow?.push(arrivals);
@@ -96,14 +96,14 @@ const ids = (deliveries: readonly { readonly envelope: { readonly id: string } }
 
 describe("createBroker", () => {
   it("releases a message buffered for over half its lease, with its subject's later messages [BRK-28]", async () => {
-    const { broker, told, bring, pass } = setup();
+    const { broker, events, bring, pass } = setup();
     const subscription = broker.subscribe("t");
     bring(["a-1", "a"], ["a-2", "a"]);
     pass(LEASE_MS / 2 + 1);
     bring(["b-1", "b"]);
     expect(ids(await subscription.take(10))).toEqual(["b-1"]);
-    await eventually("both releases", async () => told.length === 2);
-    expect(told).toEqual(["release a-2", "release a-1"]);
+    await eventually("both releases", async () => events.length === 2);
+    expect(events).toEqual(["release a-2", "release a-1"]);
     expect(broker.held("t")).toBe(0);
   });
 
@@ -112,7 +112,7 @@ describe("createBroker", () => {
     const fetch = new Promise<void>((resolve) => {
       land = resolve;
     });
-    const { broker, told, bring, pass, inflow } = setup({ fetched: () => fetch });
+    const { broker, events, bring, pass, inflow } = setup({ fetched: () => fetch });
     const subscription = broker.subscribe("t");
     bring(["a-1", "a"], ["a-2", "a"]);
     pass(LEASE_MS / 2 + 1);
@@ -122,13 +122,13 @@ describe("createBroker", () => {
     bring(["a-3", "a"]);
     land();
     await eventually("room to fetch again", async () => inflow()?.room() !== 0);
-    expect(told).toEqual(["release a-3", "release a-2", "release a-1"]);
+    expect(events).toEqual(["release a-3", "release a-2", "release a-1"]);
     bring(["a-1", "a"]);
     expect(ids(await next)).toEqual(["a-1"]);
   });
 
   it("does not trust a renewal that completed after the lease expired [BRK-28]", async () => {
-    const { broker, told, bring, pass, expireTimers } = setup();
+    const { broker, events, bring, pass, expireTimers } = setup();
     const subscription = broker.subscribe("t");
     bring(["a-1", "a"]);
     pass(LEASE_MS + 1);
@@ -136,7 +136,7 @@ describe("createBroker", () => {
     await turnOfTheLoop();
     bring(["b-1", "b"]);
     expect(ids(await subscription.take(10))).toEqual(["b-1"]);
-    await eventually("the release", async () => told.includes("release a-1"));
+    await eventually("the release", async () => events.includes("release a-1"));
   });
 
   it("dispatches a message buffered for less than half its lease [BRK-28]", async () => {
@@ -148,7 +148,7 @@ describe("createBroker", () => {
   });
 
   it("rejects the ack of a message lost with its connection, and accepts the redelivery [BRK-09]", async () => {
-    const { broker, told, bring, inflow } = setup();
+    const { broker, events, bring, inflow } = setup();
     const subscription = broker.subscribe("t");
     const arrivals = bring(["a-1", "a"], ["a-2", "a"]);
     const [first] = await subscription.take(1);
@@ -159,29 +159,29 @@ describe("createBroker", () => {
     bring(["a-1", "a"]);
     const [again] = await subscription.take(1);
     await again?.ack();
-    expect(told).toContain("ack a-1");
+    expect(events).toContain("ack a-1");
   });
 
   it("releases messages that arrive during close before it closes the source [BRK-26]", async () => {
-    const { broker, told } = setup({ bringsWhilePausing: true });
+    const { broker, events } = setup({ bringsWhilePausing: true });
     broker.subscribe("t");
     await broker.close();
-    expect(told).toEqual(["release late-1", "closed", "disconnected"]);
+    expect(events).toEqual(["release late-1", "closed", "disconnected"]);
   });
 
   it("releases buffered messages on close, and in-flight ones after the drain timeout [BRK-26]", async () => {
-    const { broker, told, bring, expireTimers } = setup();
+    const { broker, events, bring, expireTimers } = setup();
     const subscription = broker.subscribe("t");
     bring(["a-1", "a"], ["a-2", "a"], ["b-1", "b"]);
     await subscription.take(1);
     await subscription.close();
-    expect(told.sort()).toEqual(["release a-2", "release b-1"]);
+    expect(events.sort()).toEqual(["release a-2", "release b-1"]);
     expect(await subscription.take(1)).toEqual([]);
     expect(broker.health().inFlight).toBe(1);
     void broker.close({ drainMs: 0 });
     expireTimers();
-    await eventually("the end", async () => told.includes("disconnected"));
-    expect(told.slice(2)).toEqual(["release a-1 out", "closed", "disconnected"]);
+    await eventually("the end", async () => events.includes("disconnected"));
+    expect(events.slice(2)).toEqual(["release a-1 out", "closed", "disconnected"]);
   });
 
   it("reports the start and end of an outage once, without logging text that may contain a password [BRK-32]", async () => {
@@ -189,7 +189,7 @@ describe("createBroker", () => {
     const log = (message: string, fields?: object) => lines.push(JSON.stringify([message, fields]));
     const logger = { debug: log, info: log, warn: log, error: log };
     let isDown = true;
-    const { broker, told } = setup({
+    const { broker, events } = setup({
       logger,
       publish: async () => {
         if (isDown) throw new BrokerUnavailableError("test", "no redis://user:hunter2@host");
@@ -199,11 +199,11 @@ describe("createBroker", () => {
     for (let tries = 0; tries < 3; tries += 1) {
       await expect(broker.publish("t", envelope)).rejects.toThrow(BrokerUnavailableError);
     }
-    expect([told, broker.health().healthy]).toEqual([["gone"], false]);
+    expect([events, broker.health().healthy]).toEqual([["gone"], false]);
     isDown = false;
     await broker.publish("t", envelope);
     await broker.publish("t", envelope);
-    expect([told, broker.health().healthy]).toEqual([["gone", "back"], true]);
+    expect([events, broker.health().healthy]).toEqual([["gone", "back"], true]);
     expect(lines).toHaveLength(2);
     expect(lines.join()).toContain("BrokerUnavailableError");
     expect(lines.join()).not.toContain("hunter2");
@@ -212,14 +212,14 @@ describe("createBroker", () => {
   it("logs a rejection once to the subscriber's logger, and is unhealthy until the operation succeeds [BRK-32]", () => {
     const lines: Record<string, unknown>[] = [];
     const logger = jsonLogger((line) => lines.push(JSON.parse(line)));
-    const { broker, told, inflow } = setup();
+    const { broker, events, inflow } = setup();
     broker.subscribe("t", { logger });
     const missing = new MissingExtraError("redis");
     for (let tries = 0; tries < 3; tries += 1) inflow()?.failed(missing);
 
     const problem = "package 'redis' is not installed, run: npm install redis";
     expect(broker.health()).toEqual({ healthy: false, inFlight: 0, problem });
-    expect(told).toEqual([`refused: ${problem}`]);
+    expect(events).toEqual([`refused: ${problem}`]);
     expect(lines).toMatchObject([{ level: "error", broker: "test", topic: "t", problem }]);
 
     inflow()?.failed(new BrokerRefusedError("test", "no right at redis://user:hunter2@host"));

@@ -90,7 +90,7 @@ export function createBroker(
       watch,
       clock,
       ...(onUndecodable === undefined ? {} : { onUndecodable }),
-      onHandedOut: (delivery) => settledBy.set(delivery, subscription),
+      onDispatched: (delivery) => settledBy.set(delivery, subscription),
       onEnd: () => subscriptions.delete(subscription),
     });
     subscriptions.add(subscription);

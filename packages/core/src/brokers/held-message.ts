@@ -46,7 +46,7 @@ export async function releaseAll(all: readonly Held[]): Promise<void> {
 }
 
 /** Pass an undecodable message to the hook that stores it. @throws if it was not stored */
-export async function tellUndecodable(
+export async function reportUndecodable(
   { arrival, problem }: Held,
   to: {
     readonly topic: string;

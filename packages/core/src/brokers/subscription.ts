@@ -6,7 +6,7 @@ import type { BrokerDriver, BrokerSource, Inflow } from "./broker-driver.ts";
 import type { BrokerClock, BrokerOptions } from "./broker-options.ts";
 import type { ConnectionWatch, WatchedPart } from "./connection-watch.ts";
 import { BrokerUnavailableError, MessageNotStoredError } from "./errors.ts";
-import { type Held, ignoring, releaseAll, tellUndecodable, toHeld } from "./held-message.ts";
+import { type Held, ignoring, releaseAll, reportUndecodable, toHeld } from "./held-message.ts";
 import { createLanes } from "./lanes.ts";
 import { rawMessageOf, stampAttempt } from "./read-arrival.ts";
 
@@ -25,7 +25,7 @@ export interface SubscriptionParts extends Pick<BrokerOptions, "onUndecodable"> 
   readonly maxBytes: number;
   readonly watch: ConnectionWatch;
   readonly clock: BrokerClock;
-  readonly onHandedOut: (delivery: BrokerDelivery) => void;
+  readonly onDispatched: (delivery: BrokerDelivery) => void;
   /** Called once all of the subscription's resources are released. */
   readonly onEnd: () => void;
 }
@@ -156,7 +156,7 @@ export function createSubscription(parts: SubscriptionParts): SubscriptionInUse 
   const record = async (held: Held): Promise<void> => {
     recording.add(held);
     try {
-      await tellUndecodable(held, parts);
+      await reportUndecodable(held, parts);
       storing.worked();
       await held.arrival.ack().then(settling.worked, settling.failed);
       lanes.free(held.lane);
@@ -187,7 +187,7 @@ export function createSubscription(parts: SubscriptionParts): SubscriptionInUse 
         settle(delivery, requeue ? { kind: "requeue", delayMs } : { kind: "ack" }),
     };
     inFlight.set(delivery, held);
-    parts.onHandedOut(delivery);
+    parts.onDispatched(delivery);
     return delivery;
   };
 

@@ -29,7 +29,7 @@ export function joinPath(path: string, key: string): string {
 }
 
 /** Format a value briefly for an error message. */
-export function shown(value: unknown): string {
+export function describeChartValue(value: unknown): string {
   if (typeof value === "string") return `'${value.length > 60 ? `${value.slice(0, 60)}…` : value}'`;
   if (Array.isArray(value)) return "an array";
   if (value !== null && typeof value === "object") return "an object";

@@ -1,6 +1,6 @@
 import { isAsyncFunction, problemOfAction } from "./builtin-actions.ts";
 import type { ChartAction } from "./chart.ts";
-import { type ChartProblems, joinPath, shown } from "./chart-problems.ts";
+import { type ChartProblems, describeChartValue, joinPath } from "./chart-problems.ts";
 import type { MachineLogic } from "./logic.ts";
 import type { IndexedState, StateIndex } from "./state-index.ts";
 import { transitionGroupsOf } from "./state-transitions.ts";
@@ -13,7 +13,10 @@ export function checkLogic(index: StateIndex, logic: MachineLogic, problems: Cha
   checkValues(logic, problems);
   const code = index.root.state.meta?.contextCode;
   if (code !== undefined && logic.context === undefined) {
-    problems.add("context", `is the editor's code ${shown(code)}; give its value in logic.context`);
+    problems.add(
+      "context",
+      `is the editor's code ${describeChartValue(code)}; give its value in logic.context`,
+    );
   }
   for (const state of index.all) checkStateNames(state, logic, problems);
 }
@@ -50,7 +53,7 @@ function checkStateNames(state: IndexedState, logic: MachineLogic, problems: Cha
     place: string,
   ) => {
     if (!Object.hasOwn(logic[kind] ?? {}, name)) {
-      problems.add(place, `${shown(name)} is not in logic.${kind}`);
+      problems.add(place, `${describeChartValue(name)} is not in logic.${kind}`);
     }
   };
   const needActions = (actions: readonly ChartAction[] | undefined, place: string) => {

@@ -1,5 +1,5 @@
 import type { Chart } from "./chart.ts";
-import { type ChartProblems, joinPath, shown } from "./chart-problems.ts";
+import { type ChartProblems, describeChartValue, joinPath } from "./chart-problems.ts";
 import { checkDeferral } from "./deferrals.ts";
 import {
   ancestorsOf,
@@ -22,7 +22,10 @@ export function checkStates(chart: Chart, problems: ChartProblems): void {
   }
   for (const state of index.all) {
     if (index.byId.get(state.id) !== state) {
-      problems.add(joinPath(state.place, "id"), `state id ${shown(state.id)} is used twice`);
+      problems.add(
+        joinPath(state.place, "id"),
+        `state id ${describeChartValue(state.id)} is used twice`,
+      );
     }
     checkTargets(index, state, problems);
     checkHistory(index, state, problems);
@@ -57,7 +60,7 @@ function checkHistory(index: StateIndex, state: IndexedState, problems: ChartPro
       const place = joinPath(state.place, "target");
       problems.add(
         place,
-        `${shown(target)} must be a state inside '${parent?.path}' and not a history state`,
+        `${describeChartValue(target)} must be a state inside '${parent?.path}' and not a history state`,
       );
     }
   }
@@ -69,7 +72,10 @@ function checkInitial({ state, children, place }: IndexedState, problems: ChartP
   const key = typeof initial === "string" ? initial : initial?.target;
   const first = children.find(({ keys }) => keys.at(-1) === key);
   if (first?.kind !== "history" || first.state.target !== undefined) return;
-  problems.add(joinPath(place, "initial"), `${shown(key)} is a history state without a target`);
+  problems.add(
+    joinPath(place, "initial"),
+    `${describeChartValue(key)} is a history state without a target`,
+  );
 }
 
 function checkTarget(
@@ -82,7 +88,8 @@ function checkTarget(
   const found: IndexedState[] = [];
   for (const target of targets ?? []) {
     const state = findTarget(index, source, target);
-    if (state === undefined) problems.add(place, `${shown(target)} is not a state${hint(source)}`);
+    if (state === undefined)
+      problems.add(place, `${describeChartValue(target)} is not a state${hint(source)}`);
     else found.push(state);
   }
   for (const [at, state] of found.entries()) {
@@ -109,7 +116,10 @@ function checkInvokeIds(index: StateIndex, problems: ChartProblems): void {
       const clash = others.find((other) => other !== state && canBeActiveTogether(other, state));
       if (clash !== undefined) {
         const place = `${joinPath(state.place, "invoke")}[${at}].id`;
-        problems.add(place, `${shown(id)} is also a service of '${clash.path}', active at once`);
+        problems.add(
+          place,
+          `${describeChartValue(id)} is also a service of '${clash.path}', active at once`,
+        );
       }
       users.set(id, [...others, state]);
     }

@@ -14,7 +14,7 @@ import { type PublicationSpec, publicationsOf } from "./publications.ts";
 import { indexStates, type StateIndex } from "./state-index.ts";
 import { type TimerDeclaration, transitionGroupsOf } from "./state-transitions.ts";
 import { structureHashOf } from "./structure-hash.ts";
-import { type WitnessStand, witnessed, witnessedAction } from "./witness.ts";
+import { type WitnessSlot, witnessed, witnessedAction } from "./witness.ts";
 import { bindVersion } from "./xstate/bind-version.ts";
 import { derivedFactsOf } from "./xstate/derived-facts.ts";
 import type { LoadedMachine } from "./xstate/loaded-machine.ts";
@@ -36,7 +36,7 @@ export interface MachineInternals {
   /** See {@link VersionOptions}. */
   readonly addedFields?: readonly AddedField[] | undefined;
   /** Holds the witness that records which user logic the current step runs. */
-  readonly witness: WitnessStand;
+  readonly witness: WitnessSlot;
   readonly redact: (value: JsonValue) => JsonValue;
 }
 
@@ -88,7 +88,7 @@ export function compileChart(
     problems.add("", "was derived from an XState machine, and runs only with fromXState()");
   } else if (tree === undefined) checkLogic(index, logic, problems);
   problems.throwIfAny(parsed.id);
-  const witness: WitnessStand = {};
+  const witness: WitnessSlot = {};
   return {
     id: parsed.id,
     chart: parsed,
@@ -127,7 +127,7 @@ function createInterpreter(
   chart: Chart,
   index: StateIndex,
   logic: MachineLogic,
-  witness: WitnessStand,
+  witness: WitnessSlot,
 ): AnyStateMachine {
   const services = Object.keys(logic.services ?? {});
   const implementations = {
@@ -149,7 +149,7 @@ function pick<T, R>(record: Readonly<Record<string, T>> = {}, map: (value: T) =>
 }
 
 /** XState evaluates its built-in guards (`and`, `not`) through their `check` method. */
-function witnessedGuard(guard: Guard, witness: WitnessStand): Guard {
+function witnessedGuard(guard: Guard, witness: WitnessSlot): Guard {
   if (!("check" in guard)) return witnessed(synchronous(guard), witness);
   const check = witnessed(guard.check as (...args: unknown[]) => unknown, witness);
   return Object.assign(() => true, guard, { check });

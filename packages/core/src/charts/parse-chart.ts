@@ -1,5 +1,5 @@
 import type { Chart } from "./chart.ts";
-import { type ChartProblems, collectProblems, shown } from "./chart-problems.ts";
+import { type ChartProblems, collectProblems, describeChartValue } from "./chart-problems.ts";
 import { checkJson } from "./check-json.ts";
 import { checkStates } from "./check-states.ts";
 import { parseStateBody, STATE_KEYS } from "./parse-state.ts";
@@ -33,7 +33,8 @@ const ROOT_KEYS = new Set([...STATE_KEYS, "version", "context", ...IGNORED_KEYS]
 export function parseChart(json: unknown): Chart {
   const problems = collectProblems();
   const isSafe = checkJson(json, problems);
-  if (isSafe && !isRecord(json)) problems.add("", `must be a JSON object, got ${shown(json)}`);
+  if (isSafe && !isRecord(json))
+    problems.add("", `must be a JSON object, got ${describeChartValue(json)}`);
   problems.throwIfAny(undefined);
   const chart = parseRoot(json as Record<string, unknown>, problems);
   problems.throwIfAny(chart.id);

@@ -1,6 +1,6 @@
 import { isReservedEventName } from "../envelope/event-names.ts";
 import type { ChartInvoke, ChartTransition } from "./chart.ts";
-import { shown } from "./chart-problems.ts";
+import { describeChartValue } from "./chart-problems.ts";
 import { parseTransitions } from "./parse-transition.ts";
 import { isRecord, type Place, placeAt, placeOf } from "./parse-values.ts";
 
@@ -34,7 +34,7 @@ export function parseEvents(
   };
   if (value === undefined || value === null) return parsed;
   if (!isRecord(value)) {
-    place.problems.add(place.path, `must be an object of events, got ${shown(value)}`);
+    place.problems.add(place.path, `must be an object of events, got ${describeChartValue(value)}`);
     return parsed;
   }
   for (const [key, transitions] of Object.entries(value)) {
@@ -106,7 +106,7 @@ function delayedTransitions(value: unknown, place: Place) {
       .map(([delay, transitions]) => ({ delay, transitions, at: placeOf(place, delay) }));
   }
   if (!Array.isArray(value)) {
-    place.problems.add(place.path, `must be an object or a list, got ${shown(value)}`);
+    place.problems.add(place.path, `must be an object or a list, got ${describeChartValue(value)}`);
     return [];
   }
   return value.map((item: unknown, index) => {
@@ -118,12 +118,15 @@ function delayedTransitions(value: unknown, place: Place) {
 function parseDelay(delay: unknown, place: Place): string | undefined {
   const isText = typeof delay === "string" && delay.trim() !== "";
   if (!isText && typeof delay !== "number") {
-    place.problems.add(place.path, `a delay must be milliseconds or a name, got ${shown(delay)}`);
+    place.problems.add(
+      place.path,
+      `a delay must be milliseconds or a name, got ${describeChartValue(delay)}`,
+    );
     return undefined;
   }
   const ms = Number(delay);
   if (Number.isNaN(ms)) return String(delay);
   if (Number.isFinite(ms) && ms >= 0) return String(ms);
-  place.problems.add(place.path, `a delay must be at least 0 ms, got ${shown(delay)}`);
+  place.problems.add(place.path, `a delay must be at least 0 ms, got ${describeChartValue(delay)}`);
   return undefined;
 }

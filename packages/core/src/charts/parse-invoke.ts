@@ -1,5 +1,5 @@
 import type { ChartInvoke } from "./chart.ts";
-import { shown } from "./chart-problems.ts";
+import { describeChartValue } from "./chart-problems.ts";
 import { parseTransitions } from "./parse-transition.ts";
 import {
   compact,
@@ -23,7 +23,10 @@ export function parseInvokes(value: unknown, stateId: string, place: Place): Cha
   );
   for (const [index, { id }] of invokes.entries()) {
     if (invokes.findIndex((other) => other.id === id) < index) {
-      place.problems.add(placeAt(place, index).path, `invoke id ${shown(id)} is used twice`);
+      place.problems.add(
+        placeAt(place, index).path,
+        `invoke id ${describeChartValue(id)} is used twice`,
+      );
     }
   }
   return invokes;
@@ -31,7 +34,10 @@ export function parseInvokes(value: unknown, stateId: string, place: Place): Cha
 
 function parseInvoke(value: unknown, defaultId: string, place: Place): ChartInvoke | undefined {
   if (!isRecord(value)) {
-    place.problems.add(place.path, `must be an object with a src, got ${shown(value)}`);
+    place.problems.add(
+      place.path,
+      `must be an object with a src, got ${describeChartValue(value)}`,
+    );
     return undefined;
   }
   refuseUnknownKeys(value, INVOKE_KEYS, place);
@@ -54,7 +60,7 @@ function parseSource(value: unknown, place: Place): string | undefined {
   if (isObject) refuseUnknownKeys(value, new Set(["type"]), place);
   const src = parseName(isObject ? value.type : value, place);
   if (src?.startsWith("xstate.") === true) {
-    place.problems.add(place.path, `${shown(src)} is a reserved name`);
+    place.problems.add(place.path, `${describeChartValue(src)} is a reserved name`);
   }
   return src;
 }

@@ -1,5 +1,5 @@
 import type { ChartInitial, ChartState } from "./chart.ts";
-import { shown } from "./chart-problems.ts";
+import { describeChartValue } from "./chart-problems.ts";
 import { parseAfter, parseEvents } from "./parse-events.ts";
 import { parseInvokes } from "./parse-invoke.ts";
 import { parseActions, parseTargets, parseTransitions } from "./parse-transition.ts";
@@ -29,7 +29,7 @@ const HISTORY_REFUSES = [...FINAL_REFUSES, "on", "entry", "exit"];
 /** Parse a non-root state. `defaultId` is the id that XState uses if the state has none. */
 export function parseState(value: unknown, defaultId: string, place: Place): ChartState {
   if (!isRecord(value)) {
-    place.problems.add(place.path, `must be a state object, got ${shown(value)}`);
+    place.problems.add(place.path, `must be a state object, got ${describeChartValue(value)}`);
     return {};
   }
   refuseUnknownKeys(value, KNOWN_KEYS, place);
@@ -73,7 +73,7 @@ function parseStates(value: unknown, idBase: string, place: Place): Record<strin
   const states: Record<string, ChartState> = {};
   if (value === undefined || value === null) return states;
   if (!isRecord(value)) {
-    place.problems.add(place.path, `must be an object of states, got ${shown(value)}`);
+    place.problems.add(place.path, `must be an object of states, got ${describeChartValue(value)}`);
     return states;
   }
   for (const [key, state] of Object.entries(value)) {
@@ -99,7 +99,10 @@ function parseType(
   const type = value.type ?? implied;
   const typePath = placeOf(place, "type").path;
   if (!TYPES.includes(String(type))) {
-    place.problems.add(typePath, `must be one of ${TYPES.join(", ")}, got ${shown(type)}`);
+    place.problems.add(
+      typePath,
+      `must be one of ${TYPES.join(", ")}, got ${describeChartValue(type)}`,
+    );
   }
   if ((type === "parallel" || type === "compound") && !hasChildren) {
     place.problems.add(typePath, `a ${type} state needs states`);
@@ -160,7 +163,7 @@ function parseInitial(
   const target = parseName(targetText, at);
   if (target === undefined) return undefined;
   if (isCompound && !Object.hasOwn(states, target)) {
-    place.problems.add(at.path, `${shown(target)} is not a state here`);
+    place.problems.add(at.path, `${describeChartValue(target)} is not a state here`);
   }
   const actions = parseActions(source.actions, placeOf(at, "actions"));
   return actions.length === 0 ? target : { target, actions };

@@ -1,5 +1,5 @@
 import type { ChartAction, ChartGuard, ChartTransition } from "./chart.ts";
-import { shown } from "./chart-problems.ts";
+import { describeChartValue } from "./chart-problems.ts";
 import {
   compact,
   copyJson,
@@ -34,7 +34,10 @@ export function parseTransitions(value: unknown, place: Place): ChartTransition[
 function parseTransition(value: unknown, place: Place): ChartTransition | undefined {
   if (typeof value === "string") return parseTransition({ target: value }, place);
   if (!isRecord(value)) {
-    place.problems.add(place.path, `must be a target or a transition object, got ${shown(value)}`);
+    place.problems.add(
+      place.path,
+      `must be a target or a transition object, got ${describeChartValue(value)}`,
+    );
     return undefined;
   }
   refuseUnknownKeys(value, TRANSITION_KEYS, place);
@@ -78,7 +81,7 @@ function parseReference(value: unknown, kind: string, place: Place): ChartAction
   if (typeof value !== "string" && !isRecord(value)) {
     place.problems.add(
       place.path,
-      `must name ${kind === "action" ? "an action" : "a guard"}, got ${shown(value)}`,
+      `must name ${kind === "action" ? "an action" : "a guard"}, got ${describeChartValue(value)}`,
     );
     return undefined;
   }
@@ -87,7 +90,7 @@ function parseReference(value: unknown, kind: string, place: Place): ChartAction
   const type = parseName(source.type, typeof value === "string" ? place : placeOf(place, "type"));
   if (type === undefined) return undefined;
   if (ENGINE_NAME.test(type)) {
-    place.problems.add(place.path, `${shown(type)} is a reserved name`);
+    place.problems.add(place.path, `${describeChartValue(type)} is a reserved name`);
   }
   return source.params === undefined ? { type } : { type, params: copyJson(source.params) };
 }
@@ -97,7 +100,10 @@ function parseReenter(value: Record<string, unknown>, place: Place): true | unde
   for (const key of ["reenter", "internal"]) {
     const flag = value[key];
     if (flag !== undefined && typeof flag !== "boolean") {
-      place.problems.add(placeOf(place, key).path, `must be true or false, got ${shown(flag)}`);
+      place.problems.add(
+        placeOf(place, key).path,
+        `must be true or false, got ${describeChartValue(flag)}`,
+      );
     }
   }
   return value.reenter === true || value.internal === false ? true : undefined;

@@ -1,5 +1,5 @@
 import type { JsonObject, JsonValue } from "../kernel/json.ts";
-import { type ChartProblems, joinPath, shown } from "./chart-problems.ts";
+import { type ChartProblems, describeChartValue, joinPath } from "./chart-problems.ts";
 
 /** The current path in the chart, and the problem list shared by the whole parse. */
 export interface Place {
@@ -43,14 +43,14 @@ export function refuseUnknownKeys(
 /** Parse a non-empty string. Otherwise report a problem and return undefined. */
 export function parseName(value: unknown, place: Place): string | undefined {
   if (typeof value === "string" && value !== "") return value;
-  place.problems.add(place.path, `must be a non-empty string, got ${shown(value)}`);
+  place.problems.add(place.path, `must be a non-empty string, got ${describeChartValue(value)}`);
   return undefined;
 }
 
 /** Parse an optional string. */
 export function parseText(value: unknown, place: Place): string | undefined {
   if (value === undefined || value === null || typeof value === "string") return value ?? undefined;
-  place.problems.add(place.path, `must be a string, got ${shown(value)}`);
+  place.problems.add(place.path, `must be a string, got ${describeChartValue(value)}`);
   return undefined;
 }
 
@@ -58,7 +58,7 @@ export function parseText(value: unknown, place: Place): string | undefined {
 export function parseObject(value: unknown, place: Place): JsonObject | undefined {
   if (value === undefined || value === null) return undefined;
   if (isRecord(value)) return copyJson(value) as JsonObject;
-  place.problems.add(place.path, `must be an object, got ${shown(value)}`);
+  place.problems.add(place.path, `must be an object, got ${describeChartValue(value)}`);
   return undefined;
 }
 

@@ -11,7 +11,7 @@ export interface Witness {
 }
 
 /** Holds the current step's witness. Steps are synchronous, so there is at most one. */
-export interface WitnessStand {
+export interface WitnessSlot {
   current?: Witness | undefined;
 }
 
@@ -40,7 +40,7 @@ type ResolveArgs = [
 ];
 
 /** Wrap a built-in XState action so that it notifies the witness before it resolves. */
-export function witnessedAction(action: Resolvable, slot: WitnessStand): Resolvable {
+export function witnessedAction(action: Resolvable, slot: WitnessSlot): Resolvable {
   const resolve = (...[scope, snapshot, args, params, , extra]: ResolveArgs): unknown => {
     if (isAssign(action)) slot.current?.assigned(action, params, args.event);
     else slot.current?.decided();
@@ -52,7 +52,7 @@ export function witnessedAction(action: Resolvable, slot: WitnessStand): Resolva
 /** Wrap a function that affects the step's outcome, so that it calls `decided()` on the witness. */
 export function witnessed<Args extends unknown[], Result>(
   ask: (...args: Args) => Result,
-  slot: WitnessStand,
+  slot: WitnessSlot,
 ): (...args: Args) => Result {
   return (...args) => {
     slot.current?.decided();

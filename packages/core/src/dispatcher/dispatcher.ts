@@ -8,7 +8,7 @@ import type { BatchResult } from "./batches/batch-result.ts";
 import { createInstanceCache } from "./batches/instance-cache.ts";
 import { createLaneRuns, type Followers } from "./batches/lane-runs.ts";
 import {
-  isForgotten,
+  dropsLaneBuffer,
   isRelayOutage,
   type ResultSettling,
   settleResult,
@@ -21,20 +21,20 @@ import { laneOf, type Work } from "./batches/work.ts";
 import { createConditions } from "./conditions.ts";
 import { type DispatcherLimits, nextBatchSize, RELAY_RESULTS_MAX } from "./dispatcher-limits.ts";
 import { createOutage } from "./failures/outage.ts";
-import { createSuspectTurns } from "./failures/suspect-turns.ts";
+import { createSuspectScheduler } from "./failures/suspect-scheduler.ts";
 import { tryAlone } from "./failures/try-alone.ts";
 import { createHeldWorkLog } from "./held-work-log.ts";
 import { createDeliveryClaim } from "./lanes/delivery-claim.ts";
 import { createLaneReader } from "./lanes/lane-reader.ts";
 import { createLanes } from "./lanes/lanes.ts";
-import { onceATurn } from "./lanes/once-a-turn.ts";
+import { oncePerTurn } from "./lanes/once-per-turn.ts";
 import { createRedeliveryWatch } from "./lanes/redelivery-watch.ts";
 import { shardChangeOf } from "./lanes/shard-change.ts";
 import { createWakeTimer } from "./lanes/wake-timer.ts";
 import type { EffectCalls } from "./planning/effect-calls.ts";
 import type { PlanEnvironment } from "./planning/plan-environment.ts";
 import { createRelayOffers } from "./relays/relay-offers.ts";
-import { tellHook } from "./tell-hook.ts";
+import { callResultHook } from "./result-hook.ts";
 
 /** Delay before held work is retried. */
 const HOLD_MS = 500;
@@ -97,13 +97,13 @@ export function createDispatcher(deps: DispatcherDependencies): Dispatcher {
   const logHeld = createHeldWorkLog(logger, nowMs);
   const batchDeps = { env, store, prepareCharts, cache, redeliveries };
   const runs = createLaneRuns({ ...batchDeps, following: lanes.following, nowMs });
-  const isQuiet = () => batches + backgroundTasks + offers.underWay() + ready.length === 0;
+  const isQuiet = () => batches + backgroundTasks + offers.inFlight() + ready.length === 0;
 
   const pumpNow = (): void => {
     if (isClosed) return;
     if (!suspects.isAlone() && outage.isOver() && !suspectIsNext()) {
       startBatches();
-      if (isQuiet()) suspects.othersHadTheirs();
+      if (isQuiet()) suspects.noteNormalTurn();
       suspectIsNext();
     }
     scheduleDue();
@@ -111,26 +111,27 @@ export function createDispatcher(deps: DispatcherDependencies): Dispatcher {
   };
 
   /** Deferred, so that work arriving in the same event-loop turn is batched. */
-  const pump = onceATurn(pumpNow);
+  const pump = oncePerTurn(pumpNow);
 
   const startBatches = (): void => {
     while (batches === 0 || (batches < limits.batchesMax && isWorthOneMore())) {
       const works: Work[] = ready.splice(0, RELAY_RESULTS_MAX);
       const only = stopped ? "results" : undefined;
-      const size = nextBatchSize(limits, lanes.ableLanes(nowMs()), batches);
+      const size = nextBatchSize(limits, lanes.dueLaneCount(nowMs()), batches);
       works.push(...lanes.takeReady(size - works.length, nowMs(), only));
       if (works.length === 0) break;
-      suspects.othersHadTheirs();
+      suspects.noteNormalTurn();
       batches += 1;
       void run(works).finally(() => {
         batches -= 1;
-        if (isReadRequested || lanes.hungry(nowMs()).length > 0 || reader.isHungry()) read(false);
+        if (isReadRequested || lanes.refillable(nowMs()).length > 0 || reader.needsRefill())
+          read(false);
         pumpNow();
       });
     }
   };
 
-  const isWorthOneMore = () => ready.length + lanes.ableLanes(nowMs()) >= limits.besideMin;
+  const isWorthOneMore = () => ready.length + lanes.dueLaneCount(nowMs()) >= limits.besideMin;
 
   const suspectIsNext = (): boolean => !stopped && suspects.isNext();
 
@@ -179,11 +180,11 @@ export function createDispatcher(deps: DispatcherDependencies): Dispatcher {
 
   const settle = (settling: ResultSettling, result: BatchResult): void => {
     const { work } = result;
-    tellHook(deps.onResult, logger, result);
+    callResultHook(deps.onResult, logger, result);
     if (result.kind === "held" && !isRelayOutage(result)) logHeld(work, result.why);
     settleResult(settling, result);
     // The lane's remaining deliveries are reread in order, so a read in flight is stale.
-    if (isForgotten(result)) reader.discard();
+    if (dropsLaneBuffer(result)) reader.discard();
     if (result.kind === "committed") wakeForTimers(result.plan.commit);
   };
 
@@ -220,7 +221,7 @@ export function createDispatcher(deps: DispatcherDependencies): Dispatcher {
     },
   });
 
-  const suspects = createSuspectTurns({
+  const suspects = createSuspectScheduler({
     lanes,
     nowMs,
     isQuiet,
@@ -244,7 +245,7 @@ export function createDispatcher(deps: DispatcherDependencies): Dispatcher {
     readAfterCommands();
   };
 
-  const readAfterCommands = onceATurn(() => read(true));
+  const readAfterCommands = oncePerTurn(() => read(true));
 
   const readAndPump = (): void => {
     read(true);

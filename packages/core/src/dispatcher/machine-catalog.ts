@@ -12,7 +12,7 @@ import { earlierChartsOf, judgeCode, missingCodeText } from "./judge-code.ts";
 import { buildMachineRuntime, type MachineCatalog, type MachineLookup } from "./machine-runtime.ts";
 
 /** A catalog that loads and compiles chart versions on demand. */
-export interface LearningCatalog extends MachineCatalog {
+export interface LazyMachineCatalog extends MachineCatalog {
   /** Load and compile uncached versions. A version that fails to compile is cached as missing, with the reason. */
   prepare(chartIds: readonly number[]): Promise<void>;
 }
@@ -29,7 +29,7 @@ export function createMachineCatalog(
   redactFor: (machineId: string) => (value: JsonValue) => JsonValue,
   onMissing?: (chartId: number, why: string) => void,
   onRisk?: (risk: string) => void,
-): LearningCatalog {
+): LazyMachineCatalog {
   const byMachine = new Map(definitions.map((definition) => [machineIdOf(definition), definition]));
   const known = new Map<number, MachineLookup>();
   const currentIds = new Map(current.map((record) => [record.machineId, record.id]));

@@ -50,7 +50,7 @@ function setUp(concurrency = 10) {
     logger: silentLogger,
     concurrency,
     onResult: ({ id }) => results.push(id),
-    onPutOff: () => undefined,
+    onRescheduled: () => undefined,
     onEnded: () => ended(),
   });
   const effect = (id: string): EffectRecord => {

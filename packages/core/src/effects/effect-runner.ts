@@ -11,7 +11,7 @@ import { createCallLog } from "./call-log.ts";
 import { StateLeftError, WorkerStoppingError } from "./errors.ts";
 import { createItemCalls } from "./item-calls.ts";
 import { noteLate } from "./record-late.ts";
-import { type EffectRunnerDependencies, isDeadly, policyOf, runCall } from "./run-call.ts";
+import { type EffectRunnerDependencies, isPoisonCall, policyOf, runCall } from "./run-call.ts";
 import { createRunningCallbacks } from "./running-callbacks.ts";
 import { createSuspectCalls, isSuspectCall } from "./suspect-calls.ts";
 
@@ -137,7 +137,7 @@ export function createEffectRunner(deps: EffectRunnerDependencies): EffectRunner
     timers: deps.timers ?? systemTimers,
     logger: deps.logger,
     timeoutMsOf: (effect) => policyOf(deps.env, effect).timeoutMs,
-    othersEnd: () => Promise.all([...running.values()].map(({ ended }) => ended)),
+    runningCallsEnded: () => Promise.all([...running.values()].map(({ ended }) => ended)),
     isQuiet: () => running.size === 0,
     launch,
     onChange: () => {
@@ -165,7 +165,7 @@ export function createEffectRunner(deps: EffectRunnerDependencies): EffectRunner
       const isToTryAlone = (effect: EffectRecord) =>
         deps.onSuspect !== undefined &&
         isSuspectCall(effect) &&
-        !isDeadly(effect, policyOf(deps.env, effect));
+        !isPoisonCall(effect, policyOf(deps.env, effect));
       enqueue(effects.filter((effect) => !isToTryAlone(effect)));
       pump();
       suspects.add(effects.filter(isToTryAlone));

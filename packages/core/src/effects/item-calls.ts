@@ -4,7 +4,7 @@ import type { MachineRuntime } from "../dispatcher/machine-runtime.ts";
 import { itemGroupOf } from "../dispatcher/planning/item-groups.ts";
 import type { PlanEnvironment } from "../dispatcher/planning/plan-environment.ts";
 import { ItemStoppedError } from "../dispatcher/planning/plan-item-result.ts";
-import { isInfrastructureError } from "../kernel/errors.ts";
+import { isInfrastructureError } from "../kernel/infrastructure-error.ts";
 import type { JsonValue } from "../kernel/json.ts";
 import { toJsonValue } from "../kernel/to-json-value.ts";
 import type { LaneStore } from "../ports/engine-store.ts";
@@ -24,7 +24,7 @@ export interface ItemCallDependencies {
   readonly store: Partial<ItemStore>;
   readonly lanes: Pick<LaneStore, "commit">;
   readonly onResult: (effect: EffectRecord, outcome: EffectOutcome) => void;
-  readonly onPutOff: (delayMs: number) => void;
+  readonly onRescheduled: (delayMs: number) => void;
 }
 
 /** Runs the groups of `forEach` steps, and prepares the calls of their items. */
@@ -91,7 +91,7 @@ export function createItemCalls(deps: ItemCallDependencies): ItemCalls {
     await deps.lanes.commit([
       planGroupStart(runtime, group, declared, open, all.length - open.length),
     ]);
-    deps.onPutOff(0);
+    deps.onRescheduled(0);
     return undefined;
   };
 

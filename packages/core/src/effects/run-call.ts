@@ -12,7 +12,7 @@ import {
   type EffectPolicy,
   effectBackoffMs,
   effectPolicyOf,
-  KILLS_MIN,
+  ISOLATED_CRASHES_MIN,
 } from "../ports/effect-policy.ts";
 import type { EffectStore, LaneStore } from "../ports/engine-store.ts";
 import type { IntakeStore } from "../ports/intake-store.ts";
@@ -54,7 +54,7 @@ export interface EffectRunnerDependencies {
   /** Receives a call's final result, to be added to the instance's lane. */
   readonly onResult: (effect: EffectRecord, outcome: EffectOutcome) => void;
   /** Called when a call is rescheduled, with its delay. */
-  readonly onPutOff: (delayMs: number) => void;
+  readonly onRescheduled: (delayMs: number) => void;
   /**
    * Called when a suspected poison call is waiting for its turn, or when other work may resume. If absent, as in single
    * runs, calls are never isolated.
@@ -94,7 +94,7 @@ export async function runCall(
     return whenAvailable(controller.signal, () => deps.store.releaseEffects([effect.id], HELD_MS));
   }
   const policy = policyOf(deps.env, effect);
-  if (isDeadly(effect, policy)) {
+  if (isPoisonCall(effect, policy)) {
     const error = new CallKillsWorkerError(effect.src, effect.deaths);
     // The claim counted an attempt that is never made.
     return deps.onResult({ ...effect, attempts: effect.attempts - 1 }, { kind: "failed", error });
@@ -153,15 +153,17 @@ async function settleAttempt(
   await whenAvailable(controller.signal, () =>
     deps.store.rescheduleEffect(effect, delayMs, [...effect.errors, record]),
   );
-  deps.onPutOff(delayMs);
+  deps.onRescheduled(delayMs);
 }
 
 /** Whether the call has used all of its attempts, and the last one crashed its worker in isolation. */
-export function isDeadly(
+export function isPoisonCall(
   { attempts, errors }: EffectRecord,
   { attemptsMax }: EffectPolicy,
 ): boolean {
-  return attempts > Math.max(attemptsMax, KILLS_MIN) && errors.at(-1)?.name === WORKER_DIED;
+  return (
+    attempts > Math.max(attemptsMax, ISOLATED_CRASHES_MIN) && errors.at(-1)?.name === WORKER_DIED
+  );
 }
 
 function call(

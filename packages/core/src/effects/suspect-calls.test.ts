@@ -54,7 +54,7 @@ function setUp(attemptsMax = 5) {
     concurrency: 10,
     timers: clock,
     onResult: ({ id, attempts }, outcome) => results.push([id, outcome, attempts]),
-    onPutOff: () => undefined,
+    onRescheduled: () => undefined,
     // Behaves like an idle dispatcher.
     onSuspect: () => void runner.nextSuspect()?.(),
   });

@@ -46,7 +46,7 @@ export interface SuspectCallsDependencies {
   readonly logger: Logger;
   readonly timeoutMsOf: (effect: EffectRecord) => number;
   /** Settles when all currently running calls have ended. */
-  readonly othersEnd: () => Promise<unknown>;
+  readonly runningCallsEnded: () => Promise<unknown>;
   readonly isQuiet: () => boolean;
   /** Make the call. Settles when it has ended. */
   readonly launch: (effect: EffectRecord) => Promise<void>;
@@ -94,7 +94,7 @@ export function createSuspectCalls(deps: SuspectCallsDependencies): SuspectCalls
   const tryAlone = async (effect: EffectRecord): Promise<void> => {
     isAlone = true;
     try {
-      await waitAtMost(waitMs, deps.othersEnd(), timers);
+      await waitAtMost(waitMs, deps.runningCallsEnded(), timers);
       if (!waiting.has(effect.id)) return; // released, or its state was exited
       if (!deps.isQuiet()) return postpone();
       waitMs = DRAIN_WAIT_MS;

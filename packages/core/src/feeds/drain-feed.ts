@@ -1,5 +1,5 @@
 import type { Logger } from "../kernel/logger.ts";
-import type { BatchHandover } from "./batch-handover.ts";
+import type { FeedBatchDelivery } from "./batch-delivery.ts";
 import type { FeedCursorStore, FeedPage, FeedPartition, FeedSource } from "./feed-stores.ts";
 import type { LeaseKeeper } from "./lease-keeper.ts";
 import { createTally, type FeedCycleResult, type Tally } from "./tally.ts";
@@ -12,7 +12,7 @@ export interface DrainParts {
   readonly source: FeedSource;
   readonly cursors: FeedCursorStore;
   readonly lease: LeaseKeeper;
-  readonly handover: BatchHandover;
+  readonly handover: FeedBatchDelivery;
   readonly isStopping: () => boolean;
   readonly logger: Logger;
 }
@@ -32,7 +32,7 @@ export async function drainFeed(parts: DrainParts): Promise<FeedCycleResult> {
     const page = await readPage(parts, tally);
     if (page.scannedTo === undefined) break;
     const isLeader = pages === 0 || (await lease.renewIfDue());
-    if (!isLeader || !(await parts.handover.handOn(page, lineage, tally))) {
+    if (!isLeader || !(await parts.handover.deliverPage(page, lineage, tally))) {
       lease.drop();
       logger.warn("a feed's lease was lost: another worker leads", { ...partition });
       return tally.result("lease_lost");

@@ -2,7 +2,7 @@ import { InvalidConfigError } from "../kernel/errors.ts";
 import type { Logger } from "../kernel/logger.ts";
 import type { FeedDefinition } from "../projects/feed.ts";
 import { type FeedSettings, typeFilterOf } from "../projects/feed-settings.ts";
-import { createBatchHandover } from "./batch-handover.ts";
+import { createFeedBatchDelivery } from "./batch-delivery.ts";
 import { type DrainParts, drainFeed } from "./drain-feed.ts";
 import type { FeedLetterContext } from "./feed-letter.ts";
 import type { FeedPartition, FeedSource, FeedStores } from "./feed-stores.ts";
@@ -72,7 +72,7 @@ export function createFeedCycle(options: FeedCycleOptions): FeedCycle {
   let lastError: unknown;
   let lastSkippedError: unknown;
   let isStopping = false;
-  const handover = createBatchHandover({
+  const handover = createFeedBatchDelivery({
     ...options,
     policy: settings.onPoison,
     cursors: stores.cursors,

@@ -39,7 +39,7 @@ export interface FeedWorkerOptions {
 /** The wait before the next cycle, and whether a notification may end it early. */
 interface Pause {
   readonly forMs: number;
-  readonly hintsEndIt: boolean;
+  readonly isInterruptible: boolean;
 }
 
 /**
@@ -60,12 +60,12 @@ export function createFeedWorker(options: FeedWorkerOptions): FeedWorker {
     try {
       if (!((await options.mayLead?.()) ?? true)) {
         await cycle.release();
-        return { forMs: settings.pollMs, hintsEndIt: false };
+        return { forMs: settings.pollMs, isInterruptible: false };
       }
       const { outcome, isHeldBack } = await cycle.runOnce();
       failures = 0;
       const forMs = isHeldBack ? Math.min(HELD_BACK_MS, settings.pollMs) : settings.pollMs;
-      return { forMs, hintsEndIt: outcome === "completed" };
+      return { forMs, isInterruptible: outcome === "completed" };
     } catch (error) {
       failures += 1;
       if (!isStopping)
@@ -78,7 +78,7 @@ export function createFeedWorker(options: FeedWorkerOptions): FeedWorker {
       await waitAsLeader(requestedMs);
       await cycle.release(); // release before the backoff, since another worker may succeed
       const backoffMs = feedRetryDelayMs(failures, settings.retryMinMs, settings.retryMaxMs);
-      return { forMs: Math.max(0, backoffMs - requestedMs), hintsEndIt: false };
+      return { forMs: Math.max(0, backoffMs - requestedMs), isInterruptible: false };
     }
   };
 
@@ -89,15 +89,15 @@ export function createFeedWorker(options: FeedWorkerOptions): FeedWorker {
       await cycle.keepLease().catch((error: unknown) => {
         logger.warn("a feed's lease could not be renewed", { ...partition, error });
       });
-      await pause({ forMs: Math.min(leftMs, stepMs), hintsEndIt: false });
+      await pause({ forMs: Math.min(leftMs, stepMs), isInterruptible: false });
     }
   };
 
-  const pause = ({ forMs, hintsEndIt }: Pause): Promise<void> => {
-    if (isStopping || forMs === 0 || (hintsEndIt && isNotified)) return Promise.resolve();
+  const pause = ({ forMs, isInterruptible }: Pause): Promise<void> => {
+    if (isStopping || forMs === 0 || (isInterruptible && isNotified)) return Promise.resolve();
     return new Promise((resolve) => {
       const cancel = timers.after(forMs, () => endPause?.());
-      isPauseInterruptible = hintsEndIt;
+      isPauseInterruptible = isInterruptible;
       endPause = () => {
         cancel();
         endPause = undefined;

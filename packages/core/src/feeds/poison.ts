@@ -11,7 +11,7 @@ export interface Refusal {
   /** Why the rest was rejected. */
   readonly error: unknown;
   /** Whether the first unaccepted event is known to be the cause. */
-  readonly pointsAtOne: boolean;
+  readonly identifiesEvent: boolean;
   /** Whether the events may have caused the failure. False for an outage or a misconfigured sink. */
   readonly counts: boolean;
 }
@@ -23,7 +23,7 @@ export function refusalOf(thrown: unknown): Refusal {
   return {
     accepted: partial ? thrown.accepted : 0,
     error,
-    pointsAtOne: partial,
+    identifiesEvent: partial,
     counts:
       error instanceof SagascopeError ? error.fault === "message" : !isDestinationOutage(error),
   };
@@ -45,7 +45,7 @@ export function decidePoison(
   if (policy === "block" || !refusal.counts) return { action: "wait" };
   const hopeless = refusal.error instanceof EnvelopeCorruptError;
   if (!hopeless && failures < policy.afterFailures) return { action: "wait" };
-  return { action: refusal.pointsAtOne ? "leave_out_first" : "bisect" };
+  return { action: refusal.identifiesEvent ? "leave_out_first" : "bisect" };
 }
 
 /** Two halves, the first no smaller than the second. */

@@ -4,7 +4,7 @@ import type { FeedFence } from "./feed-stores.ts";
  * After a crash, the batch is retried whole and then its first event alone. If both attempts crash, that event is not
  * retried.
  */
-export const DEADLY_TRIES = 2;
+export const POISON_CRASHES_MAX = 2;
 
 /** The state of the events after a cursor where a leader crashed. */
 export interface Suspect {

@@ -10,7 +10,7 @@ const CONFIGURATIONS_MAX = 1_000;
  * One machine's cache of configurations and step plans. Not a `WeakMap` keyed by snapshot, which would cost too much
  * garbage collection.
  */
-export interface StepMemory {
+export interface StepCache {
   /** Look up the configuration of any snapshot, cached or loaded. Undefined on a cache miss. */
   find(snapshot: JsonValue): Configuration | undefined;
   /** Return the canonical configuration for these parts, creating it if needed. */
@@ -21,9 +21,9 @@ export interface StepMemory {
 
 type ConfigurationFacts = Pick<Configuration, "states" | "tags">;
 
-const caches = new WeakMap<CompiledMachine, StepMemory>();
+const caches = new WeakMap<CompiledMachine, StepCache>();
 
-export function memoryOf(machine: CompiledMachine): StepMemory {
+export function stepCacheOf(machine: CompiledMachine): StepCache {
   const known = caches.get(machine);
   if (known !== undefined) return known;
   const memory = createStepCache();
@@ -31,7 +31,7 @@ export function memoryOf(machine: CompiledMachine): StepMemory {
   return memory;
 }
 
-function createStepCache(): StepMemory {
+function createStepCache(): StepCache {
   const byKey = new Map<string, Configuration>();
   // Fast path: snapshots created here share their configuration's `children` object, so identity finds the
   // configuration without building a key. A WeakMap of all snapshots would cost more in garbage collection than it

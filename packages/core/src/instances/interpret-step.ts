@@ -2,7 +2,7 @@ import type { AnyActorScope, AnyMachineSnapshot } from "xstate";
 import type { CompiledMachine } from "../charts/compile-chart.ts";
 import type { JsonObject, JsonValue } from "../kernel/json.ts";
 import { toJsonValue } from "../kernel/to-json-value.ts";
-import { type StepMemory, snapshotOf } from "./configuration.ts";
+import { type StepCache, snapshotOf } from "./configuration.ts";
 import { leafPaths, type StateNodeFacts } from "./leaf-paths.ts";
 import type { EngineEvent } from "./machine-events.ts";
 import type { ExecutedAction } from "./plan-actions.ts";
@@ -10,8 +10,8 @@ import { arePure, refuseSpawn } from "./step-plan.ts";
 import type { Configuration, ConfigurationParts, StepPlan } from "./step-plan-types.ts";
 import {
   createStepRecord,
+  dropFinalExits,
   endMicrostep,
-  forgetFinalExits,
   isOwnEvent,
   recordAction,
   type StepRecord,
@@ -36,7 +36,7 @@ export interface InterpretedStep {
  */
 export function interpretStep(
   machine: CompiledMachine,
-  cache: StepMemory,
+  cache: StepCache,
   event: EngineEvent,
   eventCopy: object,
   transition: (scope: AnyActorScope) => AnyMachineSnapshot,
@@ -60,7 +60,7 @@ export function interpretStep(
  */
 export function restore(
   { internals }: CompiledMachine,
-  cache: StepMemory,
+  cache: StepCache,
   snapshot: JsonValue,
   context: object,
   scope: AnyActorScope,
@@ -101,13 +101,9 @@ interface InspectedMicrostep {
 
 function ignore(): void {}
 
-function conclude(
-  cache: StepMemory,
-  next: AnyMachineSnapshot,
-  record: StepRecord,
-): InterpretedStep {
+function conclude(cache: StepCache, next: AnyMachineSnapshot, record: StepRecord): InterpretedStep {
   const nodes = next._nodes as readonly StateNodeFacts[];
-  if (next.status === "done") forgetFinalExits(record, nodes.length - 1);
+  if (next.status === "done") dropFinalExits(record, nodes.length - 1);
   const context = toJsonValue(next.context) as JsonObject;
   const configuration = cache.intern(partsOf(next), factsOf(next));
   const result: StepResult = {
@@ -150,7 +146,7 @@ function planOf(record: StepRecord, next: Configuration, result: StepResult): St
     exited: Object.freeze([...result.exited]),
     effects: result.effects.map((effect) => ({
       effect,
-      isLedByEvent: isOwn(record.leads.get(effect)),
+      usesStepEvent: isOwn(record.triggers.get(effect)),
     })),
     stoppedEffects: Object.freeze([...result.stoppedEffects]),
     timers: Object.freeze([...result.timers]),

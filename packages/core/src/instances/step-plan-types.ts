@@ -5,7 +5,7 @@ import type { JsonObject, JsonValue } from "../kernel/json.ts";
 import type { PlannedEffect, PlannedTimer } from "./step-result.ts";
 
 /** An operation of a step that reads or changes the context. */
-export type Act =
+export type ContextOperation =
   | {
       readonly kind: "assign";
       readonly action: Assign;
@@ -15,10 +15,10 @@ export type Act =
        */
       readonly event?: object;
     }
-  | { readonly kind: "announce"; readonly announced: Announced };
+  | { readonly kind: "announce"; readonly announced: MicrostepPublications };
 
 /** The publications at the end of a microstep: those of its transitions, then those of the states it entered. */
-export interface Announced {
+export interface MicrostepPublications {
   readonly transitions: readonly GraphPublication[];
   /** Sorted by id. */
   readonly states: readonly MarkedState[];
@@ -30,12 +30,12 @@ export interface Announced {
  * evaluated any of those gets no plan. Replaying therefore only needs to re-run the assigns.
  */
 export interface StepPlan {
-  readonly acts: readonly Act[];
+  readonly acts: readonly ContextOperation[];
   readonly next: Configuration;
   readonly transitions: readonly TakenTransition[];
   readonly entered: readonly string[];
   readonly exited: readonly string[];
-  readonly effects: readonly LedEffect[];
+  readonly effects: readonly CachedEffect[];
   readonly stoppedEffects: readonly string[];
   readonly timers: readonly PlannedTimer[];
   readonly stoppedTimers: readonly string[];
@@ -43,10 +43,10 @@ export interface StepPlan {
   readonly isPure: boolean;
 }
 
-export interface LedEffect {
+export interface CachedEffect {
   readonly effect: PlannedEffect;
   /** Whether the effect carries the step's own event, which must be substituted on each replay. */
-  readonly isLedByEvent: boolean;
+  readonly usesStepEvent: boolean;
 }
 
 /**

@@ -4,7 +4,7 @@ import { assign, raise } from "xstate";
 import { type CompiledMachine, compileChart } from "../charts/compile-chart.ts";
 import type { LogicArgs } from "../charts/logic.ts";
 import { parseChart } from "../charts/parse-chart.ts";
-import { vouchPure } from "../charts/pure-logic.ts";
+import { markPureLogic } from "../charts/pure-logic.ts";
 import type { JsonObject, JsonValue } from "../kernel/json.ts";
 import { RANDOM_EVENTS, RANDOM_NAMES, randomCharts } from "../testing/fixtures/random-chart.ts";
 import { sized } from "../testing/fixtures/soak.ts";
@@ -24,7 +24,7 @@ const scribble = assign(({ context, event }: LogicArgs) => {
   return { n: context.n + 1 };
 });
 const count = assign(
-  vouchPure(({ context, event }: LogicArgs) => ({
+  markPureLogic(({ context, event }: LogicArgs) => ({
     n: context.n + 1,
     last: { of: event.payload ?? null },
   })),

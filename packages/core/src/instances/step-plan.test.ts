@@ -2,7 +2,7 @@ import { describe, expect, it } from "vitest";
 import { assign, enqueueActions } from "xstate";
 import type { CompiledMachine } from "../charts/compile-chart.ts";
 import type { LogicArgs } from "../charts/logic.ts";
-import { vouchPure } from "../charts/pure-logic.ts";
+import { markPureLogic } from "../charts/pure-logic.ts";
 import type { JsonObject, JsonValue } from "../kernel/json.ts";
 import { sagaBuilder } from "../sagas/saga-builder.ts";
 import { countOne, failureOf, machineOf } from "../testing/fixtures/step-makers.ts";
@@ -131,7 +131,7 @@ describe("a cached step plan", () => {
   });
 
   it("returns deeply frozen results, and shares unchanged parts", () => {
-    const act = assign(vouchPure(({ event }: LogicArgs) => ({ last: event.payload })));
+    const act = assign(markPureLogic(({ event }: LogicArgs) => ({ last: event.payload })));
     const machine = machineOf(
       { ...counter, context: { last: null, big: { list: [1] } } },
       {

@@ -1,12 +1,12 @@
 import type { CompiledMachine } from "../charts/compile-chart.ts";
 import type { GraphPublication } from "../charts/graph.ts";
-import { isVouchedPure } from "../charts/pure-logic.ts";
+import { isMarkedPureLogic } from "../charts/pure-logic.ts";
 import type { Assigner } from "../charts/witness.ts";
 import type { JsonObject, JsonValue } from "../kernel/json.ts";
 import { cloneJson, shareJson, toJsonValue } from "../kernel/to-json-value.ts";
 import { snapshotOf } from "./configuration.ts";
 import { chartEventName, type EngineEvent, type MachineEvent } from "./machine-events.ts";
-import type { Act, Announced, StepPlan } from "./step-plan-types.ts";
+import type { ContextOperation, MicrostepPublications, StepPlan } from "./step-plan-types.ts";
 import type { PlannedEffect, Publication, StepResult } from "./step-result.ts";
 
 /**
@@ -18,8 +18,8 @@ export interface ReplayStart {
 }
 
 /** Whether all assigns among these are marked pure. */
-export function arePure(acts: readonly Act[]): boolean {
-  return acts.every((act) => act.kind === "announce" || isVouchedPure(act.action.assignment));
+export function arePure(acts: readonly ContextOperation[]): boolean {
+  return acts.every((act) => act.kind === "announce" || isMarkedPureLogic(act.action.assignment));
 }
 
 /**
@@ -57,7 +57,7 @@ export function replay(machine: CompiledMachine, plan: StepPlan, start: ReplaySt
 /** Build a microstep's publications from its context. `json` returns the context as JSON. */
 export function announce(
   { internals }: CompiledMachine,
-  { transitions, states }: Announced,
+  { transitions, states }: MicrostepPublications,
   context: object,
   json: () => JsonObject,
 ): Publication[] {
@@ -86,7 +86,7 @@ function transitionPublication(
 }
 
 /** The event that triggered a call or side effect, under its name in the chart. */
-export function leadOf(
+export function triggeringEventOf(
   machine: CompiledMachine,
   event: EngineEvent & { readonly input?: JsonValue },
 ): MachineEvent {
@@ -101,9 +101,9 @@ function effectsOf(
   event: ReplayStart["event"],
 ): readonly PlannedEffect[] {
   if (effects.length === 0) return [];
-  const trigger = leadOf(machine, event);
-  return effects.map(({ effect, isLedByEvent }) =>
-    isLedByEvent ? { ...effect, event: trigger } : effect,
+  const trigger = triggeringEventOf(machine, event);
+  return effects.map(({ effect, usesStepEvent }) =>
+    usesStepEvent ? { ...effect, event: trigger } : effect,
   );
 }
 
@@ -123,7 +123,7 @@ function createContextRun(machine: CompiledMachine, plan: StepPlan, start: Repla
   let written: JsonObject | undefined = isFrozen && !hasAssigns ? start.context : undefined;
 
   return {
-    assign(act: Extract<Act, { readonly kind: "assign" }>) {
+    assign(act: Extract<ContextOperation, { readonly kind: "assign" }>) {
       const args = {
         context,
         event: act.event === undefined ? event : cloneJson(act.event as never),
@@ -143,7 +143,7 @@ function createContextRun(machine: CompiledMachine, plan: StepPlan, start: Repla
 }
 
 function changeOf(
-  { action: { assignment }, params }: Extract<Act, { kind: "assign" }>,
+  { action: { assignment }, params }: Extract<ContextOperation, { kind: "assign" }>,
   args: object,
 ) {
   if (typeof assignment === "function") return assignment(args, params) as object;

@@ -12,8 +12,8 @@ import {
   planTimer,
   type RaiseParams,
 } from "./plan-actions.ts";
-import { announce, leadOf } from "./step-plan.ts";
-import type { Act } from "./step-plan-types.ts";
+import { announce, triggeringEventOf } from "./step-plan.ts";
+import type { ContextOperation } from "./step-plan-types.ts";
 import type { PlannedEffect, PlannedTimer, Publication } from "./step-result.ts";
 
 /** The accumulated results of one step. Filled in while XState runs; nothing in it is executed. */
@@ -22,7 +22,7 @@ export interface StepRecord {
   /** The original event. */
   readonly event: EngineEvent;
   /** The copy of the event that XState and the logic receive, and that logic may mutate. */
-  readonly told: object;
+  readonly eventCopy: object;
   readonly transitions: TakenTransition[];
   readonly entered: string[];
   readonly exited: string[];
@@ -37,9 +37,9 @@ export interface StepRecord {
   readonly announcedTransitions: GraphPublication[];
   readonly announcedStates: MarkedState[];
   /** The operations that read or changed the context, each assign with the event it saw. */
-  readonly acts: Act[];
+  readonly acts: ContextOperation[];
   /** The event that XState was processing when it planned each effect. */
-  readonly leads: Map<PlannedEffect, object>;
+  readonly triggers: Map<PlannedEffect, object>;
   /** Set if logic ran whose result may differ next time, so that the step cannot be cached. */
   hasDecided: boolean;
 }
@@ -51,12 +51,12 @@ export const INIT_EVENT = "xstate.init";
 export function createStepRecord(
   machine: CompiledMachine,
   event: EngineEvent,
-  told: object,
+  eventCopy: object,
 ): StepRecord {
   return {
     machine,
     event,
-    told,
+    eventCopy,
     transitions: [],
     entered: [],
     exited: [],
@@ -70,7 +70,7 @@ export function createStepRecord(
     announcedTransitions: [],
     announcedStates: [],
     acts: [],
-    leads: new Map(),
+    triggers: new Map(),
     hasDecided: false,
   };
 }
@@ -124,17 +124,20 @@ function recordWork(record: StepRecord, action: ExecutedAction): void {
 
 /** An action's triggering event: the step's original event, or an internal event raised during the step. */
 function triggerOf(record: StepRecord, { info }: ExecutedAction): MachineEvent {
-  return leadOf(record.machine, isOwnEvent(record, info.event) ? record.event : info.event);
+  return triggeringEventOf(
+    record.machine,
+    isOwnEvent(record, info.event) ? record.event : info.event,
+  );
 }
 
 /** Whether this is the step's own event. XState creates the initial event itself, so that one is matched by type. */
-export function isOwnEvent({ told }: StepRecord, event: object | undefined): boolean {
-  return event === told || (event as { type?: unknown } | undefined)?.type === INIT_EVENT;
+export function isOwnEvent({ eventCopy }: StepRecord, event: object | undefined): boolean {
+  return event === eventCopy || (event as { type?: unknown } | undefined)?.type === INIT_EVENT;
 }
 
 function recordEffect(record: StepRecord, { info }: ExecutedAction, effect: PlannedEffect): void {
   record.effects.push(effect);
-  record.leads.set(effect, info.event);
+  record.triggers.set(effect, info.event);
 }
 
 function recordMark(record: StepRecord, mark: Mark, context: object): void {
@@ -195,6 +198,6 @@ export function endMicrostep(record: StepRecord, context: object): void {
  * A finishing machine runs its states' exit actions last, although the states stay active. Remove those exits from the
  * record.
  */
-export function forgetFinalExits(record: StepRecord, activeStates: number): void {
+export function dropFinalExits(record: StepRecord, activeStates: number): void {
   record.exited.length = Math.max(0, record.exited.length - activeStates);
 }

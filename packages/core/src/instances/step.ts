@@ -8,7 +8,7 @@ import { stepTree } from "./actors/step-tree.ts";
 import type { TreeSnapshot } from "./actors/tree-snapshot.ts";
 import { withAddedContext } from "./added-context.ts";
 import { stepCancelling } from "./cancel-saga.ts";
-import { memoryOf } from "./configuration.ts";
+import { stepCacheOf } from "./configuration.ts";
 import { stepDeferring } from "./deferred-events.ts";
 import { StepFailedError, type StepFailure } from "./errors.ts";
 import { interpretStep, restore } from "./interpret-step.ts";
@@ -35,7 +35,7 @@ export function startInstance(
   subject?: string,
 ): StepResult {
   const { interpreter, initialContext, tree } = machine.internals;
-  const cache = memoryOf(machine);
+  const cache = stepCacheOf(machine);
   const copy = input === undefined ? undefined : cloneJson(input);
   const event: EngineEvent & { input?: JsonValue } = {
     type: INIT_EVENT,
@@ -90,7 +90,7 @@ function stepOnce(machine: CompiledMachine, snapshot: JsonValue, event: MachineE
     const { tree } = machine.internals;
     if (tree !== undefined)
       return stepTree(machine, tree, snapshot as unknown as TreeSnapshot, event);
-    const cache = memoryOf(machine);
+    const cache = stepCacheOf(machine);
     const { context } = snapshot as { readonly context: JsonObject };
     const known = cache.find(snapshot)?.plans.get(event.type);
     if (known !== undefined) {

@@ -1,7 +1,7 @@
 import type { Logger } from "./logger.ts";
 
 /** A periodic task whose runs never overlap. */
-export interface Repeated {
+export interface PeriodicTask {
   start(): void;
   /** Schedule no more runs, and resolve once the current run has finished. Idempotent. */
   stop(): Promise<void>;
@@ -18,7 +18,7 @@ export function every(
   task: () => Promise<void>,
   logger: Logger,
   failure: string,
-): Repeated {
+): PeriodicTask {
   let timer: NodeJS.Timeout | undefined;
   let dueAtMs = Number.POSITIVE_INFINITY;
   let running = false;

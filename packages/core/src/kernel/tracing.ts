@@ -14,7 +14,7 @@ import { isError } from "./realm.ts";
 /** W3C Trace Context, version 00: trace id, parent span id, flags. */
 const TRACEPARENT = /^00-([0-9a-f]{32})-([0-9a-f]{16})-([0-9a-f]{2})$/;
 
-export interface SpanFacts {
+export interface SpanDescription {
   /** Keep cardinality low: use the kind of work and its type, never an id. */
   readonly name: string;
   readonly kind: "consumer" | "producer" | "client";
@@ -46,7 +46,7 @@ export function isTracing(): boolean {
  * @param factsOf - called only if tracing is enabled
  */
 export function inSpan<Result>(
-  factsOf: () => SpanFacts,
+  factsOf: () => SpanDescription,
   run: () => Promise<Result>,
   failureOf: (result: Result) => unknown = () => undefined,
 ): Promise<Result> {
@@ -84,7 +84,7 @@ export interface OpenSpan {
  * @param factsOf - called only if tracing is enabled
  * @returns undefined if tracing is disabled
  */
-export function openSpan(factsOf: () => SpanFacts): OpenSpan | undefined {
+export function openSpan(factsOf: () => SpanDescription): OpenSpan | undefined {
   if (!isTracing()) return undefined;
   const span = startSpan(factsOf());
   return {
@@ -104,7 +104,7 @@ function traceparentOf(span: Span): string | undefined {
   return `00-${traceId}-${spanId}-${traceFlags.toString(16).padStart(2, "0")}`;
 }
 
-function startSpan({ name, kind, traceparent, attributes }: SpanFacts): Span {
+function startSpan({ name, kind, traceparent, attributes }: SpanDescription): Span {
   return trace
     .getTracer("sagascope")
     .startSpan(name, { kind: KINDS[kind], attributes }, contextOf(traceparent));

@@ -1,6 +1,6 @@
 import type { PlanEnvironment } from "../dispatcher/planning/plan-environment.ts";
 import type { CommandRecord, InstanceRecord, LetterRecord } from "../ports/records.ts";
-import { type Finding, type Findings, finding, sumUp } from "./findings.ts";
+import { type Finding, type Findings, finding, summarizeFindings } from "./findings.ts";
 import { statusText } from "./status-text.ts";
 
 /** The best available form of a dead letter's envelope. */
@@ -32,7 +32,7 @@ export function checkReplay(env: PlanEnvironment, question: ReplayCheckInput): F
     checkInstance(question),
     checkResolved(question),
   ].filter((finding): finding is Finding => finding !== undefined);
-  return sumUp(findings, question.command.force);
+  return summarizeFindings(findings, question.command.force);
 }
 
 function checkReason({ command }: ReplayCheckInput): Finding | undefined {

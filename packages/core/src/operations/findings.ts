@@ -36,7 +36,7 @@ export function pauseFindings(letter: LetterRecord): readonly Finding[] {
 }
 
 /** Split findings into refusals and warnings. With `force`, forcible refusals become warnings. */
-export function sumUp(findings: readonly Finding[], force: boolean): Findings {
+export function summarizeFindings(findings: readonly Finding[], force: boolean): Findings {
   const refused = ({ weight }: Finding) =>
     weight === "refusal" || (weight === "forcible" && !force);
   const warned = ({ weight }: Finding) => weight === "warning" || (weight === "forcible" && force);

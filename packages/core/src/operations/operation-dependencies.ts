@@ -5,7 +5,7 @@ import type { ChartStore, CommandStore, LaneStore } from "../ports/engine-store.
 import type { DeadLetterSourceDefinition } from "../projects/dead-letter-source.ts";
 import type { Project } from "../projects/define-project.ts";
 import type { Route } from "../projects/project.ts";
-import type { FarSides } from "./far-side.ts";
+import type { ReplayDestinations } from "./replay-destination.ts";
 
 /** The dependencies for executing operator commands. */
 export interface OperationDependencies {
@@ -17,7 +17,7 @@ export interface OperationDependencies {
   /** Needed only by the `verify` command. */
   readonly project?: Project;
   /** Replay destinations for dead letters of relays and feeds. */
-  readonly farSides: FarSides;
+  readonly replayDestinations: ReplayDestinations;
   /** Looks up the source of an imported dead letter. */
   readonly findSource?: (name: string) => OpenSource | undefined;
   readonly keys: SealKeyRing | undefined;

@@ -2,9 +2,8 @@ import { positionOf } from "../dispatcher/planning/instance-letter.ts";
 import { unusedEventLetters } from "../dispatcher/planning/unused-events.ts";
 import { deferredEventsOf } from "../instances/deferred-events.ts";
 import { settleOnly } from "../ports/step-commit.ts";
-import { cutCalls } from "./cut-calls.ts";
-import type { CancelAction } from "./instance-action.ts";
 import {
+  type ActionContext,
   activeFinding,
   causeOf,
   commonFindings,
@@ -12,14 +11,15 @@ import {
   type InstancePlan,
   refusedPlan,
   reportOf,
-  type Situation,
-} from "./situation.ts";
+} from "./action-context.ts";
+import { cutCalls } from "./cut-calls.ts";
+import type { CancelAction } from "./instance-action.ts";
 
 /**
  * Terminate an instance in its current state: the snapshot is kept, and its calls, side effects and timers are
  * cancelled. No step runs and no user code is needed, so this works even if no worker has the chart's version any more.
  */
-export function planCancel(situation: Situation<CancelAction>): InstancePlan {
+export function planCancel(situation: ActionContext<CancelAction>): InstancePlan {
   const { command, instance, work } = situation;
   const { revision, chartId, states, snapshot, correlationId } = instance;
   const report = reportOf(situation, [...commonFindings(situation), activeFinding(situation)]);

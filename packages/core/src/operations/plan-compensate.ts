@@ -4,19 +4,19 @@ import { CANCEL_EVENT } from "../envelope/event-names.ts";
 import { isCancelling } from "../instances/cancel-saga.ts";
 import type { JsonObject } from "../kernel/json.ts";
 import { type SagaOutline, sagaOutlineOf } from "../sagas/saga-outline.ts";
+import type { ActionContext, InstancePlan } from "./action-context.ts";
 import { type Finding, finding } from "./findings.ts";
 import type { CompensateAction } from "./instance-action.ts";
 import { planEvent } from "./plan-send.ts";
-import type { InstancePlan, Situation } from "./situation.ts";
 
 /** Cancel an instance as `client.cancel` does: a saga compensates, and any other machine receives the event. */
-export function planCompensate(situation: Situation<CompensateAction>): InstancePlan {
+export function planCompensate(situation: ActionContext<CompensateAction>): InstancePlan {
   const { reason } = situation.command;
   const payload: JsonObject = reason === undefined ? {} : { reason };
   return planEvent(situation, { type: CANCEL_EVENT, payload }, cancelFindings(situation));
 }
 
-function cancelFindings(situation: Situation): readonly Finding[] {
+function cancelFindings(situation: ActionContext): readonly Finding[] {
   const { lookup, instance } = situation;
   if (lookup.kind === "missing" || instance.status !== "active") return [];
   const { runtime } = lookup;
@@ -38,7 +38,7 @@ function cancelFindings(situation: Situation): readonly Finding[] {
 function sagaFindings(
   saga: SagaOutline,
   requests: readonly ChartRequest[],
-  { instance, work }: Situation,
+  { instance, work }: ActionContext,
 ): readonly Finding[] {
   const { results } = (instance.snapshot as { readonly context: { readonly results: JsonObject } })
     .context;

@@ -6,7 +6,7 @@ import type { JsonObject } from "../kernel/json.ts";
 import type { CommandRecord, EarlierCall, LetterRecord } from "../ports/records.ts";
 import { type EffectWrite, settleOnly } from "../ports/step-commit.ts";
 import { type OutlineCompensation, sagaOutlineOf } from "../sagas/saga-outline.ts";
-import { type Finding, finding, sumUp } from "./findings.ts";
+import { type Finding, finding, summarizeFindings } from "./findings.ts";
 import type { OperationDependencies } from "./operation-dependencies.ts";
 import { auditEntry, type ReplayPlan, refusedCommit } from "./plan-replay.ts";
 import { emptyReport, type ReplayReport } from "./replay-report.ts";
@@ -39,10 +39,10 @@ export async function planCompensationReplay(
   }
   const undoing = await loadCompensationTarget(deps, letter, abandoned);
   const findings = [
-    ...obstacles(command, letter, running !== undefined),
+    ...compensationReplayFindings(command, letter, running !== undefined),
     typeof undoing === "string" ? finding("Compensation", "refusal", undoing) : resultOf(undoing),
   ];
-  const base = { ...empty, ...sumUp(findings, command.force) };
+  const base = { ...empty, ...summarizeFindings(findings, command.force) };
   if (base.refusals.length > 0 || typeof undoing === "string") {
     return { report: base, commit: refusedCommit(command, letter, base) };
   }
@@ -81,7 +81,7 @@ async function loadCompensationTarget(
 }
 
 /** The findings that prevent a compensation from being replayed. */
-export function obstacles(
+export function compensationReplayFindings(
   { dryRun, reason = "" }: CommandRecord,
   letter: LetterRecord,
   isRunning: boolean,

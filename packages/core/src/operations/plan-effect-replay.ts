@@ -7,7 +7,7 @@ import type {
   LetterRecord,
 } from "../ports/records.ts";
 import { type Settlement, settleOnly } from "../ports/step-commit.ts";
-import { pauseFindings, repeatedSuccessFindings, sumUp } from "./findings.ts";
+import { pauseFindings, repeatedSuccessFindings, summarizeFindings } from "./findings.ts";
 import { auditEntry, type ReplayPlan, refusedCommit } from "./plan-replay.ts";
 import {
   emptyReport,
@@ -55,7 +55,7 @@ export function planEffectReplay(env: PlanEnvironment, replay: EffectReplay): Re
     const report = { ...base, refusals: [lookup.why] };
     return { report, commit: refusedCommit(command, letter, report) };
   }
-  const repeated = sumUp(
+  const repeated = summarizeFindings(
     [...repeatedSuccessFindings(letter, effect.src), ...pauseFindings(letter)],
     false,
   );

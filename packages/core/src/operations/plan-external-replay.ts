@@ -5,9 +5,9 @@ import { findStoredMessage } from "../intake/message-keys.ts";
 import { errorMessage } from "../kernel/thrown.ts";
 import type { CommandRecord, LetterRecord } from "../ports/records.ts";
 import { type Settlement, settleOnly } from "../ports/step-commit.ts";
-import { type Finding, finding, sumUp } from "./findings.ts";
+import { type Finding, finding, summarizeFindings } from "./findings.ts";
 import type { OperationDependencies } from "./operation-dependencies.ts";
-import { dealtWith } from "./plan-handover-replay.ts";
+import { planAlreadyResolved } from "./plan-destination-replay.ts";
 import { auditEntry, type ReplayPlan, refusedCommit } from "./plan-replay.ts";
 import { type PreparedRedelivery, prepareRedelivery } from "./prepare-redelivery.ts";
 import { emptyReport, type ReplayReport, type ReportedDelivery } from "./replay-report.ts";
@@ -29,7 +29,7 @@ export async function planExternalReplay(
   twinWarnings: readonly string[] = [],
 ): Promise<ReplayPlan> {
   if (letter.resolvedAt !== undefined && command.parameters.jobId !== undefined)
-    return dealtWith(deps, command, letter);
+    return planAlreadyResolved(deps, command, letter);
   const describe = (error: unknown, sent?: RawMessage): string => {
     const messages = [findStoredMessage(deps.keys, letter)?.message, sent];
     const known = messages.map((message) => message && messageView(message));
@@ -44,7 +44,7 @@ export async function planExternalReplay(
   const twins = twinWarnings.map((warning) => finding("Same message", "warning", warning));
   const checked: ReplayReport = storable({
     ...emptyReport(letter, command.dryRun, deps.env.clock.now()),
-    ...sumUp([...findingsOf(command, letter, prepared), ...twins], command.force),
+    ...summarizeFindings([...findingsOf(command, letter, prepared), ...twins], command.force),
     delivery: prepared.kind === "ready" ? deliveryOf(deps, command, prepared) : undefined,
     edit: changes && { envelopeId: letter.envelopeId ?? "", changes },
   });

@@ -1,11 +1,12 @@
 import { parseChart } from "../charts/parse-chart.ts";
 import type { MachineLookup } from "../dispatcher/machine-runtime.ts";
-import { standingActors } from "../instances/actors/standing-tree.ts";
+import { activeTreeActors } from "../instances/actors/active-tree.ts";
 import { asTreeSnapshot } from "../instances/actors/tree-snapshot.ts";
 import { atEngineTime } from "../kernel/engine-time.ts";
 import { isJsonObject, type JsonObject } from "../kernel/json.ts";
 import type { InstanceKey } from "../ports/engine-store.ts";
 import type { ChartRecord, CommandRecord } from "../ports/records.ts";
+import { type ActionContext, type InstancePlan, refusedPlan } from "./action-context.ts";
 import { OperationRefusedError } from "./errors.ts";
 import { loadRestartFacts, planRestart } from "./failures/plan-restart.ts";
 import {
@@ -24,7 +25,6 @@ import { type EarlierStep, planRewind } from "./plan-rewind.ts";
 import { planSend } from "./plan-send.ts";
 import { planSkip } from "./plan-skip.ts";
 import { resumeTarget } from "./resume-target.ts";
-import { type InstancePlan, refusedPlan, type Situation } from "./situation.ts";
 import { unknownVersion } from "./unknown-version.ts";
 
 /**
@@ -62,7 +62,7 @@ export async function planInstanceCommand(
 
 async function planAction(
   deps: OperationDependencies,
-  situation: Omit<Situation, "action">,
+  situation: Omit<ActionContext, "action">,
   action: InstanceAction,
 ): Promise<InstancePlan> {
   const now = (plan: () => InstancePlan) => atEngineTime(deps.env.clock, plan);
@@ -120,7 +120,7 @@ function refuse(
 
 async function loadStep(
   { commands, env, prepareCharts }: OperationDependencies,
-  { instance }: Pick<Situation, "instance">,
+  { instance }: Pick<ActionContext, "instance">,
   wanted: number,
 ): Promise<EarlierStep> {
   const revision = await commands.findRevision(instance, wanted);
@@ -139,14 +139,14 @@ async function loadStep(
 
 function refsOf(snapshot: JsonObject): readonly string[] {
   const tree = asTreeSnapshot(snapshot);
-  if (tree !== undefined) return standingActors(undefined, tree).map(({ ref }) => ref);
+  if (tree !== undefined) return activeTreeActors(undefined, tree).map(({ ref }) => ref);
   const { children } = snapshot;
   return isJsonObject(children) ? Object.keys(children) : [];
 }
 
 async function loadMigration(
   deps: OperationDependencies,
-  { machineId, chartId }: Situation["instance"],
+  { machineId, chartId }: ActionContext["instance"],
   { version }: MigrateAction,
 ): Promise<Migration> {
   const record = await deps.charts.findChart(chartId);

@@ -16,8 +16,8 @@ import type { ReplayOriginal } from "./check-replay.ts";
 import { editedOriginal } from "./edited-original.ts";
 import type { OperationDependencies } from "./operation-dependencies.ts";
 import { planCompensationReplay } from "./plan-compensation-replay.ts";
+import { planDestinationReplay } from "./plan-destination-replay.ts";
 import { planEffectReplay } from "./plan-effect-replay.ts";
-import { planHandoverReplay } from "./plan-handover-replay.ts";
 import { auditEntry, planEnvelopeReplay, type ReplayPlan, refusedCommit } from "./plan-replay.ts";
 import { planReplayOnce } from "./plan-replay-once.ts";
 import { planRequestReplay } from "./plan-request-replay.ts";
@@ -112,7 +112,7 @@ async function planReplay(
   if (["relay", "feed", "intake"].includes(letter.source)) {
     const why = `dead letters of source '${letter.source}' cannot be edited`;
     return command.parameters.edit === undefined
-      ? planHandoverReplay(deps, command, letter)
+      ? planDestinationReplay(deps, command, letter)
       : refuse(deps, command, letter, why);
   }
   return planStoredReplay(deps, command, letter);

@@ -4,6 +4,7 @@ import type { CompiledMachine } from "../charts/compile-chart.ts";
 import { ancestorsOf, indexStates } from "../charts/state-index.ts";
 import { INLINE } from "../charts/xstate/loaded-machine.ts";
 import type { MachineLookup, MachineRuntime } from "../dispatcher/machine-runtime.ts";
+import { type ActiveWork, activeWorkOf } from "../instances/active-work.ts";
 import { moveTree } from "../instances/actors/move-tree.ts";
 import { asTreeSnapshot } from "../instances/actors/tree-snapshot.ts";
 import { withAddedContext } from "../instances/added-context.ts";
@@ -15,25 +16,24 @@ import {
   fieldsText,
 } from "../instances/computed-context.ts";
 import { declaredIn, moveSnapshot } from "../instances/map-states.ts";
-import { type StandingWork, standingWorkOf } from "../instances/standing-work.ts";
 import { startInstance } from "../instances/step.ts";
 import type { JsonObject, JsonValue } from "../kernel/json.ts";
 import type { ChartRecord } from "../ports/records.ts";
 import { serviceOfGroup } from "../sagas/for-each.ts";
-import { type Finding, finding } from "./findings.ts";
-import type { MigrateAction } from "./instance-action.ts";
-import { planRestoration, type Turnover } from "./plan-restoration.ts";
 import {
+  type ActionContext,
   activeFinding,
   commonFindings,
   failureOf,
   type InstancePlan,
   refusedPlan,
   reportOf,
-  type Situation,
   versionFinding,
-} from "./situation.ts";
-import { isRaise } from "./turnover.ts";
+} from "./action-context.ts";
+import { type Finding, finding } from "./findings.ts";
+import type { MigrateAction } from "./instance-action.ts";
+import { planRestoration, type WorkChanges } from "./plan-restoration.ts";
+import { isRaise } from "./work-changes.ts";
 
 /** The chart versions that an instance is moved between. */
 export interface Migration {
@@ -49,7 +49,7 @@ export interface Migration {
  * are cancelled, and those only in the new version are started.
  */
 export function planMigrate(
-  situation: Situation<MigrateAction>,
+  situation: ActionContext<MigrateAction>,
   { own, target }: Migration,
 ): InstancePlan {
   const { command, action, instance } = situation;
@@ -77,7 +77,7 @@ export function planMigrate(
     const actors = movedActors(situation, own.chart, runtime, stored, moved.snapshot);
     if (actors?.problems.length)
       return refusedPlan(command, { ...base, refusals: actors.problems });
-    const standing = standingWorkOf(runtime.compiled, actors?.snapshot ?? moved.snapshot);
+    const standing = activeWorkOf(runtime.compiled, actors?.snapshot ?? moved.snapshot);
     const turnover = workChangesOfMigration(situation, own.chart, runtime, standing);
     const refusals = interruptedLists(turnover);
     if (refusals.length > 0) return refusedPlan(command, { ...base, refusals });
@@ -108,7 +108,7 @@ export function planMigrate(
 
 /** Migrate an XState actor tree. Returns undefined if both versions are JSON charts. */
 function movedActors(
-  { instance, work }: Situation,
+  { instance, work }: ActionContext,
   chart: Chart,
   { compiled }: MachineRuntime,
   stored: JsonObject,
@@ -131,7 +131,7 @@ function movedActors(
   return { ...result, problems: [...result.problems, ...pending] };
 }
 
-function targetFinding({ instance }: Situation, target: MachineLookup): Finding {
+function targetFinding({ instance }: ActionContext, target: MachineLookup): Finding {
   if (target.kind === "missing") return versionFinding(target);
   const { chartId, version } = target.runtime;
   return chartId === instance.chartId
@@ -147,11 +147,11 @@ function namesOf({ record }: NonNullable<Migration["own"]>, { version, chartId }
 }
 
 function workChangesOfMigration(
-  { instance, work }: Situation,
+  { instance, work }: ActionContext,
   chart: Chart,
   runtime: MachineRuntime,
-  standing: StandingWork,
-): Turnover {
+  standing: ActiveWork,
+): WorkChanges {
   const before = declaredIn(chart, instance.states);
   const isDeclared = (ref: string, src: string) =>
     standing.declared.some((invoke) => invoke.id === ref && invoke.src === src);
@@ -189,7 +189,7 @@ function workChangesOfMigration(
 }
 
 /** The items that a `forEach` has finished would never be compensated, and a renamed step would repeat them with new keys. */
-function interruptedLists({ ends }: Turnover): readonly string[] {
+function interruptedLists({ ends }: WorkChanges): readonly string[] {
   return ends
     .flatMap(({ src }) => serviceOfGroup(src) ?? [])
     .map(
@@ -199,7 +199,7 @@ function interruptedLists({ ends }: Turnover): readonly string[] {
 }
 
 /** The new snapshot's `children`: the calls that it waits for. */
-function childrenOf({ keeps, starts }: Turnover): JsonObject {
+function childrenOf({ keeps, starts }: WorkChanges): JsonObject {
   const invokes = [...keeps.filter(({ kind }) => kind === "invoke"), ...starts];
   const entries = invokes.map(({ ref, src }) => [ref, { src, snapshot: { status: "active" } }]);
   return Object.fromEntries(entries);
@@ -243,7 +243,7 @@ function trialContexts(
 function warningsOf(
   snapshot: JsonObject,
   { compiled }: MachineRuntime,
-  standing: StandingWork,
+  standing: ActiveWork,
 ): readonly string[] {
   const { context = {} } = snapshot as { readonly context?: JsonObject };
   const missing = Object.keys(compiled.chart.context).filter(

@@ -9,7 +9,7 @@ import { warnOfTwin } from "../intake/pair-copies.ts";
 import type { ImportedLetterStore } from "../ports/imported-letter-store.ts";
 import type { CommandRecord, LetterRecord } from "../ports/records.ts";
 import { type Settlement, type StepCommit, settleOnly } from "../ports/step-commit.ts";
-import { finding, sumUp } from "./findings.ts";
+import { finding, summarizeFindings } from "./findings.ts";
 import type { OperationDependencies } from "./operation-dependencies.ts";
 import { planExternalReplay } from "./plan-external-replay.ts";
 import { auditEntry, type ReplayPlan } from "./plan-replay.ts";
@@ -124,7 +124,7 @@ function planCovered(
   const detail = `the replay of dead letter ${sent.id} has already sent this message to every consumer: this one is resolved without sending it again`;
   const report: ReplayReport = {
     ...emptyReport(letter, command.dryRun, env.clock.now()),
-    ...sumUp([finding("Same message", "warning", detail)], command.force),
+    ...summarizeFindings([finding("Same message", "warning", detail)], command.force),
     outcome: "duplicate",
   };
   if (command.dryRun) return { report, commit: undefined };
@@ -146,7 +146,10 @@ function covering(
 ): ReplayPlan {
   const covers = covered.map(({ id }) => id);
   const detail = `the same message failed in other consumers: it is sent once, which also resolves dead ${covers.length === 1 ? "letter" : "letters"} ${covers.join(", ")}`;
-  const { checks, warnings } = sumUp([finding("Same message", "warning", detail)], command.force);
+  const { checks, warnings } = summarizeFindings(
+    [finding("Same message", "warning", detail)],
+    command.force,
+  );
   const report: ReplayReport = {
     ...plan.report,
     checks: [...plan.report.checks, ...checks],

@@ -11,9 +11,9 @@ import { cloneJson, toJsonValue } from "../kernel/to-json-value.ts";
 import type { CommandRecord, InstanceRecord, LetterRecord } from "../ports/records.ts";
 import { type Settlement, settleOnly } from "../ports/step-commit.ts";
 import type { ReplayOriginal } from "./check-replay.ts";
-import { type Finding, finding, sumUp } from "./findings.ts";
+import { type Finding, finding, summarizeFindings } from "./findings.ts";
 import type { OperationDependencies } from "./operation-dependencies.ts";
-import { obstacles } from "./plan-compensation-replay.ts";
+import { compensationReplayFindings } from "./plan-compensation-replay.ts";
 import { auditEntry, type ReplayPlan, refusedCommit } from "./plan-replay.ts";
 import { emptyReport, type ReplayReport } from "./replay-report.ts";
 
@@ -51,13 +51,13 @@ export async function planRequestReplay(
     withUsableData(original, letter),
   );
   const findings = [
-    ...obstacles(command, letter, false),
+    ...compensationReplayFindings(command, letter, false),
     typeof undoing === "string" ? finding("Compensation", "refusal", undoing) : describe(undoing),
   ];
   const base = {
     ...emptyReport(letter, command.dryRun, env.clock.now()),
     ...key,
-    ...sumUp(findings, command.force),
+    ...summarizeFindings(findings, command.force),
   };
   if (base.refusals.length > 0 || typeof undoing === "string")
     return { report: base, commit: refusedCommit(command, letter, base) };

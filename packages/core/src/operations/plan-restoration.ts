@@ -3,17 +3,17 @@ import type { MachineRuntime } from "../dispatcher/machine-runtime.ts";
 import { buildStepCommit } from "../dispatcher/planning/build-step-commit.ts";
 import { positionOf } from "../dispatcher/planning/instance-letter.ts";
 import { unusedEventLetters } from "../dispatcher/planning/unused-events.ts";
+import type { ActiveWork } from "../instances/active-work.ts";
 import { maskKeptErrors } from "../instances/actors/error-masks.ts";
 import { diffContext } from "../instances/context-diff.ts";
 import { deferredEventsOf } from "../instances/deferred-events.ts";
-import type { StandingWork } from "../instances/standing-work.ts";
 import type { PlannedEffect, PlannedTimer, StepResult } from "../instances/step-result.ts";
 import type { JsonObject, JsonValue } from "../kernel/json.ts";
 import type { EarlierCall, LetterRecord, OpenCall, TimerRecord } from "../ports/records.ts";
 import type { InstancePhase, Settlement, StepCommit } from "../ports/step-commit.ts";
+import { type ActionContext, causeOf, donePlan, type InstancePlan } from "./action-context.ts";
 import { cutCalls } from "./cut-calls.ts";
 import type { InstanceReport } from "./instance-report.ts";
-import { causeOf, donePlan, type InstancePlan, type Situation } from "./situation.ts";
 
 /** A call to be made in the new revision. */
 export interface StartedCall extends PlannedEffect {
@@ -26,7 +26,7 @@ export interface StartedCall extends PlannedEffect {
 }
 
 /** Which calls and timers a restoration cancels, keeps or starts. */
-export interface Turnover {
+export interface WorkChanges {
   readonly starts: readonly StartedCall[];
   readonly ends: readonly OpenCall[];
   readonly keeps: readonly OpenCall[];
@@ -39,12 +39,12 @@ export interface Turnover {
 export interface Restoration {
   readonly runtime: MachineRuntime;
   readonly snapshot: JsonValue;
-  readonly standing: StandingWork;
+  readonly standing: ActiveWork;
   /** The event name shown in the timeline. */
   readonly event: string;
   /** Derived from the states if absent. */
   readonly phase?: InstancePhase;
-  readonly turnover: Turnover;
+  readonly turnover: WorkChanges;
   /** Dead letters to resolve, in addition to those of cancelled calls. */
   readonly letters: readonly LetterRecord[];
   /** The resolution recorded on all of these dead letters. */
@@ -56,7 +56,7 @@ export interface Restoration {
  * runs, and nothing is published except the command of a request that is awaited again.
  */
 export function planRestoration(
-  situation: Situation,
+  situation: ActionContext,
   base: InstanceReport,
   restoration: Restoration,
   detail: JsonObject,
@@ -107,7 +107,7 @@ export function planRestoration(
 }
 
 function commitOf(
-  situation: Situation,
+  situation: ActionContext,
   restoration: Restoration,
   settlements: readonly Settlement[],
 ): StepCommit {
@@ -137,7 +137,7 @@ function commitOf(
 }
 
 /** The items of a `forEach` are kept if their group is kept, although the chart does not declare them. */
-function keepingItems(turnover: Turnover): Turnover {
+function keepingItems(turnover: WorkChanges): WorkChanges {
   const kept = new Set<unknown>(turnover.keeps.map(({ id }) => id));
   const isKeptItem = ({ call }: OpenCall) => kept.has(call.forEach?.groupId);
   return {
@@ -152,7 +152,7 @@ function keepingItems(turnover: Turnover): Turnover {
  * letters.
  */
 function droppedEventLetters(
-  { env, instance }: Situation,
+  { env, instance }: ActionContext,
   { runtime, snapshot }: Restoration,
 ): StepCommit["deadLetters"] {
   if (instance.status !== "active") return [];

@@ -3,18 +3,11 @@ import {
   failedCompensationOf,
   LATE_COMPENSATION,
 } from "../dispatcher/planning/failed-compensation.ts";
-import { type StandingWork, standingWorkOf } from "../instances/standing-work.ts";
+import { type ActiveWork, activeWorkOf } from "../instances/active-work.ts";
 import type { PlannedTimer } from "../instances/step-result.ts";
 import { type Settlement, settleOnly } from "../ports/step-commit.ts";
-import { instanceTarget } from "./command-request.ts";
-import { type Finding, finding, repeatedSuccessFindings } from "./findings.ts";
-import type { ResumeAction } from "./instance-action.ts";
-import type { InstanceReport } from "./instance-report.ts";
-import { branchesOf } from "./plan-effect-replay.ts";
-import { planRestoration, type Turnover } from "./plan-restoration.ts";
-import { type EarlierStep, isUndone, revisionFinding, unknownCall } from "./plan-rewind.ts";
-import type { ResumeTarget } from "./resume-target.ts";
 import {
+  type ActionContext,
   activeFinding,
   auditOf,
   commonFindings,
@@ -22,12 +15,19 @@ import {
   type InstancePlan,
   refusedPlan,
   reportOf,
-  type Situation,
   versionFinding,
-} from "./situation.ts";
-import { turnoverOfResume, unknownCalls } from "./turnover.ts";
+} from "./action-context.ts";
+import { instanceTarget } from "./command-request.ts";
+import { type Finding, finding, repeatedSuccessFindings } from "./findings.ts";
+import type { ResumeAction } from "./instance-action.ts";
+import type { InstanceReport } from "./instance-report.ts";
+import { branchesOf } from "./plan-effect-replay.ts";
+import { planRestoration, type WorkChanges } from "./plan-restoration.ts";
+import { type EarlierStep, isUndone, revisionFinding, unknownCall } from "./plan-rewind.ts";
+import type { ResumeTarget } from "./resume-target.ts";
+import { unknownCalls, workChangesOfResume } from "./work-changes.ts";
 
-type Resume = Situation<ResumeAction>;
+type Resume = ActionContext<ResumeAction>;
 type TargetOf<Kind> = Extract<ResumeTarget, { readonly kind: Kind }>;
 
 /**
@@ -120,7 +120,7 @@ function planReturn(
   }
   const { runtime } = lookup;
   try {
-    const standing = standingWorkOf(runtime.compiled, record.snapshot);
+    const standing = activeWorkOf(runtime.compiled, record.snapshot);
     if (standing.status === "done") {
       const why = `revision ${wanted} is final: the instance cannot resume from it`;
       return refusedPlan(command, { ...base, refusals: [why] });
@@ -129,7 +129,7 @@ function planReturn(
     const [unknown] = unknownCalls(target);
     if (unknown !== undefined)
       return refusedPlan(command, { ...base, ...unknownCall(unknown.ref) });
-    const turnover = withReply(turnoverOfResume(work, target), confirmed);
+    const turnover = withReply(workChangesOfResume(work, target), confirmed);
     const [only, ...others] = turnover.starts;
     const branches = only === undefined || others.length > 0 ? [] : branchesOf(runtime, only.ref);
     const restoration = {
@@ -176,7 +176,7 @@ function confirmedFinding({ service, command, success }: ChartRequest): Finding 
  * Replace the request's timeout with a timer that raises its reply immediately. The timer keeps its `ref`, so leaving
  * the state still cancels it.
  */
-function withReply(turnover: Turnover, request: ChartRequest | undefined): Turnover {
+function withReply(turnover: WorkChanges, request: ChartRequest | undefined): WorkChanges {
   if (request?.success === undefined) return turnover;
   const reply = { event: request.success, label: RAISE + request.success, delayMs: 0 };
   const sets = turnover.sets.map((timer) =>
@@ -196,7 +196,7 @@ function planTimerAgain(situation: Resume, { letter, ref }: TargetOf<"timer">): 
   if (base.refusals.length > 0 || lookup.kind === "missing") return refusedPlan(command, base);
   const { runtime } = lookup;
   try {
-    const standing = standingWorkOf(runtime.compiled, instance.snapshot);
+    const standing = activeWorkOf(runtime.compiled, instance.snapshot);
     const timer = timerAgain(standing, ref, letter.eventType);
     if (timer === undefined || work.timers.some((open) => open.ref === ref)) {
       const why =
@@ -230,7 +230,7 @@ function planTimerAgain(situation: Resume, { letter, ref }: TargetOf<"timer">): 
 
 const RAISE = "raise.";
 
-function timerAgain(standing: StandingWork, ref: string, label: string): PlannedTimer | undefined {
+function timerAgain(standing: ActiveWork, ref: string, label: string): PlannedTimer | undefined {
   if (label.startsWith(RAISE)) {
     return { ref, event: label.slice(RAISE.length), label, state: "", delayMs: 0 };
   }

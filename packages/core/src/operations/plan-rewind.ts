@@ -1,20 +1,20 @@
 import type { MachineLookup } from "../dispatcher/machine-runtime.ts";
 import { withoutOpenCalls } from "../dispatcher/planning/saga-calls.ts";
-import { standingWorkOf } from "../instances/standing-work.ts";
+import { activeWorkOf } from "../instances/active-work.ts";
 import type { EarlierCall, LetterRecord, RevisionRecord } from "../ports/records.ts";
-import { type Finding, finding } from "./findings.ts";
-import type { RewindAction } from "./instance-action.ts";
-import { planRestoration } from "./plan-restoration.ts";
 import {
+  type ActionContext,
   commonFindings,
   failureOf,
   type InstancePlan,
   refusedPlan,
   reportOf,
-  type Situation,
   versionFinding,
-} from "./situation.ts";
-import { turnoverOfRewind, unknownCalls } from "./turnover.ts";
+} from "./action-context.ts";
+import { type Finding, finding } from "./findings.ts";
+import type { RewindAction } from "./instance-action.ts";
+import { planRestoration } from "./plan-restoration.ts";
+import { unknownCalls, workChangesOfRewind } from "./work-changes.ts";
 
 /** An earlier step of an instance, and the chart it ran on. */
 export interface EarlierStep {
@@ -29,7 +29,7 @@ export interface EarlierStep {
  * rewound too. The external effects of later steps are not undone.
  */
 export function planRewind(
-  situation: Situation<RewindAction>,
+  situation: ActionContext<RewindAction>,
   { revision: record, lookup, calls }: EarlierStep,
 ): InstancePlan {
   const { command, action, work } = situation;
@@ -47,7 +47,7 @@ export function planRewind(
   const { runtime } = lookup;
   const { revision, snapshot, phase } = record;
   try {
-    const standing = standingWorkOf(runtime.compiled, snapshot);
+    const standing = activeWorkOf(runtime.compiled, snapshot);
     const target = { revision, standing, earlier: calls };
     const [unknown] = unknownCalls(target);
     if (unknown !== undefined)
@@ -58,7 +58,7 @@ export function planRewind(
       standing,
       event: "operator.rewind",
       phase,
-      turnover: turnoverOfRewind(work, target),
+      turnover: workChangesOfRewind(work, target),
       letters: work.letters.filter((letter) => isUndone(letter, revision)),
       resolution: "rewound",
     };
@@ -74,7 +74,7 @@ export function planRewind(
 
 /** Whether the instance can be restored to the given revision. */
 export function revisionFinding(
-  { instance }: Situation,
+  { instance }: ActionContext,
   wanted: number,
   record: RevisionRecord | undefined,
 ): Finding {

@@ -4,10 +4,8 @@ import { isReservedEventName } from "../envelope/event-names.ts";
 import type { MachineEvent } from "../instances/machine-events.ts";
 import { stepInstance } from "../instances/step.ts";
 import { settleOnly } from "../ports/step-commit.ts";
-import { describeStep } from "./describe-step.ts";
-import { type Finding, finding } from "./findings.ts";
-import type { SendAction } from "./instance-action.ts";
 import {
+  type ActionContext,
   activeFinding,
   causeOf,
   commonFindings,
@@ -17,15 +15,17 @@ import {
   type InstancePlan,
   refusedPlan,
   reportOf,
-  type Situation,
   versionFinding,
-} from "./situation.ts";
+} from "./action-context.ts";
+import { describeStep } from "./describe-step.ts";
+import { type Finding, finding } from "./findings.ts";
+import type { SendAction } from "./instance-action.ts";
 
 /**
  * Send an event to an instance. Reserved engine events are refused, because they could complete a service call, and so
  * are events that no state of the chart handles. An event that the current state does not handle is ignored.
  */
-export function planSend(situation: Situation<SendAction>): InstancePlan {
+export function planSend(situation: ActionContext<SendAction>): InstancePlan {
   const { action, lookup } = situation;
   const { event: type, payload } = action;
   const findings = eventFindings(type, lookup.kind === "found" ? lookup.runtime : undefined);
@@ -34,7 +34,7 @@ export function planSend(situation: Situation<SendAction>): InstancePlan {
 
 /** Step an instance with an operator's event, unless one of the findings refuses it. */
 export function planEvent(
-  situation: Situation,
+  situation: ActionContext,
   event: MachineEvent,
   findings: readonly Finding[],
 ): InstancePlan {

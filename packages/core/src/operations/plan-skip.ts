@@ -5,12 +5,8 @@ import { stepInstance } from "../instances/step.ts";
 import type { JsonValue } from "../kernel/json.ts";
 import type { InstanceWork, OpenCall } from "../ports/records.ts";
 import { settleOnly } from "../ports/step-commit.ts";
-import { cutCalls } from "./cut-calls.ts";
-import { describeStep } from "./describe-step.ts";
-import { type Finding, finding } from "./findings.ts";
-import type { SkipAction } from "./instance-action.ts";
-import type { InstanceReport } from "./instance-report.ts";
 import {
+  type ActionContext,
   activeFinding,
   causeOf,
   commonFindings,
@@ -20,15 +16,19 @@ import {
   type InstancePlan,
   refusedPlan,
   reportOf,
-  type Situation,
   versionFinding,
-} from "./situation.ts";
+} from "./action-context.ts";
+import { cutCalls } from "./cut-calls.ts";
+import { describeStep } from "./describe-step.ts";
+import { type Finding, finding } from "./findings.ts";
+import type { SkipAction } from "./instance-action.ts";
+import type { InstanceReport } from "./instance-report.ts";
 
 /**
  * Supply the result of the service call that an instance is waiting for, so that the chart continues as if the service
  * had responded. The call is cancelled; a late result is stored on its row and does not affect the instance.
  */
-export function planSkip(situation: Situation<SkipAction>): InstancePlan {
+export function planSkip(situation: ActionContext<SkipAction>): InstancePlan {
   const { env, command, action, instance, lookup, work } = situation;
   const { call, why } = chooseCall(work, action.call);
   const report = reportOf(situation, [
@@ -70,7 +70,7 @@ export function planSkip(situation: Situation<SkipAction>): InstancePlan {
 
 /** The instance takes no step until the last item of its `forEach` has ended. */
 function planItemSkip(
-  { env, command, instance, work }: Situation,
+  { env, command, instance, work }: ActionContext,
   report: InstanceReport,
   call: OpenCall,
   output: JsonValue,
@@ -115,7 +115,7 @@ function chooseCall(
   return { call, why: `the instance does not wait for '${ref}', but for ${names}` };
 }
 
-function callFinding({ lookup }: Situation, call: OpenCall | undefined, why: string): Finding {
+function callFinding({ lookup }: ActionContext, call: OpenCall | undefined, why: string): Finding {
   if (call === undefined) return finding("Service call", "refusal", why);
   if (
     call.status === "pending" &&

@@ -1,6 +1,6 @@
 import type { LetterRecord, OpenCall } from "../ports/records.ts";
+import type { ActionContext } from "./action-context.ts";
 import type { ResumeAction } from "./instance-action.ts";
-import type { Situation } from "./situation.ts";
 
 /** The failed work that a resume retries. */
 export type ResumeTarget =
@@ -15,7 +15,7 @@ export type ResumeTarget =
 const none = (why: string): ResumeTarget => ({ kind: "none", why });
 
 /** Resolve a resume request to one of the instance's open failures. */
-export function resumeTarget(situation: Situation<ResumeAction>): ResumeTarget {
+export function resumeTarget(situation: ActionContext<ResumeAction>): ResumeTarget {
   const { action, work } = situation;
   const { letterId, call: ref, revision } = action;
   if ([letterId, ref].every((name) => name === undefined)) {
@@ -33,7 +33,7 @@ export function resumeTarget(situation: Situation<ResumeAction>): ResumeTarget {
 }
 
 /** The instance's failure, if it has exactly one. */
-function onlyFailure(situation: Situation<ResumeAction>): ResumeTarget {
+function onlyFailure(situation: ActionContext<ResumeAction>): ResumeTarget {
   const { calls, letters } = situation.work;
   const dead = calls.filter(({ status }) => status === "dead");
   const stuck = letters.filter(({ source }) => source === "state");
@@ -64,7 +64,7 @@ function targetOfCall(calls: readonly OpenCall[], ref: string): ResumeTarget {
 }
 
 function targetOfLetter(
-  { action, instance, work }: Situation<ResumeAction>,
+  { action, instance, work }: ActionContext<ResumeAction>,
   letter: LetterRecord,
 ): ResumeTarget {
   const { id, source, revision: captured = 0 } = letter;

@@ -62,7 +62,7 @@ export interface ReadyQueue {
 }
 
 /** Divide `room` evenly among at most `room` queues. `hasMore` is true if a queue gets less than its limits allow. */
-export function shareRoom(
+export function divideSlots(
   queues: readonly ReadyQueue[],
   room: number,
 ): { readonly shares: readonly ReadyQueue[]; readonly hasMore: boolean } {

@@ -14,7 +14,7 @@ const UNHANDLED_ATTEMPTS_MAX = 5;
  * Minimum attempts before a call that crashes its worker in isolation is failed, even if its policy allows fewer.
  * A chart that handles the first error says nothing about crashes, and some crashes may have had another cause.
  */
-export const KILLS_MIN = 5;
+export const ISOLATED_CRASHES_MIN = 5;
 
 /** A call's timeout and retry settings. */
 export interface EffectPolicy {

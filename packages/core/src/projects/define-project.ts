@@ -1,5 +1,5 @@
 import type { JsonObject } from "../kernel/json.ts";
-import { problemOfRedaction } from "../kernel/redaction/redaction-settings.ts";
+import { findRedactionSettingsProblem } from "../kernel/redaction/redaction-settings.ts";
 import { checkedSources } from "./checked-sources.ts";
 import { declaredDataSchemas, requireRouteSchemas } from "./data-schemas.ts";
 import { requireDirectSinks } from "./direct-sink.ts";
@@ -153,7 +153,7 @@ function requireRedaction({ redaction, machines }: ProjectDefinition): void {
   }
   const all = [{ redaction }, ...machines];
   for (const [index, settings] of all.map((each) => each.redaction).entries()) {
-    const wrong = settings === undefined ? undefined : problemOfRedaction(settings);
+    const wrong = settings === undefined ? undefined : findRedactionSettingsProblem(settings);
     if (wrong === undefined) continue;
     const owner = index === 0 ? "" : `machines[${index - 1}].`;
     throw new InvalidProjectError(`${owner}redaction${wrong.field}`, wrong.problem);

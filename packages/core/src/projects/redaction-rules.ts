@@ -1,6 +1,6 @@
-import { redactInTurn } from "../kernel/redaction/redact-in-turn.ts";
+import { chainRedactors } from "../kernel/redaction/chain-redactors.ts";
 import {
-  problemOfRedaction,
+  findRedactionSettingsProblem,
   type RedactionSettings,
   redactorOf,
 } from "../kernel/redaction/redaction-settings.ts";
@@ -44,7 +44,7 @@ export function redactionRulesOf(project: Rules): readonly RedactionRule[] {
 export function createDisplayRedaction(rules: readonly StoredRule[]): DisplayRedaction {
   const made = new Map<string, Redactor>();
   const redactorFor = (settings: unknown) => {
-    const usable = problemOfRedaction(settings) ? {} : (settings as RedactionSettings);
+    const usable = findRedactionSettingsProblem(settings) ? {} : (settings as RedactionSettings);
     const key = JSON.stringify(usable);
     const redactor = made.get(key) ?? redactorOf(usable);
     made.set(key, redactor);
@@ -56,7 +56,7 @@ export function createDisplayRedaction(rules: readonly StoredRule[]): DisplayRed
     if (machineId !== undefined) own.set(machineId, redactor);
   }
   const [first = redactorOf(), ...others] = made.values();
-  const shared = redactInTurn(first, ...others);
+  const shared = chainRedactors(first, ...others);
   return {
     of: (machineId) => (machineId === undefined ? undefined : own.get(machineId)) ?? shared,
     shared,

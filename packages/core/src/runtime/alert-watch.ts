@@ -1,5 +1,5 @@
 import { EVALUATE_MS } from "../alerts/raised-within.ts";
-import { type AlertWatchOptions, beginLook } from "../alerts/watch-alerts.ts";
+import { type AlertWatchOptions, beginAlertEvaluation } from "../alerts/watch-alerts.ts";
 import { every } from "../kernel/every.ts";
 
 /** A running alert evaluation loop. */
@@ -19,9 +19,9 @@ export function startAlertWatch(options: AlertWatchOptions): AlertWatch {
   const { logger, store, owner } = options;
   const notifying = new Set<Promise<void>>();
   const evaluate = async () => {
-    const { told } = await beginLook(options);
-    notifying.add(told);
-    void told.finally(() => notifying.delete(told));
+    const { sending } = await beginAlertEvaluation(options);
+    notifying.add(sending);
+    void sending.finally(() => notifying.delete(sending));
   };
   const evaluations = every(EVALUATE_MS, evaluate, logger, "alerts could not be evaluated");
   evaluations.start();

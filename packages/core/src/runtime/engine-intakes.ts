@@ -7,7 +7,7 @@ import { createIntake } from "../intake/intake.ts";
 import { joiningLanes } from "../intake/join-dead-letters.ts";
 import { reconcileDeadLetters } from "../intake/reconcile-dead-letters.ts";
 import { type Clock, systemClock } from "../kernel/clock.ts";
-import type { Repeated } from "../kernel/every.ts";
+import type { PeriodicTask } from "../kernel/every.ts";
 import type { Logger } from "../kernel/logger.ts";
 import type { SealKeyRing } from "../kernel/seal/seal-key-ring.ts";
 import type { OpenSource } from "../operations/operation-dependencies.ts";
@@ -47,7 +47,7 @@ export function createEngineIntakes(options: {
   const stopped = new AbortController();
   const watches: InputWatch[] = intakes.map(({ watch }) => watch);
   const imports: Promise<void>[] = [];
-  let reporter: Repeated | undefined;
+  let reporter: PeriodicTask | undefined;
   const reports = () => withDistinctNames(watches.map((watch) => watch.report()));
 
   const startSource = (open: OpenSource): void => {

@@ -12,8 +12,8 @@ import type { RetentionPolicy } from "../ports/retention.ts";
 import type { Project } from "../projects/define-project.ts";
 import type { RelayDefinition } from "../projects/project.ts";
 import { projectWarningsOf } from "../projects/project-warnings.ts";
-import { createFarSides } from "./far-sides.ts";
 import { createProjectSources, type ProjectSources } from "./project-sources.ts";
+import { createReplayDestinations } from "./replay-destinations.ts";
 import { runSchedules } from "./run-schedules.ts";
 
 /** Options shared by the worker's engine and the single-run runner. */
@@ -68,7 +68,14 @@ export function createEngineParts(options: EnginePartsOptions): EngineParts {
   const prepareCharts = (ids: readonly number[]) => env.machines.prepare(ids);
   const { lanes, commands, charts } = stores;
   const { feeds, timers = systemTimers } = options;
-  const farSides = createFarSides({ project, lanes, feeds, keys, timers, intake: stores.intake });
+  const replayDestinations = createReplayDestinations({
+    project,
+    lanes,
+    feeds,
+    keys,
+    timers,
+    intake: stores.intake,
+  });
   const sources = createProjectSources(project);
   return {
     sources,
@@ -79,7 +86,7 @@ export function createEngineParts(options: EnginePartsOptions): EngineParts {
       lanes,
       commands,
       charts,
-      farSides,
+      replayDestinations,
       keys,
       prepareCharts,
       project,

@@ -6,7 +6,7 @@ import { createEffectRunner } from "../effects/effect-runner.ts";
 import { createLostCalls } from "../effects/lost-calls.ts";
 import type { FeedStores } from "../feeds/feed-stores.ts";
 import type { Clock } from "../kernel/clock.ts";
-import { every, type Repeated } from "../kernel/every.ts";
+import { every, type PeriodicTask } from "../kernel/every.ts";
 import type { Logger } from "../kernel/logger.ts";
 import type { SealKeyRing } from "../kernel/seal/seal-key-ring.ts";
 import { sleep } from "../kernel/wait.ts";
@@ -28,7 +28,7 @@ import { changesLimited, claimLimitedCalls, makesCallsDue } from "./limited-call
 import { createProjectSinks } from "./project-sinks.ts";
 import { promoteScheduled } from "./promote-scheduled.ts";
 import { requireConnections } from "./require-connections.ts";
-import { type EngineRetention, retentionOf } from "./retention-of.ts";
+import { createRetentionTask, type EngineRetention } from "./retention-task.ts";
 import { createSealGuard } from "./seal-guard.ts";
 import { createShardKeeper } from "./shard-keeper.ts";
 import { followStoreClock } from "./store-clock.ts";
@@ -167,7 +167,7 @@ export function createEngine(options: EngineOptions): MonitoredEngine {
     logger,
     concurrency: options.effectConcurrency ?? DEFAULT_EFFECT_CONCURRENCY,
     onResult: (effect, outcome) => dispatcher.onEffectResult(effect, outcome),
-    onPutOff: (delayMs) => claims.runIn(delayMs),
+    onRescheduled: (delayMs) => claims.runIn(delayMs),
     onSuspect: () => dispatcher.wake(),
     onBacklog: () => claims.runIn(0),
     onLimited: () => claims.runIn(0),
@@ -205,7 +205,7 @@ export function createEngine(options: EngineOptions): MonitoredEngine {
     effects.noteClaim(claimed.length === room);
     effects.start(claimed);
   };
-  const claims: Repeated = every(
+  const claims: PeriodicTask = every(
     timings.claimMs,
     claimEffects,
     logger,
@@ -219,19 +219,19 @@ export function createEngine(options: EngineOptions): MonitoredEngine {
     onEffects: () => claims.runIn(0),
     onAnswered: wakeJob,
   });
-  const renewals: Repeated = every(
+  const renewals: PeriodicTask = every(
     timings.effectLeaseMs / 3,
     renewEffects,
     logger,
     "leases could not be renewed",
   );
-  const balances: Repeated = every(
+  const balances: PeriodicTask = every(
     timings.balanceMs,
     () => shards.balance(),
     logger,
     "shards could not be balanced",
   );
-  const promotions: Repeated = every(
+  const promotions: PeriodicTask = every(
     timings.claimMs,
     async () => {
       promotions.runIn((await promoteScheduled(stores.schedule)) ?? timings.claimMs);
@@ -241,7 +241,7 @@ export function createEngine(options: EngineOptions): MonitoredEngine {
     "scheduled events could not be published",
   );
   const stopped = new AbortController();
-  const jobs: Repeated = every(
+  const jobs: PeriodicTask = every(
     timings.claimMs,
     async () => {
       const runner = { heldShards: () => shards.held(), run: commands.run };
@@ -250,13 +250,13 @@ export function createEngine(options: EngineOptions): MonitoredEngine {
     logger,
     "bulk replays could not be polled",
   );
-  const repeated: readonly Repeated[] = [
+  const repeated: readonly PeriodicTask[] = [
     ...upkeepTasks(stores.upkeep, options.project, timings.upkeepMs, logger),
     balances,
     promotions,
     every(timings.claimMs, () => commands.poll(), logger, "commands could not be read"),
     jobs,
-    retentionOf(options.retention, timings.upkeepMs, logger, stopped.signal),
+    createRetentionTask(options.retention, timings.upkeepMs, logger, stopped.signal),
     claims,
   ];
   let listening: { close(): Promise<void> } | undefined;

@@ -3,7 +3,7 @@ import { NEVER_FAILED, writesOfEngineStores } from "../testing/fixtures/faults/f
 import { type FaultPoint, faultPointChooser } from "../testing/fixtures/faults/fault-points.ts";
 import {
   type FaultScene,
-  type FaultTelling,
+  type FaultStoryResult,
   openFaultScene,
 } from "../testing/fixtures/faults/fault-scene.ts";
 import { FAULT_STORIES } from "../testing/fixtures/faults/fault-stories.ts";
@@ -36,8 +36,8 @@ const withoutSecondArrivals = ({ events, ...story }: SubjectStory) => {
   return { ...story, events: events.filter(isFirst) };
 };
 
-const withoutOffers = ({ calls }: FaultTelling) => calls.filter((call) => call !== "copy");
-const offersOf = ({ calls }: FaultTelling) => calls.filter((call) => call === "copy").length;
+const withoutOffers = ({ calls }: FaultStoryResult) => calls.filter((call) => call !== "copy");
+const offersOf = ({ calls }: FaultStoryResult) => calls.filter((call) => call === "copy").length;
 
 describe.each(Object.entries(FAULT_STORIES))("fault story: %s", (name, story) => {
   it(

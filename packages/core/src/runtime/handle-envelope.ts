@@ -4,7 +4,8 @@ import { unreadableLetter, withSealedMessage } from "../dead-letters/unreadable-
 import { decodeForPlan } from "../dispatcher/batches/delivery-work.ts";
 import type { Envelope } from "../envelope/envelope.ts";
 import type { Clock } from "../kernel/clock.ts";
-import { isInfrastructureError, StoreUnavailableError } from "../kernel/errors.ts";
+import { StoreUnavailableError } from "../kernel/errors.ts";
+import { isInfrastructureError } from "../kernel/infrastructure-error.ts";
 import type { EngineStores } from "../ports/engine-stores.ts";
 import type { ReceivedCounts } from "../ports/intake-store.ts";
 import { settleOnly } from "../ports/step-commit.ts";

@@ -1,6 +1,6 @@
 import type { InputWatch } from "../intake/input-watch.ts";
 import { systemTimers } from "../kernel/clock.ts";
-import { every, type Repeated } from "../kernel/every.ts";
+import { every, type PeriodicTask } from "../kernel/every.ts";
 import type { Logger } from "../kernel/logger.ts";
 import { waitAtMost } from "../kernel/wait.ts";
 
@@ -15,7 +15,7 @@ export function reportInputs(
     readonly intervalMs: number;
     readonly logger: Logger;
   },
-): Repeated {
+): PeriodicTask {
   const { store, intervalMs, logger } = options;
   let turn = 0;
   const report = async (): Promise<void> => {

@@ -8,7 +8,7 @@ import { redactorOf } from "../kernel/redaction/redaction-settings.ts";
 import { unseal } from "../kernel/seal/seal.ts";
 import type { SealKeyRing } from "../kernel/seal/seal-key-ring.ts";
 import { errorMessage } from "../kernel/thrown.ts";
-import type { FarSide } from "../operations/far-side.ts";
+import type { ReplayDestination } from "../operations/replay-destination.ts";
 import type { IntakeStore, ReceivedEvent } from "../ports/intake-store.ts";
 import type { LetterRecord } from "../ports/records.ts";
 import type { Project } from "../projects/define-project.ts";
@@ -24,7 +24,7 @@ export interface IntakeReplayParts {
 export function findIntakeReplay(
   { project, intake, keys }: IntakeReplayParts,
   letter: LetterRecord,
-): FarSide {
+): ReplayDestination {
   if (letter.sealed === undefined || keys === undefined)
     return { kind: "none", why: "the message cannot be unsealed without SAGASCOPE_SEAL_KEYS" };
   try {
@@ -40,7 +40,7 @@ export function findIntakeReplay(
       name: `topic '${topic}'`,
       detail: `decodes as '${envelope.type}' for subject '${envelope.subject ?? ""}' on topic '${topic}', routed to ${machines.join(", ") || "no machine"}`,
       text: encodeEnvelope(envelope),
-      hand: async () => void (await intake.receive([event])),
+      deliver: async () => void (await intake.receive([event])),
     };
   } catch (error) {
     const stored = findStoredMessage(keys, letter);

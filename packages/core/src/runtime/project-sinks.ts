@@ -1,5 +1,5 @@
 import type { BatchResult } from "../dispatcher/batches/batch-result.ts";
-import { tellHook } from "../dispatcher/tell-hook.ts";
+import { callResultHook } from "../dispatcher/result-hook.ts";
 import type { Logger } from "../kernel/logger.ts";
 import type { Project } from "../projects/define-project.ts";
 import { createDirectSink, type DirectSink } from "./direct-sink.ts";
@@ -14,7 +14,7 @@ export function createProjectSinks(
   return {
     onResult(result) {
       for (const sink of sinks) sink.onResult(result);
-      tellHook(hook, logger, result);
+      callResultHook(hook, logger, result);
     },
     async settled() {
       await Promise.all(sinks.map((sink) => sink.settled()));

@@ -4,7 +4,7 @@ import { createInstanceCache } from "../dispatcher/batches/instance-cache.ts";
 import { settleResult } from "../dispatcher/batches/settle-result.ts";
 import { traceResults } from "../dispatcher/batches/trace-work.ts";
 import { isToRelay, type Work } from "../dispatcher/batches/work.ts";
-import { timerAlone } from "../dispatcher/failures/timer-alone.ts";
+import { fireTimerInIsolation } from "../dispatcher/failures/fire-timer-in-isolation.ts";
 import type { DeliveryClaim } from "../dispatcher/lanes/delivery-claim.ts";
 import type { Lanes } from "../dispatcher/lanes/lanes.ts";
 import { ALWAYS_EXPECTED } from "../dispatcher/lanes/redelivery-watch.ts";
@@ -20,9 +20,9 @@ import type { EngineStores } from "../ports/engine-stores.ts";
 import type { ServiceLimit } from "../projects/service-limits.ts";
 import { abortEnded } from "./abort-ended.ts";
 import type { EngineParts } from "./engine-parts.ts";
-import type { LaneStock } from "./lane-stock.ts";
 import { claimLimitedCalls } from "./limited-calls.ts";
 import { promoteScheduled } from "./promote-scheduled.ts";
+import type { RoundBuffer } from "./round-buffer.ts";
 import type { Tally } from "./run-result.ts";
 import type { ShardKeeper } from "./shard-keeper.ts";
 
@@ -40,7 +40,7 @@ export interface RoundContext {
   readonly parts: EngineParts;
   readonly stores: EngineStores;
   readonly lanes: Lanes;
-  readonly stock: LaneStock;
+  readonly stock: RoundBuffer;
   readonly timers: TimerReader;
   readonly keeper: ShardKeeper;
   readonly claim: DeliveryClaim;
@@ -204,7 +204,7 @@ async function withClaim(
 ): Promise<void> {
   const [only] = batch;
   if (only?.kind === "timer" && only.timer.deliveries > 1) {
-    return timerAlone(stores.lanes, only.timer, task);
+    return fireTimerInIsolation(stores.lanes, only.timer, task);
   }
   const deliveries = batch.flatMap((work) => ("delivery" in work ? [work.delivery] : []));
   const [first] = deliveries;

@@ -3,7 +3,7 @@ import { createFeedRunner } from "../feeds/feed-runner.ts";
 import { every } from "../kernel/every.ts";
 import { DEFAULT_TIMINGS, type EngineOptions } from "./engine.ts";
 import { nextAdmissionMs } from "./next-admission.ts";
-import { purgeExpired } from "./retention-of.ts";
+import { purgeExpired } from "./retention-task.ts";
 import type { RoundContext } from "./round.ts";
 import { assembleOnceRunner, DEFAULT_ROUNDS_MAX, type OnceRunner } from "./run-once.ts";
 import { isQuiet } from "./run-result.ts";

@@ -14,9 +14,9 @@ import { createCommandPoller } from "./command-poller.ts";
 import { createEngineParts, type EnginePartsOptions } from "./engine-parts.ts";
 import { NotQuietError } from "./errors.ts";
 import { handleEnvelope } from "./handle-envelope.ts";
-import { createLaneStock } from "./lane-stock.ts";
 import { createProjectSinks } from "./project-sinks.ts";
 import { type RoundContext, runRound } from "./round.ts";
+import { createRoundBuffer } from "./round-buffer.ts";
 import {
   createTally,
   EMPTY_RESULT,
@@ -192,7 +192,7 @@ export function createRoundContext(
     logger,
     concurrency,
     onResult: (effect, outcome) => lanes.add({ kind: "effect-result", effect, outcome }),
-    onPutOff: () => undefined,
+    onRescheduled: () => undefined,
     onEnded: changes.raise,
     ...(timers === undefined ? {} : { timers }),
     ...(random === undefined ? {} : { random }),
@@ -204,7 +204,7 @@ export function createRoundContext(
     dispatcher: lanes,
     onEffects: () => undefined,
   });
-  const stock = createLaneStock(stores.lanes, lanes, nowMs, HELD_MAX);
+  const stock = createRoundBuffer(stores.lanes, lanes, nowMs, HELD_MAX);
   const keeper = createShardKeeper(stores.workers, {
     idleAmong: (shards) => shards.filter((shard) => !lanes.isBusyIn(shard)),
     setShards: stock.setShards,

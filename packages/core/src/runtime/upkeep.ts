@@ -1,4 +1,4 @@
-import { every, type Repeated } from "../kernel/every.ts";
+import { every, type PeriodicTask } from "../kernel/every.ts";
 import type { Logger } from "../kernel/logger.ts";
 import type { UpkeepStore } from "../ports/engine-stores.ts";
 import type { Project } from "../projects/define-project.ts";
@@ -26,8 +26,8 @@ export function upkeepTasks(
   { machines, letterRetention }: Project,
   upkeepMs: number,
   logger: Logger,
-): readonly Repeated[] {
-  const fields: Repeated = every(
+): readonly PeriodicTask[] {
+  const fields: PeriodicTask = every(
     machines.some(({ searchable }) => searchable?.length) ? FIELDS_MS : TALLY_MS,
     async () => {
       if (await store.indexFields?.()) fields.runIn(0);
@@ -35,7 +35,7 @@ export function upkeepTasks(
     logger,
     "searchable fields could not be indexed",
   );
-  const failures: Repeated = every(
+  const failures: PeriodicTask = every(
     hasSagas({ machines }) ? FAILURES_MS : TALLY_MS,
     async () => {
       if (await store.groupFailures?.()) failures.runIn(0);

@@ -1,7 +1,7 @@
 import { assign } from "xstate";
 import { isAsyncFunction } from "../charts/builtin-actions.ts";
 import type { Guard, LogicArgs, MachineLogic } from "../charts/logic.ts";
-import { vouchPure } from "../charts/pure-logic.ts";
+import { markPureLogic } from "../charts/pure-logic.ts";
 import type { JsonObject } from "../kernel/json.ts";
 import { InvalidSagaError } from "./errors.ts";
 
@@ -63,7 +63,7 @@ export function conditionLogic(conditions: Conditions): MachineLogic {
     Object.assign(({ context }: LogicArgs) => when({ context }) as boolean, { [CONDITION]: when }),
   ]);
   return {
-    actions: { sagaSkip: assign(vouchPure(skip)) },
+    actions: { sagaSkip: assign(markPureLogic(skip)) },
     guards: {
       ...Object.fromEntries(guards),
       sagaWasSkipped: (args, { step }: { step: string }) => wasSkipped(args, step),

@@ -1,6 +1,6 @@
 import { assign } from "xstate";
 import type { LogicArgs, MachineLogic } from "../charts/logic.ts";
-import { vouchPure } from "../charts/pure-logic.ts";
+import { markPureLogic } from "../charts/pure-logic.ts";
 import type { RetryPolicy } from "./retry-policy.ts";
 import { seededDraw } from "./seeded-draw.ts";
 
@@ -51,8 +51,8 @@ export function retryLogic(policy: RetryPolicy, { prefix, counter }: RetryNames)
   });
   return {
     actions: {
-      [`${prefix}Bump`]: assign(vouchPure(bump)),
-      [`${prefix}Reset`]: assign(vouchPure(reset)),
+      [`${prefix}Bump`]: assign(markPureLogic(bump)),
+      [`${prefix}Reset`]: assign(markPureLogic(reset)),
     },
     guards: {
       [`${prefix}CanRetry`]: ({ context }) =>

@@ -1,6 +1,6 @@
 import { assign } from "xstate";
 import type { LogicArgs, MachineLogic } from "../charts/logic.ts";
-import { vouchPure } from "../charts/pure-logic.ts";
+import { markPureLogic } from "../charts/pure-logic.ts";
 import { type Conditions, conditionLogic, wasSkipped } from "./conditions.ts";
 import { requestLogic } from "./request-chart.ts";
 import { retryLogic } from "./retry-logic.ts";
@@ -56,16 +56,18 @@ export function sagaLogic(stages: readonly SagaStage[], conditions: Conditions):
   return {
     actions: Object.assign(
       {
-        sagaStart: assign(vouchPure(({ event }: LogicArgs) => ({ input: event.payload ?? null }))),
-        sagaRecord: assign(vouchPure(recordResult)),
-        sagaFail: assign(vouchPure(fail)),
-        sagaCompensated: assign(vouchPure(recordCompensation)),
+        sagaStart: assign(
+          markPureLogic(({ event }: LogicArgs) => ({ input: event.payload ?? null })),
+        ),
+        sagaRecord: assign(markPureLogic(recordResult)),
+        sagaFail: assign(markPureLogic(fail)),
+        sagaCompensated: assign(markPureLogic(recordCompensation)),
       },
-      has("wait") || has("request") ? { sagaReceive: assign(vouchPure(recordEvent)) } : {},
+      has("wait") || has("request") ? { sagaReceive: assign(markPureLogic(recordEvent)) } : {},
       has("parallel")
         ? {
-            sagaFailBranch: assign(vouchPure(recordBranchFailure)),
-            sagaFailJoin: assign(vouchPure(joinFailures)),
+            sagaFailBranch: assign(markPureLogic(recordBranchFailure)),
+            sagaFailJoin: assign(markPureLogic(joinFailures)),
           }
         : {},
       ...parts.map(({ actions }) => actions),

@@ -1,5 +1,5 @@
 import { builtinTypeOf, isBuiltinAction } from "../charts/builtin-actions.ts";
-import { isVouchedPure } from "../charts/pure-logic.ts";
+import { isMarkedPureLogic } from "../charts/pure-logic.ts";
 import { shapeOf } from "./code-shape.ts";
 import { generalFields, generalValue, hasUnknownKeys, openContext } from "./generalize.ts";
 import type { GuardChoices } from "./guard-choices.ts";
@@ -153,7 +153,7 @@ export function abstractCode(
   }
 
   function assignment(given: unknown): unknown {
-    if (isVouchedPure(given)) return given;
+    if (isMarkedPureLogic(given)) return given;
     return (args: { readonly context: Fields }, params: unknown) => {
       const change =
         typeof given === "function"

@@ -92,7 +92,7 @@ export const HTTP_ROUTES: readonly HttpRoute[] = [
 ];
 
 /** Describe a route's access rule in words. */
-export function whoMay({ may, note }: HttpRoute): string {
+export function describeRouteAccess({ may, note }: HttpRoute): string {
   if (may.kind === "inside") return note ?? "";
   const words = describeAccess(may);
   return note === undefined ? words : `${words}: ${note}`;

@@ -19,7 +19,7 @@ import { appRouter } from "../trpc/router.ts";
 import { actorAs, contextAs } from "../trpc/testing/caller-as.ts";
 import type { Actor } from "./actor.ts";
 import { ACTIONS_BY_MACHINE, isWithinMachines, OWN_ACTIONS } from "./machines-of-action.ts";
-import { narrowDoors } from "./narrow-doors.ts";
+import { narrowDatabase } from "./narrow-database.ts";
 
 const MARK = "hush"; // appears in all of the other machine's data
 const chart = (id: string) => ({
@@ -386,7 +386,7 @@ describe("a role that is limited to one machine", () => {
 
 describe("narrowDatabase", () => {
   it("rejects every form of write statement", async () => {
-    const { pool, prisma } = narrowDoors(database.pool, ["parcel"]);
+    const { pool, prisma } = narrowDatabase(database.pool, ["parcel"]);
     for (const text of [
       "DELETE FROM sagascope.instance",
       "UPDATE sagascope.dead_letter SET subject = 'x'",
@@ -401,7 +401,7 @@ describe("narrowDatabase", () => {
   });
 
   it("escapes quotes in machine names", async () => {
-    const { prisma } = narrowDoors(database.pool, ["x']) OR true --", "par'cel"]);
+    const { prisma } = narrowDatabase(database.pool, ["x']) OR true --", "par'cel"]);
     expect(await prisma.instance.count()).toBe(0);
   });
 });

@@ -1,5 +1,5 @@
 import { sourceEntry } from "../../lib/role-scope.ts";
-import type { Doors } from "./narrow-doors.ts";
+import type { DatabaseHandles } from "./narrow-database.ts";
 
 /**
  * Finds the machines that an action's input refers to; null stands for work that belongs to no machine. This runs
@@ -7,7 +7,7 @@ import type { Doors } from "./narrow-doors.ts";
  * procedure ignores proves nothing.
  */
 type MachinesOf = (
-  db: Doors,
+  db: DatabaseHandles,
   input: Readonly<Record<string, unknown>>,
 ) => Promise<readonly (string | null)[]>;
 
@@ -130,7 +130,7 @@ export const ACTIONS_BY_MACHINE: ReadonlySet<string> = new Set(Object.keys(MACHI
  * too.
  */
 export async function isWithinMachines(
-  db: Doors,
+  db: DatabaseHandles,
   path: string,
   input: unknown,
   machines: readonly string[],
@@ -144,7 +144,7 @@ export async function isWithinMachines(
 
 /** Returns `[null]`, which is always refused, if `ids` is not an array of strings. */
 async function machinesOfLetters(
-  { prisma }: Doors,
+  { prisma }: DatabaseHandles,
   ids: unknown,
 ): Promise<readonly (string | null)[]> {
   const wanted = Array.isArray(ids) ? ids.map(stringOrNull) : [null];
@@ -157,7 +157,7 @@ async function machinesOfLetters(
 }
 
 async function machinesOfSelection(
-  pool: Doors["pool"],
+  pool: DatabaseHandles["pool"],
   condition: string,
   id: unknown,
 ): Promise<readonly (string | null)[]> {

@@ -1,11 +1,11 @@
-import { endTokensOf } from "@sagascope/core/internal";
+import { revokePersonalTokens } from "@sagascope/core/internal";
 import { fromPrisma } from "@sagascope/core/postgres";
 import type { Prisma, PrismaClient } from "@sagascope/database";
 import type { SsoRefusal } from "@/lib/sso-refusals.ts";
 import { findRole } from "../access/find-role.ts";
 import type { Env } from "../env.ts";
 import { hasAdmin, lockUsers, mayAdminister } from "../people/admins.ts";
-import { appendDeeds, type Deed } from "../people/audited.ts";
+import { type AuditedChange, appendAuditedChanges } from "../people/audited.ts";
 import { signOutEverywhere } from "../people/sign-out-everywhere.ts";
 import {
   isIndispensable,
@@ -42,10 +42,10 @@ export async function admitIdentity(
 ): Promise<Admission> {
   return prisma.$transaction(async (tx) => {
     await lockUsers(tx);
-    const changes: Deed[] = [];
+    const changes: AuditedChange[] = [];
     const admission = await decide(tx, settings, claims, changes);
     if (changes.length > 0) await deleteInvalidLinks(tx);
-    await appendDeeds(tx, "single sign-on", changes);
+    await appendAuditedChanges(tx, "single sign-on", changes);
     return admission;
   });
 }
@@ -54,7 +54,7 @@ async function decide(
   tx: Prisma.TransactionClient,
   settings: Env,
   claims: Claims,
-  changes: Deed[],
+  changes: AuditedChange[],
 ): Promise<Admission> {
   const identity = String(claims.sub);
   const email = typeof claims.email === "string" ? claims.email.toLowerCase() : "";
@@ -108,7 +108,7 @@ async function changeRole(
   tx: Prisma.TransactionClient,
   user: User,
   role: string | null,
-  changes: Deed[],
+  changes: AuditedChange[],
 ): Promise<string | null> {
   const { id, email } = user;
   const roleChange = { action: "user.change_role", target: `user:${id}` };
@@ -126,7 +126,7 @@ async function changeRole(
   }
   await tx.user.update({ where: { id }, data: { role } });
   if (role === null) await signOutEverywhere(tx, id);
-  const endedTokens = isDemoted ? await endTokensOf(fromPrisma(tx), email) : [];
+  const endedTokens = isDemoted ? await revokePersonalTokens(fromPrisma(tx), email) : [];
   changes.push({
     ...roleChange,
     reason: "the issuer's groups",

@@ -1,4 +1,4 @@
-import type { Tries } from "../limits/limits.ts";
+import type { AttemptLimit } from "../limits/limits.ts";
 import type { SignInMethod } from "./audit-sign-in.ts";
 
 /** A better-auth endpoint that the console serves. All other endpoints return 404. */
@@ -13,7 +13,7 @@ export interface AuthRoute {
    * The rate limit's bucket name and attempts per minute per IP address. Guessing needs far more attempts, and normal
    * use far fewer.
    */
-  readonly tries?: Omit<Tries, "who">;
+  readonly rateLimit?: Omit<AttemptLimit, "who">;
   /** Also rate-limit by the submitted email address, across all IP addresses. */
   readonly perEmail?: true;
   /** The audit action to record when the request succeeds for a signed-in user. */
@@ -46,7 +46,7 @@ export const AUTH_ROUTES: Readonly<Record<string, AuthRoute>> = {
   "/sign-in/email": {
     method: "POST",
     who: "anybody",
-    tries: SIGN_INS,
+    rateLimit: SIGN_INS,
     perEmail: true,
     signsIn: "password",
     takes: ["email", "password"],
@@ -55,7 +55,7 @@ export const AUTH_ROUTES: Readonly<Record<string, AuthRoute>> = {
   "/sign-in/social": {
     method: "POST",
     who: "anybody",
-    tries: SIGN_INS,
+    rateLimit: SIGN_INS,
     isPasswordless: true,
     takes: ["provider", "callbackURL", "errorCallbackURL"], // no `idToken`: it would bypass state, nonce and PKCE
     answers: ["url"],
@@ -63,7 +63,7 @@ export const AUTH_ROUTES: Readonly<Record<string, AuthRoute>> = {
   "/sign-up/email": {
     method: "POST",
     who: "anybody",
-    tries: { what: "register", perMinute: 5 },
+    rateLimit: { what: "register", perMinute: 5 },
     signsIn: "registration",
     takes: ["name", "email", "password"],
   },
@@ -71,14 +71,14 @@ export const AUTH_ROUTES: Readonly<Record<string, AuthRoute>> = {
   "/callback/oidc": {
     method: "GET",
     who: "anybody",
-    tries: SIGN_INS,
+    rateLimit: SIGN_INS,
     signsIn: "single sign-on",
     isPasswordless: true,
   },
   "/change-password": {
     method: "POST",
     who: "signed in",
-    tries: CHANGES,
+    rateLimit: CHANGES,
     takes: ["currentPassword", "newPassword"],
     sets: { revokeOtherSessions: true },
     audit: "user.change_password",
@@ -86,21 +86,21 @@ export const AUTH_ROUTES: Readonly<Record<string, AuthRoute>> = {
   "/two-factor/enable": {
     method: "POST",
     who: "signed in",
-    tries: CHANGES,
+    rateLimit: CHANGES,
     takes: ["password"],
     answers: ["totpURI", "backupCodes"],
   },
   "/two-factor/disable": {
     method: "POST",
     who: "signed in",
-    tries: CHANGES,
+    rateLimit: CHANGES,
     takes: ["password"],
     audit: "user.remove_second_factor",
   },
   "/two-factor/generate-backup-codes": {
     method: "POST",
     who: "signed in",
-    tries: CHANGES,
+    rateLimit: CHANGES,
     takes: ["password"],
     audit: "user.renew_recovery_codes",
     answers: ["backupCodes"],
@@ -108,7 +108,7 @@ export const AUTH_ROUTES: Readonly<Record<string, AuthRoute>> = {
   "/two-factor/verify-totp": {
     method: "POST",
     who: "half signed in",
-    tries: CODES,
+    rateLimit: CODES,
     takes: ["code"], // no `trustDevice`: a trusted device would bypass a factor that is replaced later
     audit: "user.add_second_factor",
     isFirst: true,
@@ -117,7 +117,7 @@ export const AUTH_ROUTES: Readonly<Record<string, AuthRoute>> = {
   "/two-factor/verify-backup-code": {
     method: "POST",
     who: "half signed in",
-    tries: CODES,
+    rateLimit: CODES,
     takes: ["code"],
     signsIn: "recovery code",
   },

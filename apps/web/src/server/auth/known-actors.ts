@@ -7,7 +7,7 @@ import type { Actor } from "../access/actor.ts";
 export interface KnownActors {
   /** The request's user. Calls `find` on a cache miss. */
   of(headers: Headers, find: () => Promise<Actor | undefined>): Promise<Actor | undefined>;
-  forget(): void;
+  clear(): void;
 }
 
 const FRESH_MS = 1_000; // the longest that an ended session or changed role can stay cached
@@ -102,7 +102,7 @@ export function createKnownActors(
       cache.set(cookie, { actor, token, mark, foundAtMs, usedAtMs: foundAtMs });
       return actor;
     },
-    forget: () => cache.clear(),
+    clear: () => cache.clear(),
   };
 }
 

@@ -4,17 +4,17 @@ import { openTestDatabase, type WebTestDatabase } from "../testing/open-test-dat
 import { actorAs } from "../trpc/testing/caller-as.ts";
 import { HOST, openBrowser, type ServedConsole, throughIssuer } from "./testing/auth-browser.ts";
 import {
-  COMPANY_CLIENT,
-  type CompanyIssuer,
-  startCompanyIssuer,
-} from "./testing/company-issuer.ts";
+  startTestOidcIssuer,
+  TEST_OIDC_CLIENT,
+  type TestOidcIssuer,
+} from "./testing/oidc-issuer.ts";
 
 vi.setConfig({ testTimeout: 600_000 }); // password hashing is deliberately slow
 
 const PASSWORD = "a long enough password";
 
 let database: WebTestDatabase;
-let issuer: CompanyIssuer;
+let issuer: TestOidcIssuer;
 let person = { sub: "p-1", email: "nobody@example.com", email_verified: true };
 let served: ServedConsole;
 let hashOf: (password: string) => Promise<string>;
@@ -24,13 +24,13 @@ beforeAll(async () => {
   database = await openTestDatabase();
   const { id, name, email, role } = actorAs("admin");
   await database.prisma.user.create({ data: { id, name, email, role } });
-  issuer = await startCompanyIssuer(`http://${HOST}`, () => person);
+  issuer = await startTestOidcIssuer(`http://${HOST}`, () => person);
   process.env.DATABASE_URL = database.url;
   process.env.PORT = "3999";
   process.env.BETTER_AUTH_SECRET = "a secret of a test that is long enough";
   process.env.SAGASCOPE_OIDC_ISSUER = issuer.address;
-  process.env.SAGASCOPE_OIDC_CLIENT_ID = COMPANY_CLIENT.id;
-  process.env.SAGASCOPE_OIDC_CLIENT_SECRET = COMPANY_CLIENT.secret;
+  process.env.SAGASCOPE_OIDC_CLIENT_ID = TEST_OIDC_CLIENT.id;
+  process.env.SAGASCOPE_OIDC_CLIENT_SECRET = TEST_OIDC_CLIENT.secret;
   process.env.SAGASCOPE_SIGN_UP_ROLE = "viewer";
   process.env.SAGASCOPE_OIDC_SIGN_UP_ROLE = "responder";
   const { serveAuth } = await import("./serve-auth.ts");

@@ -7,17 +7,17 @@ import { actorAs } from "../trpc/testing/caller-as.ts";
 import { auditSignIn, ENTRIES_PER_HOUR } from "./audit-sign-in.ts";
 import { HOST, openBrowser, type ServedConsole, throughIssuer } from "./testing/auth-browser.ts";
 import {
-  COMPANY_CLIENT,
-  type CompanyIssuer,
-  startCompanyIssuer,
-} from "./testing/company-issuer.ts";
+  startTestOidcIssuer,
+  TEST_OIDC_CLIENT,
+  type TestOidcIssuer,
+} from "./testing/oidc-issuer.ts";
 
 vi.setConfig({ testTimeout: 600_000 }); // password hashing is deliberately slow
 
 const PASSWORD = "a long enough password";
 
 let database: WebTestDatabase;
-let issuer: CompanyIssuer;
+let issuer: TestOidcIssuer;
 /** The identity that the test issuer signs in. */
 let person = { sub: "p-1", email: "nobody@example.com", email_verified: true };
 let served: ServedConsole;
@@ -25,13 +25,13 @@ let authOf: typeof import("./auth.ts").auth;
 
 beforeAll(async () => {
   database = await openTestDatabase();
-  issuer = await startCompanyIssuer(`http://${HOST}`, () => person);
+  issuer = await startTestOidcIssuer(`http://${HOST}`, () => person);
   process.env.DATABASE_URL = database.url;
   process.env.PORT = "3999";
   process.env.BETTER_AUTH_SECRET = "a secret of a test that is long enough";
   process.env.SAGASCOPE_OIDC_ISSUER = issuer.address;
-  process.env.SAGASCOPE_OIDC_CLIENT_ID = COMPANY_CLIENT.id;
-  process.env.SAGASCOPE_OIDC_CLIENT_SECRET = COMPANY_CLIENT.secret;
+  process.env.SAGASCOPE_OIDC_CLIENT_ID = TEST_OIDC_CLIENT.id;
+  process.env.SAGASCOPE_OIDC_CLIENT_SECRET = TEST_OIDC_CLIENT.secret;
   process.env.SAGASCOPE_REQUIRE_TOTP = "admins";
   const { serveAuth } = await import("./serve-auth.ts");
   const { findActor } = await import("./find-actor.ts");

@@ -7,7 +7,7 @@ import { env } from "../env.ts";
 import { clientAddress, countedAddress } from "../http/client-address.ts";
 import { BodyTooLargeError, BodyTooSlowError, readBody } from "../http/read-body.ts";
 import { isSameOrigin } from "../http/same-origin.ts";
-import { countedEmail, takeTry } from "../limits/limits.ts";
+import { countedEmail, countRateLimitedAttempt } from "../limits/limits.ts";
 import { auth } from "./auth.ts";
 import { authAttempt } from "./auth-attempt.ts";
 import { AUTH_ROUTES, type AuthRoute } from "./auth-routes.ts";
@@ -36,11 +36,16 @@ export async function serveAuth(request: Request): Promise<Response> {
   try {
     const { pool } = database();
     const address = clientAddress(request.headers, env().SAGASCOPE_PROXIES);
-    if (route.tries) await takeTry(pool, { ...route.tries, who: countedAddress(address) });
+    if (route.rateLimit)
+      await countRateLimitedAttempt(pool, { ...route.rateLimit, who: countedAddress(address) });
     const passed = await withBody(request, address, route);
     if (route.perEmail && passed.email !== undefined) {
       const who = countedEmail(passed.email, env().BETTER_AUTH_SECRET);
-      await takeTry(pool, { what: "sign-in", who, perMinute: EMAIL_ATTEMPTS_PER_MINUTE });
+      await countRateLimitedAttempt(pool, {
+        what: "sign-in",
+        who,
+        perMinute: EMAIL_ATTEMPTS_PER_MINUTE,
+      });
     }
     await secureStoredAccess();
     const before = route.who === "anybody" ? undefined : await findSession(request.headers);

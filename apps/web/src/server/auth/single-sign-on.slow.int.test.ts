@@ -13,11 +13,11 @@ import {
   throughIssuer,
 } from "./testing/auth-browser.ts";
 import {
-  COMPANY_CLIENT,
-  type CompanyIssuer,
-  type CompanyPerson,
-  startCompanyIssuer,
-} from "./testing/company-issuer.ts";
+  startTestOidcIssuer,
+  TEST_OIDC_CLIENT,
+  type TestOidcIssuer,
+  type TestOidcUser,
+} from "./testing/oidc-issuer.ts";
 
 vi.setConfig({ testTimeout: 600_000 }); // password hashing is deliberately slow
 
@@ -28,14 +28,14 @@ const OLGA = { sub: "olga", email, email_verified: true };
 const OPEN = { SAGASCOPE_OIDC_SIGN_UP_ROLE: "viewer" };
 
 let database: WebTestDatabase;
-let issuer: CompanyIssuer;
-let person: CompanyPerson = OLGA;
+let issuer: TestOidcIssuer;
+let person: TestOidcUser = OLGA;
 let served: ServedConsole;
 let auditStart = 0;
 
 beforeAll(async () => {
   database = await openTestDatabase();
-  issuer = await startCompanyIssuer(`http://${HOST}`, () => person);
+  issuer = await startTestOidcIssuer(`http://${HOST}`, () => person);
 }, 120_000);
 beforeEach(async () => {
   const { prisma } = database;
@@ -61,8 +61,8 @@ async function start(settings: Readonly<Record<string, string>> = {}): Promise<v
     PORT: "3999",
     BETTER_AUTH_SECRET: "a secret of a test that is long enough",
     SAGASCOPE_OIDC_ISSUER: issuer.address,
-    SAGASCOPE_OIDC_CLIENT_ID: COMPANY_CLIENT.id,
-    SAGASCOPE_OIDC_CLIENT_SECRET: COMPANY_CLIENT.secret,
+    SAGASCOPE_OIDC_CLIENT_ID: TEST_OIDC_CLIENT.id,
+    SAGASCOPE_OIDC_CLIENT_SECRET: TEST_OIDC_CLIENT.secret,
     ...settings,
   };
   for (const [name, value] of Object.entries(all)) vi.stubEnv(name, value);
@@ -78,7 +78,7 @@ const browser = (): AuthBrowser =>
   });
 
 /** Sign in as `who`. `result` is the role, or the code of the refusal. */
-async function signIn(who: CompanyPerson): Promise<AuthBrowser & { result: unknown }> {
+async function signIn(who: TestOidcUser): Promise<AuthBrowser & { result: unknown }> {
   person = who;
   const tab = browser();
   const landing = (await throughIssuer(tab)).headers.get("location") ?? "";
@@ -221,7 +221,7 @@ describe("an account that an unverified identity created under 0.2.0", () => {
   const SILENT = { sub: "squatter", email };
 
   /** Store what 0.2.0 stored after these sign-ins, with a session for each. Every user is an admin. */
-  async function signedInBefore(...people: readonly CompanyPerson[]): Promise<AuthBrowser[]> {
+  async function signedInBefore(...people: readonly TestOidcUser[]): Promise<AuthBrowser[]> {
     await start({ SAGASCOPE_OIDC_SIGN_UP_ROLE: "admin" });
     const tabs: AuthBrowser[] = [];
     for (const who of people) tabs.push(await signIn({ ...who, email_verified: true }));

@@ -10,7 +10,7 @@ import { env } from "../env.ts";
 import { type ApiRequest, type JsonAnswer, queryOf, responseOf } from "../http/api-exchange.ts";
 import { readBody } from "../http/read-body.ts";
 import { EVENT_BYTES_MAX } from "../ingest/check-envelopes.ts";
-import { takeIngest } from "../limits/limits.ts";
+import { countIngestRequest } from "../limits/limits.ts";
 import { auditedWrite, type ClientWrite } from "./audited-write.ts";
 import { refusalOf, refuse } from "./client-refusal.ts";
 import { readerFor } from "./instance-reader.ts";
@@ -156,7 +156,7 @@ async function bodyOf<Schema extends z.ZodType>(
   { request, token }: Operation,
   schema: Schema,
 ): Promise<z.infer<Schema>> {
-  await takeIngest(database().pool, token.id, env().SAGASCOPE_INGEST_PER_MINUTE);
+  await countIngestRequest(database().pool, token.id, env().SAGASCOPE_INGEST_PER_MINUTE);
   return schema.parse(parseBody(await readBody(request, EVENT_BYTES_MAX)));
 }
 

@@ -1,7 +1,7 @@
 import { SagascopeError } from "@sagascope/core/errors";
 import type { Actor } from "../access/actor.ts";
 import { admitActor } from "../access/admit.ts";
-import { narrowDoors } from "../access/narrow-doors.ts";
+import { narrowDatabase } from "../access/narrow-database.ts";
 import {
   type DocumentKey,
   type DocumentSource,
@@ -23,7 +23,7 @@ export async function serveViewer(
   const entry = admitActor("/asyncapi-viewer/[kind]/[name]", actor);
   if (entry.kind === "refused") return plain(entry.status, entry.message);
   const { machines } = entry.actor;
-  const own = machines === undefined ? db : narrowDoors(db.pool, machines);
+  const own = machines === undefined ? db : narrowDatabase(db.pool, machines);
   try {
     const { json, title } = await getDocument({ ...db, ...own }, key);
     return page(title, await parsedDocument(json));

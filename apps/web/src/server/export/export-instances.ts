@@ -19,7 +19,7 @@ export interface InstanceExport {
 const PAGE_ROWS = 500; // also bounds the related data loaded for each page
 
 /** Whether more instances need attention than the list scans, which makes the export incomplete. */
-export async function isPartOfAll(
+export async function isExportTruncated(
   prisma: PrismaClient,
   { attention }: InstanceFilter,
 ): Promise<boolean> {

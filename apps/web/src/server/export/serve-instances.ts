@@ -2,11 +2,11 @@ import { recordExport } from "@sagascope/core/internal";
 import { fromPgPool } from "@sagascope/core/postgres";
 import { z } from "zod";
 import { admitActor } from "../access/admit.ts";
-import { narrowDoors } from "../access/narrow-doors.ts";
+import { narrowDatabase } from "../access/narrow-database.ts";
 import { instanceFilterSchema } from "../reads/instances/instance-filter.ts";
 import type { Context } from "../trpc/context.ts";
 import { download } from "./download.ts";
-import { exportInstances, isPartOfAll } from "./export-instances.ts";
+import { exportInstances, isExportTruncated } from "./export-instances.ts";
 
 const querySchema = instanceFilterSchema.extend({
   order: z.enum(["newest", "oldest"]).default("newest"),
@@ -31,8 +31,8 @@ export async function serveInstances(
   }
   const { format, order, ...filter } = query.data;
   const { machines } = entry.actor;
-  const rows = machines === undefined ? prisma : narrowDoors(pool, machines).prisma;
-  const part = (await isPartOfAll(rows, filter)) ? "part-" : "";
+  const rows = machines === undefined ? prisma : narrowDatabase(pool, machines).prisma;
+  const part = (await isExportTruncated(rows, filter)) ? "part-" : "";
   const detail = { format, filter, machines };
   await recordExport(fromPgPool(pool), { actor: entry.actor.email, what: "instances", detail });
   const pieces = exportInstances(rows, { filter, order, format });

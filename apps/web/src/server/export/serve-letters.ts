@@ -2,7 +2,7 @@ import { type LetterSearchPage, recordExport, searchLetters } from "@sagascope/c
 import { fromPg, fromPgPool } from "@sagascope/core/postgres";
 import { z } from "zod";
 import { admitActor } from "../access/admit.ts";
-import { narrowDoors } from "../access/narrow-doors.ts";
+import { narrowDatabase } from "../access/narrow-database.ts";
 import { letterFilterSchema, searchOf } from "../reads/dead-letters/letter-filter.ts";
 import type { Context } from "../trpc/context.ts";
 import type { CsvValue } from "./csv.ts";
@@ -45,7 +45,7 @@ export async function serveLetters(
   }
   const { format, ...filter } = query.data;
   const { machines, email } = entry.actor;
-  const visible = machines === undefined ? pool : narrowDoors(pool, machines).pool;
+  const visible = machines === undefined ? pool : narrowDatabase(pool, machines).pool;
   const detail = { format, filter, machines };
   await recordExport(fromPgPool(pool), { actor: email, what: "dead letters", detail });
   const search = searchOf(filter, new Date());

@@ -11,7 +11,7 @@ import {
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { requestWith } from "../testing/hostile-flow.ts";
 import { HOSTILE_NAMES, hostileProject, NUMBERS_KEPT } from "../testing/hostile-project.ts";
-import { travelled } from "../testing/hostile-reads.ts";
+import { roundTripWire } from "../testing/hostile-reads.ts";
 import { openTestDatabase, type WebTestDatabase } from "../testing/open-test-database.ts";
 import { callerAs } from "../trpc/testing/caller-as.ts";
 import { ingestEvents } from "./ingest-events.ts";
@@ -146,7 +146,7 @@ describe("thousands of hostile requests against PostgreSQL", () => {
     const { pool, prisma } = database;
     const letters = await prisma.deadLetter.findMany({ select: { id: true } });
     await forEach(letters, async ({ id }) => {
-      expect(travelled(await caller.deadLetters.get({ id })).id).toBe(id);
+      expect(roundTripWire(await caller.deadLetters.get({ id })).id).toBe(id);
     });
     await forEach(
       letters.slice(0, 100),
@@ -154,14 +154,16 @@ describe("thousands of hostile requests against PostgreSQL", () => {
     );
     const events = await prisma.event.findMany({ select: { id: true }, distinct: ["id"] });
     await forEach(events, async ({ id }) => {
-      expect(travelled(await caller.envelopes.get({ id })).id).toBe(id);
+      expect(roundTripWire(await caller.envelopes.get({ id })).id).toBe(id);
     });
     const instances = await prisma.instance.findMany({
       select: { machineId: true, subject: true },
     });
     await forEach(instances, async ({ machineId, subject }) => {
-      expect(travelled(await caller.instances.get({ machineId, subject })).subject).toBe(subject);
-      travelled(await caller.instances.history({ machineId, subject }));
+      expect(roundTripWire(await caller.instances.get({ machineId, subject })).subject).toBe(
+        subject,
+      );
+      roundTripWire(await caller.instances.history({ machineId, subject }));
       await caller.envelopes.list({ subject });
       await caller.search.all({ text: subject.slice(0, 1_000) });
     });

@@ -7,7 +7,7 @@ import { isDatabaseUnavailable } from "../database/is-database-unavailable.ts";
 import { env } from "../env.ts";
 import { type ApiRequest, type JsonAnswer, responseOf } from "../http/api-exchange.ts";
 import { logError } from "../http/log.ts";
-import { takeIngest } from "../limits/limits.ts";
+import { countIngestRequest } from "../limits/limits.ts";
 import { IngestRefusedError } from "./errors.ts";
 import { ingestEvents } from "./ingest-events.ts";
 
@@ -25,7 +25,7 @@ export async function answerEvents(request: ApiRequest, topic: string): Promise<
     const perMinute = env().SAGASCOPE_INGEST_PER_MINUTE;
     const sql = fromPgPrepared(pool);
     const envelopes = await ingestEvents(sql, topic, request, (tokenId) =>
-      takeIngest(pool, tokenId, perMinute),
+      countIngestRequest(pool, tokenId, perMinute),
     );
     const ids = envelopes.map(({ id }) => id);
     return { status: 202, body: { accepted: ids.length, ids } };

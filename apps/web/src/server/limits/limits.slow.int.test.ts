@@ -4,7 +4,7 @@ import { takePermits } from "@sagascope/core/internal";
 import { fromPg } from "@sagascope/core/postgres";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { openTestDatabase, type WebTestDatabase } from "../testing/open-test-database.ts";
-import { takeIngest, takeTry } from "./limits.ts";
+import { countIngestRequest, countRateLimitedAttempt } from "./limits.ts";
 
 const HOUR_MS = 3_600_000; // no window ends while a test runs
 
@@ -53,7 +53,7 @@ describe("permits", () => {
       "INSERT INTO sagascope.rate_limit VALUES ('sign-in:long-ago', 1, clock_timestamp() - interval '2 hours')",
     );
     const other = new Proxy(pool, {}); // acts as another console, which has not run its cleanup yet
-    await takeTry(other, { what: "sign-in", who: "10.0.0.9", perMinute: 5 });
+    await countRateLimitedAttempt(other, { what: "sign-in", who: "10.0.0.9", perMinute: 5 });
     const { rowCount } = await pool.query(
       "SELECT FROM sagascope.rate_limit WHERE key = 'sign-in:long-ago'",
     );
@@ -65,14 +65,14 @@ describe("permits", () => {
     await database.pool.query(
       "INSERT INTO sagascope.rate_limit VALUES ('link:10.0.0.1', 1, clock_timestamp() + interval '1 hour')",
     );
-    await expect(takeTry(database.pool, tries)).rejects.toMatchObject({
+    await expect(countRateLimitedAttempt(database.pool, tries)).rejects.toMatchObject({
       code: "TOO_MANY_REQUESTS",
       retryAfterSeconds: expect.any(Number),
     });
     await database.pool.query(
       "INSERT INTO sagascope.rate_limit VALUES ('ingest:t', 100, clock_timestamp() + interval '1 hour')",
     );
-    await expect(takeIngest(database.pool, "t", 100)).rejects.toThrow("too many attempts");
+    await expect(countIngestRequest(database.pool, "t", 100)).rejects.toThrow("too many attempts");
   });
 });
 

@@ -1,9 +1,9 @@
 import { createHmac } from "node:crypto";
-import { forgetOldRateLimits, takePermits } from "@sagascope/core/internal";
+import { deleteExpiredRateLimits, takePermits } from "@sagascope/core/internal";
 import { fromPg } from "@sagascope/core/postgres";
 import type pg from "pg";
 import { TooManyRequestsError } from "../access/errors.ts";
-import { createPermitPurse, type PermitPurse } from "./permit-purse.ts";
+import { createIngestRateReservation, type IngestRateReservation } from "./rate-reservation.ts";
 
 const MINUTE_MS = 60_000;
 /** A limit is reserved in this many batches. Each process may waste one of them. */
@@ -15,7 +15,7 @@ const CODE_MS = 120_000;
 const CLEANUP_INTERVAL_MS = 600_000;
 
 /** A rate limit on one kind of attempt by one client. */
-export interface Tries {
+export interface AttemptLimit {
   readonly what: "sign-in" | "account" | "second-factor" | "link" | "register";
   /** An IP address or a hashed email address. */
   readonly who: string;
@@ -27,7 +27,10 @@ export interface Tries {
  *
  * @throws {TooManyRequestsError} if the limit is exceeded
  */
-export async function takeTry(pool: pg.Pool, { what, who, perMinute }: Tries): Promise<void> {
+export async function countRateLimitedAttempt(
+  pool: pg.Pool,
+  { what, who, perMinute }: AttemptLimit,
+): Promise<void> {
   const sql = fromPg(pool);
   const limit = { key: `${what}:${who}`.slice(0, 400), max: perMinute, windowMs: MINUTE_MS };
   const { granted, leftMs } = await takePermits(sql, limit);
@@ -55,30 +58,37 @@ async function cleanUpIfDue(pool: pg.Pool): Promise<void> {
   const nowMs = performance.now();
   if (nowMs - (lastCleanupAtMs.get(pool) ?? Number.NEGATIVE_INFINITY) < CLEANUP_INTERVAL_MS) return;
   lastCleanupAtMs.set(pool, nowMs);
-  await forgetOldRateLimits(fromPg(pool));
+  await deleteExpiredRateLimits(fromPg(pool));
 }
 
-const reservations = new WeakMap<pg.Pool, Map<number, PermitPurse>>();
+const reservations = new WeakMap<pg.Pool, Map<number, IngestRateReservation>>();
 
 /**
  * Count one event request against a token's rate limit.
  *
  * @throws {TooManyRequestsError} if the limit is exceeded
  */
-export async function takeIngest(pool: pg.Pool, tokenId: string, perMinute: number): Promise<void> {
+export async function countIngestRequest(
+  pool: pg.Pool,
+  tokenId: string,
+  perMinute: number,
+): Promise<void> {
   const { refusedMs } = await reservationFor(pool, perMinute).take(`ingest:${tokenId}`);
   if (refusedMs > 0) throw new TooManyRequestsError(refusedMs);
 }
 
-function reservationFor(pool: pg.Pool, perMinute: number): PermitPurse {
-  const own = reservations.get(pool) ?? new Map<number, PermitPurse>();
+function reservationFor(pool: pg.Pool, perMinute: number): IngestRateReservation {
+  const own = reservations.get(pool) ?? new Map<number, IngestRateReservation>();
   reservations.set(pool, own);
   const cached = own.get(perMinute);
   if (cached) return cached;
   const sql = fromPg(pool);
   const fetch = (key: string, count: number) =>
     takePermits(sql, { key, max: perMinute, windowMs: MINUTE_MS }, count);
-  const made = createPermitPurse(fetch, Math.max(1, Math.floor(perMinute / BATCHES_PER_WINDOW)));
+  const made = createIngestRateReservation(
+    fetch,
+    Math.max(1, Math.floor(perMinute / BATCHES_PER_WINDOW)),
+  );
   own.set(perMinute, made);
   return made;
 }

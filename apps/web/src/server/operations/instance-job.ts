@@ -18,8 +18,8 @@ import { fromPgPool } from "@sagascope/core/postgres";
 import { Prisma, type PrismaClient } from "@sagascope/database";
 import type pg from "pg";
 import type { Actor } from "../access/actor.ts";
-import type { Doors } from "../access/narrow-doors.ts";
-import { isPartOfAll } from "../export/export-instances.ts";
+import type { DatabaseHandles } from "../access/narrow-database.ts";
+import { isExportTruncated } from "../export/export-instances.ts";
 import { KEYS_MAX } from "../reads/attention/attention-keys.ts";
 import { SelectionNotFoundError } from "../reads/dead-letters/errors.ts";
 import type { InstanceFilter } from "../reads/instances/instance-filter.ts";
@@ -42,13 +42,13 @@ type TargetFilter = InstanceFilter & {
  * @throws {OperationRefusedError} if the action is malformed, the machine is unknown, or too many instances match
  */
 export async function previewInstances(
-  { prisma, pool }: Doors,
+  { prisma, pool }: DatabaseHandles,
   actor: Actor,
   { action, ...filter }: TargetFilter & { readonly action: BulkAction },
 ): Promise<InstanceSelection> {
   const [targets, isPart] = await Promise.all([
     listTargets(prisma, filter, action),
-    isPartOfAll(prisma, filter),
+    isExportTruncated(prisma, filter),
   ]);
   const kept = {
     ...filter,

@@ -4,7 +4,7 @@ import type { Prisma, PrismaClient } from "@sagascope/database";
 import type { Actor } from "../access/actor.ts";
 
 /** A change to record in the audit log. */
-export interface Deed {
+export interface AuditedChange {
   readonly action: string;
   readonly target: string;
   /** `done` by default. */
@@ -17,20 +17,20 @@ export interface Deed {
 export function audited<Result>(
   prisma: PrismaClient,
   actor: Pick<Actor, "email">,
-  run: (tx: Prisma.TransactionClient) => Promise<readonly [Result, Deed]>,
+  run: (tx: Prisma.TransactionClient) => Promise<readonly [Result, AuditedChange]>,
 ): Promise<Result> {
   return prisma.$transaction(async (tx) => {
     const [result, change] = await run(tx);
-    await appendDeeds(tx, actor.email, [change]);
+    await appendAuditedChanges(tx, actor.email, [change]);
     return result;
   });
 }
 
 /** Audit changes in their transaction. Call it last: it locks the audit chain. */
-export function appendDeeds(
+export function appendAuditedChanges(
   tx: Prisma.TransactionClient,
   actor: string,
-  changes: readonly Deed[],
+  changes: readonly AuditedChange[],
 ): Promise<void> {
   const entries = changes.map((change) => ({ actor, outcome: "done", detail: {}, ...change }));
   return appendAudit(fromPrisma(tx), entries);

@@ -1,11 +1,11 @@
-import { endTokensOf } from "@sagascope/core/internal";
+import { revokePersonalTokens } from "@sagascope/core/internal";
 import { fromPrisma } from "@sagascope/core/postgres";
 import type { Prisma, PrismaClient } from "@sagascope/database";
 import type { Actor } from "../access/actor.ts";
 import { AccessNotFoundError, AccessRefusedError } from "../access/errors.ts";
 import { findRole } from "../access/find-role.ts";
 import { hasAdmin, lockUsers, mayAdminister } from "./admins.ts";
-import { audited, type Deed } from "./audited.ts";
+import { type AuditedChange, audited } from "./audited.ts";
 import { signOutEverywhere } from "./sign-out-everywhere.ts";
 import { deleteInvalidLinks } from "./valid-links.ts";
 
@@ -47,8 +47,8 @@ export async function changeUser(
     const { email, role: from } = user;
     const endedTokens = (await mayAdminister(tx, userId))
       ? []
-      : await endTokensOf(fromPrisma(tx), email);
-    const detail: Deed["detail"] = {
+      : await revokePersonalTokens(fromPrisma(tx), email);
+    const detail: AuditedChange["detail"] = {
       email,
       ...(change.kind === "role" ? { from, to: change.role } : {}),
       ...(endedTokens.length > 0 ? { endedTokens } : {}),

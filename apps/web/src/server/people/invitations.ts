@@ -5,7 +5,7 @@ import { AccessNotFoundError, AccessRefusedError } from "../access/errors.ts";
 import { findRole } from "../access/find-role.ts";
 import { InviteRefusedError } from "../welcome/errors.ts";
 import { lockUsers } from "./admins.ts";
-import { appendDeeds, audited } from "./audited.ts";
+import { appendAuditedChanges, audited } from "./audited.ts";
 import { signOutEverywhere } from "./sign-out-everywhere.ts";
 import { removeIdentity } from "./unverified-access.ts";
 import {
@@ -125,7 +125,7 @@ export async function acceptLink(
     const unverified = await tx.account.findFirst({ where: { userId, addressVerified: false } });
     const removed = unverified ? [await removeIdentity(tx, user, unverified)] : [];
     const action = link.kind === "reset" ? "user.set_password" : "user.accept_invitation";
-    await appendDeeds(tx, email, [{ action, target: `user:${userId}` }, ...removed]);
+    await appendAuditedChanges(tx, email, [{ action, target: `user:${userId}` }, ...removed]);
     return { email };
   });
 }

@@ -2,7 +2,7 @@ import type { Prisma, PrismaClient } from "@sagascope/database";
 import type { Actor } from "../access/actor.ts";
 import { addressClaimOf, claimsOfIdToken } from "../auth/oidc-claims.ts";
 import { lockUsers } from "./admins.ts";
-import { appendDeeds, audited, type Deed } from "./audited.ts";
+import { type AuditedChange, appendAuditedChanges, audited } from "./audited.ts";
 import {
   isIndispensable,
   OIDC_PROVIDER,
@@ -25,8 +25,8 @@ type Account = User["accounts"][number];
  *
  * @returns the changes, which are audited
  */
-export async function reviewIdentities(prisma: PrismaClient): Promise<readonly Deed[]> {
-  const run = async (tx: Prisma.TransactionClient): Promise<readonly Deed[]> => {
+export async function reviewIdentities(prisma: PrismaClient): Promise<readonly AuditedChange[]> {
+  const run = async (tx: Prisma.TransactionClient): Promise<readonly AuditedChange[]> => {
     await lockUsers(tx);
     const unproven = [{ addressVerified: null }, { addressVerified: false }];
     const users = await tx.user.findMany({
@@ -42,10 +42,10 @@ export async function reviewIdentities(prisma: PrismaClient): Promise<readonly D
         data: { addressVerified: true },
       });
     }
-    const changes: Deed[] = [];
+    const changes: AuditedChange[] = [];
     for (const [user, founder] of suspects) changes.push(...(await settle(tx, user, founder)));
     await deleteInvalidLinks(tx);
-    await appendDeeds(tx, "console", changes);
+    await appendAuditedChanges(tx, "console", changes);
     return changes;
   };
   return prisma.$transaction(run, { timeout: TIMEOUT_MS });
@@ -85,7 +85,7 @@ async function settle(
   tx: Prisma.TransactionClient,
   user: User,
   founder: Account,
-): Promise<readonly Deed[]> {
+): Promise<readonly AuditedChange[]> {
   const others = user.accounts.filter(({ id }) => id !== founder.id);
   const isDenied = lastClaimOf(user, founder) === "unverified";
   if (others.length > 0 || (isDenied && !(await isIndispensable(tx, user.id)))) {

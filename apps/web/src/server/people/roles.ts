@@ -1,4 +1,4 @@
-import { endTokensOf } from "@sagascope/core/internal";
+import { revokePersonalTokens } from "@sagascope/core/internal";
 import { fromPrisma } from "@sagascope/core/postgres";
 import type { Prisma, PrismaClient } from "@sagascope/database";
 import { z } from "zod";
@@ -114,7 +114,7 @@ export async function saveRole(prisma: PrismaClient, actor: Actor, role: RoleInp
 async function endTokensOfRole(tx: Prisma.TransactionClient, role: string): Promise<string[]> {
   const ended: string[] = [];
   for (const { email } of await tx.user.findMany({ where: { role }, select: { email: true } })) {
-    ended.push(...(await endTokensOf(fromPrisma(tx), email)));
+    ended.push(...(await revokePersonalTokens(fromPrisma(tx), email)));
   }
   return ended;
 }

@@ -1,8 +1,8 @@
-import { endTokensOf } from "@sagascope/core/internal";
+import { revokePersonalTokens } from "@sagascope/core/internal";
 import { fromPrisma } from "@sagascope/core/postgres";
 import type { Prisma } from "@sagascope/database";
 import { hasAdmin, mayAdminister } from "./admins.ts";
-import type { Deed } from "./audited.ts";
+import type { AuditedChange } from "./audited.ts";
 import { signOutEverywhere } from "./sign-out-everywhere.ts";
 import { deleteLinksFor } from "./valid-links.ts";
 
@@ -23,9 +23,9 @@ interface User {
 export async function removeUnverifiedAccess(
   tx: Prisma.TransactionClient,
   user: User & { readonly emailVerified: boolean },
-): Promise<readonly Deed[]> {
+): Promise<readonly AuditedChange[]> {
   const accounts = await tx.account.findMany({ where: { userId: user.id } });
-  const changes: Deed[] = [];
+  const changes: AuditedChange[] = [];
   for (const account of accounts) {
     if (account.providerId !== OIDC_PROVIDER) {
       if (!user.emailVerified) changes.push(await removePassword(tx, user));
@@ -41,7 +41,7 @@ export async function removeIdentity(
   tx: Prisma.TransactionClient,
   user: User,
   account: { readonly id: string; readonly accountId: string },
-): Promise<Deed> {
+): Promise<AuditedChange> {
   await tx.account.delete({ where: { id: account.id } });
   await tx.user.update({ where: { id: user.id }, data: { needsReview: true } });
   const endedTokens = await endDerivedAccess(tx, user);
@@ -50,7 +50,10 @@ export async function removeIdentity(
 }
 
 /** Remove a password and its second factor. */
-export async function removePassword(tx: Prisma.TransactionClient, user: User): Promise<Deed> {
+export async function removePassword(
+  tx: Prisma.TransactionClient,
+  user: User,
+): Promise<AuditedChange> {
   const { id: userId, email } = user;
   await tx.account.deleteMany({ where: { userId, providerId: "credential" } });
   await tx.twoFactor.deleteMany({ where: { userId } });
@@ -74,5 +77,5 @@ async function endDerivedAccess(
   await signOutEverywhere(tx, user.id);
   await deleteLinksFor(tx, user.id);
   await tx.verification.deleteMany({ where: { createdBy: user.id } });
-  return endTokensOf(fromPrisma(tx), user.email);
+  return revokePersonalTokens(fromPrisma(tx), user.email);
 }

@@ -1,5 +1,5 @@
 import { type Actor, mayDo } from "../access/actor.ts";
-import { type Doors, narrowDoors } from "../access/narrow-doors.ts";
+import { type DatabaseHandles, narrowDatabase } from "../access/narrow-database.ts";
 import { findUserActor } from "../auth/find-actor.ts";
 import { type SearchAnswer, search } from "../reads/search/search.ts";
 
@@ -21,7 +21,7 @@ export interface UserSearch {
  * @returns null if the user has no account here or may not view anything, without revealing which
  */
 export async function searchForUser(
-  db: Doors,
+  db: DatabaseHandles,
   token: Actor,
   { text, email, machines }: UserSearch,
 ): Promise<SearchAnswer | null> {
@@ -33,5 +33,5 @@ export async function searchForUser(
   );
   if (first === undefined) return search(db.prisma, text);
   const common = first.filter((machine) => others.every((limit) => limit.includes(machine)));
-  return common.length === 0 ? null : search(narrowDoors(db.pool, common).prisma, text);
+  return common.length === 0 ? null : search(narrowDatabase(db.pool, common).prisma, text);
 }

@@ -19,7 +19,7 @@ export interface HostileAnswer {
 }
 
 /** Send the hostile requests through `ingestEvents`, yielding the results in chunks. */
-export async function* takeHostile(): AsyncGenerator<readonly HostileAnswer[]> {
+export async function* ingestHostileRequests(): AsyncGenerator<readonly HostileAnswer[]> {
   for (let from = 0; from < HOSTILE_COUNT; from += CHUNK) {
     const answers: HostileAnswer[] = [];
     for (let index = from; index < from + CHUNK; index += 1) {

@@ -43,7 +43,7 @@ export async function readLetter(letter: LetterState): Promise<LetterView> {
     instance: { findUnique: none },
   } as unknown as PrismaClient;
   const pool = { query: async () => ({ rows: [{ letters: 1 }] }) } as unknown as pg.Pool;
-  return travelled(await getLetter({ prisma, pool }, letter.id));
+  return roundTripWire(await getLetter({ prisma, pool }, letter.id));
 }
 
 /** Run `getEnvelope` on a fake row built as the event endpoint would store it. */
@@ -85,7 +85,7 @@ export async function readEnvelope(envelope: Envelope, seq: number): Promise<Env
     observer: { findMany: nothing },
     asyncapiDocument: { findMany: nothing },
   } as unknown as PrismaClient;
-  return travelled(await getEnvelope(prisma, id));
+  return roundTripWire(await getEnvelope(prisma, id));
 }
 
 /** The selected columns. Other columns, such as the sealed original, are never returned. */
@@ -98,6 +98,6 @@ function selected(row: Readonly<Record<string, unknown>>, { select }: Query) {
 }
 
 /** Round-trip a value through the tRPC wire format, as a browser receives it. */
-export function travelled<View>(view: View): View {
+export function roundTripWire<View>(view: View): View {
   return wire.deserialize(JSON.parse(JSON.stringify(wire.serialize(view))));
 }

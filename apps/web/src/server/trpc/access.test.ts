@@ -2,7 +2,7 @@
 import path from "node:path";
 import { describe, expect, it } from "vitest";
 import { type Actor, actorInRole } from "../access/actor.ts";
-import { HTTP_ROUTES, whoMay } from "../access/http-routes.ts";
+import { describeRouteAccess, HTTP_ROUTES } from "../access/http-routes.ts";
 import { ACTIONS_BY_MACHINE } from "../access/machines-of-action.ts";
 import {
   isAllowed,
@@ -328,7 +328,8 @@ function referencePage(): string {
     "| path | methods | who |",
     "|---|---|---|",
     ...HTTP_ROUTES.map(
-      (route) => `| \`${route.path}\` | ${route.methods.join(", ")} | ${whoMay(route)} |`,
+      (route) =>
+        `| \`${route.path}\` | ${route.methods.join(", ")} | ${describeRouteAccess(route)} |`,
     ),
     "",
     "Only these routes under `/api/auth` are served:",

@@ -3,7 +3,7 @@ import { wire } from "@/trpc/wire.ts";
 import { mayDo } from "../access/actor.ts";
 import { NotByMachineError, SecondFactorRequiredError } from "../access/errors.ts";
 import { isWithinMachines } from "../access/machines-of-action.ts";
-import { narrowDoors } from "../access/narrow-doors.ts";
+import { narrowDatabase } from "../access/narrow-database.ts";
 import { narrowHub } from "../access/narrow-hub.ts";
 import type { Permission } from "../access/permissions.ts";
 import { auditRefusedUnseal } from "../operations/audit-refused-unseal.ts";
@@ -75,7 +75,7 @@ export const guardedProcedure = t.procedure
     // A filtered audit chain cannot be verified, so showing it would mislead.
     if (access === "readAudit") throw toTRPCError(asCause(new NotByMachineError("the audit")));
     const hub = narrowHub(ctx.hub, machines);
-    return next({ ctx: { ...narrowDoors(ctx.pool, machines), hub } });
+    return next({ ctx: { ...narrowDatabase(ctx.pool, machines), hub } });
   })
   .use(async ({ getRawInput, next }) => {
     const field = findNul(await getRawInput());

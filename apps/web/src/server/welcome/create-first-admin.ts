@@ -2,7 +2,7 @@ import { createHash, randomUUID, timingSafeEqual } from "node:crypto";
 import type { Prisma, PrismaClient } from "@sagascope/database";
 import { z } from "zod";
 import { hasAdmin, lockUsers } from "../people/admins.ts";
-import { appendDeeds } from "../people/audited.ts";
+import { appendAuditedChanges } from "../people/audited.ts";
 import { setPassword } from "../people/invitations.ts";
 import { removeUnverifiedAccess } from "../people/unverified-access.ts";
 import { InviteRefusedError } from "./errors.ts";
@@ -46,7 +46,7 @@ export async function createFirstAdmin(prisma: PrismaClient, admin: FirstAdmin):
     });
     if (admin.passwordHash !== undefined) await setPassword(tx, id, admin.passwordHash);
     const created = { action: "user.create_first_admin", target: `user:${id}` };
-    await appendDeeds(tx, email, [...removed, created]);
+    await appendAuditedChanges(tx, email, [...removed, created]);
     return id;
   });
 }

@@ -3,6 +3,7 @@ import type {
   AuditFilter,
   AuditView,
   BulkAction,
+  CauseTriage,
   Erasure,
   ErasureRequest,
   ErasureTarget,
@@ -14,7 +15,6 @@ import type {
   InstanceTargetFilter,
   JobChange,
   JobRequest,
-  LetterCare,
   LetterFilter,
   LetterGroup,
   LetterPurge,
@@ -149,7 +149,7 @@ export interface OperatorClient {
     readonly consumer?: string;
     readonly limit: number;
   }): Promise<readonly LetterGroup[]>;
-  findCare(fingerprint: string): Promise<LetterCare>;
+  findCare(fingerprint: string): Promise<CauseTriage>;
   assign(fingerprint: string, assignee: string | undefined, reason?: string): Promise<void>;
   note(fingerprint: string, note: string, reason?: string): Promise<void>;
   preview(project: string | undefined, filter: LetterFilter): Promise<LetterSelection>;

@@ -64,13 +64,15 @@ async function ofRegistered(
   invocation: Invocation<typeof OPTIONS>,
   named: (typeof NAMED)[number],
 ): Promise<readonly [JsonObject, JsonObject]> {
-  const { findKept, PREVIOUS } = await import("../../services/documents/find-kept.ts");
+  const { findStoredDocument, PREVIOUS } = await import(
+    "../../services/documents/find-stored-document.ts"
+  );
   const { options } = invocation;
   const kind = named === "service" ? "import" : named;
   const name = options[named] ?? "";
   return withDatabase(invocation, async (sql) => {
-    const from = await findKept(sql, kind, name, options.from ?? PREVIOUS);
-    const to = await findKept(sql, kind, name, options.to);
+    const from = await findStoredDocument(sql, kind, name, options.from ?? PREVIOUS);
+    const to = await findStoredDocument(sql, kind, name, options.to);
     return [from.document, to.document];
   });
 }

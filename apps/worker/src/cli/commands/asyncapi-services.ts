@@ -67,11 +67,11 @@ export const asyncapiDelete = defineCommand({
   arguments: ["NAME"],
   options: { yes: flag("confirm the change") },
   run: async (invocation) => {
-    const { forgetImport } = await import("@sagascope/core/internal");
+    const { deleteImportedDocument } = await import("@sagascope/core/internal");
     const { NAME: name } = invocation.args;
     if (!invocation.options.yes) throw new UsageError(NEEDS_YES);
     const versions = await withDatabase(invocation, (sql) =>
-      forgetImport(sql, name, currentActor()),
+      deleteImportedDocument(sql, name, currentActor()),
     );
     if (versions === 0) throw new NotFoundError(`no service '${name}' was imported`);
     invocation.output.result({ name, versions }, `${name} was deleted`);

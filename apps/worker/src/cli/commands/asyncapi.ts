@@ -63,11 +63,11 @@ async function registeredDocument(
   invocation: Invocation<typeof OPTIONS>,
   named: (typeof NAMED)[number],
 ): Promise<JsonObject> {
-  const { findKept } = await import("../../services/documents/find-kept.ts");
+  const { findStoredDocument } = await import("../../services/documents/find-stored-document.ts");
   const { options } = invocation;
   const kind = named === "service" ? "import" : named;
   const found = await withDatabase(invocation, (sql) =>
-    findKept(sql, kind, options[named] ?? "", options.version),
+    findStoredDocument(sql, kind, options[named] ?? "", options.version),
   );
   return found.document;
 }

@@ -1,4 +1,4 @@
-import type { LetterCare, LetterGroup } from "@sagascope/core/internal";
+import type { CauseTriage, LetterGroup } from "@sagascope/core/internal";
 import { CONSENT_OPTIONS, readConsent } from "../ask-worker.ts";
 import { CLIENT_OPTIONS, withClient } from "../client/with-client.ts";
 import { defineCommand } from "../command.ts";
@@ -90,7 +90,7 @@ function groupsText(groups: readonly LetterGroup[]): string {
   );
 }
 
-function triageText({ assignee, notes }: LetterCare): string {
+function triageText({ assignee, notes }: CauseTriage): string {
   const lines = notes.map(({ at, author, note }) => `${timeText(at)} ${author}: ${note}`);
   return [fieldsText([["assignee", assignee ?? "-"]]), ...lines].join("\n");
 }

@@ -33,13 +33,13 @@ export const workersRelease = defineCommand({
   arguments: ["WORKER"],
   options: { reason: REASON, yes: flag("confirm (default: dry run)") },
   run: async (invocation) => {
-    const { handBackLeases } = await import("@sagascope/core/internal");
+    const { releaseWorkerLeases } = await import("@sagascope/core/internal");
     const { options, args, output } = invocation;
     const { WORKER: workerId } = args;
     const dryRun = !options.yes;
     const reason = dryRun ? (options.reason ?? "") : requireReason(options);
     const held = await withDatabase(invocation, (sql) =>
-      handBackLeases(sql, { workerId, dryRun, reason, actor: currentActor() }),
+      releaseWorkerLeases(sql, { workerId, dryRun, reason, actor: currentActor() }),
     );
     const { shards, deliveries, calls } = held;
     output.result(

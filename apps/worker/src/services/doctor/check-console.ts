@@ -1,4 +1,4 @@
-import { askAddress, shownAddress } from "./check-reachable.ts";
+import { fetchWithUrlCredentials, shownAddress } from "./check-reachable.ts";
 import { type Finding, ok, problem, warning } from "./finding.ts";
 
 /** Check that the console responds, and report its health status. */
@@ -7,7 +7,7 @@ export async function checkConsole(address: string): Promise<Finding> {
   const fix = "check that the console is running and the address is correct";
   try {
     const url = new URL("/api/health", address);
-    const answer = await askAddress(url);
+    const answer = await fetchWithUrlCredentials(url);
     if (answer.ok) return ok(what, `${url.origin} is healthy`);
     const { missing } = (await answer.json()) as { readonly missing?: string };
     const found = `${url.origin} answers ${answer.status}${missing ? `: no ${missing}` : ""}`;

@@ -14,7 +14,7 @@ export function shownAddress(address: string): string {
  *
  * @throws on timeout
  */
-export function askAddress(address: URL, init: RequestInit = {}): Promise<Response> {
+export function fetchWithUrlCredentials(address: URL, init: RequestInit = {}): Promise<Response> {
   const bare = new URL(address);
   const { username, password } = bare;
   bare.username = "";
@@ -38,7 +38,7 @@ export async function checkIssuer(issuer: string): Promise<Finding> {
     "check that the provider is running and SAGASCOPE_OIDC_ISSUER matches its issuer URL exactly";
   try {
     const at = new URL(`${issuer.replace(/\/$/, "")}/.well-known/openid-configuration`);
-    const answer = await askAddress(at);
+    const answer = await fetchWithUrlCredentials(at);
     if (!answer.ok) return problem(what, `${shown} answers ${answer.status}`, fix);
     const text = (await answer.text()).slice(0, BODY_CHARS_MAX);
     const { issuer: reportedIssuer } = JSON.parse(text) as { readonly issuer?: unknown };
@@ -62,7 +62,7 @@ export async function checkCollector(endpoint: string): Promise<Finding> {
   const what = "trace collector";
   const shown = shownAddress(endpoint);
   try {
-    await askAddress(new URL(endpoint));
+    await fetchWithUrlCredentials(new URL(endpoint));
     return ok(what, `${shown} answers`);
   } catch {
     const fix = "check that the collector is running and OTEL_EXPORTER_OTLP_ENDPOINT is correct";

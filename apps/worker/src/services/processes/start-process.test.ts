@@ -2,16 +2,16 @@ import { mkdtemp, readFile, rm, writeFile } from "node:fs/promises";
 import os from "node:os";
 import path from "node:path";
 import { afterEach, beforeEach, describe, expect, it } from "vitest";
-import { type RunningProcess, startProcess, tellingLine } from "./start-process.ts";
+import { findExitReasonLine, type RunningProcess, startProcess } from "./start-process.ts";
 
 const IGNORES_SIGTERM =
   "process.on('SIGTERM', () => {}); setInterval(() => {}, 1e6); console.log('deaf')";
 
 describe("findExitReasonLine", () => {
   it("returns the last line that mentions an error, or else the last line", () => {
-    expect(tellingLine("ready\nError: no build\n    at frame\n")).toBe("Error: no build");
-    expect(tellingLine("ready\n  bye  \n")).toBe("bye");
-    expect(tellingLine("")).toBe("");
+    expect(findExitReasonLine("ready\nError: no build\n    at frame\n")).toBe("Error: no build");
+    expect(findExitReasonLine("ready\n  bye  \n")).toBe("bye");
+    expect(findExitReasonLine("")).toBe("");
   });
 });
 

@@ -100,14 +100,15 @@ function whenEnded(child: ChildProcess, logFile: string | undefined): Promise<st
     child.once("error", (error) => resolve(error.message));
     child.once("exit", (code, signal) => {
       const how = signal ? `signal ${signal}` : `exit code ${code}`;
-      const line = logFile && existsSync(logFile) ? tellingLine(readFileSync(logFile, "utf8")) : "";
+      const line =
+        logFile && existsSync(logFile) ? findExitReasonLine(readFileSync(logFile, "utf8")) : "";
       resolve(line === "" ? how : `${how}: ${line}`);
     });
   });
 }
 
 /** The line of a program's output that best explains why it exited. */
-export function tellingLine(output: string): string {
+export function findExitReasonLine(output: string): string {
   const lines = output.trim().split("\n").slice(-EXIT_REASON_LINES);
   const reason = lines.findLast((line) => /\b(error|fatal)\b/i.test(line)) ?? lines.at(-1) ?? "";
   return reason.trim().slice(0, EXIT_REASON_CHARS);

@@ -17,7 +17,7 @@ export interface GivenUp {
 }
 
 /** A part that is restarted when it exits unexpectedly. */
-export interface KeptPart {
+export interface SupervisedPart {
   /**
    * Resolves when the part will no longer be restarted, or to undefined if it exited after `signal` was aborted. Never
    * rejects.
@@ -48,7 +48,7 @@ const RESTART_BACKOFF = { baseMs: 500, factor: 2, maxMs: 8_000 };
  * Restart a part whenever it exits unexpectedly, until it has exited {@link DEATHS_MAX} times within {@link
  * DEATHS_WITHIN_MS}. A failed start counts as an exit.
  */
-export function keepRunning(first: RunningPart, options: KeepOptions): KeptPart {
+export function keepRunning(first: RunningPart, options: KeepOptions): SupervisedPart {
   const { name, start, signal, mayRestart, note } = options;
   let part = first;
   let starting: Promise<RunningPart> | undefined;

@@ -9,7 +9,7 @@ import { dataFolderAt } from "./data-folder.ts";
 import { PartEndedError } from "./errors.ts";
 import { createFirstAdminInvite } from "./first-admin-invite.ts";
 import { consoleProgram, findBuildProgram } from "./programs.ts";
-import { NEXT_ENV, type StackSettings, withoutFilesOf } from "./stack-settings.ts";
+import { NEXT_ENV, type StackSettings, withoutSecretFileVariables } from "./stack-settings.ts";
 import { localUrl, type UpControl } from "./start-local-stack.ts";
 import { type LocalStack, supervise } from "./supervise.ts";
 import { waitForHealth } from "./wait-for-health.ts";
@@ -48,7 +48,7 @@ async function start(
   await checkDatabase(databaseUrl);
   await migrate(settings.directDatabaseUrl ?? databaseUrl, undefined, { onWait: note });
   const env = {
-    ...withoutFilesOf(settings.variables),
+    ...withoutSecretFileVariables(settings.variables),
     ...NEXT_ENV,
     PORT: String(port),
     DATABASE_URL: databaseUrl,

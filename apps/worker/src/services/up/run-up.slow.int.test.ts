@@ -83,7 +83,7 @@ describe("sagascope up", () => {
       const before = pidsOf(PARTS);
       sendSignal(getPid(part), "SIGKILL");
 
-      await expect.poll(() => stack.told(), WAIT).toContain(`${part} was restarted`);
+      await expect.poll(() => stack.stderr(), WAIT).toContain(`${part} was restarted`);
       await expect.poll(() => pidOf(part), WAIT).not.toBe(before.get(part)); // the new process writes its pid file a moment later
       await expect.poll(runningParts, WAIT).toHaveLength(5);
       await expect.poll(() => isHealthy(url), WAIT).toBe(true);

@@ -61,7 +61,7 @@ export function buildProgramEnv(
       ? {}
       : { WORLD_PORT: String(worldPort), WORLD_URL: worldUrl(worldPort) };
   return {
-    ...withoutFilesOf(settings.variables),
+    ...withoutSecretFileVariables(settings.variables),
     ...world,
     ...NEXT_ENV,
     DATABASE_URL: facts.databaseUrl,
@@ -97,7 +97,9 @@ export function buildWorkerEnv(
 }
 
 /** Drop the `*_FILE` variables. Secrets read from files are passed on by value, and setting both forms is an error. */
-export function withoutFilesOf(variables: StackSettings["variables"]): StackSettings["variables"] {
+export function withoutSecretFileVariables(
+  variables: StackSettings["variables"],
+): StackSettings["variables"] {
   const files = new Set<string>(SECRET_SETTINGS.map((name) => `${name}_FILE`));
   return Object.fromEntries(Object.entries(variables).filter(([name]) => !files.has(name)));
 }

@@ -1,5 +1,10 @@
 import { once } from "node:events";
-import { type GivenUp, type KeptPart, keepRunning, type RunningPart } from "./keep-running.ts";
+import {
+  type GivenUp,
+  keepRunning,
+  type RunningPart,
+  type SupervisedPart,
+} from "./keep-running.ts";
 
 /** The handle through which `build` starts the stack's parts. */
 export interface LocalStack {
@@ -33,12 +38,12 @@ export async function supervise(
   note: (text: string) => void,
 ): Promise<Outcome> {
   const down = new AbortController();
-  const parts: KeptPart[] = [];
+  const parts: SupervisedPart[] = [];
   let isBuilt = false;
   let crash: Outcome | undefined;
 
   const takeDown = () => down.abort();
-  const watch = async (name: string, { givenUp }: KeptPart) => {
+  const watch = async (name: string, { givenUp }: SupervisedPart) => {
     const end = await givenUp;
     if (end === undefined || down.signal.aborted) return; // the exit was requested
     crash = { kind: "crashed", part: name, ...end };
@@ -74,7 +79,7 @@ export async function supervise(
 }
 
 /** A part that fails to stop must not leave the others running, so its error is thrown at the end. */
-async function stopInReverse(parts: readonly KeptPart[]): Promise<void> {
+async function stopInReverse(parts: readonly SupervisedPart[]): Promise<void> {
   const errors: unknown[] = [];
   for (const part of parts.toReversed()) {
     await part.stop().catch((error: unknown) => errors.push(error));

@@ -29,7 +29,7 @@ import {
 } from "@sagascope/core/postgres";
 import { checkSchema } from "@sagascope/database/schema-check";
 import type { Env } from "../../env.ts";
-import { enginePace } from "./engine-pace.ts";
+import { engineLimitsFromEnv } from "./engine-limits.ts";
 import { logDeadLetters } from "./log-dead-letters.ts";
 import { prepareSchema } from "./prepare-schema.ts";
 import { readProcessFacts } from "./process-facts.ts";
@@ -187,7 +187,7 @@ function assemble(
     keys,
     logger,
     retention,
-    ...enginePace(env.pace),
+    ...engineLimitsFromEnv(env.pace),
     timings: { balanceMs: heartbeatMs, effectLeaseMs },
     ...facts,
     onResult: logDeadLetters(logger),

@@ -50,9 +50,9 @@ interface Export {
 
 /** A loopback server that records the requests it receives. */
 async function startReceiver() {
-  const taken: { path: string | undefined; headers: IncomingHttpHeaders; body: string }[] = [];
+  const requests: { path: string | undefined; headers: IncomingHttpHeaders; body: string }[] = [];
   const server = createServer(async (request, response) => {
-    taken.push({
+    requests.push({
       path: request.url,
       headers: request.headers,
       body: await text(request),
@@ -61,7 +61,7 @@ async function startReceiver() {
   }).listen(0, "127.0.0.1");
   await once(server, "listening");
   const url = `http://127.0.0.1:${(server.address() as AddressInfo).port}`;
-  return { taken, url, close: () => server.close() };
+  return { requests, url, close: () => server.close() };
 }
 
 afterEach(() => {
@@ -80,7 +80,7 @@ async function exportWith(variablesOf: (url: string) => Record<string, string>) 
   trace.getTracer("test").startSpan("one").end();
   await stop();
   receiver.close();
-  return { request: receiver.taken[0], warn };
+  return { request: receiver.requests[0], warn };
 }
 
 describe("OpenTelemetry's variables", () => {
@@ -143,8 +143,10 @@ describe("tracing", () => {
     await stop();
     receiver.close();
 
-    expect(new Set(receiver.taken.map(({ path }) => path))).toEqual(new Set(["/v1/traces"]));
-    const sent = receiver.taken.flatMap(({ body }) => (JSON.parse(body) as Export).resourceSpans);
+    expect(new Set(receiver.requests.map(({ path }) => path))).toEqual(new Set(["/v1/traces"]));
+    const sent = receiver.requests.flatMap(
+      ({ body }) => (JSON.parse(body) as Export).resourceSpans,
+    );
     const keys = sent.flatMap(({ resource }) => resource.attributes.map(({ key }) => key));
     expect(keys).toContain("service.name");
     const spans = sent.flatMap(({ scopeSpans }) => scopeSpans.flatMap((scope) => scope.spans));

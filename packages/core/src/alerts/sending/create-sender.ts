@@ -1,4 +1,4 @@
-import { type AlertMessage, lineOf, type WebhookChannel } from "../alert-channel.ts";
+import { type AlertMessage, alertSummaryLine, type WebhookChannel } from "../alert-channel.ts";
 import type { SendAlert } from "../watch-alerts.ts";
 import { postJson } from "./post-json.ts";
 import { sendEmail } from "./send-email.ts";
@@ -17,7 +17,7 @@ export function createAlertSender(hosts: readonly string[]): SendAlert {
       case "webhook":
         return sendWebhook(channel, message, noticeId, allowed);
       case "slack": {
-        const body = JSON.stringify({ text: lineOf(message) });
+        const body = JSON.stringify({ text: alertSummaryLine(message) });
         return postJson(new URL(channel.url), body, {}, allowed);
       }
       case "email":

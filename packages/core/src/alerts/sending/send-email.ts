@@ -1,6 +1,6 @@
 import { loadExtra } from "../../kernel/load-extra.ts";
 import { isError } from "../../kernel/realm.ts";
-import { type AlertMessage, type EmailChannel, lineOf } from "../alert-channel.ts";
+import { type AlertMessage, alertSummaryLine, type EmailChannel } from "../alert-channel.ts";
 import { addressesOf } from "./guarded-lookup.ts";
 
 const TIMEOUT_MS = 10_000;
@@ -38,7 +38,7 @@ export async function sendEmail(
     await transport.sendMail({
       from: channel.from,
       to: [...channel.to],
-      subject: `Sagascope ${lineOf(message)}`,
+      subject: `Sagascope ${alertSummaryLine(message)}`,
       text: emailBody(message),
       messageId: `<${noticeId}@sagascope>`,
     });

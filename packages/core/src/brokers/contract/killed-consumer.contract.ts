@@ -6,7 +6,7 @@ import {
 import { eventually } from "../../testing/fixtures/eventually.ts";
 import type { Broker } from "../broker.ts";
 import { envelopeOf, newTopic, numberOf } from "./contract-bench.ts";
-import { noteFirst } from "./run-through.contract.ts";
+import { recordFirstDelivery } from "./run-through.contract.ts";
 
 const SUBJECTS = 4;
 const EACH = 5;
@@ -50,7 +50,7 @@ export function killedConsumerCase(connect: () => Broker, elsewhere: () => Broke
 
 async function consumeAll(broker: Broker, topic: string, seen: Map<string, number[]>) {
   for await (const delivery of broker.subscribe(topic)) {
-    noteFirst(seen, delivery.envelope.subject ?? "", numberOf(delivery));
+    recordFirstDelivery(seen, delivery.envelope.subject ?? "", numberOf(delivery));
     await delivery.ack().catch(() => undefined); // a failed ack only causes a duplicate
   }
 }

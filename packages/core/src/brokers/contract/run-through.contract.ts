@@ -9,7 +9,7 @@ export const EACH = 12;
 const BREAKS_BEFORE = sized([6], [2, 6, 10]);
 
 /** Publish and consume while `injectFault` runs, then check the order of the first deliveries. */
-export async function runThrough(
+export async function runUnderFault(
   connect: () => Broker,
   injectFault: () => Promise<void>,
   alsoConsume?: (topic: string) => void,
@@ -22,7 +22,7 @@ export async function runThrough(
 
   const consume = async () => {
     for await (const delivery of consumer.subscribe(topic)) {
-      noteFirst(seen, delivery.envelope.subject ?? "", numberOf(delivery));
+      recordFirstDelivery(seen, delivery.envelope.subject ?? "", numberOf(delivery));
       await delivery.ack().catch(() => undefined); // a failed ack only causes a duplicate
       if (isOver) return;
     }
@@ -31,7 +31,7 @@ export async function runThrough(
   alsoConsume?.(topic);
   for (let n = 0; n < EACH; n += 1) {
     if (BREAKS_BEFORE.includes(n)) await injectFault();
-    for (let s = 0; s < SUBJECTS; s += 1) await publishSurely(publisher, topic, `order-${s}`, n);
+    for (let s = 0; s < SUBJECTS; s += 1) await publishWithRetry(publisher, topic, `order-${s}`, n);
   }
   await eventually("everything to arrive", async () => {
     const counts = [...seen.values()].map((numbers) => numbers.length);
@@ -50,18 +50,18 @@ export function endedConsumerCase(connect: () => Broker): void {
     const dying = connect();
     // Takes the available deliveries and never settles them.
     const takeWithoutSettling = (topic: string) => void dying.subscribe(topic).take(SUBJECTS);
-    await runThrough(connect, () => dying.close({ drainMs: 0 }), takeWithoutSettling);
+    await runUnderFault(connect, () => dying.close({ drainMs: 0 }), takeWithoutSettling);
   });
 }
 
 /** Record a number under its subject, ignoring duplicates. */
-export function noteFirst(seen: Map<string, number[]>, subject: string, n: number): void {
+export function recordFirstDelivery(seen: Map<string, number[]>, subject: string, n: number): void {
   const numbers = seen.get(subject) ?? [];
   if (!numbers.includes(n)) seen.set(subject, [...numbers, n]);
 }
 
 /** Retry a publish until the broker accepts it, as a relay does to keep a subject's order. */
-export async function publishSurely(
+export async function publishWithRetry(
   broker: Broker,
   topic: string,
   subject: string,

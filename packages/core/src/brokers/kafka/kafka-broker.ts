@@ -4,7 +4,7 @@ import type { BrokerDriver } from "../broker-driver.ts";
 import { checkUrl, checkWhole } from "../check-broker-options.ts";
 import { createBroker } from "../create-broker.ts";
 import { BrokerNotReadyError } from "../errors.ts";
-import { createMadeTopics } from "../made-topics.ts";
+import { createTopicCache } from "../topic-cache.ts";
 import { kafkaConnection } from "./kafka-connection.ts";
 import { NAME } from "./kafka-errors.ts";
 import { kafkaExisting } from "./kafka-existing.ts";
@@ -61,7 +61,7 @@ function kafkaDriver(options: KafkaSettingsInUse): BrokerDriver {
   const nameOf = (topic: string) =>
     options.prefix === undefined ? topic : `${options.prefix}.${topic}`;
   const groupOf = (topic: string) => `${group}.${nameOf(topic)}`;
-  const topics = createMadeTopics(async (topic) => {
+  const topics = createTopicCache(async (topic) => {
     if (options.createsTopics === false) return;
     const { partitions: num_partitions, replicas: replication_factor = -1 } = options;
     await use((producer) =>

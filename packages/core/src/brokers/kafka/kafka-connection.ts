@@ -10,7 +10,7 @@ import {
 import { createReconnecting } from "../reconnecting.ts";
 import { loadKafka } from "./kafka-client.ts";
 import { openConsumer } from "./kafka-consumer.ts";
-import { blame, CODES, NAME } from "./kafka-errors.ts";
+import { CODES, classifyKafkaError, NAME } from "./kafka-errors.ts";
 import { type KafkaInspector, openInspector } from "./kafka-inspector.ts";
 import type { KafkaSettingsInUse } from "./kafka-options.ts";
 import { type KafkaRecord, openProducer, type ProducerSession } from "./kafka-producer.ts";
@@ -59,26 +59,26 @@ export function kafkaConnection(options: KafkaSettingsInUse): KafkaConnection {
       }),
     close: (producer) => producer.close(),
     isAnswer: isStillUsable,
-    isDenied: (error) => blame(error) instanceof BrokerDeniedError,
+    isDenied: (error) => classifyKafkaError(error) instanceof BrokerDeniedError,
   });
   const use: KafkaConnection["use"] = (act) =>
     producers
       .use((producer) => producer.explain(() => act(producer)))
       .catch((error: unknown) => {
-        throw blame(error);
+        throw classifyKafkaError(error);
       });
   const inspectors = createReconnecting<KafkaInspector>({
     broker: NAME,
     open: async () => openInspector(await load(), clientSettings(client), timeoutMs),
     close: (inspector) => inspector.close(),
-    isAnswer: (error) => !(blame(error) instanceof BrokerUnavailableError),
+    isAnswer: (error) => !(classifyKafkaError(error) instanceof BrokerUnavailableError),
     isDenied: () => false, // it does not connect before the first request
   });
   return {
     use,
     inspect: (act) =>
       inspectors.use(act).catch((error: unknown) => {
-        throw blame(error);
+        throw classifyKafkaError(error);
       }),
     recordMaxBytes: Number(settings["message.max.bytes"]),
     produce: (topic, record) =>

@@ -1,6 +1,6 @@
 import { describe, expect, it } from "vitest";
 import { MissingExtraError } from "../../kernel/errors.ts";
-import { blame, isTransient } from "./kafka-errors.ts";
+import { classifyKafkaError, isTransient } from "./kafka-errors.ts";
 
 const kafkaError = (code: number) => Object.assign(new Error("what it says"), { code });
 
@@ -23,7 +23,7 @@ describe("Kafka error classification", () => {
     ["a topic that is not allowed", 29, "BROKER_DENIED"],
     ["a record that is invalid", 87, "BROKER_REFUSED"],
   ])("%s (%i) is %s", (_, code, expected) => {
-    expect(blame(kafkaError(code))).toMatchObject({
+    expect(classifyKafkaError(kafkaError(code))).toMatchObject({
       code: expected,
       message: expect.stringMatching(/^kafka: (the broker denied the operation: )?what it says$/),
       cause: { code },
@@ -32,12 +32,12 @@ describe("Kafka error classification", () => {
 
   it("passes Sagascope errors through, and treats errors without a code as outages", () => {
     const missing = new MissingExtraError("@confluentinc/kafka-javascript");
-    expect(blame(missing)).toBe(missing);
+    expect(classifyKafkaError(missing)).toBe(missing);
     for (const error of [
       new Error("Client is disconnected"),
       new DOMException("no answer within 5 ms", "TimeoutError"),
     ]) {
-      expect(blame(error)).toMatchObject({ code: "BROKER_UNAVAILABLE" });
+      expect(classifyKafkaError(error)).toMatchObject({ code: "BROKER_UNAVAILABLE" });
     }
   });
 

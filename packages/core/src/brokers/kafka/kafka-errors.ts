@@ -22,7 +22,7 @@ export const CODES = {
   clusterForbidden: 31,
   topicExists: 36,
   /** Rebalance errors: illegal generation, unknown member id, rebalance in progress, stale member epoch. */
-  sharingOut: [22, 25, 27, 113],
+  rebalancing: [22, 25, 27, 113],
 } as const;
 
 /** librdkafka codes that mean an invalid request rather than an unreachable server. */
@@ -59,7 +59,7 @@ const TRANSIENT: ReadonlySet<number> = new Set([
   16, // not the coordinator
   19, // not enough replicas
   20, // not enough replicas after append
-  ...CODES.sharingOut,
+  ...CODES.rebalancing,
   41, // not the controller
   45, // out of order sequence number
   46, // duplicate sequence number
@@ -74,7 +74,7 @@ export function isTransient({ code }: Pick<KafkaError, "code">): boolean {
 }
 
 /** Convert a Kafka client error to the common broker errors. */
-export function blame(error: unknown): unknown {
+export function classifyKafkaError(error: unknown): unknown {
   if (!isError(error) || "fault" in error) return error;
   const { code } = error as { readonly code?: unknown };
   const problem = error.message;

@@ -1,7 +1,7 @@
 import { checkAddress } from "../broker-address.ts";
 import type { ExistingDriver } from "../broker-driver.ts";
 import { withContentType } from "../existing-endpoints.ts";
-import { createMadeTopics } from "../made-topics.ts";
+import { createTopicCache } from "../topic-cache.ts";
 import type { KafkaConnection } from "./kafka-connection.ts";
 import { NAME } from "./kafka-errors.ts";
 
@@ -11,7 +11,7 @@ import { NAME } from "./kafka-errors.ts";
  */
 export function kafkaExisting(kafka: KafkaConnection): ExistingDriver {
   const check = async (topic: string) => void (await kafka.partitionsOf(topic));
-  const found = createMadeTopics(check);
+  const found = createTopicCache(check);
   return {
     input(address, ownGroup) {
       checkAddress(NAME, address, [[["topic"], ["group", "dedicated"]]]);

@@ -1,6 +1,6 @@
 import { BrokerDeniedError, BrokerNotReadyError, BrokerUnavailableError } from "../errors.ts";
 import type { KafkaSettings } from "./kafka-client.ts";
-import { blame, CODES, hasCode, NAME } from "./kafka-errors.ts";
+import { CODES, classifyKafkaError, hasCode, NAME } from "./kafka-errors.ts";
 import { withSafeTokenRefresh } from "./token-refresh.ts";
 
 /** librdkafka repeats a persistent error in its log every 30 seconds, so an older entry is no longer current. */
@@ -46,7 +46,10 @@ export function watchLogin(settings: KafkaSettings, timeoutMs: number): LoginWat
         logged = undefined;
         return result;
       } catch (error) {
-        if (!(blame(error) instanceof BrokerUnavailableError) || hasCode(error, CODES.fatal))
+        if (
+          !(classifyKafkaError(error) instanceof BrokerUnavailableError) ||
+          hasCode(error, CODES.fatal)
+        )
           throw error;
         // A certificate file that cannot be read fails the call itself.
         throw reason() ?? loginFailure((error as Error).message) ?? error;

@@ -10,7 +10,7 @@ interface AssignedPartition {
   readonly partition: number;
   readonly progress: PartitionProgress;
   /** Fetched messages that are neither settled nor released, with their offsets. */
-  readonly out: Map<Arrival, number>;
+  readonly unsettled: Map<Arrival, number>;
   isLeaving: boolean;
   /** The last end offset committed by `commitEnds`. */
   committedEnd?: number;
@@ -51,7 +51,7 @@ export function createKafkaPartitions(inflow: Inflow, commits: OffsetCommits): K
     let redeliveries = 0;
     /** Stop tracking the message. Returns false if it was already settled or lost. */
     const done = (): boolean => {
-      const was = owned.out.delete(arrival);
+      const was = owned.unsettled.delete(arrival);
       changes.notify();
       return was;
     };
@@ -79,7 +79,7 @@ export function createKafkaPartitions(inflow: Inflow, commits: OffsetCommits): K
         done();
       },
     };
-    owned.out.set(arrival, offset);
+    owned.unsettled.set(arrival, offset);
     owned.progress.received(offset);
     return arrival;
   };
@@ -91,8 +91,8 @@ export function createKafkaPartitions(inflow: Inflow, commits: OffsetCommits): K
       all.delete(partition);
       commits.forget(partition);
       owned.isLeaving = true;
-      const lost = [...owned.out.keys()];
-      owned.out.clear();
+      const lost = [...owned.unsettled.keys()];
+      owned.unsettled.clear();
       inflow.lost(lost);
     }
     changes.notify();
@@ -102,7 +102,7 @@ export function createKafkaPartitions(inflow: Inflow, commits: OffsetCommits): K
     assign(partitions) {
       for (const partition of partitions) {
         const progress = createPartitionProgress();
-        all.set(partition, { partition, progress, out: new Map(), isLeaving: false });
+        all.set(partition, { partition, progress, unsettled: new Map(), isLeaving: false });
       }
     },
     has: (partition) => all.has(partition),
@@ -126,13 +126,14 @@ export function createKafkaPartitions(inflow: Inflow, commits: OffsetCommits): K
       const leaving = partitions.flatMap((partition) => all.get(partition) ?? []);
       for (const owned of leaving) {
         owned.isLeaving = true;
-        for (const arrival of inflow.recall([...owned.out.keys()])) owned.out.delete(arrival);
+        for (const arrival of inflow.recall([...owned.unsettled.keys()]))
+          owned.unsettled.delete(arrival);
       }
       let isTimeUp = false;
       const timeUp = isOver.then(() => {
         isTimeUp = true;
       });
-      while (!isTimeUp && leaving.some(({ out }) => out.size > 0)) {
+      while (!isTimeUp && leaving.some(({ unsettled }) => unsettled.size > 0)) {
         await Promise.race([changes.next(), timeUp]);
       }
       await commits.idle();

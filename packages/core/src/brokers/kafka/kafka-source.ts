@@ -6,7 +6,7 @@ import type { BrokerSource, Inflow } from "../broker-driver.ts";
 import { SOURCE_BACKOFF } from "../source-backoff.ts";
 import type { KafkaError, KafkaMessage } from "./kafka-client.ts";
 import type { ConsumerEvents, ConsumerSession } from "./kafka-consumer.ts";
-import { blame, CODES, hasCode, isTransient } from "./kafka-errors.ts";
+import { CODES, classifyKafkaError, hasCode, isTransient } from "./kafka-errors.ts";
 import { createKafkaPartitions } from "./kafka-partitions.ts";
 import { createOffsetCommits } from "./offset-commits.ts";
 import { planPauses } from "./plan-pauses.ts";
@@ -78,10 +78,10 @@ export function createKafkaSource(inflow: Inflow, parts: KafkaSourceParts): Brok
         // retry for longer. Do not if this consumer is giving up a partition, because the rebalance is then waiting for
         // it.
         const waitsForRebalance =
-          hasCode(error, ...CODES.sharingOut) && !signal.aborted && !isLeaving();
+          hasCode(error, ...CODES.rebalancing) && !signal.aborted && !isLeaving();
         const limitMs = waitsForRebalance ? parts.handoverMs : parts.timeoutMs;
         const isTooLate = performance.now() - startedMs > limitMs;
-        if (isTooLate || !isTransient(error as KafkaError)) throw blame(error);
+        if (isTooLate || !isTransient(error as KafkaError)) throw classifyKafkaError(error);
         await delay(POLL_INTERVAL_MS);
       }
     }
@@ -226,7 +226,7 @@ export function createKafkaSource(inflow: Inflow, parts: KafkaSourceParts): Brok
         if (waitMs > 0) await sleep(waitMs, { signal });
       } catch (error) {
         needsProbe = true;
-        inflow.failed(blame(error));
+        inflow.failed(classifyKafkaError(error));
         isBroken ||= hasCode(error, CODES.fatal, CODES.unknownTopic);
         failures += 1;
         await sleep(exponentialDelayMs(SOURCE_BACKOFF, failures), { signal });

@@ -7,8 +7,8 @@ import type { BrokerOptions } from "../broker-options.ts";
 import { checkUrl, checkWhole } from "../check-broker-options.ts";
 import { createBroker } from "../create-broker.ts";
 import { isOutage } from "../errors.ts";
-import { createMadeTopics } from "../made-topics.ts";
 import { shardOfSubject } from "../shard-of-subject.ts";
+import { createTopicCache } from "../topic-cache.ts";
 import { perShard } from "../topic-layout.ts";
 import { jetStreamConnection, natsName } from "./nats-connection.ts";
 import { isStreamMissing, NAME } from "./nats-errors.ts";
@@ -67,7 +67,7 @@ function natsDriver(options: Settings): BrokerDriver {
   const consumers = perShard(shards, (shard) => `shard-${shard}`);
   const subjectOf = (topic: string, shard: number) => `${prefix}.${topic}.${shard}`;
 
-  const topics = createMadeTopics((topic, isRepair) =>
+  const topics = createTopicCache((topic, isRepair) =>
     use(async ({ connection: opened, jetstream }) => {
       const manager = await jetstream.jetstreamManager(opened, {
         timeout: timeoutMs,

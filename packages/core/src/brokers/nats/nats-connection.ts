@@ -5,7 +5,7 @@ import { loadExtra } from "../../kernel/load-extra.ts";
 import { isError } from "../../kernel/realm.ts";
 import { BrokerAddressMissingError } from "../errors.ts";
 import { createReconnecting } from "../reconnecting.ts";
-import { blame, isDenied, isNotFound, NAME } from "./nats-errors.ts";
+import { classifyNatsError, isDenied, isNotFound, NAME } from "./nats-errors.ts";
 
 /** The two packages, and a connection. */
 export interface NatsParts {
@@ -45,7 +45,7 @@ export function jetStreamConnection(options: Settings): JetStreamConnection {
   });
   const use: JetStreamConnection["use"] = (act) =>
     connections.use(act).catch((error: unknown) => {
-      throw blame(error);
+      throw classifyNatsError(error);
     });
   const manage: JetStreamConnection["manage"] = (what, act) =>
     use(async ({ connection, jetstream }) => {

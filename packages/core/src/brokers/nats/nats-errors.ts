@@ -36,7 +36,7 @@ export function isStreamMissing(error: unknown): boolean {
 }
 
 /** Convert a client error to the common broker errors. Only a size error is attributed to the message. */
-export function blame(error: unknown): unknown {
+export function classifyNatsError(error: unknown): unknown {
   if (!isError(error) || "fault" in error) return error;
   const { code } = error as { readonly code?: unknown };
   if (error.name === "TimeoutError") return new BrokerUnavailableError(NAME, "no answer in time");

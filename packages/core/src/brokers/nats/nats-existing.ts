@@ -3,7 +3,7 @@ import { checkAddress, fillTemplate } from "../broker-address.ts";
 import type { ExistingDriver } from "../broker-driver.ts";
 import { BrokerAddressMissingError, BrokerRefusedError } from "../errors.ts";
 import { withContentType } from "../existing-endpoints.ts";
-import { createMadeTopics } from "../made-topics.ts";
+import { createTopicCache } from "../topic-cache.ts";
 import { ensureConsumer, type JetStreamConnection, natsName } from "./nats-connection.ts";
 import { NAME } from "./nats-errors.ts";
 import { createNatsSource } from "./nats-source.ts";
@@ -51,7 +51,7 @@ export function natsExisting(
         if (subject !== undefined && !(await requireStreamFor(subject, what)).includes(stream))
           throw new BrokerAddressMissingError(NAME, what);
       };
-      const made = createMadeTopics(async () => {
+      const made = createTopicCache(async () => {
         await check();
         await ensureConsumer(nats, stream, {
           durable_name: consumer,

@@ -6,8 +6,8 @@ import type { BrokerOptions } from "../broker-options.ts";
 import { checkUrl, checkWhole } from "../check-broker-options.ts";
 import { createBroker } from "../create-broker.ts";
 import { BrokerNotReadyError } from "../errors.ts";
-import { createMadeTopics } from "../made-topics.ts";
 import { shardOfSubject } from "../shard-of-subject.ts";
+import { createTopicCache } from "../topic-cache.ts";
 import { perShard } from "../topic-layout.ts";
 import { rabbitConnection, vhostOf } from "./rabbitmq-connection.ts";
 import { NAME } from "./rabbitmq-errors.ts";
@@ -63,7 +63,7 @@ function rabbitMqDriver(options: Settings): BrokerDriver {
   const [publishing, consuming] = [rabbitConnection(options), rabbitConnection(options)];
   const vhost = vhostOf(options.url);
   const queueOf = (topic: string, shard: number) => `${prefix}.${topic}.${shard}`;
-  const topics = createMadeTopics((topic, isRepair) =>
+  const topics = createTopicCache((topic, isRepair) =>
     consuming.use(({ openChannel }) => {
       const creates = options.createsTopics !== false;
       return makeRabbitTopic(

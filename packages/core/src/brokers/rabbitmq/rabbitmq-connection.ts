@@ -3,7 +3,7 @@ import type { Channel } from "amqplib";
 import { withinTime } from "../../kernel/within-time.ts";
 import { BrokerAddressMissingError, BrokerDeniedError } from "../errors.ts";
 import { createReconnecting } from "../reconnecting.ts";
-import { blame, codeOf, isRefusal, NAME } from "./rabbitmq-errors.ts";
+import { classifyRabbitMqError, codeOf, isRefusal, NAME } from "./rabbitmq-errors.ts";
 import { openSession, type RabbitSession } from "./rabbitmq-session.ts";
 
 const NOT_FOUND = 404;
@@ -26,11 +26,11 @@ export function rabbitConnection(options: Parameters<typeof openSession>[0]): Ra
     open: () => openSession(options, (session) => sessions.drop(session)),
     close: (session) => session.close(),
     isAnswer: isRefusal,
-    isDenied: (error) => blame(error) instanceof BrokerDeniedError,
+    isDenied: (error) => classifyRabbitMqError(error) instanceof BrokerDeniedError,
   });
   const use: RabbitConnection["use"] = (act) =>
     sessions.use(act).catch((error: unknown) => {
-      throw blame(error);
+      throw classifyRabbitMqError(error);
     });
   return {
     use,

@@ -23,7 +23,7 @@ export function isRefusal(error: unknown): boolean {
 }
 
 /** Convert an amqplib error to the common broker errors. */
-export function blame(error: unknown): unknown {
+export function classifyRabbitMqError(error: unknown): unknown {
   if (!isError(error) || "fault" in error) return error;
   const options = { cause: error };
   const code = codeOf(error);

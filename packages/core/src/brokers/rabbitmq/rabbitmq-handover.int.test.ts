@@ -7,7 +7,7 @@ import { sized } from "../../testing/fixtures/soak.ts";
 import { isServerMissing, TEST_RABBITMQ_URL } from "../../testing/fixtures/test-servers.ts";
 import type { Broker } from "../broker.ts";
 import { envelopeOf, newTopic, numberOf } from "../contract/contract-bench.ts";
-import { noteFirst } from "../contract/run-through.contract.ts";
+import { recordFirstDelivery } from "../contract/run-through.contract.ts";
 import { rabbitMqBroker } from "./rabbitmq-broker.ts";
 
 const SHARDS = 2;
@@ -62,7 +62,7 @@ describe.skipIf(isMissing)(
     };
     const consumeAll = async (broker: Broker, seen: Map<string, number[]>): Promise<void> => {
       for await (const delivery of broker.subscribe(topic)) {
-        noteFirst(seen, delivery.envelope.subject ?? "", numberOf(delivery));
+        recordFirstDelivery(seen, delivery.envelope.subject ?? "", numberOf(delivery));
         await delivery.ack().catch(() => undefined);
       }
     };
@@ -91,7 +91,7 @@ describe.skipIf(isMissing)(
         await subscription.close(); // the successor is already subscribed and waiting
         const [settled, ...unsettled] = held;
         if (settled !== undefined && round % 2 === 0) {
-          noteFirst(seen, settled.envelope.subject ?? "", numberOf(settled));
+          recordFirstDelivery(seen, settled.envelope.subject ?? "", numberOf(settled));
           await settled.ack();
         }
         await publishAll(staying, EACH);
@@ -119,7 +119,7 @@ describe.skipIf(isMissing)(
         await retried?.nack();
         await subscription.close();
         if (acked === undefined) throw new Error("no delivery");
-        noteFirst(seen, acked.envelope.subject ?? "", numberOf(acked));
+        recordFirstDelivery(seen, acked.envelope.subject ?? "", numberOf(acked));
         await acked.ack();
         await active.close({ drainMs: 0 });
         [active, subscription] = [successor, waiting];

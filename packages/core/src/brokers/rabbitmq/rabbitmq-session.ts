@@ -3,7 +3,7 @@ import { loadExtra } from "../../kernel/load-extra.ts";
 import { withinTime } from "../../kernel/within-time.ts";
 import { BrokerNotReadyError, BrokerRefusedError, BrokerUnavailableError } from "../errors.ts";
 import { keepHeaderBytes } from "./exact-headers.ts";
-import { blame, NAME } from "./rabbitmq-errors.ts";
+import { classifyRabbitMqError, NAME } from "./rabbitmq-errors.ts";
 
 const HEARTBEAT_S = 10;
 
@@ -140,5 +140,5 @@ function whyUnconfirmed(error: unknown, channelError: Error | undefined, bytes: 
   );
   return bytes > bytesMax
     ? new BrokerRefusedError(NAME, `message of ${bytes} bytes exceeds max_message_size ${bytesMax}`)
-    : blame(channelError);
+    : classifyRabbitMqError(channelError);
 }

@@ -3,7 +3,7 @@ import { exponentialDelayMs } from "../../kernel/exponential-delay.ts";
 import type { Arrival, BrokerSource, Inflow } from "../broker-driver.ts";
 import { BrokerUnavailableError } from "../errors.ts";
 import { SOURCE_BACKOFF } from "../source-backoff.ts";
-import { blame, NAME } from "./rabbitmq-errors.ts";
+import { classifyRabbitMqError, NAME } from "./rabbitmq-errors.ts";
 import { headersOf } from "./rabbitmq-headers.ts";
 
 export interface RabbitSourceParts {
@@ -174,7 +174,7 @@ export function createRabbitSource(inflow: Inflow, parts: RabbitSourceParts): Br
       const startedMs = performance.now();
       const problem = await consume().then(
         () => new BrokerUnavailableError(NAME, "a channel was closed"),
-        blame,
+        classifyRabbitMqError,
       );
       isConsuming = false;
       if (signal.aborted) return;

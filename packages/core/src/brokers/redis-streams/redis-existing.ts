@@ -2,8 +2,8 @@ import { newId } from "../../kernel/ids.ts";
 import { checkAddress } from "../broker-address.ts";
 import type { ExistingDriver } from "../broker-driver.ts";
 import { BrokerAddressMissingError } from "../errors.ts";
-import { createMadeTopics } from "../made-topics.ts";
 import { createPullSource } from "../pull-source.ts";
+import { createTopicCache } from "../topic-cache.ts";
 import { NAME } from "./redis-commands.ts";
 import { createRedisShard, type SendRedis } from "./redis-shard.ts";
 
@@ -20,7 +20,7 @@ export function redisExisting(send: SendRedis, leaseMs: number, keyPrefix: strin
     input(address, ownGroup) {
       checkAddress(NAME, address, [[["stream"], ["field", "group", "dedicated"]]]);
       const { stream: key = "", field, group = ownGroup } = address;
-      const groups = createMadeTopics(async () => {
+      const groups = createTopicCache(async () => {
         await check(key);
         await send(["XGROUP", "CREATE", key, group, "0"]).catch((error: unknown) => {
           if (!String(error).includes("BUSYGROUP")) throw error;

@@ -2,7 +2,7 @@ import { newId } from "../../kernel/ids.ts";
 import type { Arrival, BrokerSource, Inflow } from "../broker-driver.ts";
 import { createPullSource } from "../pull-source.ts";
 import { createRedisShard, type RedisShard, type SendRedis } from "./redis-shard.ts";
-import { MEET } from "./shard-scripts.ts";
+import { CONSUMER_HEARTBEAT } from "./shard-scripts.ts";
 
 export interface RedisSettings {
   readonly keyPrefix: string;
@@ -40,7 +40,14 @@ export function createRedisSource(inflow: Inflow, parts: RedisSourceParts): Brok
 
   const refreshMembership = async (): Promise<void> => {
     if (performance.now() - refreshedAtMs < Math.min(MEMBERSHIP_REFRESH_MS, leaseMs / 4)) return;
-    const answer = await send(["EVAL", MEET, "1", consumers, consumer, String(leaseMs)]);
+    const answer = await send([
+      "EVAL",
+      CONSUMER_HEARTBEAT,
+      "1",
+      consumers,
+      consumer,
+      String(leaseMs),
+    ]);
     const names = (answer as readonly Buffer[]).map(String).sort();
     const mine = names.indexOf(consumer);
     assigned = all.filter((_, shard) => shard % names.length === mine);

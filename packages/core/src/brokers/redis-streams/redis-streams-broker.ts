@@ -6,8 +6,8 @@ import type { BrokerOptions } from "../broker-options.ts";
 import { checkUrl, checkWhole, shardMismatch } from "../check-broker-options.ts";
 import { createBroker } from "../create-broker.ts";
 import { BrokerNotReadyError } from "../errors.ts";
-import { createMadeTopics } from "../made-topics.ts";
 import { shardOfSubject } from "../shard-of-subject.ts";
+import { createTopicCache } from "../topic-cache.ts";
 import { perShard } from "../topic-layout.ts";
 import { CLUSTER_HELP, NAME, redisCommands } from "./redis-commands.ts";
 import type { RedisClient } from "./redis-connection.ts";
@@ -59,7 +59,7 @@ function redisStreamsDriver(options: RedisStreamsOptions): BrokerDriver {
   const { send, close } = redisCommands({ url, client, timeoutMs });
   const settings: RedisSettings = { keyPrefix, group, shards, leaseMs };
   const keyOf = (topic: string, shard: number) => `${keyPrefix}:${topic}:${shard}`;
-  const topics = createMadeTopics((topic) => makeTopic(send, settings, topic));
+  const topics = createTopicCache((topic) => makeTopic(send, settings, topic));
 
   return {
     name: NAME,

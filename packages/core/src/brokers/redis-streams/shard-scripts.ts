@@ -101,7 +101,7 @@ return 1
  * Records a consumer's heartbeat, removes expired consumers and returns the live ones. KEYS: sorted set. ARGV:
  * consumer, expiry in ms.
  */
-export const MEET = `
+export const CONSUMER_HEARTBEAT = `
 local time = redis.call('TIME')
 local now = tonumber(time[1]) * 1000 + math.floor(tonumber(time[2]) / 1000)
 redis.call('ZREMRANGEBYSCORE', KEYS[1], '-inf', now - tonumber(ARGV[2]))

@@ -2,7 +2,7 @@ import type { SQSClient, SQSClientConfig } from "@aws-sdk/client-sqs";
 import { loadExtra } from "../../kernel/load-extra.ts";
 import { BrokerAddressMissingError } from "../errors.ts";
 import { createReconnecting } from "../reconnecting.ts";
-import { blame, isQueueMissing, NAME } from "./sqs-errors.ts";
+import { classifySqsError, isQueueMissing, NAME } from "./sqs-errors.ts";
 
 export interface SqsParts {
   readonly sdk: typeof import("@aws-sdk/client-sqs");
@@ -34,7 +34,7 @@ export function sqsConnection(settings: SQSClientConfig = {}, timeoutMs: number)
   });
   const use: SqsConnection["use"] = (act) =>
     clients.use(act).catch((error: unknown) => {
-      throw blame(error);
+      throw classifySqsError(error);
     });
   return {
     use,

@@ -15,7 +15,7 @@ export function isQueueMissing(error: unknown): boolean {
 }
 
 /** Convert an SDK error to the common broker errors. Only size and character errors are attributed to the message. */
-export function blame(error: unknown): unknown {
+export function classifySqsError(error: unknown): unknown {
   if (!isError(error) || "fault" in error) return error;
   const { $metadata } = error as { readonly $metadata?: { readonly httpStatusCode?: number } };
   const status = $metadata?.httpStatusCode ?? 0;

@@ -1,6 +1,6 @@
 import { BrokerDeniedError, BrokerNotReadyError } from "../errors.ts";
 import type { SqsParts } from "./sqs-connection.ts";
-import { blame, isQueueMissing, NAME } from "./sqs-errors.ts";
+import { classifySqsError, isQueueMissing, NAME } from "./sqs-errors.ts";
 
 /** SQS deletes unconsumed messages after 4 days by default; 14 days is its maximum. */
 const DEFAULT_RETENTION_S = "345600";
@@ -62,7 +62,7 @@ async function raiseRetention(
 }
 
 function isDenied(error: unknown): boolean {
-  return blame(error) instanceof BrokerDeniedError;
+  return classifySqsError(error) instanceof BrokerDeniedError;
 }
 
 function within(timeoutMs: number) {

@@ -3,7 +3,7 @@ import type { JsonValue } from "../../kernel/json.ts";
 import { NotDurableError, storeValue } from "../../kernel/stored-value.ts";
 import { builtinTypeOf, isAsyncFunction, isBuiltinAction } from "../builtin-actions.ts";
 import type { ChartAction, ChartGuard } from "../chart.ts";
-import { type ChartProblems, shown } from "../chart-problems.ts";
+import { type ChartProblems, describeChartValue } from "../chart-problems.ts";
 import type { DerivedEmit } from "./derived-facts.ts";
 import { identitiesOf } from "./function-identity.ts";
 import { INLINE, type InlineFunction, type PlainAction, qualified } from "./loaded-machine.ts";
@@ -128,7 +128,7 @@ export function inlineName(place: string): string {
 
 /** The error text for a name without an implementation. */
 export function missing(kind: "action" | "actor" | "delay" | "guard", name: string): string {
-  return `${kind} ${shown(name)} has no implementation; add it to setup({ ${kind}s }) or provide()`;
+  return `${kind} ${describeChartValue(name)} has no implementation; add it to setup({ ${kind}s }) or provide()`;
 }
 
 function describeNamedAction(code: CodeCollector, action: unknown, site: ActionSite): ChartAction {

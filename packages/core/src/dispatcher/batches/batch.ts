@@ -1,4 +1,4 @@
-import { isInfrastructureError } from "../../kernel/errors.ts";
+import { isInfrastructureError } from "../../kernel/infrastructure-error.ts";
 import type { CommittedSteps, LaneStore, LoadedWork } from "../../ports/engine-store.ts";
 import { CommitConflictError } from "../../ports/errors.ts";
 import type { EffectRecord } from "../../ports/records.ts";

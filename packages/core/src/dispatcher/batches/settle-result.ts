@@ -22,7 +22,7 @@ const MISSING_CODE_RETRY_MS = 5_000;
  * Whether the result drops its lane's buffered deliveries. They are reread in order, so any read in flight must be
  * discarded.
  */
-export function isForgotten(result: BatchResult): boolean {
+export function dropsLaneBuffer(result: BatchResult): boolean {
   if (!isDelivery(result.work)) return false;
   return result.kind === "gone" || (result.kind === "held" && result.isElsewhere === true);
 }
@@ -55,7 +55,7 @@ export function settleResult(settling: ResultSettling, result: BatchResult): voi
     settleCommitted(settling, work, result.plan.commit);
   } else if (work.kind === "timer") {
     lanes.dropTimers(work);
-  } else if (isForgotten(result)) {
+  } else if (dropsLaneBuffer(result)) {
     lanes.abandon(work, nowMs + MISSING_CODE_RETRY_MS);
   } else {
     lanes.putBack(work, nowMs + holdMs);

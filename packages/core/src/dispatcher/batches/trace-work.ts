@@ -1,4 +1,4 @@
-import { type OpenSpan, openSpan, type SpanFacts } from "../../kernel/tracing.ts";
+import { type OpenSpan, openSpan, type SpanDescription } from "../../kernel/tracing.ts";
 import type { TimerRecord } from "../../ports/records.ts";
 import type { BatchResult } from "./batch-result.ts";
 import type { Work } from "./work.ts";
@@ -20,11 +20,11 @@ function traceOf(envelope: string): { readonly type: string; readonly traceparen
  * Describe the span for delivering an envelope to a machine, relay or feed. Parses the envelope, so call it only when
  * tracing is on.
  */
-export function spanOfHandover(
+export function spanOfDelivery(
   what: "handle" | "relay",
   sink: string,
   delivery: { readonly topic: string; readonly envelope: string; readonly subject: string },
-): SpanFacts {
+): SpanDescription {
   const { type, traceparent } = traceOf(delivery.envelope);
   return {
     name: `${what} ${type}`,
@@ -39,7 +39,7 @@ export function spanOfHandover(
   };
 }
 
-function spanOfTimer({ machineId, subject, label, traceparent }: TimerRecord): SpanFacts {
+function spanOfTimer({ machineId, subject, label, traceparent }: TimerRecord): SpanDescription {
   const attributes = { "sagascope.machine": machineId, "sagascope.subject": subject };
   return { name: `fire ${label}`, kind: "consumer", traceparent, attributes };
 }
@@ -51,7 +51,7 @@ function spanOfTimer({ machineId, subject, label, traceparent }: TimerRecord): S
 export function openHandling(work: Work): OpenSpan | undefined {
   if (work.kind === "timer") return openSpan(() => spanOfTimer(work.timer));
   if (work.kind !== "delivery") return undefined;
-  return openSpan(() => spanOfHandover("handle", work.delivery.sink, work.delivery));
+  return openSpan(() => spanOfDelivery("handle", work.delivery.sink, work.delivery));
 }
 
 /** End the spans of committed work. Uncommitted work gets a new span when it is retried. */

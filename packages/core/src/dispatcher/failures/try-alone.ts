@@ -4,7 +4,7 @@ import { laneOf, workKey } from "../batches/work.ts";
 import type { DeliveryClaim } from "../lanes/delivery-claim.ts";
 import type { Suspect } from "../lanes/lane.ts";
 import type { RelayOffers } from "../relays/relay-offers.ts";
-import { timerAlone } from "./timer-alone.ts";
+import { fireTimerInIsolation } from "./fire-timer-in-isolation.ts";
 
 export interface TryAloneDependencies {
   readonly store: LaneStore;
@@ -32,7 +32,7 @@ export function tryAlone(deps: TryAloneDependencies, suspect: Suspect): Promise<
     },
   );
   const handle = () => deps.handle(suspect);
-  if (suspect.kind === "timer") return timerAlone(deps.store, suspect.timer, handle);
+  if (suspect.kind === "timer") return fireTimerInIsolation(deps.store, suspect.timer, handle);
   const { delivery } = suspect;
   const offer = () => deps.offers.offerAlone(delivery);
   return deps.claim.alone(delivery.id, delivery.kind === "relay" ? offer : handle);

@@ -93,7 +93,7 @@ describe("the lane reader", () => {
     await soon();
     expect(lanes.heldDeliveries()).toBe(8);
     work();
-    expect(reader.isHungry()).toBe(true);
+    expect(reader.needsRefill()).toBe(true);
     reader.read(false);
     await soon();
     expect(lanes.heldDeliveryIds()).toEqual(["9", "10", "11", "12"]);

@@ -33,7 +33,7 @@ export interface LaneReader {
   /** Discard the read in flight, because its lanes have changed since it started, and read again. */
   discard(): void;
   /** Whether the store has a backlog and at least half of the buffer is free. */
-  isHungry(): boolean;
+  needsRefill(): boolean;
   stop(): void;
 }
 
@@ -82,7 +82,7 @@ export function createLaneReader(deps: {
       shards,
       exceptIds: lanes.heldDeliveryIds(),
       limit,
-      lanes: only ? { kind: "only", names: only } : { kind: "except", names: lanes.withMore() },
+      lanes: only ? { kind: "only", names: only } : { kind: "except", names: lanes.withBacklog() },
     });
     if (epoch !== startedIn) return undefined;
     const isCut = deliveries.length >= limit;
@@ -104,7 +104,7 @@ export function createLaneReader(deps: {
       shards,
       exceptIds: lanes.heldDeliveryIds(),
       limit,
-      lanes: { kind: "except", names: lanes.withMore() },
+      lanes: { kind: "except", names: lanes.withBacklog() },
       claimWith: claiming.alsoIds,
     });
     claiming.wrote(deliveries.map(({ id }) => id));
@@ -129,7 +129,11 @@ export function createLaneReader(deps: {
   };
 
   const refillLanes = async (): Promise<void> => {
-    for (let names = lanes.hungry(nowMs()); names.length > 0; names = lanes.hungry(nowMs())) {
+    for (
+      let names = lanes.refillable(nowMs());
+      names.length > 0;
+      names = lanes.refillable(nowMs())
+    ) {
       if ((await readPage(names)) === undefined) return;
     }
   };
@@ -180,7 +184,7 @@ export function createLaneReader(deps: {
       epoch += 1;
       requestRead(false);
     },
-    isHungry: () => isFull && freeSpace() >= limits.heldMax / 2,
+    needsRefill: () => isFull && freeSpace() >= limits.heldMax / 2,
     stop() {
       stopped = true;
       epoch += 1;

@@ -114,7 +114,7 @@ describe("timers in a lane", () => {
     const lanes = createLanes();
     const deliveries = [delivery(1, "a", { waitsForTimer: true }), delivery(2, "a")];
     const read = () => lanes.addPage({ deliveries, isCut: false }, 0);
-    const isPolledAt = (...times: number[]) => times.map((ms) => lanes.hungry(ms).length > 0);
+    const isPolledAt = (...times: number[]) => times.map((ms) => lanes.refillable(ms).length > 0);
     expect([read(), ...isPolledAt(0)]).toEqual([true, true]);
     expect([read(), ...isPolledAt(249, 250)]).toEqual([false, false, true]);
     expect([read(), ...isPolledAt(499, 500)]).toEqual([false, false, true]);
@@ -196,10 +196,10 @@ describe("lanes", () => {
       const lanes = createLanes();
       readPage(lanes, all.slice(0, 60));
       expect(lanes.heldDeliveries()).toBe(50);
-      expect(subjectsOf(lanes.withMore())).toEqual(["a"]);
-      expect(lanes.hungry(0)).toEqual([]);
+      expect(subjectsOf(lanes.withBacklog())).toEqual(["a"]);
+      expect(lanes.refillable(0)).toEqual([]);
       doNext(lanes, 26);
-      expect(subjectsOf(lanes.hungry(0))).toEqual(["a"]);
+      expect(subjectsOf(lanes.refillable(0))).toEqual(["a"]);
     });
 
     it("are read separately until the backlog is empty", () => {
@@ -208,10 +208,10 @@ describe("lanes", () => {
       const done = doNext(lanes, 50);
       readPage(lanes, all.slice(50), { only: ["a"] });
       expect(lanes.heldDeliveries()).toBe(50);
-      expect(subjectsOf(lanes.withMore())).toEqual(["a"]);
+      expect(subjectsOf(lanes.withBacklog())).toEqual(["a"]);
       done.push(...doNext(lanes, 50));
       readPage(lanes, all.slice(100), { only: ["a"] });
-      expect(lanes.withMore()).toEqual([]);
+      expect(lanes.withBacklog()).toEqual([]);
       done.push(...doNext(lanes, 99));
       expect(done).toEqual(idsFrom(1, 130).map(String));
     });
@@ -221,7 +221,7 @@ describe("lanes", () => {
       readPage(lanes, all.slice(0, 60));
       doNext(lanes, 50);
       readPage(lanes, all.slice(50, 60), { only: ["a"], isCut: true });
-      expect(subjectsOf(lanes.withMore())).toEqual(["a"]);
+      expect(subjectsOf(lanes.withBacklog())).toEqual(["a"]);
       expect(doNext(lanes, 99)).toEqual(idsFrom(51, 60).map(String));
     });
   });
@@ -234,9 +234,9 @@ describe("lanes", () => {
     lanes.abandon(first);
 
     expect(lanes.heldDeliveryIds()).toEqual(["3"]);
-    expect(subjectsOf(lanes.hungry(0))).toEqual(["a"]);
+    expect(subjectsOf(lanes.refillable(0))).toEqual(["a"]);
     readPage(lanes, [delivery(2, "a"), delivery(4, "a")], { only: ["a"] });
-    expect(lanes.hungry(0)).toEqual([]);
+    expect(lanes.refillable(0)).toEqual([]);
     expect(doNext(lanes, 9)).toEqual(["3", "2", "4"]);
   });
 
@@ -248,9 +248,9 @@ describe("lanes", () => {
     lanes.abandon(first, 5_000);
 
     expect(lanes.heldDeliveryIds()).toEqual(["2"]);
-    expect(subjectsOf(lanes.withMore())).toEqual(["a"]);
-    expect(lanes.hungry(4_999)).toEqual([]);
-    expect(subjectsOf(lanes.hungry(5_000))).toEqual(["a"]);
+    expect(subjectsOf(lanes.withBacklog())).toEqual(["a"]);
+    expect(lanes.refillable(4_999)).toEqual([]);
+    expect(subjectsOf(lanes.refillable(5_000))).toEqual(["a"]);
   });
 
   it("skip a suspect and the deliveries behind it until it is taken explicitly", () => {

@@ -88,12 +88,12 @@ export interface Lanes {
   /** When the next delayed work is due, in monotonic ms, or undefined if there is none. */
   nextDueMs(nowMs: number): number | undefined;
   /** Lanes with a backlog in the store. */
-  withMore(): readonly LaneName[];
+  withBacklog(): readonly LaneName[];
   /** Lanes with a backlog in the store and free buffer space. */
-  hungry(nowMs: number): readonly LaneName[];
+  refillable(nowMs: number): readonly LaneName[];
   busyLanes(): number;
   /** The number of idle lanes with due work. */
-  ableLanes(nowMs: number): number;
+  dueLaneCount(nowMs: number): number;
 }
 
 export function createLanes(): Lanes {
@@ -321,10 +321,10 @@ export function createLanes(): Lanes {
     heldTimers: () => timers,
     heldEffectIds: () => [...heldEffects.values()],
     busyLanes: () => busy,
-    ableLanes: ready.ableCount,
+    dueLaneCount: ready.dueCount,
     nextDueMs: ready.nextDueMs,
-    withMore: () => [...withMore].map(({ name }) => name),
-    hungry: (nowMs) =>
+    withBacklog: () => [...withMore].map(({ name }) => name),
+    refillable: (nowMs) =>
       [...withMore]
         .filter(({ queue, readAtMs }) => queue.length < HELD_PER_LANE_MAX / 2 && readAtMs <= nowMs)
         .map(({ name }) => name),

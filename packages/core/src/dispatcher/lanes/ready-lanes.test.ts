@@ -39,7 +39,7 @@ describe("ready lanes", () => {
     }
     expect(subjectsOf(ready.due(0))).toEqual(["now"]);
     expect(ready.nextDueMs(0)).toBe(10);
-    expect(ready.ableCount(9)).toBe(1);
+    expect(ready.dueCount(9)).toBe(1);
     expect(subjectsOf(ready.due(10))).toEqual(["now", "soon"]);
     expect(ready.nextDueMs(10)).toBe(30);
   });

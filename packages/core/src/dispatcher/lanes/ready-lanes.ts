@@ -7,7 +7,7 @@ export interface ReadyLanes {
   remove(lane: Lane): void;
   /** Lanes with due work, longest waiting first. */
   due(nowMs: number): Iterable<Lane>;
-  ableCount(nowMs: number): number;
+  dueCount(nowMs: number): number;
   /** Lanes with a suspect at their head. */
   suspects(): Iterable<Lane>;
   /** When the next delayed lane is due, or undefined if there is none. */
@@ -71,7 +71,7 @@ export function createReadyLanes(): ReadyLanes {
       wake(atMs);
       return dueLanes;
     },
-    ableCount(atMs) {
+    dueCount(atMs) {
       wake(atMs);
       return dueLanes.size;
     },

@@ -10,7 +10,7 @@ import { dataChecksOf, declaredChecksOf } from "../../projects/data-schemas.ts";
 import type { Project } from "../../projects/define-project.ts";
 import { mayStartOf } from "../../projects/instance-starts.ts";
 import { backoffMs } from "../failures/backoff.ts";
-import { createMachineCatalog, type LearningCatalog } from "../machine-catalog.ts";
+import { createMachineCatalog, type LazyMachineCatalog } from "../machine-catalog.ts";
 import { relayAttemptsMax } from "../relays/relay-runner.ts";
 import { DEFAULT_CAUSATION_DEPTH_MAX } from "./causation-depth.ts";
 import { createNewerRoutes } from "./newer-routes.ts";
@@ -38,7 +38,7 @@ interface EnvironmentOptions {
 export function createPlanEnvironment(
   options: EnvironmentOptions,
   store: ChartStore,
-): PlanEnvironment & { readonly machines: LearningCatalog } {
+): PlanEnvironment & { readonly machines: LazyMachineCatalog } {
   const { project, keys, random } = options;
   const capture = createLetterCapture(project, keys);
   const relays = new Map((project.relays ?? []).map((relay) => [relay.name, relay]));

@@ -24,12 +24,12 @@ import {
   laneOfDelivery,
 } from "../batches/delivery-work.ts";
 import {
+  attemptsExhaustedPlan,
   attemptsMaxOf,
   failedPlan,
   type Handling,
   refusedPlan,
-  spentPlan,
-} from "../failures/give-up-delivery.ts";
+} from "../failures/failure-plans.ts";
 import type { MachineRuntime } from "../machine-runtime.ts";
 import { buildStepCommit } from "./build-step-commit.ts";
 import { causationDepthOf } from "./causation-depth.ts";
@@ -121,7 +121,7 @@ function planResolved(handling: ResolvedHandling): Plan {
   if (unawaited !== undefined) return unawaited;
   const refusal = refuseStart(env, work, envelope, runtime) ?? refuseEvent(env, work, envelope);
   if (refusal !== undefined) return refusedPlan(handling, refusal);
-  if (delivery.attempts >= attemptsMaxOf(handling)) return spentPlan(handling);
+  if (delivery.attempts >= attemptsMaxOf(handling)) return attemptsExhaustedPlan(handling);
   try {
     return atEngineTime(env.clock, () => processedPlan(handling, mapped.event, fingerprint));
   } catch (error) {

@@ -69,7 +69,7 @@ function answeredPlan(
     );
     return { outcome: "processed", step, commit };
   } catch (error) {
-    return deadPlan(env, work, runtime, instance, error);
+    return deadLetterCallPlan(env, work, runtime, instance, error);
   }
 }
 
@@ -83,7 +83,7 @@ function failedPlan(
   const { effect } = work;
   // A result that cannot be stored is not a failure of the call, so the chart must not compensate for it.
   if (work.mustGiveUp || isUnstorable(error) || !handlesError(runtime, effect))
-    return deadPlan(env, work, runtime, instance, error);
+    return deadLetterCallPlan(env, work, runtime, instance, error);
   const errors = [...effect.errors, effectError(env, effect, error, quotableDataOf(work))];
   const { name, message, code, retryAfterMs } = errors[errors.length - 1] as ErrorRecord;
   const failed = serviceFailed(effect.ref, {
@@ -100,7 +100,7 @@ function failedPlan(
     const scrub = (text: string) => env.capture.scrub(text, effect.machineId, quotableDataOf(work));
     const step = "thrown" in event ? withErrorMasks(stepped, instance.snapshot, scrub) : stepped;
     if (pausesSaga(runtime, effect, instance, step, error))
-      return deadPlan(env, work, runtime, instance, error, "paused");
+      return deadLetterCallPlan(env, work, runtime, instance, error, "paused");
     const cause = { ...causeOf(effect, instance, `error.platform.${effect.ref}`), errors };
     const settlements: readonly Settlement[] = [
       { kind: "effect-failed", effectId: effect.id, token: effect.token, errors },
@@ -122,7 +122,7 @@ function failedPlan(
     );
     return { outcome: "processed", step, commit, error: { name, message } };
   } catch (stepError) {
-    return deadPlan(env, work, runtime, instance, stepError);
+    return deadLetterCallPlan(env, work, runtime, instance, stepError);
   }
 }
 
@@ -162,10 +162,10 @@ function actionPlan(env: PlanEnvironment, work: EffectResultWork): Plan {
       ? env.machines.current(effect.machineId)
       : env.machines.version(effect.machineId, instance.chartId);
   if (lookup.kind === "missing") return { outcome: "held", why: lookup.why };
-  return deadPlan(env, work, lookup.runtime, instance, outcome.error);
+  return deadLetterCallPlan(env, work, lookup.runtime, instance, outcome.error);
 }
 
-export function deadPlan(
+export function deadLetterCallPlan(
   env: PlanEnvironment,
   work: EffectResultWork,
   runtime: MachineRuntime,

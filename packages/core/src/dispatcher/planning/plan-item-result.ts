@@ -10,7 +10,7 @@ import type { Plan } from "./plan.ts";
 import {
   concluded,
   concludedAudit,
-  deadPlan,
+  deadLetterCallPlan,
   doneSettlements,
   type EffectResultWork,
   effectError,
@@ -47,7 +47,8 @@ export function planItemResult(env: PlanEnvironment, work: EffectResultWork): Pl
   if (lookup.kind === "missing") return { outcome: "held", why: lookup.why };
   const { runtime } = lookup;
   const { error } = outcome;
-  if (work.mustGiveUp || isUnstorable(error)) return deadPlan(env, work, runtime, undefined, error);
+  if (work.mustGiveUp || isUnstorable(error))
+    return deadLetterCallPlan(env, work, runtime, undefined, error);
   if (error instanceof ItemStoppedError) {
     if (effect.errors.length > 0) return failedPlan(env, runtime, effect, effect.errors);
     const cut: Settlement = { kind: "effect-cut", effectId: effect.id, status: "pending" };
@@ -56,7 +57,7 @@ export function planItemResult(env: PlanEnvironment, work: EffectResultWork): Pl
   }
   const mayPause = stepOfItem(runtime, effect.ref) !== undefined && !effect.call.forEach?.isStopped;
   if (mayPause && matchesPausePolicy(runtime, error))
-    return deadPlan(env, work, runtime, undefined, error, "paused");
+    return deadLetterCallPlan(env, work, runtime, undefined, error, "paused");
   return failedPlan(env, runtime, effect, [...effect.errors, effectError(env, effect, error)]);
 }
 

@@ -8,7 +8,7 @@ import type { JsonObject } from "../../kernel/json.ts";
 import type { InstanceRecord } from "../../ports/records.ts";
 import { type Settlement, settleOnly } from "../../ports/step-commit.ts";
 import { laneOfDelivery } from "../batches/delivery-work.ts";
-import { type Handling, refusedPlan } from "../failures/give-up-delivery.ts";
+import { type Handling, refusedPlan } from "../failures/failure-plans.ts";
 import type { MachineRuntime } from "../machine-runtime.ts";
 import { failedCompensationOf, LATE_COMPENSATION } from "./failed-compensation.ts";
 import { positionOf } from "./instance-letter.ts";

@@ -4,7 +4,7 @@ import type { LoadedWork } from "../../ports/engine-store.ts";
 import type { DeliveryRecord, TimerRecord } from "../../ports/records.ts";
 import type { DeliverySettlements, DeliveryWork } from "../batches/delivery-work.ts";
 import type { PreparedWork } from "../batches/prepared-work.ts";
-import { failedPlan } from "../failures/give-up-delivery.ts";
+import { failedPlan } from "../failures/failure-plans.ts";
 import { planRelayResult } from "../relays/plan-relay-result.ts";
 import { isItem } from "./item-groups.ts";
 import type { Plan } from "./plan.ts";

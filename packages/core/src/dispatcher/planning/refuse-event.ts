@@ -4,7 +4,7 @@ import { START_EVENT } from "../../envelope/event-names.ts";
 import { machineOfTopic } from "../../projects/direct-topic.ts";
 import { DataMismatchError } from "../../schemas/errors.ts";
 import type { DeliveryWork } from "../batches/delivery-work.ts";
-import type { Refusal } from "../failures/give-up-delivery.ts";
+import type { Refusal } from "../failures/failure-plans.ts";
 import type { MachineRuntime } from "../machine-runtime.ts";
 import { causationDepthOf } from "./causation-depth.ts";
 import type { PlanEnvironment } from "./plan-environment.ts";

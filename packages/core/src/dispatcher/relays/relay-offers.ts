@@ -15,7 +15,7 @@ export interface RelayOffers {
   /** Send a delivery that is already claimed. Resolves when its outcome is known. */
   offerAlone(delivery: DeliveryRecord): Promise<void>;
   /** The number of deliveries that have no outcome yet. */
-  underWay(): number;
+  inFlight(): number;
 }
 
 /** @param onResult - called once for each offered delivery */
@@ -58,6 +58,6 @@ export function createRelayOffers(deps: {
       runner.offer([delivery]);
       return known.finally(() => outcomeWaiters.delete(delivery.id));
     },
-    underWay: () => underWay,
+    inFlight: () => underWay,
   };
 }

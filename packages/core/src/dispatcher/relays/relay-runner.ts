@@ -10,7 +10,7 @@ import { withinTime } from "../../kernel/within-time.ts";
 import type { DeliveryRecord } from "../../ports/records.ts";
 import { isBrokerPublish } from "../../projects/intake.ts";
 import type { RelayDefinition } from "../../projects/project.ts";
-import { spanOfHandover } from "../batches/trace-work.ts";
+import { spanOfDelivery } from "../batches/trace-work.ts";
 import type { EffectOutcome } from "../batches/work.ts";
 import { RelayUnavailableError, UnknownRelayError } from "../errors.ts";
 import { DEFAULT_ATTEMPTS_MAX } from "../failures/settle-failure.ts";
@@ -131,7 +131,7 @@ export async function offerToRelay(
   try {
     const { topic, envelope, subject, attempts } = delivery;
     await inSpan(
-      () => spanOfHandover("relay", relay.name, delivery),
+      () => spanOfDelivery("relay", relay.name, delivery),
       () =>
         withinTime({ timeoutMs }, (call) =>
           relay.publish(withSignal(call, { topic, envelope, subject, attempt: attempts + 1 })),

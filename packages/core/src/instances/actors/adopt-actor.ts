@@ -95,8 +95,8 @@ function sourceOf(run: TreeRun, parent: TreeNode, { src }: LiveActor): ActorSour
 }
 
 function childRecord({ record }: TreeRun): StepRecord {
-  const { machine, event, told, transitions, publications } = record;
-  return { ...createStepRecord(machine, event, told), transitions, publications };
+  const { machine, event, eventCopy, transitions, publications } = record;
+  return { ...createStepRecord(machine, event, eventCopy), transitions, publications };
 }
 
 function adoptSystem(run: TreeRun, { system }: LiveActor): void {

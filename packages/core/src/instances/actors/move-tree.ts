@@ -5,8 +5,8 @@ import type { ActorSource, LoadedMachine } from "../../charts/xstate/loaded-mach
 import type { JsonObject, JsonValue } from "../../kernel/json.ts";
 import { leafPaths, type StateNodeFacts } from "../leaf-paths.ts";
 import { declaredIn, keptHistory } from "../map-states.ts";
+import { afterTimers } from "./active-tree.ts";
 import { leavesOf } from "./child-machines.ts";
-import { afterTimers } from "./standing-tree.ts";
 import {
   childRef,
   type StoredActor,

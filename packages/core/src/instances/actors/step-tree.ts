@@ -12,7 +12,7 @@ import { NotDurableError, reviveValue } from "../../kernel/stored-value.ts";
 import { StepFailedError } from "../errors.ts";
 import { leafPaths, type StateNodeFacts } from "../leaf-paths.ts";
 import { chartEventName, type EngineEvent } from "../machine-events.ts";
-import { createStepRecord, endMicrostep, forgetFinalExits } from "../step-record.ts";
+import { createStepRecord, dropFinalExits, endMicrostep } from "../step-record.ts";
 import type { PlannedEffect, StepResult } from "../step-result.ts";
 import { unpackOutput } from "./actor-call.ts";
 import { ACTOR_REJECT, adoptActor } from "./adopt-actor.ts";
@@ -252,7 +252,7 @@ function resultOf(
   }
   const snapshot = storeTree(run, root, unchanged);
   const { _nodes: nodes, tags, status } = root.actor.getSnapshot() as AnyMachineSnapshot;
-  if (status === "done") forgetFinalExits(record, nodes.length - 1);
+  if (status === "done") dropFinalExits(record, nodes.length - 1);
   return {
     snapshot: snapshot as unknown as JsonValue,
     status: status === "done" ? "done" : "active",

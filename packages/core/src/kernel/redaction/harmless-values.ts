@@ -1,4 +1,4 @@
-import { remember } from "../remember.ts";
+import { memoizeByName } from "../memoize-by-name.ts";
 import { wordsOf } from "./secret-keys.ts";
 
 const QUANTITY =
@@ -10,7 +10,7 @@ const CARD_WORD = /\b(?:card|pan|cc)\b/;
 const CAUSE =
   /^(?:expired|invalid|missing|required|declined|denied|refused|rejected|revoked|failed|malformed|mismatch|incorrect|wrong|unknown|unauthorized|forbidden|unavailable|unexpected|insufficient|blocked|locked|closed|empty|timeout|timed|connection|permission|context|not|no|must|too|is|has|cannot|could|unable|expected|undefined|null)[.:!)]?$/i;
 
-const phraseOf = remember((key: string) => wordsOf(key).join(" "));
+const phraseOf = memoizeByName((key: string) => wordsOf(key).join(" "));
 
 /** Booleans and counts describe a secret without revealing it: `emailVerified`, `tokenCount`. */
 export function isFlagOrCount(key: string, value: unknown): boolean {

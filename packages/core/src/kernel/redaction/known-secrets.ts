@@ -1,4 +1,4 @@
-import { remember } from "../remember.ts";
+import { memoizeByName } from "../memoize-by-name.ts";
 import { MASK } from "./mask.ts";
 import { namesOfProperty } from "./named-values.ts";
 import { wordsOf } from "./secret-keys.ts";
@@ -9,7 +9,7 @@ const PARTS_MAX = 200_000;
 const ERROR_WORD = /^(err|error|exception|failure|fault|stack|stacktrace|traceback)s?$/;
 
 /** Whether a key names an error, as `lastError` and `failure_reason` do. */
-export const isErrorKey: (key: string) => boolean = remember((key) =>
+export const isErrorKey: (key: string) => boolean = memoizeByName((key) =>
   wordsOf(key).some((word) => ERROR_WORD.test(word)),
 );
 

@@ -21,7 +21,7 @@ const TEXT_LISTS = ["keys", "extraKeys", "allowedKeys"] as const;
 const SWITCHES = ["values", "emails"] as const;
 
 /** Validate untrusted settings. Returns the invalid field and its problem, or undefined if they are valid. */
-export function problemOfRedaction(
+export function findRedactionSettingsProblem(
   settings: unknown,
 ): { readonly field: string; readonly problem: string } | undefined {
   if (typeof settings !== "object" || settings === null) {

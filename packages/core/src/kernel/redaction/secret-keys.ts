@@ -1,4 +1,4 @@
-import { remember } from "../remember.ts";
+import { memoizeByName } from "../memoize-by-name.ts";
 
 /** Names of secrets, written without separators: one entry covers `api_key`, `api-key`, `apiKey` and `apikey`. */
 const CREDENTIALS =
@@ -66,7 +66,7 @@ export function createKeyTest(rules: SecretKeyRules = {}): (key: string) => bool
   const allowed = new Set(allowedKeys.map(joined));
   const glued = keys === undefined;
 
-  return remember((key) => {
+  return memoizeByName((key) => {
     const words = wordsOf(key);
     const whole = words.join("");
     if (allowed.has(whole)) return false;

@@ -13,7 +13,10 @@ const OUTSIDE =
   "Backups, the database's write-ahead log, brokers, logs, exports, and whatever relays and feeds already delivered.";
 
 /** Describe a dry run or a finished erasure. */
-export function erasureWords({ counts, plan }: Pick<Erasure, "counts" | "plan">): ErasureWords {
+export function describeErasurePlan({
+  counts,
+  plan,
+}: Pick<Erasure, "counts" | "plan">): ErasureWords {
   return {
     counts: Object.entries(ERASED_KINDS)
       .map(([kind, label]) => ({ label, count: counts[kind as ErasedKind] }))

@@ -9,12 +9,8 @@ import type { JsonObject } from "../../kernel/json.ts";
 import type { InstanceRecord, SagaPast } from "../../ports/records.ts";
 import { outboundTopicOf } from "../../projects/define-project.ts";
 import { sagaOutlineOf } from "../../sagas/saga-outline.ts";
-import { describeStep } from "../describe-step.ts";
-import { declaresType } from "../diagnosis/awaited-events.ts";
-import { type Finding, finding } from "../findings.ts";
-import type { RestartAction } from "../instance-action.ts";
-import type { OperationDependencies } from "../operation-dependencies.ts";
 import {
+  type ActionContext,
   causeOf,
   commonFindings,
   donePlan,
@@ -22,16 +18,20 @@ import {
   type InstancePlan,
   refusedPlan,
   reportOf,
-  type Situation,
   versionFinding,
-} from "../situation.ts";
+} from "../action-context.ts";
+import { describeStep } from "../describe-step.ts";
+import { declaresType } from "../diagnosis/awaited-events.ts";
+import { type Finding, finding } from "../findings.ts";
+import type { RestartAction } from "../instance-action.ts";
+import type { OperationDependencies } from "../operation-dependencies.ts";
 import { type Parent, restartFindings } from "./restart-findings.ts";
 import { failureIn } from "./review-failure.ts";
 
 /** The event types that a saga publishes when a step fails, is compensated, or cannot be compensated. */
 const FAILURE_TYPE = /\.(failed|compensated|compensationFailed)$/;
 
-type Restart = Situation<RestartAction>;
+type Restart = ActionContext<RestartAction>;
 
 /** What a restart depends on besides the instance and its open work. */
 export interface RestartFacts {
@@ -42,7 +42,7 @@ export interface RestartFacts {
 /** @throws {StoreUnavailableError} if the store cannot be reached */
 export async function loadRestartFacts(
   deps: OperationDependencies,
-  { instance, lookup }: Omit<Situation, "action">,
+  { instance, lookup }: Omit<ActionContext, "action">,
 ): Promise<RestartFacts> {
   const past = await deps.commands.findPast?.(instance);
   const parents = lookup.kind === "found" ? await loadParents(deps, instance, lookup.runtime) : [];

@@ -1,10 +1,10 @@
 import { matchesEvent } from "../../charts/matches-event.ts";
 import type { MachineRuntime } from "../../dispatcher/machine-runtime.ts";
 import type { InstanceRecord, SagaPast } from "../../ports/records.ts";
+import type { ActionContext } from "../action-context.ts";
 import { awaitedEvents } from "../diagnosis/awaited-events.ts";
 import { type Finding, finding } from "../findings.ts";
 import type { RestartAction } from "../instance-action.ts";
-import type { Situation } from "../situation.ts";
 import { type FailureReview, reviewFailure, stepsWithoutCompensation } from "./review-failure.ts";
 
 /** A machine of the project that has routes for a saga's events. */
@@ -19,7 +19,7 @@ export interface Parent {
   readonly runtime: MachineRuntime | undefined;
 }
 
-type Restart = Situation<RestartAction>;
+type Restart = ActionContext<RestartAction>;
 
 const refuse = (name: string, why: string): Finding => finding(name, "refusal", why);
 

@@ -49,7 +49,7 @@ export function withEnded(
 }
 
 /** Update a job's counters after dead letters were dispatched to workers or skipped. */
-export function withHandedOut(
+export function withDispatchedItems(
   job: ReplayJobRecord,
   handedOut: number,
   skipped: number,

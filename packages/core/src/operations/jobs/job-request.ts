@@ -106,7 +106,7 @@ export interface RunningJob {
 }
 
 /** The error message for a second attempt to start a job on the same selection. */
-export function alreadyProblem(other: RunningJob | undefined): string {
+export function selectionInUseMessage(other: RunningJob | undefined): string {
   const by = other === undefined ? "" : ` by ${other.actor}, as job ${other.id}`;
   return `replay-job: this selection is already being processed${by}`;
 }

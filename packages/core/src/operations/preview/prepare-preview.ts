@@ -1,7 +1,7 @@
-import type { LearningCatalog } from "../../dispatcher/machine-catalog.ts";
+import type { LazyMachineCatalog } from "../../dispatcher/machine-catalog.ts";
 import { createPlanEnvironment } from "../../dispatcher/planning/create-plan-environment.ts";
 import type { PlanEnvironment } from "../../dispatcher/planning/plan-environment.ts";
-import { redactInTurn } from "../../kernel/redaction/redact-in-turn.ts";
+import { chainRedactors } from "../../kernel/redaction/chain-redactors.ts";
 import type { Redactor } from "../../kernel/redaction/redactor.ts";
 import { chartVersionOf } from "../../projects/chart-version.ts";
 import type { Project } from "../../projects/define-project.ts";
@@ -12,7 +12,7 @@ import type { PreviewSource, StoredVersion } from "./preview-source.ts";
 export interface Preview {
   readonly project: Project;
   readonly source: PreviewSource;
-  readonly env: PlanEnvironment & { readonly machines: LearningCatalog };
+  readonly env: PlanEnvironment & { readonly machines: LazyMachineCatalog };
   readonly versions: readonly StoredVersion[];
   /** Later steps and dead letters are excluded, so that a preview of a busy database terminates. */
   readonly startedAt: Date;
@@ -32,6 +32,6 @@ export async function preparePreview(project: Project, source: PreviewSource): P
   });
   const env = createPlanEnvironment({ project, charts, keys: undefined }, source.charts);
   const declared = createDisplayRedaction(redactionRulesOf(project));
-  const redactor = redactInTurn(declared.shared, (await source.readRedaction()).shared);
+  const redactor = chainRedactors(declared.shared, (await source.readRedaction()).shared);
   return { project, source, env, versions, startedAt, redactor };
 }

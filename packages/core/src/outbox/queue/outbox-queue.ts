@@ -1,14 +1,14 @@
 import { systemTimers, type Timers } from "../../kernel/clock.ts";
 import { InvalidConfigError } from "../../kernel/errors.ts";
 import { type Logger, silentLogger } from "../../kernel/logger.ts";
-import { requireStorage } from "../check-sides.ts";
+import { requireStorage } from "../check-dependencies.ts";
 import { NotAQueueOperationError } from "../errors.ts";
 import { type DecodeBody, decodeBody } from "../message-body.ts";
 import type { OutboxStorage, OutboxWakeUps } from "../outbox-storage.ts";
 import type { RelayHooks } from "../relay/relay-hooks.ts";
 import type { WithRetryPolicy } from "../retry/retry-strategies.ts";
 import { defaultOwner } from "../work/default-owner.ts";
-import { createInTurn } from "../work/in-turn.ts";
+import { createRunSerially } from "../work/run-serially.ts";
 import type { MessageHandler } from "./handle-message.ts";
 import { type QueueSettings, queueSettingsOf } from "./queue-settings.ts";
 import { createQueueSubscriber, type QueueSubscriber } from "./queue-subscriber.ts";
@@ -85,7 +85,7 @@ export function createOutboxQueue(options: OutboxQueueOptions): OutboxQueue {
   requireStorage(storage);
   queueSettingsOf(defaults);
   const all: Subscription[] = [];
-  const inTurn = createInTurn();
+  const inTurn = createRunSerially();
   let isStarted = false;
   let listening: Promise<{ close(): Promise<void> } | undefined> | undefined;
   const wake = () => {

@@ -7,9 +7,9 @@ const LEASE_MS = 30_000;
 
 /** Hooks that record each call and then throw. */
 function brokenRecorder() {
-  const told: unknown[] = [];
+  const calls: unknown[] = [];
   const note = (name: string, facts: unknown) => {
-    told.push([name, facts]);
+    calls.push([name, facts]);
     throw new Error("the recorder is broken");
   };
   const hooks: Omit<RelayHooks, "onRound"> = {
@@ -21,12 +21,12 @@ function brokenRecorder() {
     onLeaseLost: (lost) => note("lease_lost", lost),
     onDrainTimeout: () => note("drain_timeout", undefined),
   };
-  return { told, hooks };
+  return { calls, hooks };
 }
 
 describe("a queue's metrics hooks, even when they throw [OPS-06]", () => {
   it("report fetched, dispatched, completed, retried and dead-lettered messages", async () => {
-    const { told, hooks } = brokenRecorder();
+    const { calls, hooks } = brokenRecorder();
     const { queue, add, clock, outbox } = queueBench();
     const one = queue({ hooks });
     let tries = 0;
@@ -42,7 +42,7 @@ describe("a queue's metrics hooks, even when they throw [OPS-06]", () => {
     clock.advance(100);
     await one.drain();
 
-    expect(told).toEqual([
+    expect(calls).toEqual([
       ["fetched", 2],
       ["dispatched", "orders"],
       ["acked", "orders"],
@@ -57,7 +57,7 @@ describe("a queue's metrics hooks, even when they throw [OPS-06]", () => {
   });
 
   it("report a lease that had expired at settlement", async () => {
-    const { told, hooks } = brokenRecorder();
+    const { calls, hooks } = brokenRecorder();
     const { queue, add, outbox } = queueBench();
     outbox.storage.complete = async () => 0; // another consumer has claimed them
     const one = queue({ hooks });
@@ -65,25 +65,25 @@ describe("a queue's metrics hooks, even when they throw [OPS-06]", () => {
     add(["good"]);
     outbox.storage.claim = once(outbox.storage.claim.bind(outbox.storage));
     await one.drain();
-    expect(told.at(-1)).toEqual(["lease_lost", { phase: "complete", count: 1 }]);
+    expect(calls.at(-1)).toEqual(["lease_lost", { phase: "complete", count: 1 }]);
   });
 
   it("report a failed lease renewal and a stop timeout", async () => {
-    const { told, hooks } = brokenRecorder();
+    const { calls, hooks } = brokenRecorder();
     const { queue, add, clock, outbox } = queueBench();
     outbox.storage.renew = async () => [];
     const one = queue({ hooks });
     one.subscribe(["orders"], () => new Promise(() => undefined), { leaseMs: LEASE_MS });
     add(["stuck"]);
     await one.start();
-    await until(() => told.length === 2);
+    await until(() => calls.length === 2);
     clock.advance(LEASE_MS / 3);
-    await until(() => told.length === 3);
+    await until(() => calls.length === 3);
     const stopped = one.stop(5);
     for (let tick = 0; tick < 10; tick += 1) await Promise.resolve();
     clock.advance(5);
     await stopped;
-    expect(told.slice(2)).toEqual([
+    expect(calls.slice(2)).toEqual([
       ["lease_lost", { phase: "renew", count: 1 }],
       ["drain_timeout", undefined],
     ]);

@@ -3,19 +3,19 @@ import { exponentialDelayMs } from "../../kernel/exponential-delay.ts";
 import type { Logger } from "../../kernel/logger.ts";
 import type { DecodeBody } from "../message-body.ts";
 import type { ClaimedRow, OutboxStorage } from "../outbox-storage.ts";
-import { createTeller, type RelayHooks } from "../relay/relay-hooks.ts";
+import { createHookCaller, type RelayHooks } from "../relay/relay-hooks.ts";
 import { createAdaptivePoll } from "../work/adaptive-poll.ts";
-import { createGiveUp } from "../work/give-up.ts";
-import type { InTurn } from "../work/in-turn.ts";
 import { createLeaseWatch } from "../work/lease-watch.ts";
 import type { Outcome } from "../work/outcome.ts";
 import { createPause } from "../work/pause.ts";
+import type { RunSerially } from "../work/run-serially.ts";
 import { createSettler } from "../work/settle-outcomes.ts";
+import { createSharedAbortController } from "../work/shared-abort-controller.ts";
 import { planClaim } from "../work/suspects.ts";
-import { type Crew, toRuns, workRun } from "../work/work-run.ts";
+import { type MessageRunContext, toRuns, workRun } from "../work/work-run.ts";
 import { handleMessage, type MessageHandler } from "./handle-message.ts";
 import type { QueueSettings } from "./queue-settings.ts";
-import { createSettlingLine } from "./settling-line.ts";
+import { createSettlementBatcher } from "./settlement-batcher.ts";
 
 /** Initial backoff after a store error. */
 const STORAGE_ERROR_MS = 1_000;
@@ -47,7 +47,7 @@ export interface QueueSubscriberOptions<Body> {
   readonly storage: OutboxStorage;
   readonly hooks: Omit<RelayHooks, "onRound">;
   /** Shared by a queue's subscribers, so that only one suspected poison message runs at a time. */
-  readonly inTurn: InTurn;
+  readonly inTurn: RunSerially;
   readonly timers: Timers;
   readonly nowMs: () => number;
   readonly logger: Logger;
@@ -59,7 +59,7 @@ export function createQueueSubscriber<Body>(
   const { owner, topics, settings, storage, timers, nowMs } = options;
   const { concurrency, fetchBatchSize, order, leaseMs, flushSize } = settings;
   const logger = options.logger;
-  const teller = createTeller(options.hooks, logger);
+  const teller = createHookCaller(options.hooks, logger);
   const watch = createLeaseWatch({
     storage,
     leaseMs,
@@ -72,7 +72,7 @@ export function createQueueSubscriber<Body>(
   const idle = createPause(timers);
   const errorBackoff = createPause(timers);
   const bufferSpace = createPause(timers);
-  const giveUp = createGiveUp();
+  const giveUp = createSharedAbortController();
   const waiting: (readonly ClaimedRow[])[] = [];
   const working = new Set<Promise<void>>();
   let isStopping = false;
@@ -82,7 +82,7 @@ export function createQueueSubscriber<Body>(
   let abandoned = 0;
   let toComeBack = 0;
 
-  const line = createSettlingLine({
+  const line = createSettlementBatcher({
     settle: createSettler(storage, logger, teller.leaseLost),
     flushSize,
     onSettled: watch.remove,
@@ -93,7 +93,7 @@ export function createQueueSubscriber<Body>(
     if (outcome.kind === "untried") abandoned += 1;
     line.add(outcome);
   };
-  const crew: Crew<Body> = {
+  const crew: MessageRunContext<Body> = {
     policy: policyOf(settings),
     decode: options.decode,
     nowMs,
@@ -149,7 +149,7 @@ export function createQueueSubscriber<Body>(
       alone === undefined ? plan.back : [...plan.back, { kind: "untried", row: alone } as const];
     back.forEach(line.add);
     if (back.length > 0) await line.flush();
-    toComeBack = plan.toComeBack + (alone === undefined ? 0 : 1);
+    toComeBack = plan.reclaimCount + (alone === undefined ? 0 : 1);
     waiting.push(...together);
     pump();
     return { found: rows.length - back.length, waitMs };

@@ -1,15 +1,15 @@
 import { systemTimers, type Timers } from "../../kernel/clock.ts";
 import { type Logger, silentLogger } from "../../kernel/logger.ts";
-import { requireFunction, requireStorage } from "../check-sides.ts";
+import { requireFunction, requireStorage } from "../check-dependencies.ts";
 import { type DecodeBody, decodeBody } from "../message-body.ts";
 import type { OutboxStorage, OutboxWakeUps } from "../outbox-storage.ts";
 import type { WithRetryPolicy } from "../retry/retry-strategies.ts";
 import { createAdaptivePoll } from "../work/adaptive-poll.ts";
 import { defaultOwner } from "../work/default-owner.ts";
-import { createGiveUp } from "../work/give-up.ts";
 import { createPause } from "../work/pause.ts";
+import { createSharedAbortController } from "../work/shared-abort-controller.ts";
 import type { RelayRound } from "./relay-hooks.ts";
-import { createTeller, type RelayHooks } from "./relay-hooks.ts";
+import { createHookCaller, type RelayHooks } from "./relay-hooks.ts";
 import { createRelayRounds, type PublishMessage } from "./relay-round.ts";
 import { type RelaySettings, relaySettingsOf, worstCaseRoundMs } from "./relay-settings.ts";
 
@@ -67,7 +67,7 @@ export function createOutboxRelay<Body = unknown>(options: OutboxRelayOptions<Bo
   const { owner = defaultOwner(), hooks = {} } = options;
   const decode = options.decode ?? (decodeBody as DecodeBody<Body>);
   warnOfLongRounds(settings, logger);
-  const teller = createTeller(hooks, logger);
+  const teller = createHookCaller(hooks, logger);
   const rounds = createRelayRounds({
     owner,
     storage,
@@ -82,7 +82,7 @@ export function createOutboxRelay<Body = unknown>(options: OutboxRelayOptions<Bo
   const poll = createAdaptivePoll(settings.poll);
   const idle = createPause(timers);
   const errorBackoff = createPause(timers); // only a stop ends this wait, since a notification does not fix the failure
-  const giveUp = createGiveUp();
+  const giveUp = createSharedAbortController();
   let isStopping = false;
   let running: Promise<void> | undefined;
   let hasCrashed = false;

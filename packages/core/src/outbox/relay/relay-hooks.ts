@@ -41,7 +41,7 @@ export interface RelayLetter {
 }
 
 /** Calls the hooks, logging their errors instead of throwing them. */
-export function createTeller(hooks: RelayHooks, logger: Logger) {
+export function createHookCaller(hooks: RelayHooks, logger: Logger) {
   const tell = <Name extends keyof RelayHooks>(
     name: Name,
     ...facts: Parameters<NonNullable<RelayHooks[Name]>>

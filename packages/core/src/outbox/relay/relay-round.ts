@@ -11,8 +11,8 @@ import { createLeaseWatch } from "../work/lease-watch.ts";
 import type { Outcome } from "../work/outcome.ts";
 import { createSettler } from "../work/settle-outcomes.ts";
 import { type ClaimPlan, planClaim } from "../work/suspects.ts";
-import { type Crew, toRuns, type Verdict, workRun } from "../work/work-run.ts";
-import type { createTeller, RelayRound } from "./relay-hooks.ts";
+import { type MessageRunContext, toRuns, type Verdict, workRun } from "../work/work-run.ts";
+import type { createHookCaller, RelayRound } from "./relay-hooks.ts";
 import type { RelaySettings } from "./relay-settings.ts";
 
 /** The context of one `publish` call. */
@@ -33,7 +33,7 @@ export interface RelayRoundOptions<Body> {
   readonly settings: RelaySettings;
   readonly publish: PublishMessage<Body>;
   readonly decode: DecodeBody<Body>;
-  readonly teller: ReturnType<typeof createTeller>;
+  readonly teller: ReturnType<typeof createHookCaller>;
   readonly timers: Timers;
   readonly nowMs: () => number;
   readonly logger: Logger;
@@ -96,7 +96,7 @@ export function createRelayRounds<Body>(options: RelayRoundOptions<Body>): Relay
   const work = async (
     rows: readonly ClaimedRow[],
     roundOutcomes: RoundOutcomes,
-    crew: Crew<Body>,
+    crew: MessageRunContext<Body>,
   ): Promise<ClaimPlan> => {
     const plan = planClaim(toRuns(rows));
     try {
@@ -118,7 +118,7 @@ export function createRelayRounds<Body>(options: RelayRoundOptions<Body>): Relay
       const rows = await claim(batchSize);
       if (rows.length === 0) return EMPTY_ROUND;
       const roundOutcomes = createRoundOutcomes(options, settle);
-      const crew: Crew<Body> = {
+      const crew: MessageRunContext<Body> = {
         policy: { ...policyOf(settings), isOutage },
         decode: options.decode,
         nowMs,
@@ -135,9 +135,9 @@ export function createRelayRounds<Body>(options: RelayRoundOptions<Body>): Relay
           roundOutcomes.note(outcome);
         },
       };
-      const { back, toComeBack } = await work(rows, roundOutcomes, crew);
+      const { back, reclaimCount } = await work(rows, roundOutcomes, crew);
       let claimed = rows.length - back.length;
-      for (let left = toComeBack; left > 0 && !crew.isStopping(); left -= 1) {
+      for (let left = reclaimCount; left > 0 && !crew.isStopping(); left -= 1) {
         const one = await claim(1);
         if (one.length === 0) break;
         await work(one, roundOutcomes, crew);

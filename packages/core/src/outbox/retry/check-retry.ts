@@ -22,7 +22,7 @@ export function requireLimits({ attemptsMax, totalMsMax }: RetryLimits): void {
 }
 
 /** @throws {InvalidConfigError} if `rng` returns a value outside 0 to 1 */
-export function drawOf(rng: () => number): number {
+export function drawRandom(rng: () => number): number {
   const drawn = rng();
   if (drawn >= 0 && drawn <= 1) return drawn;
   throw new InvalidConfigError("rng", `must return a number from 0 to 1, got ${drawn}`);

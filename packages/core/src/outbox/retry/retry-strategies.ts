@@ -1,7 +1,7 @@
 import { InvalidConfigError } from "../../kernel/errors.ts";
 import { exponentialDelayMs } from "../../kernel/exponential-delay.ts";
 import type { RetryPolicy } from "../../sagas/retry-policy.ts";
-import { drawOf, requireAtLeast, requireLimits } from "./check-retry.ts";
+import { drawRandom, requireAtLeast, requireLimits } from "./check-retry.ts";
 import type { MessageFailure, RetryLimits, RetryStrategy } from "./retry-strategy.ts";
 
 /** Never retry: a message's first failure is final. */
@@ -69,7 +69,7 @@ export function exponentialRetry(options: ExponentialRetryOptions): RetryStrateg
   return limited(options, ({ attempts }) => {
     const delayMs = exponentialDelayMs({ baseMs: initialMs, factor, maxMs }, attempts);
     if (jitter === undefined) return delayMs;
-    const drawn = drawOf(rng);
+    const drawn = drawRandom(rng);
     return delayMs * (1 + jitter.share * (jitter.kind === "added" ? drawn : 2 * drawn - 1));
   });
 }

@@ -1,4 +1,5 @@
-import { InvalidConfigError, isInfrastructureError } from "../../kernel/errors.ts";
+import { InvalidConfigError } from "../../kernel/errors.ts";
+import { isInfrastructureError } from "../../kernel/infrastructure-error.ts";
 import type { ClaimedRow, OutboxLetterReason } from "../outbox-storage.ts";
 import type { RetryStrategy } from "../retry/retry-strategy.ts";
 import type { Outcome } from "./outcome.ts";
@@ -32,7 +33,7 @@ export type OutboxPoisonPolicy =
 export interface Failure {
   readonly error: unknown;
   /** Set if a retry cannot succeed, with the reason. */
-  readonly hopeless?: OutboxLetterReason;
+  readonly permanentReason?: OutboxLetterReason;
   /** Milliseconds since the message first failed. */
   readonly failingForMs: number;
 }
@@ -42,11 +43,11 @@ export interface Failure {
  * throws, the message is retried.
  */
 export function decideFailure(row: ClaimedRow, failure: Failure, policy: FailurePolicy): Outcome {
-  const { error, hopeless, failingForMs } = failure;
-  if (hopeless !== undefined) {
+  const { error, permanentReason, failingForMs } = failure;
+  if (permanentReason !== undefined) {
     return applyPoisonPolicy(
       row,
-      { reason: hopeless, error, counts: hopeless === "rejected" },
+      { reason: permanentReason, error, counts: permanentReason === "rejected" },
       policy,
     );
   }

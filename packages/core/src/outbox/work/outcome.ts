@@ -12,7 +12,7 @@ export type Outcome =
       readonly head: ClaimedRow;
       readonly delayMs: number;
     }
-  | GaveUp
+  | DeadLetteredOutcome
   /** Discarded without a dead letter. */
   | { readonly kind: "dropped"; readonly row: ClaimedRow; readonly error: unknown }
   /** Not attempted, or abandoned with an unknown result. It is released, by default with no delay. */
@@ -31,7 +31,7 @@ export interface Retried {
 }
 
 /** Dead-lettered. */
-export interface GaveUp {
+export interface DeadLetteredOutcome {
   readonly kind: "dead";
   readonly row: ClaimedRow;
   readonly reason: OutboxLetterReason;

@@ -2,7 +2,7 @@ import type { ClaimedRow } from "../outbox-storage.ts";
 import type { Outcome } from "./outcome.ts";
 
 /** Delay for a suspect with more crashes than the others, so that those run first. */
-export const GRAVER_WAIT_MS = 5_000;
+export const REPEAT_SUSPECT_DELAY_MS = 5_000;
 
 /** How to process the messages of one claim. */
 export interface ClaimPlan {
@@ -13,7 +13,7 @@ export interface ClaimPlan {
   /** Messages to release before anything runs, since a crash while holding them would count a delivery against each. */
   readonly back: readonly Extract<Outcome, { kind: "untried" }>[];
   /** How many of the released messages can be claimed again immediately, one at a time. */
-  readonly toComeBack: number;
+  readonly reclaimCount: number;
 }
 
 /**
@@ -37,9 +37,14 @@ export function planClaim(runs: readonly (readonly ClaimedRow[])[]): ClaimPlan {
     .filter((row) => row !== alone)
     .map((row) => ({
       ...({ kind: "untried", row } as const),
-      delayMs: crashCount(row) > fewest ? GRAVER_WAIT_MS : 0,
+      delayMs: crashCount(row) > fewest ? REPEAT_SUSPECT_DELAY_MS : 0,
     }));
-  return { together, alone, back, toComeBack: back.filter(({ delayMs }) => delayMs === 0).length };
+  return {
+    together,
+    alone,
+    back,
+    reclaimCount: back.filter(({ delayMs }) => delayMs === 0).length,
+  };
 }
 
 /** Earlier claims that were never settled, presumably because of a crash. */

@@ -17,7 +17,7 @@ export type Verdict =
   | { readonly kind: "abandoned" };
 
 /** The dependencies for processing a run of messages. */
-export interface Crew<Body> {
+export interface MessageRunContext<Body> {
   readonly policy: FailurePolicy;
   readonly decode: DecodeBody<Body>;
   /** Never throws. */
@@ -30,7 +30,10 @@ export interface Crew<Body> {
 }
 
 /** Process an ordered run of messages serially. If one is to be retried, its successors wait with it. */
-export async function workRun<Body>(rows: readonly ClaimedRow[], crew: Crew<Body>): Promise<void> {
+export async function workRun<Body>(
+  rows: readonly ClaimedRow[],
+  crew: MessageRunContext<Body>,
+): Promise<void> {
   for (const [at, row] of rows.entries()) {
     const outcome = await workOne(row, crew);
     crew.onOutcome(outcome);
@@ -60,7 +63,7 @@ function followerOf(outcome: Outcome): ((row: ClaimedRow) => Outcome) | undefine
   }
 }
 
-async function workOne<Body>(row: ClaimedRow, crew: Crew<Body>): Promise<Outcome> {
+async function workOne<Body>(row: ClaimedRow, crew: MessageRunContext<Body>): Promise<Outcome> {
   const { policy, decode } = crew;
   if (!crew.isHeld(row)) return { kind: "lost", row };
   if (crew.isStopping()) return { kind: "untried", row };
@@ -68,12 +71,12 @@ async function workOne<Body>(row: ClaimedRow, crew: Crew<Body>): Promise<Outcome
   const { failingForMs } = row;
   if (row.deliveries > deliveriesMax) {
     const error = new DeliveriesSpentError(row.deliveries, deliveriesMax);
-    return decideFailure(row, { error, hopeless: "max_deliveries", failingForMs }, policy);
+    return decideFailure(row, { error, permanentReason: "max_deliveries", failingForMs }, policy);
   }
   const read = tryRead(row, decode);
   if ("error" in read) {
     const { error } = read;
-    return decideFailure(row, { error, hopeless: "corrupt", failingForMs }, policy);
+    return decideFailure(row, { error, permanentReason: "corrupt", failingForMs }, policy);
   }
   const startedAtMs = crew.nowMs();
   const verdict = await crew.offer(read.message, read.body);
@@ -98,7 +101,7 @@ function outcomeOf(
       return { kind: "untried", row };
     case "rejected": {
       const { error } = verdict;
-      return decideFailure(row, { error, hopeless: "rejected", failingForMs }, policy);
+      return decideFailure(row, { error, permanentReason: "rejected", failingForMs }, policy);
     }
     case "failed":
       return decideFailure(row, { error: verdict.error, failingForMs }, policy);

@@ -56,12 +56,6 @@ export {
 } from "./access/api-tokens.ts";
 export {
   /** @deprecated Internal. */
-  endTokensOf,
-  /** @deprecated Internal. */
-  PERSONAL_SCOPES,
-} from "./access/end-tokens-of.ts";
-export {
-  /** @deprecated Internal. */
   type ApiTokenView,
   /** @deprecated Internal. */
   listApiTokens,
@@ -72,7 +66,13 @@ export {
 } from "./access/revoke-api-token.ts";
 export {
   /** @deprecated Internal. */
-  forgetOldRateLimits,
+  PERSONAL_SCOPES,
+  /** @deprecated Internal. */
+  revokePersonalTokens as endTokensOf,
+} from "./access/revoke-personal-tokens.ts";
+export {
+  /** @deprecated Internal. */
+  deleteExpiredRateLimits as forgetOldRateLimits,
   /** @deprecated Internal. */
   type Permits,
   /** @deprecated Internal. */
@@ -148,6 +148,18 @@ export {
 } from "./dead-letters/archive-letters.ts";
 export {
   /** @deprecated Internal. */
+  assignLetterGroup,
+  /** @deprecated Internal. */
+  assignSelection,
+  /** @deprecated Internal. */
+  type CauseTriage as LetterCare,
+  /** @deprecated Internal. */
+  findCauseTriage as findLetterCare,
+  /** @deprecated Internal. */
+  noteLetterGroup,
+} from "./dead-letters/cause-triage.ts";
+export {
+  /** @deprecated Internal. */
   chooseLetterProject,
 } from "./dead-letters/choose-project.ts";
 export {
@@ -158,18 +170,6 @@ export {
   /** @deprecated Internal. */
   type LetterCounts,
 } from "./dead-letters/count-letters.ts";
-export {
-  /** @deprecated Internal. */
-  assignLetterGroup,
-  /** @deprecated Internal. */
-  assignSelection,
-  /** @deprecated Internal. */
-  findLetterCare,
-  /** @deprecated Internal. */
-  type LetterCare,
-  /** @deprecated Internal. */
-  noteLetterGroup,
-} from "./dead-letters/letter-care.ts";
 export {
   /** @deprecated Internal. */
   LETTER_STATES,
@@ -230,7 +230,7 @@ export {
   /** @deprecated Internal. */
   type DocumentImport,
   /** @deprecated Internal. */
-  forgetImport,
+  deleteImportedDocument as forgetImport,
   /** @deprecated Internal. */
   importDocument,
 } from "./documents/imports.ts";
@@ -274,7 +274,7 @@ export {
 } from "./feeds/list-feeds.ts";
 export {
   /** @deprecated Internal. */
-  forgetFeedPositions,
+  deleteExpiredFeedPositions as forgetFeedPositions,
 } from "./feeds/lowest-feed-cursor.ts";
 export {
   /** @deprecated Internal. */
@@ -480,14 +480,6 @@ export {
 } from "./workers/end-abandoned-sessions.ts";
 export {
   /** @deprecated Internal. */
-  type HandBack,
-  /** @deprecated Internal. */
-  type HeldLeases,
-  /** @deprecated Internal. */
-  handBackLeases,
-} from "./workers/hand-back-leases.ts";
-export {
-  /** @deprecated Internal. */
   type HeldInstances,
   /** @deprecated Internal. */
   listHeldInstances,
@@ -514,6 +506,14 @@ export {
   /** @deprecated Internal. */
   heldBecause,
 } from "./workers/missing-versions.ts";
+export {
+  /** @deprecated Internal. */
+  type HeldLeases,
+  /** @deprecated Internal. */
+  type LeaseReleaseRequest as HandBack,
+  /** @deprecated Internal. */
+  releaseWorkerLeases as handBackLeases,
+} from "./workers/release-worker-leases.ts";
 export {
   /** @deprecated Internal. */
   retireWorker,

@@ -2,7 +2,7 @@ import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { queueOf } from "../../projects/service-limits.ts";
 import { createTestDatabase, type TestDatabase } from "../../testing/fixtures/test-database.ts";
 import { createSignalReader } from "./alerts/read-signals.ts";
-import { forgetOldCounts } from "./counts/fold-counts.ts";
+import { deleteExpiredCounts } from "./counts/fold-counts.ts";
 import { postgresEffectStore } from "./effects/postgres-effect-store.ts";
 import { type EnginePools, openEnginePools } from "./engine-pools.ts";
 import { postgresScheduleStore } from "./outbox/promote-scheduled.ts";
@@ -83,7 +83,7 @@ describe("queries for due work", () => {
     ["service calls", "effect", () => postgresEffectStore(sql, OWNER).claimEffects(SHARDS, 100)],
     ["receipts", "inbox", () => upkeep().forgetExpiredReceipts()],
     ["scheduled events", "scheduled_event", () => postgresScheduleStore(sql).promoteDue(100)],
-    ["old counts", "work_count", () => forgetOldCounts(sql)],
+    ["old counts", "work_count", () => deleteExpiredCounts(sql)],
     [
       "deliveries of other envelopes", // the console's query
       "delivery",

@@ -1,5 +1,5 @@
 import { InvalidDocumentError } from "@sagascope/core";
-import { keptByText } from "./kept-by-text.ts";
+import { memoizeByTextHash } from "./memoize-by-text-hash.ts";
 import { runParser } from "./run-parser.ts";
 
 const CACHE_SIZE_MAX = 20; // a parsed document is larger than its source
@@ -10,7 +10,7 @@ const CACHE_SIZE_MAX = 20; // a parsed document is larger than its source
  *
  * @throws {InvalidDocumentError} if the document is invalid
  */
-export const parsedDocument = keptByText(CACHE_SIZE_MAX, parse);
+export const parsedDocument = memoizeByTextHash(CACHE_SIZE_MAX, parse);
 
 async function parse(text: string): Promise<string> {
   const { parsed, problems } = await runParser(text);

@@ -1,4 +1,4 @@
-import { keptByText } from "./kept-by-text.ts";
+import { memoizeByTextHash } from "./memoize-by-text-hash.ts";
 import { runParser } from "./run-parser.ts";
 
 export type Validity =
@@ -18,7 +18,7 @@ const CACHE_SIZE_MAX = 500;
  * Validate a document's JSON text offline. The first call in a process loads the validator, which takes almost a
  * second.
  */
-export const validateDocument = keptByText(CACHE_SIZE_MAX, validate);
+export const validateDocument = memoizeByTextHash(CACHE_SIZE_MAX, validate);
 
 async function validate(text: string): Promise<Validity> {
   const problems = (await runParser(text)).problems

@@ -37,7 +37,7 @@ const FACTS: ChoreographyFacts = {
     { topic: "parcels", type: "parcel.lost", machine: "mail", event: "SEND" },
   ],
   observers: [],
-  takers: [],
+  relaysAndFeeds: [],
   seen: [
     seen("outside:/till", "shop.place", 7, "commands"),
     seen("machine:order", "order.placed", 5),
@@ -102,14 +102,16 @@ describe("the choreography map", () => {
       { machine: "mail", topic: "events", type: "mail.sent", count: 0 },
     ]);
     const relayed = map({
-      takers: [{ kind: "relay", name: "out", topic: "events", type: "mail.sent" }],
+      relaysAndFeeds: [{ kind: "relay", name: "out", topic: "events", type: "mail.sent" }],
     });
     expect(relayed.unheard).toEqual([]);
     expect(linkOf("relay:out", "mail.sent", relayed)).toMatchObject({
       from: "machine:mail",
       event: null,
     });
-    const fed = map({ takers: [{ kind: "feed", name: "lake", topic: "events", type: "*" }] });
+    const fed = map({
+      relaysAndFeeds: [{ kind: "feed", name: "lake", topic: "events", type: "*" }],
+    });
     expect(fed.links.filter(({ to }) => to === "feed:lake").map(({ type }) => type)).toEqual([
       "order.placed",
       "mail.sent",

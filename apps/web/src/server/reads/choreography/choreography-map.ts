@@ -43,7 +43,7 @@ export interface ChoreographyFacts {
     readonly types: readonly string[];
   }[];
   /** Consumers other than machines. The type `*` matches the whole topic. */
-  readonly takers: readonly (TopicType & {
+  readonly relaysAndFeeds: readonly (TopicType & {
     readonly kind: "relay" | "feed";
     readonly name: string;
   })[];
@@ -133,7 +133,9 @@ export function buildChoreographyMap(stored: ChoreographyFacts): ChoreographyMap
     })),
     unheard: declared.unheard
       .filter((publication) => !isSagaProgress(facts, publication))
-      .filter((publication) => !facts.takers.some((consumer) => consumes(consumer, publication)))
+      .filter(
+        (publication) => !facts.relaysAndFeeds.some((consumer) => consumes(consumer, publication)),
+      )
       .map((publication) => ({
         ...publication,
         count: seenFrom(facts, machine(publication.machine), publication).count,
@@ -171,10 +173,13 @@ function withRepliers(
   });
 }
 
-function linksToRelaysAndFeeds({ machines, takers }: ChoreographyFacts): readonly BareLink[] {
+function linksToRelaysAndFeeds({
+  machines,
+  relaysAndFeeds,
+}: ChoreographyFacts): readonly BareLink[] {
   return machines.flatMap(({ machineId, topic, chart }) =>
     [...new Set(publicationsOf(chart).map(({ type }) => type))].flatMap((type) =>
-      takers
+      relaysAndFeeds
         .filter((consumer) => consumes(consumer, { topic, type }))
         .map(({ kind, name }) => ({
           from: machine(machineId),
@@ -259,7 +264,7 @@ function nodesOf(facts: ChoreographyFacts, links: readonly MapLink[]): readonly 
     ),
     ...unique(endsOf("outside"), facts),
     ...unique(
-      facts.takers.map(({ kind, name }) => nodeId(kind, name)),
+      facts.relaysAndFeeds.map(({ kind, name }) => nodeId(kind, name)),
       facts,
     ),
   ];

@@ -82,7 +82,7 @@ export async function getChoreography(prisma: PrismaClient): Promise<Choreograph
     schedules: await listScheduleTargets(prisma),
     routes,
     observers: [...observers, ...documented.filter((service) => isConsumed(service, routes))],
-    takers: [
+    relaysAndFeeds: [
       ...subscriptions
         .filter(({ kind }) => kind === "relay")
         .map(({ topic, type, sink }) => ({ kind: "relay" as const, name: sink, topic, type })),

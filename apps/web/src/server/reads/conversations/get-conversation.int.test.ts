@@ -15,7 +15,7 @@ import { getEnvelope } from "../envelopes/get-envelope.ts";
 import { getConversation } from "./get-conversation.ts";
 import { getSkeleton } from "./get-skeleton.ts";
 import { listConversations } from "./list-conversations.ts";
-import { listDeeds } from "./list-deeds.ts";
+import { listEnvelopeActivity } from "./list-envelope-activity.ts";
 
 let database: WebTestDatabase;
 
@@ -183,7 +183,10 @@ describe("listEnvelopeActivity", () => {
       "SELECT seq::text FROM sagascope.event WHERE correlation_id = 'c-1' ORDER BY seq",
     );
     const seqs = rows.map(({ seq }) => seq);
-    const activity = await listDeeds(prisma, { correlationId: "c-1", seqs: [...seqs, "999999"] });
+    const activity = await listEnvelopeActivity(prisma, {
+      correlationId: "c-1",
+      seqs: [...seqs, "999999"],
+    });
     expect(activity.map(({ seq }) => seq)).toEqual(seqs);
     expect(activity[0]).toMatchObject({
       publishedBy: null,
@@ -215,7 +218,7 @@ describe("listEnvelopeActivity", () => {
       "SELECT seq::text FROM sagascope.event WHERE correlation_id = 'c-2'",
     );
     const seqs = rows.map(({ seq }) => seq);
-    expect(await listDeeds(database.prisma, { correlationId: "c-1", seqs })).toEqual([]);
+    expect(await listEnvelopeActivity(database.prisma, { correlationId: "c-1", seqs })).toEqual([]);
   });
 });
 

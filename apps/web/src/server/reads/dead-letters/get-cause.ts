@@ -1,9 +1,9 @@
-import { findLetterCare, type LetterCare } from "@sagascope/core/internal";
+import { type CauseTriage, findCauseTriage } from "@sagascope/core/internal";
 import { fromPg } from "@sagascope/core/postgres";
 import type pg from "pg";
 
 /** A cause's assignee and notes, and how many subjects it affects. */
-export interface CauseView extends LetterCare {
+export interface CauseView extends CauseTriage {
   /** Distinct subjects among the newest `lettersLookedAt` open dead letters. */
   readonly subjects: number;
   readonly lettersLookedAt: number;
@@ -22,7 +22,7 @@ const COUNT_SUBJECTS = `
 export async function getCause(pool: pg.Pool, fingerprint: string): Promise<CauseView> {
   const sql = fromPg(pool);
   const [triage, [counted]] = await Promise.all([
-    findLetterCare(sql, fingerprint),
+    findCauseTriage(sql, fingerprint),
     sql.query<{ subjects: number; letters: number }>("count subjects of cause", COUNT_SUBJECTS, [
       fingerprint,
       LETTERS_MAX + 1,

@@ -24,7 +24,7 @@ export interface InstanceFacets {
 }
 
 /** The number of instances with the same chart version, status and phase. */
-export interface StandingCount {
+export interface StatusGroupCount {
   readonly chartId: number;
   readonly displayStatus: string;
   readonly status: string;
@@ -34,11 +34,11 @@ export interface StandingCount {
 }
 
 type Dimension = "machine" | "version" | "is" | "status" | "phase";
-type Named = StandingCount & Omit<ChartName, "chartId">;
+type Named = StatusGroupCount & Omit<ChartName, "chartId">;
 
 /** Count the machine, version, status and phase facets. Each applies all filters except its own. */
-export function standingFacets(
-  counts: readonly StandingCount[],
+export function statusGroupFacets(
+  counts: readonly StatusGroupCount[],
   charts: readonly ChartName[],
   filter: InstanceFilter,
 ): Pick<InstanceFacets, "machines" | "versions" | "displayStatuses" | "statuses" | "phases"> {
@@ -61,7 +61,7 @@ export function standingFacets(
 /** Sum the counts that match the filter's machine, version, status and phase. */
 export function sumOfFilter(
   value: string,
-  counts: readonly StandingCount[],
+  counts: readonly StatusGroupCount[],
   charts: readonly ChartName[],
   filter: InstanceFilter,
 ): Facet {
@@ -71,7 +71,7 @@ export function sumOfFilter(
   );
 }
 
-function nameRows(counts: readonly StandingCount[], charts: readonly ChartName[]): Named[] {
+function nameRows(counts: readonly StatusGroupCount[], charts: readonly ChartName[]): Named[] {
   const names = new Map(charts.map((chart) => [chart.chartId, chart]));
   return counts.flatMap((row) => {
     const name = names.get(row.chartId);

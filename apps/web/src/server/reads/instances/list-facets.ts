@@ -4,8 +4,8 @@ import { getChartGraphs } from "../charts/chart-graphs.ts";
 import {
   type Facet,
   type InstanceFacets,
-  type StandingCount,
-  standingFacets,
+  type StatusGroupCount,
+  statusGroupFacets,
   sumOfFilter,
 } from "./build-facets.ts";
 import { type ChartName, type InstanceFilter, PHASES, STATUSES } from "./instance-filter.ts";
@@ -31,7 +31,7 @@ export async function listFacets(
     Promise.all(ATTENTIONS.map((kind) => countAttention(prisma, kind, filter, charts))),
     filter.machine ? countStates(prisma, filter, charts) : [],
   ]);
-  return { ...standingFacets(statusGroups, charts, filter), attention, states };
+  return { ...statusGroupFacets(statusGroups, charts, filter), attention, states };
 }
 
 /**
@@ -47,7 +47,7 @@ async function countStatusGroups(
   prisma: PrismaClient,
   filter: InstanceFilter,
   charts: readonly ChartName[],
-): Promise<StandingCount[]> {
+): Promise<StatusGroupCount[]> {
   const source = await chooseSource(prisma, withoutPlace(filter), charts, filter.machine);
   if (source.keys) return groupKeys(prisma, source, source.keys);
   // Only indexed columns are filtered, so each version, status and phase is one index range.
@@ -65,12 +65,12 @@ async function countRanges(
   prisma: PrismaClient,
   condition: Prisma.Sql,
   charts: readonly ChartName[],
-): Promise<StandingCount[]> {
+): Promise<StatusGroupCount[]> {
   const range = Prisma.sql`
     FROM sagascope.instance i
     WHERE i.chart_id = c.chart_id AND i.status = s.status AND i.phase = p.phase AND ${condition}
     ORDER BY i.started_at LIMIT ${EACH_MAX + 1}`;
-  const rows = await prisma.$queryRaw<StandingCount[]>`
+  const rows = await prisma.$queryRaw<StatusGroupCount[]>`
     SELECT c.chart_id AS "chartId", s.status, p.phase, n.*
     FROM unnest(${charts.map(({ chartId }) => chartId)}::int[]) AS c (chart_id)
     CROSS JOIN unnest(${[...STATUSES]}::text[]) AS s (status)
@@ -85,10 +85,13 @@ async function countRanges(
   return rows.map((row) => ({ ...row, count: Math.min(row.count, EACH_MAX) }));
 }
 
-async function groupRows(prisma: PrismaClient, source: InstanceSource): Promise<StandingCount[]> {
+async function groupRows(
+  prisma: PrismaClient,
+  source: InstanceSource,
+): Promise<StatusGroupCount[]> {
   const columns = Prisma.sql`i.machine_id, i.subject, i.project, i.chart_id, i.revision, i.status, i.phase, i.states, i.started_at, i.resumed_at`;
   const found = matchingInstances(source, { columns, ...SCAN_OPTIONS });
-  const rows = await prisma.$queryRaw<Omit<StandingCount, "atLeast">[]>`
+  const rows = await prisma.$queryRaw<Omit<StatusGroupCount, "atLeast">[]>`
     SELECT chart_id AS "chartId", status, phase, ${await readStatusSql(prisma)} AS "displayStatus", count(*)::int AS count
     FROM (${found}) AS i GROUP BY 1, 2, 3, 4`;
   const looked = rows.reduce((sum, { count }) => sum + count, 0);
@@ -101,8 +104,8 @@ async function groupKeys(
   prisma: PrismaClient,
   { condition }: InstanceSource,
   keys: Prisma.Sql,
-): Promise<StandingCount[]> {
-  return prisma.$queryRaw<StandingCount[]>`
+): Promise<StatusGroupCount[]> {
+  return prisma.$queryRaw<StatusGroupCount[]>`
     WITH k AS MATERIALIZED (${keys}), found AS (
       SELECT i.chart_id, i.status, i.phase, ${await readStatusSql(prisma)} AS shown, count(*)::int AS count
       FROM k ${INSTANCE_OF_KEY}

@@ -2,7 +2,7 @@ import type { MachineDefinition } from "@sagascope/core";
 import { indexFields } from "@sagascope/core/internal";
 import { fromPgPool, registerProject, type Sql, type SqlPool } from "@sagascope/core/postgres";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
-import { narrowDoors } from "../../access/narrow-doors.ts";
+import { narrowDatabase } from "../../access/narrow-database.ts";
 import { openTestDatabase, type WebTestDatabase } from "../../testing/open-test-database.ts";
 import { orderShop } from "../../testing/order-shop.ts";
 import { seedInstance, seedLetter } from "../../testing/seed-rows.ts";
@@ -177,7 +177,7 @@ describe("search, as people type", () => {
     expect(await found("rejected", "letter")).toEqual(["l-2"]);
     expect(await found("8642", "letter")).toEqual([]);
     expect(
-      await found("answered 503", "letter", narrowDoors(database.pool, ["order"]).prisma),
+      await found("answered 503", "letter", narrowDatabase(database.pool, ["order"]).prisma),
     ).toEqual([]);
   });
 
@@ -198,7 +198,7 @@ describe("search, as people type", () => {
     expect(newest).toHaveLength(8);
     expect(ids.slice(-32)).toEqual(expect.arrayContaining(newest));
     expect(await found("depot earl", "letter")).toEqual(["outage-0"]);
-    const scoped = narrowDoors(database.pool, ["order"]).prisma;
+    const scoped = narrowDatabase(database.pool, ["order"]).prisma;
     expect(await found("depot floo", "letter", scoped)).toEqual([]);
     await database.prisma.deadLetter.deleteMany({ where: { id: { in: ids } } });
   });
@@ -246,7 +246,7 @@ describe("searchable fields", () => {
   });
 
   it("are hidden from a role that is limited to other machines", async () => {
-    const as = (machine: string) => narrowDoors(database.pool, [machine]).prisma;
+    const as = (machine: string) => narrowDatabase(database.pool, [machine]).prisma;
     expect(await found("lindqvist", "subject", as("order"))).toHaveLength(2);
     expect(await search(as("payment"), "lindqvist")).toEqual({ groups: [] });
   });

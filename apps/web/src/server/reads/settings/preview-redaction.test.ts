@@ -1,7 +1,11 @@
 // @vitest-environment node
 import type { PrismaClient } from "@sagascope/database";
 import { describe, expect, it } from "vitest";
-import { findTried, previewRedaction, type TriedRules } from "./preview-redaction.ts";
+import {
+  createPreviewRedactors,
+  type PreviewRedactionRules,
+  previewRedaction,
+} from "./preview-redaction.ts";
 
 const TYPED = { kind: "typed", extraKeys: [], allowedKeys: [], emails: false } as const;
 const STORED = [
@@ -10,8 +14,8 @@ const STORED = [
 ];
 const prisma = { redactionRule: { findMany: async () => STORED } } as unknown as PrismaClient;
 
-const preview = async (payload: string, rules: TriedRules = TYPED) =>
-  previewRedaction(payload, await findTried(prisma, rules));
+const preview = async (payload: string, rules: PreviewRedactionRules = TYPED) =>
+  previewRedaction(payload, await createPreviewRedactors(prisma, rules));
 
 describe("previewRedaction", () => {
   it("distinguishes masking by key name from masking by value pattern", async () => {

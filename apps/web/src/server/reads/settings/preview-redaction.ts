@@ -19,7 +19,7 @@ export interface RedactionPreview {
 }
 
 /** The rules to preview: entered by the user, a machine's, or the shared ones for data that belongs to no machine. */
-export type TriedRules =
+export type PreviewRedactionRules =
   | {
       readonly kind: "typed";
       readonly extraKeys: readonly string[];
@@ -30,12 +30,15 @@ export type TriedRules =
   | { readonly kind: "shared" };
 
 /** A redactor, and a copy of it with value patterns turned off. */
-export interface TriedRedactor {
+export interface PreviewRedactors {
   readonly whole: Redactor;
   readonly byKey: Redactor;
 }
 
-export async function findTried(prisma: PrismaClient, rules: TriedRules): Promise<TriedRedactor> {
+export async function createPreviewRedactors(
+  prisma: PrismaClient,
+  rules: PreviewRedactionRules,
+): Promise<PreviewRedactors> {
   if (rules.kind === "typed") {
     const { kind: _typed, ...typed } = rules;
     return {
@@ -60,7 +63,7 @@ export async function findTried(prisma: PrismaClient, rules: TriedRules): Promis
  *
  * @throws {InvalidConfigError} if it is not JSON; the message does not quote it
  */
-export function previewRedaction(payload: string, redactors: TriedRedactor): RedactionPreview {
+export function previewRedaction(payload: string, redactors: PreviewRedactors): RedactionPreview {
   const value = parse(payload);
   const redacted = redactors.whole.redact(value);
   const byKey = new Set(redactors.byKey.redact(value).paths);

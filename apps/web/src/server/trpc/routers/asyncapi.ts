@@ -1,7 +1,7 @@
 import {
   arePagesPublic,
   DOCUMENT_BYTES_MAX,
-  forgetImport,
+  deleteImportedDocument,
   setPagesPublic,
 } from "@sagascope/core/internal";
 import { fromPg, fromPgPool } from "@sagascope/core/postgres";
@@ -69,7 +69,11 @@ export const asyncapiRouter = router({
   forget: protectedProcedure("administer")
     .input(z.object({ name: z.string().min(1).max(200) }))
     .mutation(async ({ ctx, input }) => {
-      const versions = await forgetImport(fromPgPool(ctx.pool), input.name, ctx.actor.email);
+      const versions = await deleteImportedDocument(
+        fromPgPool(ctx.pool),
+        input.name,
+        ctx.actor.email,
+      );
       ctx.reads.clear();
       return { versions };
     }),

@@ -2,7 +2,10 @@ import { z } from "zod";
 import { getConversation } from "../../reads/conversations/get-conversation.ts";
 import { getSkeleton } from "../../reads/conversations/get-skeleton.ts";
 import { listConversations } from "../../reads/conversations/list-conversations.ts";
-import { DEEDS_MAX, listDeeds } from "../../reads/conversations/list-deeds.ts";
+import {
+  ACTIVITY_ENVELOPES_MAX,
+  listEnvelopeActivity,
+} from "../../reads/conversations/list-envelope-activity.ts";
 import { readProcedure, router } from "../init.ts";
 
 const correlationId = z.string().min(1).max(1_024);
@@ -24,6 +27,6 @@ export const conversationsRouter = router({
 
   /** The steps, calls and timers caused by the few envelopes that are drawn. */
   deeds: readProcedure()
-    .input(z.object({ correlationId, seqs: z.array(seq).min(1).max(DEEDS_MAX) }))
-    .query(({ ctx, input }) => listDeeds(ctx.prisma, input)),
+    .input(z.object({ correlationId, seqs: z.array(seq).min(1).max(ACTIVITY_ENVELOPES_MAX) }))
+    .query(({ ctx, input }) => listEnvelopeActivity(ctx.prisma, input)),
 });

@@ -1,4 +1,4 @@
-import { actOnSchedule, handBackLeases, moveFeedCursor } from "@sagascope/core/internal";
+import { actOnSchedule, moveFeedCursor, releaseWorkerLeases } from "@sagascope/core/internal";
 import { fromPg, fromPgPool } from "@sagascope/core/postgres";
 import { z } from "zod";
 import { overviewRangeSchema } from "../../reads/overview/overview-range.ts";
@@ -24,7 +24,10 @@ export const pipesRouter = router({
   handBack: protectedProcedure("operate")
     .input(z.object({ workerId: name, dryRun: z.boolean().default(true), reason }))
     .mutation(async ({ ctx, input }) => {
-      const held = await handBackLeases(fromPgPool(ctx.pool), { ...input, actor: ctx.actor.email });
+      const held = await releaseWorkerLeases(fromPgPool(ctx.pool), {
+        ...input,
+        actor: ctx.actor.email,
+      });
       ctx.reads.clear();
       return held;
     }),

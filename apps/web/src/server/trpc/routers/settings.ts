@@ -5,7 +5,10 @@ import { z } from "zod";
 import { env } from "../../env.ts";
 import { getSealKeys } from "../../reads/settings/get-keys.ts";
 import { listRedactionRules } from "../../reads/settings/list-redaction-rules.ts";
-import { findTried, previewRedaction } from "../../reads/settings/preview-redaction.ts";
+import {
+  createPreviewRedactors,
+  previewRedaction,
+} from "../../reads/settings/preview-redaction.ts";
 import { protectedProcedure, readProcedure, router } from "../init.ts";
 
 const PAYLOAD_MAX = 262_144;
@@ -54,7 +57,7 @@ export const settingsRouter = router({
       }),
     )
     .mutation(async ({ ctx, input: { payload, by } }) =>
-      previewRedaction(payload, await findTried(ctx.prisma, by)),
+      previewRedaction(payload, await createPreviewRedactors(ctx.prisma, by)),
     ),
 
   /** The registered redaction rules, limited to the machines that the caller may see. */

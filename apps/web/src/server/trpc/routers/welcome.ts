@@ -4,7 +4,7 @@ import { AccessRefusedError } from "../../access/errors.ts";
 import { auth } from "../../auth/auth.ts";
 import { requirePasswords } from "../../auth/passwords-off.ts";
 import { env } from "../../env.ts";
-import { takeTry } from "../../limits/limits.ts";
+import { countRateLimitedAttempt } from "../../limits/limits.ts";
 import { acceptLink, findLink } from "../../people/invitations.ts";
 import { createFirstAdmin, isInviteOpen } from "../../welcome/create-first-admin.ts";
 import { openProcedure, router } from "../init.ts";
@@ -31,7 +31,11 @@ export const welcomeRouter = router({
 
   /** Create the first admin with the one-time secret. */
   createAdmin: openProcedure.input(adminInput).mutation(async ({ ctx, input }) => {
-    await takeTry(ctx.pool, { what: "link", who: ctx.address, perMinute: LINKS_PER_MINUTE });
+    await countRateLimitedAttempt(ctx.pool, {
+      what: "link",
+      who: ctx.address,
+      perMinute: LINKS_PER_MINUTE,
+    });
     const { password: chosen, ...who } = input;
     let passwordHash: string | undefined;
     if (!env().SAGASCOPE_OIDC_ONLY) {
@@ -54,7 +58,11 @@ export const welcomeRouter = router({
 
   /** The user that a one-time link is for; null if the link is not valid. */
   link: openProcedure.input(z.object({ token })).mutation(async ({ ctx, input }) => {
-    await takeTry(ctx.pool, { what: "link", who: ctx.address, perMinute: LINKS_PER_MINUTE });
+    await countRateLimitedAttempt(ctx.pool, {
+      what: "link",
+      who: ctx.address,
+      perMinute: LINKS_PER_MINUTE,
+    });
     requirePasswords();
     return (await findLink(ctx.prisma, input.token)) ?? null;
   }),
@@ -63,7 +71,11 @@ export const welcomeRouter = router({
   acceptLink: openProcedure
     .input(z.object({ token, password }))
     .mutation(async ({ ctx, input }) => {
-      await takeTry(ctx.pool, { what: "link", who: ctx.address, perMinute: LINKS_PER_MINUTE });
+      await countRateLimitedAttempt(ctx.pool, {
+        what: "link",
+        who: ctx.address,
+        perMinute: LINKS_PER_MINUTE,
+      });
       requirePasswords();
       return acceptLink(ctx.prisma, {
         token: input.token,

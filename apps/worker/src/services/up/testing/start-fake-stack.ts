@@ -28,7 +28,7 @@ export interface FakeStack {
   readonly ready: Promise<ReadyStack>;
   readonly ended: Promise<StackEnd>;
   /** The stack's stderr output so far. */
-  told(): string;
+  stderr(): string;
   stop(): Promise<StackEnd>;
 }
 
@@ -53,7 +53,7 @@ export function startFakeStack(options: FakeStackOptions): FakeStack {
     process: stack,
     ready,
     ended,
-    told: () => stderrText,
+    stderr: () => stderrText,
     stop: () => {
       stack.kill("SIGTERM");
       return ended;

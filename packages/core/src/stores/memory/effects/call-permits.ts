@@ -1,4 +1,4 @@
-import { longestWindowMs, type PermitReport, shareRoom } from "../../../ports/call-limits.ts";
+import { divideSlots, longestWindowMs, type PermitReport } from "../../../ports/call-limits.ts";
 import type { CallRate } from "../../../projects/project.ts";
 import type { ServiceLimit } from "../../../projects/service-limits.ts";
 import type { MemoryDatabase } from "../memory-database.ts";
@@ -51,7 +51,7 @@ export function admitCalls(
     })
     .filter(({ allowed }) => allowed > 0)
     .slice(0, room);
-  const { shares, hasMore } = shareRoom(ready, room);
+  const { shares, hasMore } = divideSlots(ready, room);
   if (hasMore) onNext(0);
   return shares.flatMap(({ queue, allowed }) => {
     db.lastQueues.put(keyOf(machineId, src), queue);

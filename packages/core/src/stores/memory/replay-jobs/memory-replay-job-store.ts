@@ -10,8 +10,8 @@ import { appendAudit } from "../audit/append-audit.ts";
 import type { MemoryDatabase } from "../memory-database.ts";
 import type { MemoryWorker } from "../memory-worker.ts";
 import type { JobRow } from "../rows.ts";
+import { handOut } from "./dispatch-items.ts";
 import { endItems } from "./end-items.ts";
-import { handOut } from "./hand-out.ts";
 
 /** {@link ReplayJobStore} in process memory. */
 export function memoryReplayJobStore(

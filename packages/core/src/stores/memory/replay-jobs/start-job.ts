@@ -1,11 +1,11 @@
 import { newId } from "../../../kernel/ids.ts";
 import { ReplayRefusedError } from "../../../operations/errors.ts";
 import {
-  alreadyProblem,
   type JobRequest,
   jobAudit,
   jobKindOf,
   jobSettingsOf,
+  selectionInUseMessage,
 } from "../../../operations/jobs/job-request.ts";
 import { appendAudit } from "../audit/append-audit.ts";
 import type { MemoryDatabase } from "../memory-database.ts";
@@ -25,7 +25,7 @@ export function startReplayJob(db: MemoryDatabase, request: JobRequest): string 
   const selection = getSelection(db, request);
   const kind = jobKindOf(selection.purpose, request.kind);
   const other = settings.dryRun ? undefined : runningJobOf(db, selection.id);
-  if (other !== undefined) throw new ReplayRefusedError(alreadyProblem(other));
+  if (other !== undefined) throw new ReplayRefusedError(selectionInUseMessage(other));
   const id = newId();
   const { letters, project, hash } = selection;
   db.transaction(() => {

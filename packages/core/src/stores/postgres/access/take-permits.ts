@@ -51,6 +51,6 @@ export async function takePermits(sql: Sql, limit: RateLimit, count = 1): Promis
 }
 
 /** Delete expired rate limit windows. */
-export async function forgetOldRateLimits(sql: Sql): Promise<void> {
+export async function deleteExpiredRateLimits(sql: Sql): Promise<void> {
   await sql.query("delete old rate limits", DELETE_EXPIRED);
 }

@@ -2,7 +2,7 @@ import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import type { AlertChannel, AlertMessage } from "../../../alerts/alert-channel.ts";
 import type { AlertRule } from "../../../alerts/alert-rule.ts";
 import { RECOVER_AFTER_MS } from "../../../alerts/plan-alerts.ts";
-import { lookAtAlerts, type SendAlert } from "../../../alerts/watch-alerts.ts";
+import { evaluateAlerts, type SendAlert } from "../../../alerts/watch-alerts.ts";
 import { silentLogger } from "../../../kernel/logger.ts";
 import { generateSealKey, parseSealKeys } from "../../../kernel/seal/seal-key-ring.ts";
 import { defineProject } from "../../../projects/define-project.ts";
@@ -27,7 +27,7 @@ const send: SendAlert = async (channel, message) => {
   sent.push({ channel, message });
 };
 const evaluate = (owner = "one", now = NOON) =>
-  lookAtAlerts(
+  evaluateAlerts(
     {
       store: postgresAlertStore(fromPgPool(database.pool), keys),
       owner,

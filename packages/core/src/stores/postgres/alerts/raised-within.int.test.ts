@@ -4,7 +4,7 @@ import { afterAll, beforeAll, beforeEach, describe, expect, it } from "vitest";
 import type { AlertSignal } from "../../../alerts/alert-rule.ts";
 import { EVALUATE_MS } from "../../../alerts/raised-within.ts";
 import { createAlertSender } from "../../../alerts/sending/create-sender.ts";
-import { type AlertWatchOptions, lookAtAlerts } from "../../../alerts/watch-alerts.ts";
+import { type AlertWatchOptions, evaluateAlerts } from "../../../alerts/watch-alerts.ts";
 import { silentLogger } from "../../../kernel/logger.ts";
 import { generateSealKey, parseSealKeys } from "../../../kernel/seal/seal-key-ring.ts";
 import { createTestDatabase, type TestDatabase } from "../../../testing/fixtures/test-database.ts";
@@ -107,11 +107,11 @@ function watcher(owner: string, firstAtMs: number) {
   };
   let nextAtMs = firstAtMs;
   return {
-    look: () => lookAtAlerts(options),
+    look: () => evaluateAlerts(options),
     lookIfDue: async (nowMs: number) => {
       if (nowMs < nextAtMs) return;
       nextAtMs = nowMs + EVALUATE_MS;
-      await lookAtAlerts(options);
+      await evaluateAlerts(options);
     },
   };
 }

@@ -9,8 +9,8 @@ import {
 } from "../../../operations/approval.ts";
 import { appendAudit } from "../audit/append-audit.ts";
 import type { Sql } from "../sql.ts";
+import { findAccountUserIds, grantOf } from "./account-users.ts";
 import { isApprovalRequired } from "./approval-setting.ts";
-import { grantOf, peopleBehind } from "./people-behind.ts";
 
 const LOCK = "SELECT pg_advisory_xact_lock(727091, hashtext($1))::text";
 
@@ -73,7 +73,7 @@ export async function claimApproval(
   }
   await sql.query("lock approvals", LOCK, [targetId]);
   await sql.query("reset stale approvals", LAPSE, [targetId]);
-  const people = account === undefined ? [] : await peopleBehind(sql, account);
+  const people = account === undefined ? [] : await findAccountUserIds(sql, account);
   const dryRuns = await listDryRuns?.();
   if (dryRuns?.length === 0) {
     throw approvalRefused(

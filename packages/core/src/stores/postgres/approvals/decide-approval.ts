@@ -6,7 +6,7 @@ import {
 import { checkedReason } from "../../../operations/jobs/job-request.ts";
 import { appendAudit } from "../audit/append-audit.ts";
 import type { SqlPool } from "../sql.ts";
-import { grantOf, peopleBehind } from "./people-behind.ts";
+import { findAccountUserIds, grantOf } from "./account-users.ts";
 
 const FIND = `
   SELECT CASE WHEN expires_at > clock_timestamp() THEN state ELSE 'expired' END AS state,
@@ -34,7 +34,7 @@ export async function decideApproval(pool: SqlPool, request: Decision): Promise<
   const { id, permission, decision, actor } = request;
   const why = checkedReason("approval", request.reason, false);
   await pool.transaction("decide approval", async (sql) => {
-    const people = await peopleBehind(sql, request.account);
+    const people = await findAccountUserIds(sql, request.account);
     const [found] = await sql.query<{ state: string; isOwn: boolean; requestedBy: string }>(
       "find approval",
       FIND,

@@ -7,7 +7,7 @@ import { deliveredProjects, fedTopics, WRITE_EVENTS } from "../outbox/write-step
 import type { SqlPool } from "../sql.ts";
 import type { Statement, TextRow } from "../statement.ts";
 import { type Committer, planStatements } from "./plan-statements.ts";
-import { askedEffects, WRITE_EFFECTS, writtenEffects } from "./write-effects.ts";
+import { requestedEffects, WRITE_EFFECTS, writtenEffects } from "./write-effects.ts";
 
 export interface WrittenSteps {
   /** The service calls created, leased to this worker. */
@@ -63,7 +63,7 @@ async function send(
   const resultOf = (operation: string) =>
     results[statements.findIndex((statement) => statement.operation === operation)] ?? [];
   return {
-    effects: writtenEffects(askedEffects(commits), resultOf(WRITE_EFFECTS)),
+    effects: writtenEffects(requestedEffects(commits), resultOf(WRITE_EFFECTS)),
     projects: deliveredProjects(resultOf(WRITE_EVENTS)),
     topics: fedTopics(resultOf(WRITE_EVENTS)),
   };

@@ -4,21 +4,21 @@ import type { Settlement, StepCommit } from "../../../ports/step-commit.ts";
 import { writeStepEvents } from "../outbox/write-step-events.ts";
 import type { Statement } from "../statement.ts";
 import { concludeCommands, finishCommands, noteCommandProgress } from "./finish-commands.ts";
-import { endDeliveries, putDeliveriesBack } from "./settle-deliveries.ts";
+import { endDeliveries, rescheduleDeliveries } from "./settle-deliveries.ts";
 import {
   cancelEffects,
   cutEffects,
   endEffects,
-  startEffectsAgain,
+  restartDeadEffects,
   withdrawEffects,
 } from "./settle-effects.ts";
 import { settleItems } from "./settle-items.ts";
 import { createSharedTexts } from "./shared-texts.ts";
 import { writeCounts } from "./write-counts.ts";
 import { resolveLetters, resolveLettersOfEffects, writeDeadLetters } from "./write-dead-letters.ts";
-import { askedEffects, writeEffects } from "./write-effects.ts";
+import { requestedEffects, writeEffects } from "./write-effects.ts";
 import { writeHistory } from "./write-history.ts";
-import { createInstances, moveInstances, restartTimeBudgets } from "./write-instances.ts";
+import { advanceInstances, createInstances, restartTimeBudgets } from "./write-instances.ts";
 import { writeReceipts } from "./write-receipts.ts";
 import { cancelTimers, endFiredTimers, writeTimers } from "./write-timers.ts";
 
@@ -47,7 +47,7 @@ export function planStatements(
       replaceExpired,
     ),
     ...createInstances(committer.project, texts, commits),
-    ...moveInstances(texts, commits),
+    ...advanceInstances(texts, commits),
     ...restartTimeBudgets(commits),
     ...writeHistory(committer.workerId, texts, commits),
     ...writeStepEvents(gather(commits, ({ events }) => events)),
@@ -65,9 +65,9 @@ function settleCauses(
   const ofKind = byKind(gather(commits, (commit) => commit.settlements));
   return [
     ...endDeliveries(ofKind("delivery-done")),
-    ...putDeliveriesBack(ofKind("delivery-retry")),
+    ...rescheduleDeliveries(ofKind("delivery-retry")),
     ...endEffects([...ofKind("effect-done"), ...ofKind("effect-failed"), ...ofKind("effect-dead")]),
-    ...startEffectsAgain(ofKind("effect-again")),
+    ...restartDeadEffects(ofKind("effect-again")),
     ...cutEffects(ofKind("effect-cut")),
     ...endFiredTimers(ofKind("timer-fired").length === 0 ? [] : firedTimersOf(commits)),
     ...finishCommands(ofKind("command-finished")),
@@ -85,7 +85,7 @@ function writeEffectsAndTimers(
   const { project, workerId, effectLeaseMs: leaseMs } = committer;
   return [
     ...cancelEffects(cancelledEffectsOf(commits)),
-    ...writeEffects({ project, workerId, leaseMs }, askedEffects(commits)),
+    ...writeEffects({ project, workerId, leaseMs }, requestedEffects(commits)),
     ...withdrawEffects(commits),
     ...cancelTimers(commits),
     ...writeTimers(project, commits),

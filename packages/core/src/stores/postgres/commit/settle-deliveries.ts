@@ -59,7 +59,7 @@ export function endDeliveries(
 }
 
 /** Fails if a delivery is gone or its shard has a new owner. */
-export function putDeliveriesBack(
+export function rescheduleDeliveries(
   retries: readonly SettlementOf<"delivery-retry">[],
 ): readonly Statement[] {
   if (retries.length === 0) return [];

@@ -113,7 +113,7 @@ function jsonOf(value: unknown): string {
 }
 
 /** Fails unless the call is dead-lettered. */
-export function startEffectsAgain(restarts: readonly Restart[]): readonly Statement[] {
+export function restartDeadEffects(restarts: readonly Restart[]): readonly Statement[] {
   if (restarts.length === 0) return [];
   const values = [
     restarts.map((settlement) => settlement.effectId),

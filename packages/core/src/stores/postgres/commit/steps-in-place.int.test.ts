@@ -3,7 +3,7 @@ import { commitOf, instanceWrite } from "../../../testing/fixtures/commit-makers
 import { createTestDatabase, type TestDatabase } from "../../../testing/fixtures/test-database.ts";
 import type { Statement } from "../statement.ts";
 import { createSharedTexts } from "./shared-texts.ts";
-import { createInstances, moveInstances } from "./write-instances.ts";
+import { advanceInstances, createInstances } from "./write-instances.ts";
 
 const SUBJECTS = ["o-1", "o-2"]; // few enough that several versions of each row fit in a page
 
@@ -37,8 +37,8 @@ async function run(statements: readonly Statement[]): Promise<void> {
 it("updates an instance without index writes (HOT), except that its final states are indexed", async () => {
   const texts = createSharedTexts();
   await run(createInstances("shop", texts, written(1, ["open"])));
-  await run(moveInstances(texts, written(2, ["paid"])));
-  await run(moveInstances(texts, written(3, ["packed"])));
+  await run(advanceInstances(texts, written(2, ["paid"])));
+  await run(advanceInstances(texts, written(3, ["packed"])));
   // Sessions flush their statistics when they end. These cover only this test's database.
   const counted = async () => {
     const { rows } = await database.pool.query<{ moved: number; kept: number }>(
@@ -49,7 +49,7 @@ it("updates an instance without index writes (HOT), except that its final states
     return rows[0];
   };
   await expect.poll(counted, { timeout: 30_000 }).toEqual({ moved: 4, kept: 4 });
-  await run(moveInstances(texts, written(4, ["closed"], true)));
+  await run(advanceInstances(texts, written(4, ["closed"], true)));
   const ended = await database.pool.query(
     "SELECT subject, ended_states FROM sagascope.instance WHERE ended_states @> '{closed}' ORDER BY subject",
   );

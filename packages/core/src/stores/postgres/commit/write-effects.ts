@@ -49,7 +49,7 @@ interface RequestedEffect {
 }
 
 /** The service calls that the commits request, in order. */
-export function askedEffects(commits: readonly StepCommit[]): readonly RequestedEffect[] {
+export function requestedEffects(commits: readonly StepCommit[]): readonly RequestedEffect[] {
   return gather(commits, (commit) => commit.effects.map((effect) => ({ commit, effect })));
 }
 

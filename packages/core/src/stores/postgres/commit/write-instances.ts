@@ -76,7 +76,7 @@ export function createInstances(
  * Fails if an instance's revision has changed. For consecutive steps of one instance, only the last snapshot is
  * written.
  */
-export function moveInstances(
+export function advanceInstances(
   texts: SharedTexts,
   commits: readonly StepCommit[],
 ): readonly Statement[] {

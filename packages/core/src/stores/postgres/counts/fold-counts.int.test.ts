@@ -1,7 +1,7 @@
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { createTestDatabase, type TestDatabase } from "../../../testing/fixtures/test-database.ts";
 import { fromPg } from "../sql.ts";
-import { foldCounts, forgetOldCounts } from "./fold-counts.ts";
+import { deleteExpiredCounts, foldCounts } from "./fold-counts.ts";
 import { readCounts, readTotals } from "./read-counts.ts";
 
 const WRITERS = 4;
@@ -95,12 +95,12 @@ describe("folding work counts", () => {
     );
     const sql = fromPg(database.pool);
     await foldCounts(sql);
-    await forgetOldCounts(sql);
+    await deleteExpiredCounts(sql);
 
     const { rows } = await database.pool.query(
       "SELECT grain FROM sagascope.work_count WHERE machine_id = 'ancient'",
     );
     expect(rows).toEqual([{ grain: "total" }]);
-    expect(await forgetOldCounts(sql)).toBe(0);
+    expect(await deleteExpiredCounts(sql)).toBe(0);
   });
 });

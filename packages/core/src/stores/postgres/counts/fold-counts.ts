@@ -62,7 +62,7 @@ export async function foldCounts(sql: Sql): Promise<void> {
  *
  * @returns the number of deleted rows
  */
-export async function forgetOldCounts(sql: Sql): Promise<number> {
+export async function deleteExpiredCounts(sql: Sql): Promise<number> {
   const [row] = await sql.query<{ count: number }>("delete old counts", DELETE_EXPIRED);
   return row?.count ?? 0;
 }

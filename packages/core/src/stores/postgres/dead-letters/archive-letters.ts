@@ -27,12 +27,12 @@ const LIST_LETTERS = `
 const IDS_MAX = 10_000;
 
 /** Explicit ids, or a frozen selection with a hash proving that it is the one the operator saw. */
-export type LettersMeant =
+export type ArchiveTarget =
   | { readonly ids: readonly string[] }
   | { readonly selectionId: string; readonly hash: string };
 
 /** The dead letters to archive or restore. */
-export type ArchiveRequest = LettersMeant & {
+export type ArchiveRequest = ArchiveTarget & {
   readonly kind: "archive" | "restore";
   /** Only report which dead letters would change. */
   readonly dryRun?: boolean;
@@ -92,7 +92,7 @@ interface Selection {
 async function idsOf(
   sql: Sql,
   kind: "archive" | "restore",
-  meant: LettersMeant,
+  meant: ArchiveTarget,
 ): Promise<readonly string[]> {
   if ("ids" in meant) return meant.ids;
   const { selectionId, hash } = meant;

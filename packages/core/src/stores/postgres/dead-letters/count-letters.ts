@@ -1,8 +1,8 @@
 import type { Sql } from "../sql.ts";
 import {
   type LetterSearch,
-  LOOKED_THROUGH_MAX,
   letterSums,
+  SUBJECT_SCAN_MAX,
   searchValues,
 } from "./letter-condition.ts";
 
@@ -47,7 +47,7 @@ export async function countLetters(sql: Sql, search: LetterSearch): Promise<Lett
   ]);
   return {
     letters: all[0]?.letters ?? 0,
-    lookedThrough: looked > LOOKED_THROUGH_MAX ? LOOKED_THROUGH_MAX : undefined,
+    lookedThrough: looked > SUBJECT_SCAN_MAX ? SUBJECT_SCAN_MAX : undefined,
     machines,
     reasons,
     types,

@@ -24,7 +24,7 @@ export interface LetterSearch {
  * A subject search scans at most this many dead letters, the newest that match the other filters. No index supports
  * searching further back.
  */
-export const LOOKED_THROUGH_MAX = 20_000;
+export const SUBJECT_SCAN_MAX = 20_000;
 
 /** These conditions match the predicates of the partial indexes exactly. */
 const STATES = {
@@ -102,7 +102,7 @@ export function matchingLetters(search: Pick<LetterSearch, "state" | "capturedWi
     SELECT * FROM (
       SELECT fingerprint, consumer, reason, event_type, source, captured_at, last_seen_at, cause_title, errors, occurrences, subject, sagascope.letter_state(resolved_at, archived_at) AS state
       FROM sagascope.dead_letter WHERE ${letterCondition(search)}
-      ORDER BY captured_at DESC, id LIMIT ${LOOKED_THROUGH_MAX}
+      ORDER BY captured_at DESC, id LIMIT ${SUBJECT_SCAN_MAX}
     ) newest WHERE subject ~* $6`;
 }
 

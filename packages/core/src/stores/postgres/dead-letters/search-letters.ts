@@ -2,8 +2,8 @@ import { OperationRefusedError } from "../../../operations/errors.ts";
 import type { Sql } from "../sql.ts";
 import {
   type LetterSearch,
-  LOOKED_THROUGH_MAX,
   letterCondition,
+  SUBJECT_SCAN_MAX,
   searchValues,
 } from "./letter-condition.ts";
 import type { LetterSummary } from "./list-letters.ts";
@@ -50,10 +50,10 @@ const MATCHING_PAGE = (search: LetterSearch, isFirst: boolean) => `
     SELECT id, captured_at, row_number() OVER (ORDER BY captured_at DESC, id) AS n, subject ~* $6 AS fits
     FROM (SELECT id, captured_at, subject FROM sagascope.dead_letter
           WHERE ${letterCondition(search)} AND ${isFirst ? "$7::text IS NULL AND $8::text IS NULL" : AFTER}
-          ORDER BY captured_at DESC, id LIMIT ${LOOKED_THROUGH_MAX}) looked
+          ORDER BY captured_at DESC, id LIMIT ${SUBJECT_SCAN_MAX}) looked
   ), chosen AS (
     (SELECT * FROM newest WHERE fits ORDER BY n LIMIT $9)
-    UNION (SELECT * FROM newest WHERE n = ${LOOKED_THROUGH_MAX})
+    UNION (SELECT * FROM newest WHERE n = ${SUBJECT_SCAN_MAX})
   )
   SELECT l.*, c.fits FROM chosen c
   JOIN (SELECT ${SUMMARY_COLUMNS}, machine_version AS "machineVersion", archived_at AS "archivedAt",

@@ -61,7 +61,11 @@ export async function importDocument(
  *
  * @returns the number of versions deleted
  */
-export async function forgetImport(pool: SqlPool, name: string, actor: string): Promise<number> {
+export async function deleteImportedDocument(
+  pool: SqlPool,
+  name: string,
+  actor: string,
+): Promise<number> {
   return pool.transaction("delete document", async (sql) => {
     const rows = await sql.query("delete document", DELETE_IMPORT, [name]);
     if (rows.length === 0) return 0;

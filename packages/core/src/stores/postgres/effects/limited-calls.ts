@@ -1,8 +1,8 @@
 import {
   declaredLimitsOf,
+  divideSlots,
   longestWindowMs,
   type ReadyQueue,
-  shareRoom,
 } from "../../../ports/call-limits.ts";
 import type { EffectStore } from "../../../ports/engine-store.ts";
 import type { EffectRecord } from "../../../ports/records.ts";
@@ -179,7 +179,7 @@ async function admit(
   );
   const ready = room > 0 ? await listReady(sql, project, service, lock.lastQueue, room) : [];
   if (ready.length === 0) return [];
-  const { shares, hasMore } = shareRoom(ready, room);
+  const { shares, hasMore } = divideSlots(ready, room);
   const rows = await sql.query<EffectRow>("claim limited service calls", ADMIT, [
     ...[workerId, effectLeaseMs, project, machineId, src],
     shares.map(({ queue }) => queue),

@@ -1,5 +1,5 @@
 import type { Erasure } from "../../../operations/erasure/erasure.ts";
-import { erasureWords } from "../../../operations/erasure/erasure-words.ts";
+import { describeErasurePlan } from "../../../operations/erasure/erasure-words.ts";
 import type { Sql } from "../sql.ts";
 
 const IS_PLANNED = "plan IS NOT NULL AND expires_at > clock_timestamp()";
@@ -18,7 +18,7 @@ const EXPIRE = `
 /** A dry run or a finished erasure. */
 export async function findErasure(sql: Sql, id: string): Promise<Erasure | undefined> {
   const [row] = await sql.query<Omit<Erasure, "words">>("find erasure", FIND, [id]);
-  return row && { ...row, words: erasureWords(row) };
+  return row && { ...row, words: describeErasurePlan(row) };
 }
 
 /** Delete the names in expired dry runs, and the digests whose deduplication window has ended. */

@@ -18,7 +18,7 @@ import { purge } from "../retention/purge.ts";
 import { fromPg, fromPgPool } from "../sql.ts";
 import { forgetFeed } from "./forget-feed.ts";
 import { listFeeds } from "./list-feeds.ts";
-import { forgetFeedPositions, lowestFeedCursor } from "./lowest-feed-cursor.ts";
+import { deleteExpiredFeedPositions, lowestFeedCursor } from "./lowest-feed-cursor.ts";
 import { moveFeedCursor } from "./move-feed-cursor.ts";
 
 const LEASE_MS = 30_000;
@@ -175,9 +175,9 @@ describe("the lowest cursor", () => {
     const { source, readAll } = parts();
     await source.advance("events");
     const [, second] = await readAll();
-    expect(await forgetFeedPositions(sql(), second?.recordedAt ?? new Date(0))).toBe(1);
+    expect(await deleteExpiredFeedPositions(sql(), second?.recordedAt ?? new Date(0))).toBe(1);
     expect((await readAll()).map(({ position }) => position)).toEqual(["2"]);
-    expect(await forgetFeedPositions(sql(), second?.recordedAt ?? new Date(0))).toBe(0);
+    expect(await deleteExpiredFeedPositions(sql(), second?.recordedAt ?? new Date(0))).toBe(0);
   });
 });
 

@@ -3,7 +3,7 @@ import { type FeedOperation, feedAudit, requireReason } from "../../../feeds/fee
 import { appendAudit } from "../audit/append-audit.ts";
 import type { SqlPool } from "../sql.ts";
 import { CHANGE_CHANNEL } from "../workers/channels.ts";
-import { forgetGoneStreams } from "./forget-gone-streams.ts";
+import { deleteOrphanedStreamRows } from "./delete-orphaned-streams.ts";
 import { lockTopic } from "./lock-topic.ts";
 
 const FIND_TOPIC = "SELECT topic FROM sagascope.feed WHERE project = $1 AND name = $2";
@@ -55,5 +55,5 @@ export async function forgetFeed(pool: SqlPool, operation: FeedOperation): Promi
     await sql.query("notify of changes", NOTIFY_CHANGE);
   });
   // One transaction per batch, because deleting millions of rows in one would hold back vacuum.
-  while ((await forgetGoneStreams(pool)) > 0);
+  while ((await deleteOrphanedStreamRows(pool)) > 0);
 }

@@ -67,7 +67,7 @@ export async function lowestFeedCursor(sql: Sql): Promise<LowestFeedCursor | und
  *
  * @returns the number deleted; at most 10,000 per topic and call
  */
-export async function forgetFeedPositions(sql: Sql, before: Date): Promise<number> {
+export async function deleteExpiredFeedPositions(sql: Sql, before: Date): Promise<number> {
   const [row] = await sql.query<{ count: number }>("delete feed positions", DELETE_POSITIONS, [
     before,
     BATCH_SIZE,

@@ -1,5 +1,5 @@
 import type { StepCommit } from "../../../ports/step-commit.ts";
-import { createChangeHint } from "../commit/change-hint.ts";
+import { createChangeNotification } from "../commit/change-notification.ts";
 import type { Sql } from "../sql.ts";
 
 /**
@@ -32,7 +32,7 @@ export interface Announcer {
 
 /** @param relaxed - connections with asynchronous commit, because announcements need not be durable */
 export function createAnnouncer(relaxed: Sql): Announcer {
-  let changed = createChangeHint();
+  let changed = createChangeNotification();
   const projects = new Set<string>();
   const topics = new Set<string>();
   let sending: Promise<void> | undefined;
@@ -49,7 +49,7 @@ export function createAnnouncer(relaxed: Sql): Announcer {
     const payload = changed.isEmpty() ? null : changed.text();
     const woken = [...projects];
     const fed = [...topics];
-    changed = createChangeHint();
+    changed = createChangeNotification();
     projects.clear();
     topics.clear();
     hasResult = false;

@@ -2,8 +2,8 @@ import type { Promotion, ScheduleStore } from "../../../ports/schedule-store.ts"
 import { NOW } from "../now.ts";
 import type { Sql, SqlPool } from "../sql.ts";
 import { CHANGE_CHANNEL, FEED_CHANNEL, WORK_CHANNEL } from "../workers/channels.ts";
+import { conversationsNotification } from "./conversation-notification.ts";
 import { arrivalOf } from "./event-rows.ts";
-import { hintAt } from "./hint-at.ts";
 
 const NEXT_DUE = `
   SELECT greatest(0, extract(epoch FROM due_at - clock_timestamp()) * 1000)::double precision AS due_in_ms
@@ -105,5 +105,5 @@ function notifyListeners(
   const notify = notifier?.notify;
   for (const project of projects ?? []) notify?.(WORK_CHANNEL, project);
   for (const topic of topics ?? []) notify?.(FEED_CHANNEL, topic);
-  if (conversations !== null) notify?.(CHANGE_CHANNEL, hintAt(conversations));
+  if (conversations !== null) notify?.(CHANGE_CHANNEL, conversationsNotification(conversations));
 }

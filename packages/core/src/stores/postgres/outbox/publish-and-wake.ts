@@ -2,9 +2,9 @@ import type { InstanceKey } from "../../../ports/engine-store.ts";
 import type { Row } from "../over-rows.ts";
 import type { Sql } from "../sql.ts";
 import { CHANGE_CHANNEL, FEED_CHANNEL, WORK_CHANNEL } from "../workers/channels.ts";
+import { receivedEventsNotification } from "./conversation-notification.ts";
 import type { Direction } from "./direction.ts";
 import { type OutgoingEvent, storingEvents } from "./event-rows.ts";
-import { hintOf } from "./hint-at.ts";
 import { isKnownSubject } from "./known-subject.ts";
 
 /**
@@ -52,7 +52,7 @@ export async function publishAndWake({
   rows,
   lookUp,
 }: Publication): Promise<Published> {
-  const notification = hintOf(events, direction);
+  const notification = receivedEventsNotification(events, direction);
   const { operation, text, values } =
     lookUp === undefined
       ? publish(rows, notification)

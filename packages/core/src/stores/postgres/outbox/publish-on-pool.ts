@@ -3,9 +3,9 @@ import { gather } from "../../../kernel/gather.ts";
 import { groupCalls, upToWeight } from "../../../kernel/group-calls.ts";
 import type { PoolNotifier } from "../pool-notifier.ts";
 import { CHANGE_CHANNEL, FEED_CHANNEL, WORK_CHANNEL } from "../workers/channels.ts";
+import { receivedEventsNotification } from "./conversation-notification.ts";
 import type { Direction } from "./direction.ts";
 import { type OutgoingEvent, storingEvents } from "./event-rows.ts";
-import { hintOf } from "./hint-at.ts";
 import { areKnownSubjects, keyColumns } from "./known-subject.ts";
 import { type Publication, type Published, publishAndWake } from "./publish-and-wake.ts";
 
@@ -83,7 +83,7 @@ async function publishAndNotify(
   const [published] = await sql.query<GroupRow>(operation, text, values);
   for (const project of published?.projects ?? []) notify(WORK_CHANNEL, project);
   for (const topic of published?.topics ?? []) notify(FEED_CHANNEL, topic);
-  const notification = hintOf(
+  const notification = receivedEventsNotification(
     gather(group, ({ events }) => events),
     direction,
   );

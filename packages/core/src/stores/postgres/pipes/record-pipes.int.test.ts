@@ -6,7 +6,7 @@ import { publishEvents } from "../outbox/publish-events.ts";
 import { registerProject } from "../projects/register-project.ts";
 import { fromPg, fromPgPool } from "../sql.ts";
 import { readPipeTrend } from "./read-pipe-trend.ts";
-import { forgetOldSamples, recordPipes } from "./record-pipes.ts";
+import { deleteExpiredSamples, recordPipes } from "./record-pipes.ts";
 
 let database: TestDatabase;
 beforeAll(async () => {
@@ -98,7 +98,7 @@ describe("backlog samples", () => {
        FROM (VALUES ('minute', 47), ('minute', 49), ('hour', 49), ('hour', 191), ('hour', 193)) AS old (grain, h)`,
     );
 
-    expect(await forgetOldSamples(sql)).toBe(2);
+    expect(await deleteExpiredSamples(sql)).toBe(2);
     const { rows } = await database.pool.query<{ grain: string; waiting: string }>(
       "SELECT grain, waiting FROM sagascope.pipe_sample WHERE name = 'old' ORDER BY grain DESC, waiting",
     );

@@ -62,7 +62,7 @@ export async function recordPipes(sql: Sql): Promise<void> {
  *
  * @returns the number deleted
  */
-export async function forgetOldSamples(sql: Sql): Promise<number> {
+export async function deleteExpiredSamples(sql: Sql): Promise<number> {
   const [row] = await sql.query<{ count: number }>("delete old queue samples", DELETE_EXPIRED);
   return row?.count ?? 0;
 }

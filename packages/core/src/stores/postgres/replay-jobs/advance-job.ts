@@ -4,8 +4,8 @@ import { appendAudit } from "../audit/append-audit.ts";
 import type { Sql, SqlPool } from "../sql.ts";
 import { COMMANDS_CHANNEL } from "../workers/channels.ts";
 import { countFailedAgain, UNCOUNTED } from "./count-failed-again.ts";
+import { type Claimant, dispatchJobItems } from "./dispatch-items.ts";
 import { endItems } from "./end-items.ts";
-import { type Claimant, handOut } from "./hand-out.ts";
 import { JOB_COLUMNS, type JobRow, toJobRecord } from "./job-columns.ts";
 import { writeJob } from "./write-job.ts";
 
@@ -56,7 +56,7 @@ async function advance(
   const seen = await endItems(sql, row.no, before);
   const counted = await countFailedAgain(sql, row.no, seen.job);
   const decision = decide(counted.job);
-  const given = await handOut(sql, row.no, counted.job, decision.handOut, worker);
+  const given = await dispatchJobItems(sql, row.no, counted.job, decision.handOut, worker);
   await writeJob(sql, row.no, given.job, decision, {
     handedOut: given.handedOut,
     sources: seen.sources,

@@ -3,7 +3,7 @@ import type { ReplayJobRecord } from "../../../ports/replay-jobs.ts";
 import { WITHOUT_CONSUMER } from "../dead-letters/read-send-status.ts";
 import type { Sql } from "../sql.ts";
 import { judgeRestarts } from "./judge-restarts.ts";
-import { holdBack, passTurns } from "./pass-turns.ts";
+import { holdBack, releaseNextItems } from "./pass-turns.ts";
 import { updateItems } from "./update-items.ts";
 
 /** If a command was deleted, its outcome is unknown and is recorded as `lost`. */
@@ -69,7 +69,7 @@ export async function endItems(
   ]);
   const failed = ended.filter(({ state }) => state === "failed");
   const passing = job.dryRun ? ended : ended.filter(({ state }) => state === "succeeded");
-  await passTurns(sql, jobNo, passing);
+  await releaseNextItems(sql, jobNo, passing);
   const held = job.dryRun ? 0 : await holdBack(sql, jobNo, failed);
   const sources = ended.filter(({ isSent }) => isSent).map(({ source }) => source ?? "");
   const withoutConsumer = ended.filter((row) => row.isSent && row.withoutConsumer > 0).length;

@@ -17,7 +17,11 @@ export interface Turn {
 }
 
 /** Mark the item that follows each of these as ready. */
-export async function passTurns(sql: Sql, jobNo: number, turns: readonly Turn[]): Promise<void> {
+export async function releaseNextItems(
+  sql: Sql,
+  jobNo: number,
+  turns: readonly Turn[],
+): Promise<void> {
   if (turns.length === 0) return;
   await sql.query("unblock next job items", PASS_TURNS, [jobNo, ...columnsOf(turns)]);
 }

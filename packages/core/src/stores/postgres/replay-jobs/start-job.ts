@@ -4,12 +4,12 @@ import type { JsonObject } from "../../../kernel/json.ts";
 import { ApprovalRequestedError, type ApprovalRequester } from "../../../operations/approval.ts";
 import { ReplayRefusedError } from "../../../operations/errors.ts";
 import {
-  alreadyProblem,
   type JobRequest,
   jobAudit,
   jobKindOf,
   jobSettingsOf,
   type RunningJob,
+  selectionInUseMessage,
 } from "../../../operations/jobs/job-request.ts";
 import type { JobKind, SelectionPurpose } from "../../../ports/replay-jobs.ts";
 import { appendAudit } from "../audit/append-audit.ts";
@@ -116,7 +116,7 @@ export async function startReplayJob(
     const [other] = await sql.query<RunningJob>("find running job", FIND_RUNNING, [
       request.selectionId,
     ]);
-    throw new ReplayRefusedError(alreadyProblem(other), { cause: error });
+    throw new ReplayRefusedError(selectionInUseMessage(other), { cause: error });
   }
   return id;
 }

@@ -104,6 +104,6 @@ export const OPERATION_PURGES: readonly RowPurge[] = [
   operations("operator_command", COMMAND_IS_EXPIRED, REMOVE_COMMANDS),
 ];
 
-function operations(table: string, isOver: string, remove: string): RowPurge {
-  return { what: "operations", table, isOver, remove, firstPlace: "-infinity" };
+function operations(table: string, isExpired: string, remove: string): RowPurge {
+  return { what: "operations", table, isExpired, remove, firstPlace: "-infinity" };
 }

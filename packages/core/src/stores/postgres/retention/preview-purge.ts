@@ -19,11 +19,11 @@ export async function previewPurge(sql: Sql, policy: RetentionPolicy): Promise<r
       found.push(await previewPartition(sql, what, partition, lowest));
     }
   }
-  for (const { what, table, isOver } of ROW_PURGES) {
+  for (const { what, table, isExpired } of ROW_PURGES) {
     const before = cutoffs[what];
     if (before === undefined) continue;
     const held = what === "events" && lowest !== undefined && lowest.heldSince < before;
-    const count = `SELECT count(*)::int AS count FROM sagascope.${table} e WHERE ${isOver}`;
+    const count = `SELECT count(*)::int AS count FROM sagascope.${table} e WHERE ${isExpired}`;
     const values = [held ? lowest.heldSince : before];
     const [row] = await sql.query<{ count: number }>("count expired rows", count, values);
     const rows = row?.count ?? 0;

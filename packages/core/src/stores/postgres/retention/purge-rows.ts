@@ -3,10 +3,10 @@ import { lockFeeds } from "./lock-feeds.ts";
 import type { RowPurge } from "./row-purge.ts";
 
 /** Rows deleted per transaction. Small, so that no lock is held for long. */
-export const BITE_ROWS = 2_000;
+export const PURGE_BATCH_ROWS = 2_000;
 
 /** How many rows one transaction deleted, and where the next one resumes. */
-export interface Bite {
+export interface PurgeBatch {
   readonly count: number;
   readonly place: string;
 }
@@ -17,12 +17,12 @@ export async function purgeRows(
   { what, table, remove }: RowPurge,
   before: Date,
   from: string,
-): Promise<Bite> {
+): Promise<PurgeBatch> {
   const lowest = what === "events" ? await lockFeeds(sql) : undefined;
   const limit = lowest === undefined || lowest.heldSince > before ? before : lowest.heldSince;
   const [row] = await sql.query<{ count: number; place: string | null }>(`purge ${table}`, remove, [
     limit,
-    BITE_ROWS,
+    PURGE_BATCH_ROWS,
     from,
   ]);
   return { count: row?.count ?? 0, place: row?.place ?? from };

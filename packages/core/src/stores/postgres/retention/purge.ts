@@ -1,13 +1,13 @@
 import type { Purged, RetentionPolicy } from "../../../ports/retention.ts";
-import { forgetGoneStreams } from "../feeds/forget-gone-streams.ts";
-import { forgetFeedPositions } from "../feeds/lowest-feed-cursor.ts";
+import { deleteOrphanedStreamRows } from "../feeds/delete-orphaned-streams.ts";
+import { deleteExpiredFeedPositions } from "../feeds/lowest-feed-cursor.ts";
 import type { SqlPool } from "../sql.ts";
 import { type Cutoffs, cutoffsOf } from "./cutoffs-of.ts";
 import { dropPartition } from "./drop-partition.ts";
 import { inPurge } from "./in-purge.ts";
 import { listOldPartitions, type OldPartition } from "./list-old-partitions.ts";
 import type { Partitioned } from "./needed.ts";
-import { BITE_ROWS, purgeRows } from "./purge-rows.ts";
+import { PURGE_BATCH_ROWS, purgeRows } from "./purge-rows.ts";
 import type { RowPurge } from "./row-purge.ts";
 import { ROW_PURGES } from "./row-purges.ts";
 
@@ -39,7 +39,7 @@ export async function purgeBefore(
     const before = cutoffs[what];
     if (before !== undefined) done.push(...(await purgePartitions(pool, what, before, signal)));
   }
-  while (!signal?.aborted && (await forgetGoneStreams(pool)) > 0);
+  while (!signal?.aborted && (await deleteOrphanedStreamRows(pool)) > 0);
   return done;
 }
 
@@ -58,10 +58,10 @@ async function purgeTable(
     );
     if (batch === "busy") return { ...report, rows: total, heldBy: BUSY };
     total += batch.count;
-    const isLast = batch.count < BITE_ROWS && from === rows.firstPlace;
+    const isLast = batch.count < PURGE_BATCH_ROWS && from === rows.firstPlace;
     if (isLast || signal?.aborted) return { ...report, rows: total, heldBy: undefined };
     // The server may start a table scan in the middle, so finish with a pass from the start to catch skipped rows.
-    from = batch.count < BITE_ROWS ? rows.firstPlace : batch.place;
+    from = batch.count < PURGE_BATCH_ROWS ? rows.firstPlace : batch.place;
   }
 }
 
@@ -79,7 +79,7 @@ async function purgePartitions(
     if (purged === undefined) continue;
     done.push(purged);
     if (purged.heldBy !== undefined) break;
-    if (what === "events") while ((await forgetFeedPositions(pool, partition.endsAt)) > 0);
+    if (what === "events") while ((await deleteExpiredFeedPositions(pool, partition.endsAt)) > 0);
   }
   return done;
 }

@@ -8,7 +8,7 @@ export interface RowPurge {
   readonly what: Retained;
   readonly table: string;
   /** The condition that a row `e` has expired. */
-  readonly isOver: string;
+  readonly isExpired: string;
   /** Deletes at most $2 rows, starting at position $3. Returns the count and the last position. */
   readonly remove: string;
   /** A position that precedes all rows. */

@@ -4,10 +4,10 @@ import { OPERATION_PURGES } from "./operation-purges.ts";
 import type { RowPurge } from "./row-purge.ts";
 
 /** Only a purge changes these rows, so their `ctid` identifies them. */
-function removeByCtid(table: string, isOver: string): string {
+function removeByCtid(table: string, isExpired: string): string {
   return `
     WITH old AS MATERIALIZED (
-      SELECT e.ctid AS place FROM sagascope.${table} e WHERE e.ctid > $3::tid AND ${isOver} LIMIT $2
+      SELECT e.ctid AS place FROM sagascope.${table} e WHERE e.ctid > $3::tid AND ${isExpired} LIMIT $2
     ), gone AS (
       DELETE FROM sagascope.${table} t USING old o WHERE t.ctid = o.place RETURNING 1
     )
@@ -46,7 +46,7 @@ export const ROW_PURGES: readonly RowPurge[] = [
   {
     what: "instances",
     table: "instance",
-    isOver: INSTANCE_IS_EXPIRED,
+    isExpired: INSTANCE_IS_EXPIRED,
     remove: REMOVE_INSTANCES,
     firstPlace: "-infinity",
   },
@@ -56,6 +56,6 @@ export const ROW_PURGES: readonly RowPurge[] = [
   ...OPERATION_PURGES,
 ];
 
-function byCtid(what: Retained, table: string, isOver: string): RowPurge {
-  return { what, table, isOver, remove: removeByCtid(table, isOver), firstPlace: "(0,0)" };
+function byCtid(what: Retained, table: string, isExpired: string): RowPurge {
+  return { what, table, isExpired, remove: removeByCtid(table, isExpired), firstPlace: "(0,0)" };
 }

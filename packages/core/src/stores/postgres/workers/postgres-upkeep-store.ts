@@ -1,10 +1,10 @@
 import type { UpkeepStore } from "../../../ports/engine-stores.ts";
 import { expireApprovals } from "../approvals/list-approvals.ts";
-import { foldCounts, forgetOldCounts } from "../counts/fold-counts.ts";
+import { deleteExpiredCounts, foldCounts } from "../counts/fold-counts.ts";
 import { type LetterPurge, purgeLetters } from "../dead-letters/purge-letters.ts";
 import { expireErasures } from "../erasure/find-erasure.ts";
 import { NOW } from "../now.ts";
-import { forgetOldSamples, recordPipes } from "../pipes/record-pipes.ts";
+import { deleteExpiredSamples, recordPipes } from "../pipes/record-pipes.ts";
 import { groupFailures } from "../saga-failures/group-failures.ts";
 import { indexFields } from "../search/index-fields.ts";
 import type { SqlPool } from "../sql.ts";
@@ -60,7 +60,8 @@ export function postgresUpkeepStore(sql: SqlPool, project: string): UpkeepStore 
       }
     },
     foldCounts: () => foldCounts(sql),
-    forgetOldCounts: async () => (await forgetOldCounts(sql)) + (await forgetOldSamples(sql)),
+    forgetOldCounts: async () =>
+      (await deleteExpiredCounts(sql)) + (await deleteExpiredSamples(sql)),
     recordPipes: () => recordPipes(sql),
     foldTallies: async () => {
       let folded = 0;

@@ -1,7 +1,7 @@
 import type { OutboxStats, OutboxStorage, Receipt } from "../../../../outbox/outbox-storage.ts";
 import type { TransactionalSql } from "../../sql.ts";
 import { createClaims } from "./claim-messages.ts";
-import { purgeStatement, statsStatement } from "./look-after-messages.ts";
+import { purgeStatement, statsStatement } from "./maintain-messages.ts";
 import type { OutboxTable } from "./outbox-table.ts";
 import { deadLetterStatement, settlementsOf } from "./settle-messages.ts";
 

@@ -26,7 +26,7 @@ export async function publishMessages(
   const rows = await sql.query<{ readonly id: string }>("publish messages", statementOf(outbox), [
     ...columnsOf(messages),
     messages.map(({ key }) => key ?? null),
-    ...(hasMintedIds(outbox) ? [messages.map(() => newId())] : []),
+    ...(hasGeneratedIds(outbox) ? [messages.map(() => newId())] : []),
     ...(outbox.notifyChannel === undefined ? [] : [outbox.notifyChannel]),
   ]);
   return rows.map(({ id }) => id);
@@ -47,20 +47,20 @@ export function columnsOf(messages: readonly OutgoingMessage[]): readonly unknow
 export const DUE = `coalesce(m.at::timestamptz, clock_timestamp() + ${ms("coalesce(m.delay, 0)")})`;
 
 /** SQL that notifies listeners once per topic in `added`, except for messages due later. */
-export function toldOf(channel: string): string {
+export function notifyTopicsSql(channel: string): string {
   return `SELECT count(pg_notify(${channel}::text, topic)) AS count
     FROM (SELECT DISTINCT topic FROM added WHERE due <= clock_timestamp()) t`;
 }
 
 /** Whether Sagascope generates the ids. The database generates only serial numbers. */
-export function hasMintedIds({ idType }: OutboxTable): boolean {
+export function hasGeneratedIds({ idType }: OutboxTable): boolean {
   return idType === "uuid" || idType === "text";
 }
 
 /** A delayed message's creation time is its due time, so its age and age-based rules start then. */
 function statementOf(outbox: OutboxTable): string {
   const { table, columns: c, idType, payload, notifyChannel } = outbox;
-  const minted = hasMintedIds(outbox);
+  const minted = hasGeneratedIds(outbox);
   const given = `unnest($1::text[], $2::text[], $3::text[], $4::float8[], $5::text[], $6::text[]${minted ? ", $7::text[]" : ""})`;
   return `
     WITH added AS (
@@ -70,7 +70,7 @@ function statementOf(outbox: OutboxTable): string {
       CROSS JOIN LATERAL (SELECT ${DUE} AS due OFFSET 0) d
       ORDER BY m.n
       RETURNING ${c.id} AS id, ${c.topic} AS topic, ${c.availableAt} AS due
-    )${notifyChannel === undefined ? "" : `, told AS (${toldOf(minted ? "$8" : "$7")})`}
+    )${notifyChannel === undefined ? "" : `, told AS (${notifyTopicsSql(minted ? "$8" : "$7")})`}
     SELECT a.id::text AS id${notifyChannel === undefined ? "" : ", (SELECT count FROM told)::text AS told"}
     FROM added a ORDER BY a.id`;
 }

@@ -3,7 +3,7 @@ import { type OutgoingTimer, planTimers, type TimerOptions } from "../../../../o
 import type { Sql } from "../../sql.ts";
 import { type Transaction, toSql } from "../../transactions/transaction.ts";
 import type { OutboxTable } from "./outbox-table.ts";
-import { columnsOf, DUE, hasMintedIds, toldOf } from "./publish-messages.ts";
+import { columnsOf, DUE, hasGeneratedIds, notifyTopicsSql } from "./publish-messages.ts";
 
 interface SetRow {
   readonly topic: string;
@@ -33,7 +33,7 @@ export async function setTimers(
   const rows = await sql.query<SetRow>("set timers", statementOf(outbox, options), [
     ...columnsOf(planned),
     planned.map(({ timerId }) => timerId),
-    ...(hasMintedIds(outbox) ? [planned.map(() => newId())] : []),
+    ...(hasGeneratedIds(outbox) ? [planned.map(() => newId())] : []),
     ...(outbox.notifyChannel === undefined ? [] : [outbox.notifyChannel]),
   ]);
   return rows.map(({ topic, timerId }) => ({ topic, timerId }));
@@ -73,7 +73,7 @@ export async function cancelTimers(
 /** A timer is replaced in place and its token cleared, so a consumer that holds it settles nothing. */
 function statementOf(outbox: OutboxTable, { whereSet = "replace" }: TimerOptions): string {
   const { table, columns: c, idType, payload, notifyChannel } = outbox;
-  const minted = hasMintedIds(outbox);
+  const minted = hasGeneratedIds(outbox);
   const given = `unnest($1::text[], $2::text[], $3::text[], $4::float8[], $5::text[], $6::text[]${minted ? ", $7::text[]" : ""})`;
   const taken = [c.payload, c.headers, c.availableAt, c.createdAt];
   const renewed = `${taken.map((column) => `${column} = excluded.${column}`).join(", ")},
@@ -88,7 +88,7 @@ function statementOf(outbox: OutboxTable, { whereSet = "replace" }: TimerOptions
       ON CONFLICT (${c.topic}, ${c.timerId}) WHERE ${c.status} = 'pending' AND ${c.timerId} IS NOT NULL
       DO ${whereSet === "keep" ? "NOTHING" : `UPDATE SET ${renewed}`}
       RETURNING ${c.topic} AS topic, ${c.timerId} AS timer_id, ${c.availableAt} AS due
-    )${notifyChannel === undefined ? "" : `, told AS (${toldOf(minted ? "$8" : "$7")})`}
+    )${notifyChannel === undefined ? "" : `, told AS (${notifyTopicsSql(minted ? "$8" : "$7")})`}
     SELECT a.topic, a.timer_id AS "timerId"${notifyChannel === undefined ? "" : ", (SELECT count FROM told)::text AS told"}
     FROM added a ORDER BY a.topic COLLATE "C", a.timer_id COLLATE "C"`;
 }

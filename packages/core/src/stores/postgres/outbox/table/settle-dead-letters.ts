@@ -2,7 +2,7 @@ import { newId } from "../../../../kernel/ids.ts";
 import type { Sql } from "../../sql.ts";
 import { type Transaction, toSql } from "../../transactions/transaction.ts";
 import type { OutboxTable } from "./outbox-table.ts";
-import { hasMintedIds } from "./publish-messages.ts";
+import { hasGeneratedIds } from "./publish-messages.ts";
 
 /**
  * Requeue dead letters with a fresh set of attempts, behind the pending messages of their key.
@@ -20,7 +20,7 @@ export async function requeueDeadLetters(
   const rows = await sql.query(
     "requeue dead letters",
     requeueStatement(outbox),
-    hasMintedIds(outbox) ? [ids, ids.map(() => newId())] : [ids],
+    hasGeneratedIds(outbox) ? [ids, ids.map(() => newId())] : [ids],
   );
   return rows.length;
 }
@@ -51,7 +51,7 @@ export async function resolveDeadLetters(
 /** The message gets a new id, because its old one would sort before the messages written since. */
 function requeueStatement(outbox: OutboxTable): string {
   const { table, deadLetterTable, columns: c, idType } = outbox;
-  const [idColumn, idValue] = hasMintedIds(outbox)
+  const [idColumn, idValue] = hasGeneratedIds(outbox)
     ? [`${c.id}, `, `($2::text[])[(row_number() OVER (ORDER BY ${c.id}))::int]::${idType}, `]
     : ["", ""];
   const kept = [c.topic, c.key, c.payload, c.headers];

@@ -1,0 +1,129 @@
+import { isCauseOfStep, PAUSED_DUE_AT } from "@sagascope/core/internal";
+import type { PrismaClient } from "@sagascope/database";
+
+/** A service call that an envelope led to, directly or through calls and timers after it. */
+export interface EnvelopeActivityCall {
+  readonly machineId: string;
+  readonly subject: string;
+  readonly src: string;
+  readonly status: string;
+  readonly attempts: number;
+  readonly createdAtMs: number;
+  readonly startedAtMs: number | null;
+  readonly finishedAtMs: number | null;
+  /** When each attempt failed. */
+  readonly failedAtMs: readonly number[];
+}
+
+/** The step that published an envelope, and the work that the envelope caused. */
+export interface EnvelopeActivity {
+  readonly seq: string;
+  /** The publishing step's revision, chart event and kind of cause. */
+  readonly publishedBy: {
+    readonly revision: number;
+    readonly event: string;
+    readonly kind: string;
+  } | null;
+  /** The steps that consumed it, oldest first. */
+  readonly taken: readonly {
+    readonly machineId: string;
+    readonly subject: string;
+    readonly revision: number;
+    readonly atMs: number;
+  }[];
+  readonly calls: readonly EnvelopeActivityCall[];
+  /** Pending timers that it caused. */
+  readonly timers: readonly {
+    readonly machineId: string;
+    readonly label: string;
+    readonly scheduledAtMs: number;
+    readonly dueAtMs: number;
+  }[];
+}
+
+/** The maximum envelopes per request. The page requests only those that it draws. */
+export const ACTIVITY_ENVELOPES_MAX = 100;
+const ROWS_MAX = 2_000;
+
+const LIST_CONSUMING_STEPS = `
+  SELECT e.seq::text, h.machine_id AS "machineId", h.subject, h.revision, floor(extract(epoch FROM h.at) * 1000)::float8 AS "atMs"
+  FROM sagascope.event e JOIN sagascope.history h ON ${isCauseOfStep("e", "h")}
+  WHERE e.seq = ANY($1::bigint[]) ORDER BY h.at LIMIT ${ROWS_MAX}`;
+
+type WithCause<Row> = Row & { readonly causeId: string };
+
+/** The activity of some envelopes of a conversation, in a fixed number of queries. Unknown positions are omitted. */
+export async function listEnvelopeActivity(
+  prisma: PrismaClient,
+  input: { readonly correlationId: string; readonly seqs: readonly string[] },
+): Promise<EnvelopeActivity[]> {
+  const events = await prisma.$queryRaw<EventRow[]>`
+    SELECT e.seq::text, e.id, h.revision, h.event, h.cause_kind AS kind
+    FROM sagascope.event e
+    LEFT JOIN sagascope.history h ON h.machine_id = e.machine_id AND h.subject = e.subject AND h.revision = e.revision
+    WHERE e.correlation_id = ${input.correlationId} AND e.seq = ANY(${input.seqs.map(BigInt)}::bigint[])
+    ORDER BY e.seq`;
+  const ids = events.map(({ id }) => id);
+  const taken = await prisma.$queryRawUnsafe<
+    (EnvelopeActivity["taken"][number] & { seq: string })[]
+  >(
+    LIST_CONSUMING_STEPS,
+    events.map(({ seq }) => seq),
+  );
+  const instances = [
+    ...new Map(taken.map((one) => [`${one.machineId}\n${one.subject}`, one])).values(),
+  ];
+  const machines = instances.map(({ machineId }) => machineId);
+  const subjects = instances.map(({ subject }) => subject);
+  const [calls, timers] = await Promise.all([
+    prisma.$queryRaw<WithCause<EnvelopeActivityCall>[]>`
+      SELECT cause_event_id AS "causeId", machine_id AS "machineId", subject, src, status, attempts,
+             floor(extract(epoch FROM created_at) * 1000)::float8 AS "createdAtMs",
+             floor(extract(epoch FROM started_at) * 1000)::float8 AS "startedAtMs",
+             floor(extract(epoch FROM finished_at) * 1000)::float8 AS "finishedAtMs",
+             ARRAY(SELECT floor(extract(epoch FROM (failed->>'at')::timestamptz) * 1000)::float8
+                   FROM json_array_elements(CASE json_typeof(errors) WHEN 'array' THEN errors ELSE '[]' END) failed
+                   WHERE failed->>'at' IS NOT NULL) AS "failedAtMs"
+      FROM unnest(${machines}::text[], ${subjects}::text[]) AS i (machine_id, subject)
+      JOIN sagascope.effect USING (machine_id, subject)
+      WHERE cause_event_id = ANY(${ids}) AND status <> 'waiting' ORDER BY id LIMIT ${ROWS_MAX}`,
+    prisma.$queryRaw<WithCause<EnvelopeActivity["timers"][number] & { subject: string }>[]>`
+      SELECT cause_event_id AS "causeId", machine_id AS "machineId", subject, label,
+             floor(extract(epoch FROM scheduled_at) * 1000)::float8 AS "scheduledAtMs",
+             floor(extract(epoch FROM due_at) * 1000)::float8 AS "dueAtMs"
+      FROM unnest(${machines}::text[], ${subjects}::text[]) AS i (machine_id, subject)
+      JOIN sagascope.timer USING (machine_id, subject)
+      WHERE cause_event_id = ANY(${ids}) AND due_at < ${new Date(PAUSED_DUE_AT)} ORDER BY due_at LIMIT ${ROWS_MAX}`,
+  ]);
+  return events.map(({ seq, id, revision, event, kind }) => {
+    const steps = taken.filter((step) => step.seq === seq);
+    // Calls and timers identify their cause by id only, so they belong to this event only if their instance consumed
+    // it.
+    const consumers = new Set(steps.map(({ machineId, subject }) => `${machineId}\n${subject}`));
+    const isOwn = ({ machineId, subject }: { machineId: string; subject: string }) =>
+      consumers.has(`${machineId}\n${subject}`);
+    return {
+      seq,
+      publishedBy:
+        revision === null || event === null || kind === null ? null : { revision, event, kind },
+      taken: steps.map(({ seq: _seq, ...step }) => step),
+      calls: causedBy(calls.filter(isOwn), id),
+      timers: causedBy(timers.filter(isOwn), id).map(({ subject: _subject, ...timer }) => timer),
+    };
+  });
+}
+
+interface EventRow {
+  readonly seq: string;
+  readonly id: string;
+  readonly revision: number | null;
+  readonly event: string | null;
+  readonly kind: string | null;
+}
+
+function causedBy<Row>(
+  rows: readonly WithCause<Row>[],
+  id: string,
+): Omit<WithCause<Row>, "causeId">[] {
+  return rows.filter((row) => row.causeId === id).map(({ causeId: _cause, ...row }) => row);
+}

@@ -1,0 +1,21 @@
+import type { EngineOptions } from "@sagascope/core";
+import type { WorkerPace } from "../../env.ts";
+
+/** The engine's concurrency limits from the environment. Unset ones keep the engine's defaults. */
+export function engineLimitsFromEnv({
+  callsMax,
+  heldMax,
+  batchMax,
+  batchesMax,
+  sweepMs,
+}: WorkerPace): Pick<EngineOptions, "limits" | "effectConcurrency"> {
+  return {
+    limits: {
+      ...(heldMax === undefined ? {} : { heldMax }),
+      ...(batchMax === undefined ? {} : { batchMax }),
+      ...(batchesMax === undefined ? {} : { batchesMax }),
+      ...(sweepMs === undefined ? {} : { sweepMs }),
+    },
+    ...(callsMax === undefined ? {} : { effectConcurrency: callsMax }),
+  };
+}

@@ -1,8 +1,0 @@
-import { setMaxListeners } from "node:events";
-
-/** An abort controller for all in-flight calls. It has no listener limit, so Node does not warn of a leak. */
-export function createGiveUp(): AbortController {
-  const controller = new AbortController();
-  setMaxListeners(0, controller.signal);
-  return controller;
-}

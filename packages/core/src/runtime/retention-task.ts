@@ -1,0 +1,40 @@
+import { every, type PeriodicTask } from "../kernel/every.ts";
+import type { Logger } from "../kernel/logger.ts";
+import type { RetentionPolicy, RetentionStore } from "../ports/retention.ts";
+
+/** The retention policy, and the store that applies it. */
+export interface EngineRetention {
+  readonly store: RetentionStore;
+  readonly policy: RetentionPolicy;
+}
+
+/**
+ * The periodic task that deletes expired data. Expired data that cannot be deleted is logged as a warning, since an
+ * operator has to act.
+ */
+export function createRetentionTask(
+  retention: EngineRetention | undefined,
+  intervalMs: number,
+  logger: Logger,
+  signal: AbortSignal,
+): PeriodicTask {
+  const purge = () => purgeExpired(retention, logger, signal);
+  return every(intervalMs, purge, logger, "retention failed");
+}
+
+/** Delete expired data once, and log what was deleted and what could not be. */
+export async function purgeExpired(
+  retention: EngineRetention | undefined,
+  logger: Logger,
+  signal: AbortSignal,
+): Promise<void> {
+  // Each receipt has its own expiry. Purging by age would cut short a machine's longer window.
+  const { receipts: _receipts, ...policy } = retention?.policy ?? {};
+  if (retention === undefined || Object.keys(policy).length === 0) return;
+  const { purged } = await retention.store.purge(policy, signal);
+  for (const { what, kind, name, rows, kept, heldBy } of purged) {
+    const fields = { what, kind, name, rows, kept };
+    if (heldBy === undefined) logger.info("retention deleted expired data", fields);
+    else logger.warn("retention could not delete some expired data", { ...fields, heldBy });
+  }
+}
