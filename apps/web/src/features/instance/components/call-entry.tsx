@@ -20,7 +20,7 @@ const TONES = {
   dead: "text-red",
 } as const satisfies Record<CallOf["state"], string>;
 
-/** One attempt of a service call. Expands to show its input, idempotency key and result. */
+/** One attempt of a service call. Expands to show its idempotency key, progress and result. */
 export function CallEntry({ entry }: { readonly entry: CallOf }) {
   const { call, state, attempt, error } = entry;
   const [isOpen, setOpen] = useState(false);
