@@ -61,7 +61,10 @@ describe("sagascope feeds", () => {
 
   it("moves a feed only with --yes, audits the reason, and redelivers earlier events", async () => {
     const move = ["feeds", "move", "far", "--to", "earliest", "--reason", "index lost"];
-    expect(await sagascope(...move)).toMatchObject({ code: 2, remarks: /without --yes/ });
+    expect(await sagascope(...move)).toMatchObject({
+      code: 2,
+      remarks: expect.stringMatching(/without --yes/),
+    });
     expect(seen).toHaveLength(1);
 
     const { code, out } = await sagascope(...move, "--yes");
@@ -74,23 +77,30 @@ describe("sagascope feeds", () => {
     expect((await sagascope("audit", "verify")).code).toBe(0);
   });
 
+  it("refuses to move a feed to a day that does not exist", async () => {
+    const move = ["feeds", "move", "far", "--to", "2027-02-30", "--reason", "typo", "--yes"];
+    const { code, remarks } = await sagascope(...move);
+    expect(code).toBe(2);
+    expect(remarks).toContain("there is no such day as 2027-02-30");
+  });
+
   it("asks for --project if the name is ambiguous, and reports an unknown feed", async () => {
     const other = await startTestEngine(database, project("store"));
     await other.stop();
     const forget = ["feeds", "forget", "far", "--reason", "gone", "--yes"];
     expect(await sagascope(...forget)).toMatchObject({
       code: 2,
-      remarks: /choose one with --project/,
+      remarks: expect.stringMatching(/choose one with --project/),
     });
     expect(await sagascope("feeds", "forget", "nobody", "--reason", "gone", "--yes")).toMatchObject(
       {
         code: 1,
-        remarks: /no feed 'nobody'/,
+        remarks: expect.stringMatching(/no feed 'nobody'/),
       },
     );
     expect(await sagascope(...forget, "--project", "shop")).toMatchObject({
       code: 1,
-      remarks: /is running it: stop that worker first/,
+      remarks: expect.stringMatching(/is running it: stop that worker first/),
     });
     expect(await sagascope(...forget, "--project", "store")).toMatchObject({
       code: 0,

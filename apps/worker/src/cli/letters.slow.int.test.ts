@@ -221,7 +221,7 @@ describe("sagascope dlq", () => {
     expect(await cli("dlq", "replay", id, "--edit", "{")).toMatchObject({ code: 2 });
   });
 
-  it("lists open dead letters by capture time and resolved ones with --all; an invalid limit or age matches nothing [DLQ-07] [DLQ-08]", async () => {
+  it("lists open dead letters by capture time and resolved ones with --all, and rejects an invalid limit or age [DLQ-07] [DLQ-08]", async () => {
     const [first, second] = [await letterOf("order-1"), await letterOf("order-2")];
     await cli("dlq", "resolve", first, ...REAL);
     const open = await ids();

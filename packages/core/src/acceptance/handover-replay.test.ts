@@ -164,6 +164,9 @@ describe.each([
     const id = next.request({ kind: "replay", letterId, dryRun: true });
     await next.runUntilQuiet();
     const report = (await next.inspect.findCommand(id))?.result;
-    expect(report).toMatchObject({ outcome: "refused", refusals: [/is no longer declared/] });
+    expect(report).toMatchObject({
+      outcome: "refused",
+      refusals: [expect.stringMatching(/is no longer declared/)],
+    });
   });
 });

@@ -38,7 +38,9 @@ describe("a batch that the sink rejects", () => {
       skipped: 2,
       cursor: 2n,
     });
-    expect(scene.cycle.state().lastSkippedError).toMatchObject({ message: /schema 17/ });
+    expect(scene.cycle.state().lastSkippedError).toMatchObject({
+      message: expect.stringMatching(/schema 17/),
+    });
     expect(await scene.inspect.letters()).toMatchObject([
       { source: "feed", consumer: "test", envelopeId: "s-1-1", resolution: "skipped" },
       { source: "feed", consumer: "test", envelopeId: "s-2-2", resolution: "skipped" },
