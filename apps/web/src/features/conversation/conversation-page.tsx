@@ -24,13 +24,13 @@ import {
 import { useDeeds } from "./use-deeds.ts";
 import { useSkeleton } from "./use-skeleton.ts";
 
-/** Which envelopes have a box of their own, and what the drawing counts. */
+/** The envelopes that have their own box, and the drawing's counts. */
 export interface DrawnEnvelopes {
   readonly seqs: readonly string[];
   readonly counts: DrawnCounts;
 }
 
-/** What the page's graph shows. */
+/** The props passed to `renderGraph`. */
 export interface GraphSlot {
   readonly source: {
     readonly pages: readonly SkeletonPage[];
@@ -53,7 +53,7 @@ interface ConversationPageProps {
   readonly renderGraph: (slot: GraphSlot) => ReactNode;
 }
 
-const REFRESH_MS = 500; // the graph is laid out anew each time
+const REFRESH_MS = 500; // each refresh lays out the graph again
 
 function useConversation(correlationId: string) {
   const trpc = useTRPC();
@@ -62,11 +62,11 @@ function useConversation(correlationId: string) {
     { correlations: [correlationId], deadLetters: true },
     { intervalMs: REFRESH_MS },
   );
-  // Read beside the first answer, not after it.
+  // The skeleton loads in parallel with the first query, not after it.
   return { query, skeleton: useSkeleton(correlationId, query.data?.recorded) };
 }
 
-/** The chain of envelopes that one correlation id ties together, and the one that is looked at. */
+/** All envelopes with one correlation id, and the details of the selected one. */
 export function ConversationPage({ correlationId, renderGraph }: ConversationPageProps) {
   const { query, skeleton } = useConversation(correlationId);
   if (isNotFound(query.error)) {
@@ -100,7 +100,7 @@ export function ConversationPage({ correlationId, renderGraph }: ConversationPag
 interface ChainProps {
   readonly conversation: Conversation;
   readonly skeleton: UseQueryResult<readonly SkeletonPage[]>;
-  /** When the conversation was last read. */
+  /** When the conversation was last fetched. */
   readonly readAt: number;
   readonly renderGraph: ConversationPageProps["renderGraph"];
 }
@@ -118,7 +118,7 @@ function useGraph({ conversation, skeleton, readAt }: ChainProps) {
   return { drawn, setDrawn, deeds, source };
 }
 
-/** A conversation's live graph on another page. Selecting an envelope opens it on the conversation's own page. */
+/** A conversation's live graph, for embedding in another page. Selecting an envelope opens the conversation page. */
 export function CausationCard({ correlationId, renderGraph }: ConversationPageProps) {
   const { query, skeleton } = useConversation(correlationId);
   if (isNotFound(query.error)) return null;
@@ -178,7 +178,7 @@ function Chain(props: ChainProps) {
         conversation={conversation}
         summary={summaryOf(conversation, drawn?.counts)}
       />
-      <Unmarked conversation={conversation} />
+      <UnmarkedProblemsNote conversation={conversation} />
       <Card label="Graph" className="flex min-h-80 flex-1 flex-col overflow-hidden">
         <QueryView
           query={skeleton}
@@ -195,8 +195,11 @@ function Chain(props: ChainProps) {
   );
 }
 
-/** Says where marks are missing in the drawing: they are counted in the title, but only so many are read. */
-function Unmarked({ conversation }: { readonly conversation: Conversation }) {
+/**
+ * Warns when the graph marks only some dead letters or pending deliveries. The title counts all of them, but only a
+ * limited number are loaded.
+ */
+function UnmarkedProblemsNote({ conversation }: { readonly conversation: Conversation }) {
   const { letters, letterCount, waiting, waitingCount } = conversation;
   if (letterCount <= letters.length && waitingCount <= waiting.length) return null;
   return (
@@ -208,7 +211,7 @@ function Unmarked({ conversation }: { readonly conversation: Conversation }) {
   );
 }
 
-/** The same object as long as it says the same: dates make each answer another. */
+/** Returns the same object while the marks are unchanged. Each response is a new object, because it contains dates. */
 function useMarks({ waiting, letters }: Conversation): GraphSlot["source"]["marks"] {
   const key = JSON.stringify({
     waiting: waiting.map(({ eventId, sink, attempts }) => ({ eventId, sink, attempts })),

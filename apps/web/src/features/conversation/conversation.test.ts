@@ -25,7 +25,7 @@ const CONVERSATION: Conversation = {
 };
 
 describe("summaryOf", () => {
-  it("counts rows until the drawing counts each envelope once", () => {
+  it("uses the stored row count until the drawing supplies the deduplicated count", () => {
     expect(summaryOf(CONVERSATION, undefined)).toEqual({
       subject: "order-42",
       envelopes: 5,
@@ -37,7 +37,7 @@ describe("summaryOf", () => {
     expect(summaryOf(CONVERSATION, drawn)).toMatchObject(drawn);
   });
 
-  it("is named after an instance, or its id, when no envelope is left", () => {
+  it("falls back to an instance's subject, then the correlation id, when no envelope remains", () => {
     const bare = { ...CONVERSATION, subject: null, recorded: 0, startedAt: null, lastAt: null };
     expect(summaryOf(bare, undefined)).toMatchObject({ subject: "order-7", tookMs: 0 });
     expect(summaryOf({ ...bare, participants: [] }, undefined).subject).toBe("c-1");

@@ -1,33 +1,32 @@
 import type { RouterOutputs } from "@/trpc/react.tsx";
 
-/** What one correlation id ties together, but for its envelopes. */
+/** A conversation without its envelopes, which are loaded as `SkeletonPage`s. */
 export type Conversation = RouterOutputs["conversations"]["get"];
-/** Where a part of its envelopes stands. */
+/** A page of the conversation's envelopes, with only the fields needed to draw them. */
 export type SkeletonPage = RouterOutputs["conversations"]["skeleton"];
-/** What was done with one of its envelopes. */
+/** How one envelope was published and processed. */
 export type Deeds = RouterOutputs["conversations"]["deeds"][number];
-/** One envelope with its data masked, and what became of it. */
+/** An envelope with its masked data and its effects. */
 export type Envelope = RouterOutputs["envelopes"]["get"];
 
-/** What the drawing tells of a conversation, once there is one. */
+/** Counts that are available once the conversation is drawn. */
 export interface DrawnCounts {
   readonly envelopes: number;
   readonly services: number;
-  /** Causes that are named and not recorded. */
+  /** Causes that are referenced but were not recorded. */
   readonly gaps: number;
 }
 
-/** The facts of a conversation for its title. */
+/** The figures shown in a conversation's title. */
 export interface Summary {
   readonly subject: string;
-  /** Each envelope once; as long as that is not known, rows. */
+  /** The deduplicated count or, until that is known, the number of stored rows. */
   readonly envelopes: number;
   readonly services: number | undefined;
   readonly tookMs: number;
   readonly gaps: number;
 }
 
-/** Sum a conversation up. */
 export function summaryOf(conversation: Conversation, drawn: DrawnCounts | undefined): Summary {
   const { correlationId, subject, recorded, startedAt, lastAt, participants } = conversation;
   return {

@@ -32,7 +32,7 @@ export function ConversationsPage() {
   const { rows, hold } = useHeldList(query, {
     rowsOf: (all) => all,
     idOf: (row) => row.correlationId,
-    hasMore: () => true, // conversations leave this list only by getting old
+    hasMore: () => true, // a conversation leaves this list only when newer ones displace it
   });
   return (
     <>

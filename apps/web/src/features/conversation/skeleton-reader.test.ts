@@ -2,8 +2,8 @@ import { describe, expect, it } from "vitest";
 import { encodeSkeleton } from "@/lib/conversation-skeleton.ts";
 import { createSkeletonReader } from "./skeleton-reader.ts";
 
-/** A console that keeps envelopes by position and gives two a page. */
-function consoleWith(...seqs: number[]) {
+/** A fake server that serves envelopes by sequence number, two per page. */
+function serverWith(...seqs: number[]) {
   const asked: string[] = [];
   const kept = [...seqs];
   const fetchPage = async (after: string) => {
@@ -29,14 +29,14 @@ const idsOf = async (pages: Promise<readonly { readonly ids: readonly string[] }
   (await pages).flatMap(({ ids }) => ids);
 
 describe("createSkeletonReader", () => {
-  it("reads page after page until there are no more", async () => {
-    const { reader, asked } = consoleWith(1, 2, 3, 4, 5);
+  it("reads pages until there are no more", async () => {
+    const { reader, asked } = serverWith(1, 2, 3, 4, 5);
     expect(await idsOf(reader.read())).toEqual(["e1", "e2", "e3", "e4", "e5"]);
     expect(asked).toEqual(["0", "2", "4"]);
   });
 
-  it("reads only what came since, and nothing if it has as many as there are", async () => {
-    const { reader, asked, kept } = consoleWith(1, 2);
+  it("fetches only new envelopes, and nothing if it already has all of them", async () => {
+    const { reader, asked, kept } = serverWith(1, 2);
     await reader.read();
     kept.push(3);
     expect(await idsOf(reader.read(3))).toEqual(["e1", "e2", "e3"]);
@@ -44,21 +44,21 @@ describe("createSkeletonReader", () => {
     expect(asked).toEqual(["0", "2"]);
   });
 
-  it("reads all anew when something committed late, behind what was read", async () => {
-    const { reader, kept } = consoleWith(1, 3);
+  it("rereads from the start when an envelope with a lower sequence number commits late", async () => {
+    const { reader, kept } = serverWith(1, 3);
     await reader.read();
     kept.push(2);
     expect(await idsOf(reader.read(3))).toEqual(["e1", "e2", "e3"]);
   });
 
-  it("gives the same pages as long as nothing came, so that nothing is drawn anew", async () => {
-    const { reader } = consoleWith(1, 2);
+  it("returns the same array while nothing changes, to avoid redrawing", async () => {
+    const { reader } = serverWith(1, 2);
     expect(await reader.read(2)).toBe(await reader.read(2));
   });
 
-  it("goes on after a read that failed", async () => {
+  it("recovers after a failed read", async () => {
     let isDown = true;
-    const { reader: up } = consoleWith(1);
+    const { reader: up } = serverWith(1);
     const page = (await up.read())[0];
     const reader = createSkeletonReader(async () => {
       if (isDown || !page) throw new Error("down");
@@ -69,8 +69,8 @@ describe("createSkeletonReader", () => {
     expect(await idsOf(reader.read())).toEqual(["e1"]);
   });
 
-  it("asks once for what two ask for at the same time", async () => {
-    const { reader, asked } = consoleWith(1, 2);
+  it("fetches once for two concurrent reads", async () => {
+    const { reader, asked } = serverWith(1, 2);
     await Promise.all([reader.read(2), reader.read(2)]);
     expect(asked).toEqual(["0"]);
   });

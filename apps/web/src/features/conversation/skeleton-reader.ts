@@ -1,19 +1,23 @@
 import { lastSeqOf, type SkeletonPage } from "@/lib/conversation-skeleton.ts";
 
-/** Reads where the envelopes of one conversation stand, and later only what came since. */
+/** Loads a conversation's envelope skeletons incrementally. Later reads fetch only new envelopes. */
 export interface SkeletonReader {
-  /** All pages. @param recorded - how many there are at least, if that is known: what is read already may be enough */
+  /**
+   * Returns all pages.
+   *
+   * @param recorded - the known minimum number of envelopes; nothing is fetched if that many are already loaded
+   */
   read(recorded?: number): Promise<readonly SkeletonPage[]>;
 }
 
-/** @param fetchPage - the page after a position */
+/** @param fetchPage - fetches the page after a sequence number */
 export function createSkeletonReader(
   fetchPage: (after: string) => Promise<SkeletonPage>,
 ): SkeletonReader {
   let pages: readonly SkeletonPage[] = [];
   let queue: Promise<unknown> = Promise.resolve();
 
-  async function readOn(from: readonly SkeletonPage[]): Promise<readonly SkeletonPage[]> {
+  async function readRemaining(from: readonly SkeletonPage[]): Promise<readonly SkeletonPage[]> {
     const all = [...from];
     for (;;) {
       const page = await fetchPage(lastOf(all));
@@ -25,9 +29,9 @@ export function createSkeletonReader(
   async function readUntil(recorded = 0): Promise<readonly SkeletonPage[]> {
     if (recorded > 0 && countOf(pages) >= recorded) return pages;
     const had = pages;
-    pages = await readOn(had);
-    // Something committed late and stands before what was read already: only reading all anew finds it.
-    if (had.length > 0 && countOf(pages) < recorded) pages = await readOn([]);
+    pages = await readRemaining(had);
+    // An envelope committed late, with a sequence number below those already read. Only a full reread finds it.
+    if (had.length > 0 && countOf(pages) < recorded) pages = await readRemaining([]);
     return pages;
   }
 

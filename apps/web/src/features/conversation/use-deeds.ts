@@ -2,15 +2,19 @@ import { keepPreviousData, useQuery } from "@tanstack/react-query";
 import { useTRPCClient } from "@/trpc/react.tsx";
 import type { Deeds } from "./conversation.ts";
 
-/** As many positions as fit into one address. */
+/** The number of sequence numbers that fit in one request URL. */
 const CHUNK = 100;
-/** More boxes than a drawing has unless somebody looks at the end of a chain of a thousand; those beyond are drawn as recorded. */
+/**
+ * A drawing has more boxes than this only when the end of a very long chain is selected. Further envelopes are drawn
+ * without their activity.
+ */
 const SEQS_MAX = 800;
-const NO_DEEDS: readonly Deeds[] = [];
+const NO_ACTIVITY: readonly Deeds[] = [];
 
 /**
- * What was done with the envelopes that are drawn, as far as it was read; a failed read leaves them as they were recorded.
- * @param readAt - when the conversation was last read: then this is read anew too
+ * Loads the activity of the drawn envelopes. If the request fails, they are drawn without it.
+ *
+ * @param readAt - when the conversation was last fetched; a new value refetches the activity
  */
 export function useDeeds(
   correlationId: string,
@@ -18,7 +22,7 @@ export function useDeeds(
   readAt: number,
 ): readonly Deeds[] {
   const client = useTRPCClient();
-  const { data = NO_DEEDS } = useQuery({
+  const { data = NO_ACTIVITY } = useQuery({
     queryKey: ["conversation-deeds", correlationId, seqs.join(" "), readAt],
     queryFn: async () => {
       const answers = chunksOf(seqs.slice(0, SEQS_MAX)).map((chunk) =>
@@ -28,7 +32,7 @@ export function useDeeds(
     },
     enabled: seqs.length > 0,
     placeholderData: keepPreviousData,
-    gcTime: 0, // each reading has a key of its own
+    gcTime: 0, // every fetch has its own key, so cached results are never reused
   });
   return data;
 }

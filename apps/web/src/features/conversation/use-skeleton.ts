@@ -4,7 +4,11 @@ import type { SkeletonPage } from "@/lib/conversation-skeleton.ts";
 import { useTRPCClient } from "@/trpc/react.tsx";
 import { createSkeletonReader } from "./skeleton-reader.ts";
 
-/** Where the envelopes of a conversation stand. @param recorded - how many there are now; another number reads on */
+/**
+ * Loads the envelope fields needed to draw a conversation.
+ *
+ * @param recorded - the current number of envelopes; a new value fetches the rest
+ */
 export function useSkeleton(
   correlationId: string,
   recorded: number | undefined,
@@ -21,8 +25,8 @@ export function useSkeleton(
     queryKey: ["conversation-skeleton", correlationId, recorded ?? "first"],
     queryFn: () => reader.read(recorded),
     placeholderData: keepPreviousData,
-    structuralSharing: false, // tens of thousands of values that never change
+    structuralSharing: false, // avoids comparing tens of thousands of values that never change
     staleTime: Number.POSITIVE_INFINITY,
-    gcTime: 0, // the reader keeps them
+    gcTime: 0, // the reader caches the pages
   });
 }

@@ -2,20 +2,19 @@ import type { RouterInputs } from "@/trpc/react.tsx";
 import type { LetterFilter } from "./letter-filter.ts";
 import type { Chosen } from "./use-chosen.ts";
 
-/** What a selection is frozen for. */
+/** The bulk action that a selection is frozen for. */
 export type Purpose = NonNullable<RouterInputs["replayJobs"]["preview"]["purpose"]>;
 
-interface PurposeLook {
+interface BulkAction {
   readonly purpose: Purpose;
-  /** On the button that freezes the selection. */
+  /** The label of the button that freezes the selection. */
   readonly label: string;
   readonly permission: string;
-  /** In which lists there are letters for it. */
+  /** The status filters under which the action is offered. */
   readonly states: readonly LetterFilter["state"][];
 }
 
-/** What can be done with letters that were chosen. */
-export const PURPOSES: readonly PurposeLook[] = [
+export const PURPOSES: readonly BulkAction[] = [
   { purpose: "replay", label: "Replay…", permission: "dryRun", states: ["open", "all"] },
   { purpose: "resolve", label: "Resolve…", permission: "resolve", states: ["open", "all"] },
   { purpose: "assign", label: "Assign…", permission: "resolve", states: ["open", "all"] },
@@ -23,11 +22,11 @@ export const PURPOSES: readonly PurposeLook[] = [
   { purpose: "restore", label: "Restore…", permission: "resolve", states: ["archived"] },
 ];
 
-/** What a person may do with the letters of a list. */
+/** The bulk actions available for a status filter and the user's permissions. */
 export function purposesFor(
   state: LetterFilter["state"],
   permissions: readonly string[],
-): readonly PurposeLook[] {
+): readonly BulkAction[] {
   return PURPOSES.filter(
     ({ states, permission }) =>
       states.includes(state ?? "open") && permissions.includes(permission),

@@ -21,7 +21,7 @@ const form = (changes: Partial<Parameters<typeof bulkObstacle>[0]> = {}) =>
   });
 
 describe("bulkObstacle", () => {
-  it("lets a replay go once reason, count and dry run are there", () => {
+  it("allows a replay once it has a reason, the typed count and a dry run", () => {
     expect(form()).toBeUndefined();
     expect(form({ typed: " 209 " })).toBeUndefined();
   });
@@ -44,11 +44,11 @@ describe("bulkObstacle", () => {
       { selection: { purpose: "archive", letters: 10_001 } as const },
       "At most 10,000 at once: narrow the filter.",
     ],
-  ])("says what is missing: %j", (changes, words) => {
+  ])("reports what is missing: %j", (changes, words) => {
     expect(form(changes)).toBe(words);
   });
 
-  it("asks for no count up to a hundred letters, and rehearses a part of very many", () => {
+  it("needs no typed count for up to 100 dead letters, and accepts a partial dry run of a large selection", () => {
     const few = { purpose: "resolve", letters: 100 } as const;
     expect(form({ selection: few, typed: "", rehearsal: undefined })).toBeUndefined();
     const many = { purpose: "replay", letters: 50_000 } as const;
@@ -63,8 +63,8 @@ describe("bulkObstacle", () => {
   });
 });
 
-describe("words about a selection", () => {
-  it("name verb and count, and what is left out", () => {
+describe("bulk action texts", () => {
+  it("name the action, the count and the excluded dead letters", () => {
     expect(titleWords({ purpose: "replay", letters: 1 })).toBe("Replay 1 dead letter");
     expect(titleWords({ purpose: "resolve", letters: 2 })).toBe(
       "Resolve 2 dead letters without a replay",
@@ -74,7 +74,7 @@ describe("words about a selection", () => {
     ]);
   });
 
-  it("say what a dry run cannot know of relays and feeds, where there are such letters", () => {
+  it("warn about the dry run's limits when relay or feed dead letters may be selected", () => {
     const kinds = (...sources: string[]) => ({ kinds: sources.map((source) => ({ source })) });
     expect(handOverWords(kinds("envelope", "effect"))).toBeUndefined();
     for (const selection of [kinds("envelope", "relay"), kinds("feed"), {}]) {
@@ -82,7 +82,7 @@ describe("words about a selection", () => {
     }
   });
 
-  it("list what a rehearsal came to, the good first, and what this version does not know as it is", () => {
+  it("list dry-run outcomes with successes first, and show unknown outcomes by their raw name", () => {
     const lines = outcomeLines({ outcomes: { refused: 2, odd: 1, processed: 5 }, skipped: 1 });
     expect(lines.map(({ label, count }) => [label, count])).toContainEqual(["odd", 1]);
     expect(lines.map(({ outcome }) => outcome).slice(-1)).toEqual(["skipped"]);
@@ -92,7 +92,7 @@ describe("words about a selection", () => {
   });
 });
 
-it("says that the replay of unknown outcomes runs compensations", () => {
+it("warns that replaying unknown outcomes runs compensations", () => {
   const reasons = { unknown_outcome: 2 };
   expect(reasonWarnings({ reasons })).toEqual([
     expect.stringMatching(/^For 2 dead letters .* runs the step’s compensation/),

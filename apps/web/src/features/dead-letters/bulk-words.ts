@@ -5,12 +5,11 @@ import type { RouterOutputs } from "@/trpc/react.tsx";
 import type { Tone } from "@/ui/state-table.ts";
 import type { Purpose } from "./bulk-purposes.ts";
 
-/** A frozen selection. */
+/** A frozen set of dead letters. */
 export type Selection = RouterOutputs["replayJobs"]["selection"];
-/** A job over one. */
 export type Job = RouterOutputs["replayJobs"]["get"];
 
-/** Each stands in the audit by itself. */
+/** Limited because each dead letter gets its own audit entry. */
 export const ARCHIVED_MAX = 10_000;
 
 const VERBS = {
@@ -21,7 +20,7 @@ const VERBS = {
   assign: "Assign",
 } as const satisfies Record<Purpose, string>;
 
-/** What is about to be done, with its count: `Replay 209 letters for real`. */
+/** For example, `Replay 209 dead letters`. */
 export function titleWords({ purpose, letters }: Pick<Selection, "purpose" | "letters">): string {
   if (purpose === "assign") return `Assign the causes of ${formatPlural(letters, "dead letter")}`;
   const what = `${VERBS[purpose]} ${formatPlural(letters, "dead letter")}`;
@@ -29,7 +28,7 @@ export function titleWords({ purpose, letters }: Pick<Selection, "purpose" | "le
   return purpose === "resolve" ? `${what} without a replay` : what;
 }
 
-/** On the button: verb and count once more. */
+/** The confirm button repeats the action and the count. */
 export function buttonWords({ purpose, letters }: Pick<Selection, "purpose" | "letters">): string {
   return purpose === "assign"
     ? "Assign causes"
@@ -40,7 +39,7 @@ const SOURCES: Readonly<Record<string, string>> = {
   state: "captured from chart states: resume their instances instead",
 };
 
-/** What a rehearsal cannot know of letters of relays and feeds, where some are selected or may be. */
+/** Warns about the dry run's limits if the selection contains, or may contain, dead letters of relays or feeds. */
 export function handOverWords(selection: {
   readonly kinds?: readonly { readonly source: string }[] | undefined;
 }): string | undefined {
@@ -67,14 +66,14 @@ export function reasonWarnings({ reasons }: Pick<Selection, "reasons">): readonl
   });
 }
 
-/** What the filter finds and a replay of many leaves alone, a line a source. */
+/** Describes the matching dead letters that a bulk replay skips, one line per source. */
 export function leftOutWords(leftOut: Readonly<Record<string, number>>): readonly string[] {
   return Object.entries(leftOut).map(
     ([source, count]) => `${formatCount(count)} ${SOURCES[source] ?? `of source ${source}`}`,
   );
 }
 
-/** One outcome of a rehearsal. */
+/** One outcome of a bulk dry run. */
 export interface OutcomeLine {
   readonly outcome: string;
   readonly label: string;
@@ -95,7 +94,7 @@ const OUTCOMES: Readonly<Record<string, { readonly label: string; readonly tone:
   lost: { label: "unknown: the command was deleted", tone: "amber" },
 };
 
-/** What a rehearsal has come to so far, the good news first. */
+/** A bulk dry run's outcomes so far, successes first. */
 export function outcomeLines(
   { outcomes, skipped, sent = 0 }: Pick<Job, "outcomes" | "skipped" | "sent">,
   reasons: Selection["reasons"] = {},
@@ -124,7 +123,7 @@ function compensationLabel(reasons: NonNullable<Selection["reasons"]>): string {
   return isMixed ? "would run a compensation or call a service again" : "would run a compensation";
 }
 
-/** Why the button cannot be pressed yet, as a short sentence; undefined if it can. */
+/** Why the confirm button is disabled, or undefined if it is enabled. */
 export function bulkObstacle(form: {
   readonly selection: Pick<Selection, "purpose" | "letters">;
   readonly reason: string;
@@ -160,7 +159,7 @@ export function bulkObstacle(form: {
   return undefined;
 }
 
-/** The same for whoever prefers a terminal. */
+/** The equivalent CLI command. */
 export function commandWords(
   { purpose, id, hash }: Pick<Selection, "purpose" | "id" | "hash">,
   pace: {

@@ -27,8 +27,8 @@ describe("layoutSequence", () => {
     ...many(30, "charge", { source: "/warehouse", ...at(12) }),
   ]);
   const taken = [{ machineId: "ledger", atMs: 0 }];
-  const deeds = new Map([["placed", { ...NO_ACTIVITY, seq: "placed", taken }]]);
-  const { rows, lifelines } = layoutSequence(foldEnvelopes(causation), causation, deeds);
+  const activity = new Map([["placed", { ...NO_ACTIVITY, seq: "placed", taken }]]);
+  const { rows, lifelines } = layoutSequence(foldEnvelopes(causation), causation, activity);
   const row = (id: string) => rows.find(({ item }) => item.id === id);
   const arrivals = (id: string) => row(id)?.arrivals.map(({ lane, how }) => [lane, how]);
 

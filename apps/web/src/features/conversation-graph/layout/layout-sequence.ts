@@ -63,11 +63,11 @@ const GLYPH = 24;
 export function layoutSequence(
   items: readonly GraphItem[],
   { lanes, firstAtMs }: Pick<Causation, "lanes" | "firstAtMs">,
-  deeds: ReadonlyMap<string, Deeds>,
+  activity: ReadonlyMap<string, Deeds>,
 ): SequenceLayout {
   const inOrder = items.toSorted((a, b) => a.rank - b.rank);
   const effects = lanesOfEffects(inOrder);
-  const arrivals = new Map(inOrder.map((item) => [item.id, arrivalsOf(item, deeds, effects)]));
+  const arrivals = new Map(inOrder.map((item) => [item.id, arrivalsOf(item, activity, effects)]));
   const names = new Set<string>();
   for (const { id, lane } of inOrder) {
     names.add(lane);
@@ -136,13 +136,13 @@ function lanesOfEffects(items: readonly GraphItem[]): ReadonlyMap<string, Readon
 
 function arrivalsOf(
   item: GraphItem,
-  deeds: ReadonlyMap<string, Deeds>,
+  activity: ReadonlyMap<string, Deeds>,
   effects: ReadonlyMap<string, ReadonlySet<string>>,
 ): readonly { readonly lane: string; readonly how: Arrival }[] {
   const known = new Map<string, Arrival>();
   for (const lane of effects.get(item.id) ?? []) known.set(lane, "led-on");
   if (item.kind === "envelope" && item.first) {
-    const own = deeds.get(item.first.seq);
+    const own = activity.get(item.first.seq);
     for (const { machineId } of own?.taken ?? []) known.set(machineId, "taken");
     const { status, consumers = [] } = item.first;
     if (status !== "recorded") for (const consumer of consumers) known.set(consumer, status);

@@ -14,7 +14,7 @@ describe("layoutTime", () => {
     envelope("held", "charged", { status: "waiting", consumers: ["ship"], ...at(7) }),
     ...many(9, "charged", at(8)).map((one, index) => ({ ...one, ...at(8 + index / 4) })),
   ]);
-  const deeds: Deeds[] = [
+  const activity: Deeds[] = [
     {
       seq: "placed",
       publishedBy: null,
@@ -41,7 +41,7 @@ describe("layoutTime", () => {
     },
   ];
   const items = foldEnvelopes(causation);
-  const layout = layoutTime(items, causation, new Map(deeds.map((one) => [one.seq, one])));
+  const layout = layoutTime(items, causation, new Map(activity.map((one) => [one.seq, one])));
   const row = (id: string) => layout.rows.find(({ item }) => item.id === id);
   const bar = (id: string, kind: string) => row(id)?.bars.filter((one) => one.kind === kind) ?? [];
 

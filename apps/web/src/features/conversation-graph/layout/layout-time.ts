@@ -54,12 +54,12 @@ const SPAN_MIN_MS = 1;
 export function layoutTime(
   items: readonly GraphItem[],
   causation: Pick<Causation, "firstAtMs" | "lastAtMs">,
-  deeds: ReadonlyMap<string, Deeds>,
+  activity: ReadonlyMap<string, Deeds>,
 ): TimeLayout {
   const tree = treeOf(items);
   if (tree.length === 0) return { height: 0, rows: [], ticks: [], spanMs: 0 };
   const own = (item: GraphItem) =>
-    item.kind === "envelope" && item.first ? deeds.get(item.first.seq) : undefined;
+    item.kind === "envelope" && item.first ? activity.get(item.first.seq) : undefined;
   const { firstAtMs } = causation;
   const lastMs = tree.reduce(
     (so, { item }) => Math.max(so, ...endsOf(own(item))),
@@ -108,11 +108,11 @@ function treeOf(
   return rows;
 }
 
-function endsOf(deeds: Deeds | undefined): readonly number[] {
-  if (!deeds) return [];
+function endsOf(activity: Deeds | undefined): readonly number[] {
+  if (!activity) return [];
   return [
-    ...deeds.taken.map(({ atMs }) => atMs),
-    ...deeds.calls.flatMap(({ finishedAtMs, failedAtMs }) => [finishedAtMs ?? 0, ...failedAtMs]),
+    ...activity.taken.map(({ atMs }) => atMs),
+    ...activity.calls.flatMap(({ finishedAtMs, failedAtMs }) => [finishedAtMs ?? 0, ...failedAtMs]),
   ];
 }
 
@@ -124,7 +124,7 @@ interface Scale {
 function barsOf(
   item: GraphItem,
   cause: GraphItem | undefined,
-  deeds: Deeds | undefined,
+  activity: Deeds | undefined,
   { share, lastMs }: Scale,
 ): readonly Bar[] {
   const bar = (
@@ -142,7 +142,7 @@ function barsOf(
   });
   const bars: Bar[] = [];
   if (cause && cause.kind !== "gap") {
-    const why = describeTrigger(deeds);
+    const why = describeTrigger(activity);
     bars.push(
       bar(
         "lead",
@@ -156,7 +156,7 @@ function barsOf(
     const words = `${item.count} envelopes within ${formatElapsed(item.fromMs, item.toMs)}`;
     return [...bars, bar("group", item.fromMs, item.toMs, words)];
   }
-  for (const { machineId, atMs } of deeds?.taken ?? []) {
+  for (const { machineId, atMs } of activity?.taken ?? []) {
     const words = `consumed by ${machineId} after ${formatElapsed(item.fromMs, atMs)}`;
     bars.push(bar("taking", item.fromMs, atMs, words));
   }
@@ -165,8 +165,8 @@ function barsOf(
       bar("waiting", item.fromMs, lastMs, `waits for ${item.first?.consumers?.join(", ")}`),
     );
   }
-  for (const call of deeds?.calls ?? []) bars.push(...callBars(call, lastMs, bar));
-  for (const { label, scheduledAtMs, dueAtMs } of deeds?.timers ?? []) {
+  for (const call of activity?.calls ?? []) bars.push(...callBars(call, lastMs, bar));
+  for (const { label, scheduledAtMs, dueAtMs } of activity?.timers ?? []) {
     bars.push(bar("timer", scheduledAtMs, Math.min(dueAtMs, lastMs), `timer ${label} runs`));
   }
   return bars.map((one) => (one.name === undefined ? one : { ...one, nameTo: nameEnd(one, bars) }));
@@ -208,8 +208,8 @@ function callBars(
   ];
 }
 
-function describeTrigger(deeds: Deeds | undefined): string {
-  const by = deeds?.publishedBy;
+function describeTrigger(activity: Deeds | undefined): string {
+  const by = activity?.publishedBy;
   if (!by) return "";
   if (by.kind === "timer") return `after the timer ${by.event} fired, `;
   return by.kind === "effect" ? `once ${by.event}, ` : "";

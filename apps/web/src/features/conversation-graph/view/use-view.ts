@@ -3,22 +3,25 @@
 import { type RefObject, useEffect, useState } from "react";
 import { type Box, overlap } from "../../../lib/geometry.ts";
 
-/** So far beyond the edges things are drawn, so that scrolling does not show them appear. */
+/** Items this far outside the viewport are still rendered, so that they do not visibly appear while scrolling. */
 const MARGIN = 400;
-/** The view is looked at again after so much scrolling, not at each pixel. */
-const GRAIN = 120;
+/** The scroll position is rounded to this step, to avoid a render for every pixel. */
+const SCROLL_STEP = 120;
 
-/** The part of the drawing in sight, in its own pixels; `undefined` before it is known, when everything is drawn. */
+/**
+ * The visible part of the drawing, in drawing coordinates. `undefined` until it is measured, in which case everything
+ * is rendered.
+ */
 export function useView(scroller: RefObject<HTMLElement | null>, zoom: number): Box | undefined {
   const [view, setView] = useState<Box>();
   useEffect(() => {
     const place = scroller.current;
     if (!place) return;
-    const look = () => {
-      const grain = (value: number) => Math.round(value / GRAIN) * GRAIN;
+    const measure = () => {
+      const roundToStep = (value: number) => Math.round(value / SCROLL_STEP) * SCROLL_STEP;
       const next = {
-        x: grain(place.scrollLeft) / zoom,
-        y: grain(place.scrollTop) / zoom,
+        x: roundToStep(place.scrollLeft) / zoom,
+        y: roundToStep(place.scrollTop) / zoom,
         width: place.clientWidth / zoom,
         height: place.clientHeight / zoom,
       };
@@ -32,19 +35,19 @@ export function useView(scroller: RefObject<HTMLElement | null>, zoom: number): 
           : next,
       );
     };
-    look();
-    const observer = new ResizeObserver(look);
+    measure();
+    const observer = new ResizeObserver(measure);
     observer.observe(place);
-    place.addEventListener("scroll", look, { passive: true });
+    place.addEventListener("scroll", measure, { passive: true });
     return () => {
       observer.disconnect();
-      place.removeEventListener("scroll", look);
+      place.removeEventListener("scroll", measure);
     };
   }, [scroller, zoom]);
   return view;
 }
 
-/** Whether something is in sight or near it. */
+/** Whether a box is in or near the viewport. */
 export function isInView(box: Box, view: Box | undefined): boolean {
   return view === undefined || overlap(box, view, MARGIN);
 }

@@ -4,52 +4,52 @@ import { readCausation } from "../layout/read-causation.ts";
 import { envelope } from "../layout/testing/make-envelopes.ts";
 import { readViewState, toggle, unfold, type ViewChange } from "./view-state.ts";
 
-const stateOf = (address: ViewChange) => readViewState((name) => address[name] || undefined);
+const stateOf = (params: ViewChange) => readViewState((name) => params[name] || undefined);
 const [item] = foldEnvelopes(readCausation([envelope("a"), envelope("b", "a")]));
 if (!item) throw new Error("no item");
 const shut: GraphItem = { ...item, isShut: true };
 
-describe("what the address says of a conversation's view", () => {
-  it("is the plain graph unless it says more", () => {
+describe("a conversation's view state in the URL", () => {
+  it("defaults to the graph view, and reads the parameters that are set", () => {
     expect(stateOf({})).toEqual({
       view: "graph",
       folding: { by: "type", opened: {}, shut: [] },
       showPath: true,
     });
-    const address = { view: "time", group: "lane", open: "a1~3.b2", shut: "c3", path: "off" };
-    expect(stateOf(address)).toEqual({
+    const params = { view: "time", group: "lane", open: "a1~3.b2", shut: "c3", path: "off" };
+    expect(stateOf(params)).toEqual({
       view: "time",
       folding: { by: "lane", opened: { a1: 3, b2: 1 }, shut: ["c3"] },
       showPath: false,
     });
   });
 
-  it("counts as not said where it is nonsense", () => {
-    const address = {
+  it("ignores invalid values", () => {
+    const params = {
       view: "x",
       group: "constructor",
       open: "A~1.~2.a~b..",
       shut: "../..",
       path: "",
     };
-    expect(stateOf(address)).toEqual(stateOf({}));
+    expect(stateOf(params)).toEqual(stateOf({}));
     expect(Object.keys(stateOf({ open: "x.".repeat(500) }).folding.opened)).toEqual(["x"]);
   });
 
-  it("adds a page of a stack with each click", () => {
+  it("shows another page of a stack with each click", () => {
     const once = unfold(stateOf({ open: "b2" }), "a1");
     expect(once).toEqual({ open: "b2.a1" });
     expect(unfold(stateOf(once), "a1")).toEqual({ open: "b2.a1~2" });
   });
 
-  it("shuts a box and opens it again", () => {
+  it("collapses a box and expands it again", () => {
     const closed = toggle(stateOf({}), item);
     expect(stateOf(closed).folding.shut).toEqual([item.key]);
     const opened = toggle(stateOf(closed), shut);
     expect(stateOf(opened)).toEqual(stateOf({}));
   });
 
-  it("opens a box that was shut for want of room, and shuts it again", () => {
+  it("expands a box that was collapsed by the box limit, and collapses it again", () => {
     const opened = toggle(stateOf({}), shut);
     expect(stateOf(opened).folding).toMatchObject({ opened: { [item.key]: 1 }, shut: [] });
     const closed = toggle(stateOf(opened), item);

@@ -2,24 +2,24 @@ import type { UrlParams } from "../../../lib/use-url-params.ts";
 import type { ConversationViewName } from "../layout/draw-conversation.ts";
 import type { Folding, GraphItem, Grouping } from "../layout/fold-envelopes.ts";
 
-/** What a reader chose to see; all of it stands in the address. */
+/** The user's view choices, all of which are stored in the URL. */
 export interface ViewState {
   readonly view: ConversationViewName;
   readonly folding: Omit<Folding, "reveal">;
   readonly showPath: boolean;
 }
 
-/** A change of the address. */
+/** URL parameters to set. */
 export type ViewChange = Readonly<Record<string, string | undefined>>;
 
 const VIEWS: readonly string[] = ["sequence", "time"] satisfies ConversationViewName[];
 const GROUPINGS: readonly string[] = ["lane", "none"] satisfies Grouping[];
-/** Keeps an address below 1,500 letters. */
+/** Keeps the URL under 1,500 characters. */
 const KEYS_MAX = 100;
 const PAGES_MAX = 99;
 const ENTRY = /^([a-z0-9]{1,7})(?:~(\d{1,2}))?$/;
 
-/** What an address says; what it says wrongly counts as not said. */
+/** Invalid values fall back to their defaults. */
 export function readViewState(get: UrlParams["get"]): ViewState {
   const view = get("view") ?? "";
   const by = get("group") ?? "";
@@ -37,20 +37,25 @@ export function readViewState(get: UrlParams["get"]): ViewState {
 /** Show one more page of a stack. */
 export function unfold({ folding }: ViewState, group: string): ViewChange {
   const pages = Math.min(PAGES_MAX, (folding.opened[group] ?? 0) + 1);
-  return { open: written({ ...folding.opened, [group]: pages }) };
+  return { open: formatOpened({ ...folding.opened, [group]: pages }) };
 }
 
-/** Show what follows a box, or hide it. */
+/** Expands or collapses a box's descendants. */
 export function toggle({ folding }: ViewState, { key, isShut }: GraphItem): ViewChange {
   const { [key]: _pages, ...others } = folding.opened;
   const shut = folding.shut.filter((one) => one !== key);
-  if (!isShut) return { open: written(others), shut: [...shut, key].slice(-KEYS_MAX).join(".") };
-  // Shut by a reader it just opens; shut for want of room it has to be asked for.
-  const wasAsked = shut.length < folding.shut.length;
-  return { open: written(wasAsked ? others : { ...others, [key]: 1 }), shut: shut.join(".") };
+  if (!isShut)
+    return { open: formatOpened(others), shut: [...shut, key].slice(-KEYS_MAX).join(".") };
+  // A box that the user collapsed only needs removing from `shut`. One collapsed by the box limit must be added to
+  // `open`.
+  const wasCollapsedByUser = shut.length < folding.shut.length;
+  return {
+    open: formatOpened(wasCollapsedByUser ? others : { ...others, [key]: 1 }),
+    shut: shut.join("."),
+  };
 }
 
-function written(opened: Readonly<Record<string, number>>): string {
+function formatOpened(opened: Readonly<Record<string, number>>): string {
   return Object.entries(opened)
     .slice(-KEYS_MAX)
     .map(([key, pages]) => (pages === 1 ? key : `${key}~${pages}`))

@@ -11,7 +11,7 @@ import type { Conversation, Summary } from "../conversation.ts";
 
 const PARTICIPANTS_SHOWN = 4;
 
-/** The business key, how much there is, what is wrong with it, and the machines that take part. */
+/** Shows the subject, envelope counts, problems and participating machines. */
 export function ConversationTitle(props: {
   readonly conversation: Conversation;
   readonly summary: Summary;
@@ -19,7 +19,7 @@ export function ConversationTitle(props: {
   const { conversation, summary } = props;
   const { envelopes, services, tookMs, gaps } = summary;
   const { waitingCount, letterCount, participants, participantCount } = conversation;
-  // An instance that was not loaded could have a more urgent one.
+  // Show a status only if all participants are loaded, since another one could have a more urgent status.
   const status =
     participantCount === participants.length ? mostUrgentStatus(participants) : undefined;
   const consumers = [...new Set(conversation.letters.map(({ consumer }) => consumer))];

@@ -14,11 +14,11 @@ import { Time } from "@/ui/time.tsx";
 import type { Deeds, Envelope } from "../conversation.ts";
 import { WhatItDid } from "./what-it-did.tsx";
 
-/** The envelope that is looked at: who it is, what it carries, what it did. */
+/** The selected envelope's metadata, data and effects. */
 export function EnvelopeDock(props: {
   readonly id: string;
   readonly correlationId: string;
-  /** What was done with the envelopes that are drawn. */
+  /** The activity of the drawn envelopes. */
   readonly deeds: readonly Deeds[];
 }) {
   const { id, correlationId, deeds } = props;
@@ -114,14 +114,17 @@ function Identity({ envelope }: { readonly envelope: Envelope }) {
               {envelope.topic}
             </span>,
           ],
-          ["machine", machineId ? `${machineId} v${machineVersion}` : outsiderWords(service)],
+          [
+            "machine",
+            machineId ? `${machineId} v${machineVersion}` : describeExternalSource(service),
+          ],
         ]}
       />
     </section>
   );
 }
 
-function outsiderWords(service: string | null): string {
+function describeExternalSource(service: string | null): string {
   return service === null
     ? "none: it came from outside"
     : `none: it came from ${service}, which is observed`;

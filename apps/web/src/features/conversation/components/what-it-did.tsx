@@ -12,10 +12,10 @@ import type { Deeds, Envelope } from "../conversation.ts";
 const LINK = "underline decoration-line-control underline-offset-2 hover:decoration-ink";
 const EFFECTS_SHOWN = 4;
 
-/** What became of an envelope: the steps it caused, who still has to act on it, who gave up, and what followed. */
+/** An envelope's steps, pending deliveries and dead letters, and the envelopes that it caused. */
 export function WhatItDid(props: {
   readonly envelope: Envelope;
-  /** Calls of services that it led to. */
+  /** The service calls that it caused. */
   readonly calls: Deeds["calls"];
 }) {
   const { consumptions, waiting, letters, effects, effectCount, correlationId } = props.envelope;
@@ -63,7 +63,7 @@ export function WhatItDid(props: {
             key={`${call.src} ${call.createdAtMs}`}
             state={CALL_STATES[call.status] ?? "active"}
           >
-            <b className="font-strong">called {call.src}</b>, {callWords(call)}
+            <b className="font-strong">called {call.src}</b>, {describeCall(call)}
           </Line>
         ))}
         {nothing && (
@@ -94,11 +94,11 @@ const CALL_STATES: Readonly<Record<string, StateName>> = {
   cancelled: "visited",
 };
 
-function callWords({ status, attempts, createdAtMs, finishedAtMs }: Deeds["calls"][number]) {
-  const tries = attempts > 1 ? `, ${attempts} attempts` : "";
+function describeCall({ status, attempts, createdAtMs, finishedAtMs }: Deeds["calls"][number]) {
+  const attemptsSuffix = attempts > 1 ? `, ${attempts} attempts` : "";
   return finishedAtMs === null
-    ? `not finished${tries}`
-    : `${status} after ${formatDuration(finishedAtMs - createdAtMs)}${tries}`;
+    ? `not finished${attemptsSuffix}`
+    : `${status} after ${formatDuration(finishedAtMs - createdAtMs)}${attemptsSuffix}`;
 }
 
 function Line({ state, children }: { readonly state: StateName; readonly children: ReactNode }) {

@@ -8,7 +8,7 @@ import { ReasonDialog } from "./reason-dialog.tsx";
 
 type Letter = RouterOutputs["deadLetters"]["get"];
 
-/** Put a resolved letter out of sight, or bring it back. */
+/** Archives a resolved dead letter, or restores an archived one. */
 export function ArchiveButton({ letter }: { readonly letter: Letter }) {
   const trpc = useTRPC();
   const onSuccess = useReadAgain(trpc.deadLetters.pathFilter());

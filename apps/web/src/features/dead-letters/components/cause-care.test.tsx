@@ -3,18 +3,24 @@ import { afterEach, describe, expect, it } from "vitest";
 import { drawWithAnswers, refusal } from "@/trpc/testing/draw-with-answers.tsx";
 import { CauseCare } from "./cause-care.tsx";
 
-const CARE = { assignee: "Mara", notes: [], subjects: 1, lettersLookedAt: 1, isPart: false };
+const CAUSE_DETAILS = {
+  assignee: "Mara",
+  notes: [],
+  subjects: 1,
+  lettersLookedAt: 1,
+  isPart: false,
+};
 const answers = {
   "session.me": () => ({ permissions: ["resolve"], role: "responder" }),
-  "deadLetters.care": (): unknown => CARE,
+  "deadLetters.care": (): unknown => CAUSE_DETAILS,
   "deadLetters.assign": (): unknown => undefined,
 };
 const assignee = () => screen.getByRole<HTMLInputElement>("textbox", { name: "Assignee" });
 
 afterEach(cleanup);
 
-describe("CauseCare", () => {
-  it("keeps a name that could not be saved where it was typed", async () => {
+describe("CauseAssigneeAndNotes", () => {
+  it("keeps the typed name in the field when saving fails", async () => {
     drawWithAnswers(<CauseCare cause="c-1" />, {
       ...answers,
       "deadLetters.assign": () => {
@@ -28,25 +34,25 @@ describe("CauseCare", () => {
     expect(assignee().value).toBe("payments on call");
   });
 
-  it("shows what another operator noted, and who took it over, without a reload", async () => {
-    let care: object = CARE;
+  it("shows another operator's note and reassignment without a reload", async () => {
+    let details: object = CAUSE_DETAILS;
     const { hint } = drawWithAnswers(<CauseCare cause="c-1" />, {
       ...answers,
-      "deadLetters.care": () => care,
+      "deadLetters.care": () => details,
     });
     await screen.findByText("Mara");
     const note = { id: "n-1", at: new Date(), author: "Jonas", note: "the gateway is down" };
-    care = { ...CARE, assignee: "Jonas", notes: [note] };
+    details = { ...CAUSE_DETAILS, assignee: "Jonas", notes: [note] };
     await hint({ deadLetters: true });
     expect(await screen.findByText("the gateway is down")).toBeDefined();
     expect(screen.queryByText("Mara")).toBeNull();
   });
 
-  it("gives the focus back to the button once the name is saved, and when it is left with Escape", async () => {
+  it("returns focus to the button after saving, and after Escape", async () => {
     let name = "Mara";
     drawWithAnswers(<CauseCare cause="c-1" />, {
       ...answers,
-      "deadLetters.care": () => ({ ...CARE, assignee: name }),
+      "deadLetters.care": () => ({ ...CAUSE_DETAILS, assignee: name }),
       "deadLetters.assign": (input: { readonly assignee: string }) => {
         name = input.assignee;
       },
@@ -63,7 +69,7 @@ describe("CauseCare", () => {
     expect(document.activeElement).toBe(opener());
   });
 
-  it("takes away only the note that was added, not the next one that is being typed", async () => {
+  it("keeps text that was typed while the previous note was being added", async () => {
     let end = (): void => {};
     const added = new Promise<void>((resolve) => {
       end = resolve;

@@ -13,15 +13,15 @@ import { Button } from "@/ui/button.tsx";
 import { Glyph } from "@/ui/glyph.tsx";
 import { Time } from "@/ui/time.tsx";
 
-type Care = RouterOutputs["deadLetters"]["care"];
+type CauseDetails = RouterOutputs["deadLetters"]["care"];
 
 const NAME_MAX = 200;
 const NOTE_MAX = 4_000;
 
-/** Who looks after a cause and what was noted about it, to be changed where it stands. */
+/** A cause's assignee and notes, editable in place. */
 export function CauseCare({ cause }: { readonly cause: string }) {
   const trpc = useTRPC();
-  // What another operator notes stands here without a reload.
+  // A live query, so that other operators' changes appear without a reload.
   const query = useLiveQuery(trpc.deadLetters.care.queryOptions({ cause }), { deadLetters: true });
   return (
     <section
@@ -29,30 +29,30 @@ export function CauseCare({ cause }: { readonly cause: string }) {
       className="max-h-72 flex-none overflow-y-auto border-t border-line px-3.5 py-2.5"
     >
       <QueryView query={query} what="notes" consequence="They are unaffected." rows={2}>
-        {(care) => <Care key={cause} cause={cause} care={care} />}
+        {(care) => <CauseDetails key={cause} cause={cause} care={care} />}
       </QueryView>
     </section>
   );
 }
 
-function Care({ cause, care }: { readonly cause: string; readonly care: Care }) {
+function CauseDetails({ cause, care }: { readonly cause: string; readonly care: CauseDetails }) {
   const trpc = useTRPC();
   const onSuccess = useReadAgain(
     trpc.deadLetters.care.queryFilter(),
     trpc.deadLetters.causes.queryFilter(),
   );
-  const mayCare = useMay("resolve");
+  const mayEdit = useMay("resolve");
   const assign = useMutation(trpc.deadLetters.assign.mutationOptions({ onSuccess }));
   const note = useMutation(trpc.deadLetters.note.mutationOptions({ onSuccess }));
   const error = assign.error ?? note.error;
   return (
     <>
-      <p className="mb-1.5 text-12 text-ink-3">{subjectsWords(care)}</p>
+      <p className="mb-1.5 text-12 text-ink-3">{describeSubjects(care)}</p>
       <div className="flex items-center gap-2 text-12">
         <Glyph name="user" size="sm" className="text-ink-3" />
         <Assignee
           assignee={care.assignee}
-          mayChange={mayCare}
+          mayChange={mayEdit}
           isPending={assign.isPending}
           onChange={(assignee) => assign.mutateAsync({ cause, assignee })}
         />
@@ -68,7 +68,7 @@ function Care({ cause, care }: { readonly cause: string; readonly care: Care }) 
           </li>
         ))}
       </ol>
-      {mayCare && (
+      {mayEdit && (
         <NoteForm
           isPending={note.isPending}
           onAdd={(text) => note.mutateAsync({ cause, note: text })}
@@ -83,7 +83,7 @@ function Care({ cause, care }: { readonly cause: string; readonly care: Care }) 
   );
 }
 
-function subjectsWords({ subjects, lettersLookedAt, isPart }: Care): string {
+function describeSubjects({ subjects, lettersLookedAt, isPart }: CauseDetails): string {
   if (lettersLookedAt === 0) return "No open dead letters with this cause.";
   return isPart
     ? `${formatPlural(subjects, "subject")} among its newest ${formatCount(lettersLookedAt)} open dead letters`
@@ -107,8 +107,8 @@ function Assignee(props: {
   const submit = (event: FormEvent) => {
     event.preventDefault();
     void onChange(draft?.trim() || undefined).then(
-      () => field.current && close(), // unless somebody left it since
-      () => undefined, // the error stands below
+      () => field.current && close(), // unless the field was closed in the meantime
+      () => undefined, // the error is rendered below
     );
   };
   if (draft === undefined) {
@@ -132,7 +132,7 @@ function Assignee(props: {
     <form onSubmit={submit} className="flex min-w-0 flex-1 gap-1.5">
       <input
         ref={field}
-        // biome-ignore lint/a11y/noAutofocus: the person has just asked to write here
+        // biome-ignore lint/a11y/noAutofocus: the user has just clicked to edit this field
         autoFocus
         aria-label="Assignee"
         value={draft}
@@ -159,8 +159,8 @@ function NoteForm(props: {
   const submit = (event: FormEvent) => {
     event.preventDefault();
     void props.onAdd(text).then(
-      () => setText((now) => (now === text ? "" : now)), // what was typed since is the next note
-      () => undefined, // the error stands below
+      () => setText((now) => (now === text ? "" : now)), // keep any text typed since submitting
+      () => undefined, // the error is rendered below
     );
   };
   return (

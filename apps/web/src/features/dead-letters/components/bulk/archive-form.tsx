@@ -5,7 +5,7 @@ import { useReadAgain } from "@/trpc/read-again.ts";
 import { Note } from "@/ui/note.tsx";
 import { type BulkFormProps, SelectionForm } from "./selection-form.tsx";
 
-/** Put resolved letters out of sight, or bring them back. */
+/** Archives or restores the selected dead letters. */
 export function ArchiveForm({ onDone, ...props }: BulkFormProps & { readonly onDone: () => void }) {
   const { purpose, letters } = props.selection;
   const trpc = useTRPC();

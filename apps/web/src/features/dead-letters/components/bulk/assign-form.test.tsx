@@ -23,7 +23,7 @@ const SELECTION = {
 afterEach(cleanup);
 
 describe("AssignForm", () => {
-  it("says who was given the causes, not who is being typed, and does not do it twice", async () => {
+  it("confirms the saved assignee rather than the text being typed, and does not submit twice", async () => {
     const { callsOf } = drawWithAnswers(<AssignForm selection={SELECTION} onClose={() => {}} />, {
       "deadLetters.assignSelection": () => ["cause-1", "cause-2"],
     });

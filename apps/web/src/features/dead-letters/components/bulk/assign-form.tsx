@@ -9,7 +9,7 @@ import { type BulkFormProps, SelectionForm } from "./selection-form.tsx";
 
 const NAME_MAX = 200;
 
-/** Say who looks after every cause that the letters have; later letters of these causes are theirs as well. */
+/** Assigns every cause in the selection. Later dead letters with these causes have the same assignee. */
 export function AssignForm(props: BulkFormProps) {
   const trpc = useTRPC();
   const refresh = useReadAgain(
@@ -20,14 +20,14 @@ export function AssignForm(props: BulkFormProps) {
   const assign = useMutation(
     trpc.deadLetters.assignSelection.mutationOptions({ onSuccess: refresh }),
   );
-  const isSaid = assign.isSuccess && (assignee.trim() || undefined) === assign.variables.assignee;
-  const given = assign.variables?.assignee; // what was sent, whatever was typed since
+  const isSaved = assign.isSuccess && (assignee.trim() || undefined) === assign.variables.assignee;
+  const submitted = assign.variables?.assignee; // the submitted value, regardless of later typing
   return (
     <SelectionForm
       {...props}
       isPending={assign.isPending}
       error={assign.error}
-      button={{ kind: "solid", glyph: "user", disabled: isSaid }}
+      button={{ kind: "solid", glyph: "user", disabled: isSaved }}
       onConfirm={(input) => assign.mutate({ ...input, assignee: assignee.trim() || undefined })}
       result={
         assign.data && (
@@ -36,7 +36,7 @@ export function AssignForm(props: BulkFormProps) {
             className="mb-3"
             title={`${formatPlural(assign.data.length, "cause")}:`}
           >
-            {given === undefined ? "now unassigned" : `now assigned to ${given}`}.
+            {submitted === undefined ? "now unassigned" : `now assigned to ${submitted}`}.
           </Note>
         )
       }

@@ -10,11 +10,14 @@ import { ReplayManyForm } from "./replay-many-form.tsx";
 import { ResolveForm } from "./resolve-form.tsx";
 import type { BulkFormProps } from "./selection-form.tsx";
 
-/** A frozen selection, and the one thing it was frozen for. It stands in the URL, so that it survives a reload and can be handed on. */
+/**
+ * Shows a frozen selection and the form for its action. The selection's id is in the URL, so the dialog survives a
+ * reload and can be shared.
+ */
 export function BulkDialog(props: {
   readonly id: string;
   readonly onClose: () => void;
-  /** Called when the action took the selected rows out of the list. */
+  /** Called when the action has removed the selected rows from the list. */
   readonly onDone: () => void;
 }) {
   const { id, onClose, onDone } = props;
@@ -30,7 +33,7 @@ export function BulkDialog(props: {
       onClose={onClose}
       label={title}
       className={isWide ? "m-auto w-[940px]" : "m-auto w-[560px]"}
-      sub={query.data && createdWords(query.data)}
+      sub={query.data && describeOrigin(query.data)}
     >
       {query.isError && isNotFound(query.error) ? (
         <EmptyState title="Selection not found." because="filtered">
@@ -45,7 +48,7 @@ export function BulkDialog(props: {
   );
 }
 
-function createdWords({ createdBy, project }: Selection): string {
+function describeOrigin({ createdBy, project }: Selection): string {
   return `frozen by ${createdBy}, project ${project}`;
 }
 

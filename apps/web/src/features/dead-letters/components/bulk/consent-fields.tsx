@@ -6,7 +6,7 @@ import type { Selection } from "../../bulk-words.ts";
 
 type Consent = Readonly<Record<"reason" | "typed", string>>;
 
-/** Why, and for many letters their number once more. Neither is ever filled in for somebody. */
+/** The reason and, for a large selection, the count to type as confirmation. Neither is ever prefilled. */
 export function ConsentFields(props: {
   readonly selection: Selection;
   readonly value: Consent;
@@ -18,8 +18,8 @@ export function ConsentFields(props: {
     <div className="mt-3.5 grid gap-3">
       <ReasonField
         value={reason}
-        autoFocus // where the form comes after the dialog
-        data-first // where both come at once
+        autoFocus // for when the form mounts after the dialog has opened
+        data-first // for when the form and the dialog mount together
         onChange={(next) => onChange({ reason: next, typed })}
       />
       {selection.letters > TYPED_ABOVE && (

@@ -2,7 +2,7 @@ import type { ReactNode } from "react";
 import { NotDone } from "@/trpc/not-done.tsx";
 import { Button } from "@/ui/button.tsx";
 
-/** What went wrong with the last try, what is still missing, the way out, and the button. */
+/** The last error, the reason why confirming is disabled, and the cancel and confirm buttons. */
 export function DialogFoot(props: {
   readonly obstacle: string | undefined;
   readonly error: unknown;

@@ -1,7 +1,7 @@
 import { Note } from "@/ui/note.tsx";
 import type { Selection } from "../../bulk-words.ts";
 
-/** What a bulk replay cannot know about imported messages, if the selection has any. */
+/** Warns about the limits of a bulk replay if the selection contains imported messages. */
 export function ImportedNote({ kinds }: Pick<Selection, "kinds">) {
   if (!kinds?.some(({ source }) => source === "external")) return null;
   return (

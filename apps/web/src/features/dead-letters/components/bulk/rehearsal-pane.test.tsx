@@ -21,7 +21,7 @@ const JOB = {
 
 afterEach(cleanup);
 
-describe("RehearsalPane", () => {
+describe("BulkDryRunPane", () => {
   it("summarizes the warnings of a finished dry run", async () => {
     const warnings = [{ text: "no consumer is active", count: 3 }];
     const job: Job = {
@@ -47,7 +47,7 @@ describe("RehearsalPane", () => {
     expect(textContent).toContain("2 messages would be sent for 3 dead letters.");
   });
 
-  it("says that it could not read why letters would not come through, instead of giving no reason", async () => {
+  it("shows an error when the failure details cannot be refreshed", async () => {
     let answer = (): unknown => [{ why: "version moved from 3 to 4", outcome: "refused" }];
     const { readAgain } = drawWithAnswers(
       <RehearsalPane selection={SELECTION} rehearsal={JOB} error={undefined} onAgain={() => {}} />,

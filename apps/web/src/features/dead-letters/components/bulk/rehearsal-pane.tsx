@@ -23,11 +23,11 @@ import {
 } from "../../bulk-words.ts";
 import { ImportedNote } from "./imported-note.tsx";
 
-const WHYS_SHOWN = 5;
-const ITEMS_LOOKED_AT = 100;
+const REASONS_SHOWN = 5;
+const ITEMS_SAMPLED = 100;
 const REFRESH_MS = 1_000;
 
-/** What would come of each letter, as far as it is rehearsed; nothing is changed by it. */
+/** The progress and outcomes of a selection's bulk dry run. */
 export function RehearsalPane(props: {
   readonly selection: Selection;
   readonly rehearsal: Job | undefined;
@@ -35,7 +35,7 @@ export function RehearsalPane(props: {
   readonly onAgain: () => void;
 }) {
   const { selection, rehearsal, error, onAgain } = props;
-  const handOver = handOverWords(selection);
+  const deliveryWarning = handOverWords(selection);
   return (
     <section
       aria-label="Dry run"
@@ -74,9 +74,9 @@ export function RehearsalPane(props: {
         Only these dead letters are replayed, and the replay calls your services. Any that another
         user replays first are skipped.
       </Note>
-      {handOver && (
+      {deliveryWarning && (
         <Note kind="info" className="mt-3">
-          {handOver}
+          {deliveryWarning}
         </Note>
       )}
       <ImportedNote kinds={selection.kinds} />
@@ -115,14 +115,14 @@ function Outcomes({ job, reasons }: { readonly job: Job } & Pick<Selection, "rea
           </li>
         ))}
       </ul>
-      {failed > 0 && <Whys job={job} count={failed} />}
+      {failed > 0 && <FailureReasons job={job} count={failed} />}
       <ReplaySucceeded job={job} className="mt-3" />
       {job.state === "done" && <Warnings id={job.id} />}
     </>
   );
 }
 
-/** Only a job that is read by id has its summary. */
+/** Fetches the job by id, because listed jobs do not include their summary. */
 function Warnings({ id }: { readonly id: string }) {
   const query = useQuery(useTRPC().replayJobs.get.queryOptions({ id }));
   if (query.data) return <DryRunWarnings job={query.data} className="mt-3" />;
@@ -135,20 +135,20 @@ function Warnings({ id }: { readonly id: string }) {
   );
 }
 
-/** Why, of the first that would not come through. */
-function Whys({ job, count }: { readonly job: Job; readonly count: number }) {
+/** The most common failure reasons among the first failed items. */
+function FailureReasons({ job, count }: { readonly job: Job; readonly count: number }) {
   const trpc = useTRPC();
   const query = useLiveQuery(
-    trpc.replayJobs.items.queryOptions({ id: job.id, which: "notThrough", limit: ITEMS_LOOKED_AT }),
+    trpc.replayJobs.items.queryOptions({ id: job.id, which: "notThrough", limit: ITEMS_SAMPLED }),
     { deadLetters: true },
     { intervalMs: REFRESH_MS },
   );
-  const whys = new Map<string, number>();
+  const reasonCounts = new Map<string, number>();
   for (const { why, outcome } of query.data ?? []) {
     const words = why ?? outcome ?? "not specified";
-    whys.set(words, (whys.get(words) ?? 0) + 1);
+    reasonCounts.set(words, (reasonCounts.get(words) ?? 0) + 1);
   }
-  const first = [...whys].sort(([, one], [, other]) => other - one).slice(0, WHYS_SHOWN);
+  const first = [...reasonCounts].sort(([, one], [, other]) => other - one).slice(0, REASONS_SHOWN);
   return (
     <div className="mt-2 text-12">
       {query.isError && (

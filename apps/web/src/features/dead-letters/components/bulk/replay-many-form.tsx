@@ -22,7 +22,7 @@ import type { BulkFormProps } from "./selection-form.tsx";
 
 const SECOND_MS = 1_000;
 
-/** How the letters go, why, and beside it what would come of each: always together. */
+/** The pace and reason of a bulk replay, always shown beside its dry run. */
 export function ReplayManyForm({ selection, onClose }: BulkFormProps) {
   const trpc = useTRPC();
   const router = useRouter();
@@ -34,7 +34,7 @@ export function ReplayManyForm({ selection, onClose }: BulkFormProps) {
   const mayHaveImported =
     selection.moreKinds || (selection.kinds?.some(({ source }) => source === "external") ?? true);
   const pace = mayHaveImported ? { ...typedPace, canaryWait } : typedPace;
-  // Dead letters that would succeed in a forced dry run may need force.
+  // If the selection comes from a forced dry run's successes, force is on by default.
   const { succeededIn } = selection.filter;
   const origin = useQuery(
     trpc.replayJobs.get.queryOptions(

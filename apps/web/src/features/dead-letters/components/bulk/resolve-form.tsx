@@ -5,7 +5,7 @@ import { useTRPC } from "@/trpc/react.tsx";
 import { useApproval } from "@/trpc/use-approval.ts";
 import { type BulkFormProps, SelectionForm } from "./selection-form.tsx";
 
-/** Close letters without a replay: a job, so that it survives whatever happens to this page or a worker. */
+/** Resolves dead letters without a replay. It runs as a job, so it survives a closed page or a worker crash. */
 export function ResolveForm(props: BulkFormProps) {
   const trpc = useTRPC();
   const router = useRouter();

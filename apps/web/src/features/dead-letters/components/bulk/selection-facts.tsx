@@ -6,7 +6,7 @@ import { Time } from "@/ui/time.tsx";
 import { leftOutWords, type Selection } from "../../bulk-words.ts";
 import { splitTitle } from "../../letter-words.ts";
 
-/** Which letters, how many, as of when: what is done is done to these and no others. */
+/** The selection's size, cut-off time and members. The action applies to exactly these dead letters. */
 export function SelectionFacts({ selection }: { readonly selection: Selection }) {
   const { letters, subjects, cutOffAt, hash, leftOut } = selection;
   const left = leftOutWords(leftOut);
@@ -52,7 +52,7 @@ export function SelectionFacts({ selection }: { readonly selection: Selection })
   );
 }
 
-/** The first dead letters of a set, by subject and event type. */
+/** Lists the first dead letters of a set by subject and event type. */
 function LetterNames(props: {
   readonly title: string;
   readonly count: number;
@@ -79,7 +79,7 @@ function LetterNames(props: {
   );
 }
 
-/** What the letters are, by cause and machine; the most frequent first. */
+/** The selection grouped by cause and machine, most frequent first. */
 export function SelectionKinds({ selection }: { readonly selection: Selection }) {
   const { kinds, moreKinds } = selection;
   if (kinds === undefined) {

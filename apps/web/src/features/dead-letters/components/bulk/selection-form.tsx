@@ -5,7 +5,6 @@ import { ConsentFields } from "./consent-fields.tsx";
 import { DialogFoot } from "./dialog-foot.tsx";
 import { SelectionFacts, SelectionKinds } from "./selection-facts.tsx";
 
-/** What the form of every bulk action receives. */
 export interface BulkFormProps {
   readonly selection: Selection;
   readonly onClose: () => void;
