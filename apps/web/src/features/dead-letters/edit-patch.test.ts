@@ -4,7 +4,7 @@ import { jsonLines } from "@/ui/json-lines.ts";
 import { editableOf, headerRemoval, parseData, patchOf } from "./edit-patch.ts";
 
 describe("patchOf", () => {
-  it("says nothing of what stays, so that what is masked keeps its original", () => {
+  it("omits unchanged fields, so that masked values keep their originals", () => {
     const before = { card: "***", to: { city: "Bonn", zip: "1" } };
     expect(patchOf(before, { card: "***", to: { city: "Bonn", zip: "2" } })).toEqual([
       { op: "replace", path: "/data/to/zip", value: "2" },
@@ -12,7 +12,7 @@ describe("patchOf", () => {
     expect(patchOf(before, structuredClone(before))).toEqual([]);
   });
 
-  it("adds and removes fields, whatever they are called", () => {
+  it("adds and removes fields, and escapes their names", () => {
     expect(patchOf({ "a/b": 1, old: null }, { "a/b": 2, "c~d": true })).toEqual([
       { op: "remove", path: "/data/old" },
       { op: "replace", path: "/data/a~1b", value: 2 },
@@ -20,7 +20,7 @@ describe("patchOf", () => {
     ]);
   });
 
-  it("changes lists in place, and lengthens or shortens them at the end", () => {
+  it("edits array items in place, and adds or removes items at the end", () => {
     expect(patchOf([1, 2, 3, 4], [1, 9])).toEqual([
       { op: "replace", path: "/data/1", value: 9 },
       { op: "remove", path: "/data/3" },
@@ -31,7 +31,7 @@ describe("patchOf", () => {
     ]);
   });
 
-  it("replaces what becomes something of another kind", () => {
+  it("replaces a value whose type changes", () => {
     expect(patchOf({ a: [1] }, { a: { 0: 1 } })).toEqual([
       { op: "replace", path: "/data/a", value: { 0: 1 } },
     ]);
@@ -42,7 +42,7 @@ describe("patchOf", () => {
 });
 
 describe("parseData", () => {
-  it("reads JSON, and says what is wrong with what is none", () => {
+  it("parses JSON, and reports the problem with invalid JSON", () => {
     expect(parseData('{"a": 1}')).toEqual({ kind: "data", value: { a: 1 } });
     expect(parseData("{")).toMatchObject({ kind: "problem" });
   });
@@ -61,7 +61,7 @@ it("shows and edits a long number as one exact value", () => {
 });
 
 describe("editableOf", () => {
-  it("offers an imported message's JSON body and headers, but not a body that is masked whole", () => {
+  it("offers an imported message's JSON body and headers, but not a fully masked body", () => {
     const offered = (body: unknown) =>
       editableOf({ source: "external", envelope: { body, headers: { "a/b": "1" } } });
     expect(offered({ id: 1 })).toEqual({ path: "/body", data: { id: 1 }, headers: ["a/b"] });

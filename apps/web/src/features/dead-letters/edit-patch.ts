@@ -1,22 +1,22 @@
 import { parseTagged, stringifyTagged, taggedDigits } from "@sagascope/core/internal/json-text";
 import type { RouterInputs } from "@/trpc/react.tsx";
 
-/** One change of an edit, as JSON Patch (RFC 6902) has it. */
+/** A JSON Patch (RFC 6902) operation. */
 export interface EditStep {
   readonly op: "add" | "replace" | "remove";
   readonly path: string;
   readonly value?: unknown;
 }
 
-/** As the server takes them. */
+/** The patch as the server's input type. */
 export type Edit = RouterInputs["deadLetters"]["editAndReplay"]["edit"];
 
-/** What was typed, read; or why it cannot be. */
+/** The editor's parsed content, or its parse error. */
 export type EditedData =
   | { readonly kind: "data"; readonly value: unknown }
   | { readonly kind: "problem"; readonly problem: string };
 
-/** What the editor offers of a dead letter. */
+/** The editable parts of a dead letter. */
 export interface Editable {
   readonly path: "/data" | "/body";
   /** Undefined for a message whose body is not shown as JSON. */
@@ -44,7 +44,6 @@ export function headerRemoval(name: string): EditStep {
   return { op: "remove", path: `/headers/${escapePointer(name)}` };
 }
 
-/** Read what was typed into the editor. */
 export function parseData(text: string): EditedData {
   try {
     return { kind: "data", value: parseTagged(text) };
@@ -54,10 +53,10 @@ export function parseData(text: string): EditedData {
 }
 
 /**
- * The changes that lead from one value to another, each as small as it can be: what stays as it was is in none of them, so that a
- * masked value nobody touched keeps its original. Lists of another length are changed at their end.
+ * Computes a minimal JSON Patch. Unchanged values are never included, so an untouched masked value keeps its original.
+ * Arrays grow and shrink at the end.
  *
- * @param path - JSON Pointer of the values
+ * @param path - the JSON Pointer of the compared values
  */
 export function patchOf(before: unknown, after: unknown, path = "/data"): readonly EditStep[] {
   if (isObject(before) && isObject(after)) return objectPatch(before, after, path);
@@ -90,7 +89,7 @@ function listPatch(
   return [
     ...after.slice(0, shared).flatMap((value, at) => patchOf(before[at], value, `${path}/${at}`)),
     ...after.slice(shared).map((value) => ({ op: "add" as const, path: `${path}/-`, value })),
-    // From the end, so that each index still says the same when its turn comes.
+    // Remove from the end, so that earlier removals do not shift the remaining indexes.
     ...before
       .slice(shared)
       .map((_value, at) => ({ op: "remove" as const, path: `${path}/${shared + at}` }))
@@ -111,7 +110,7 @@ function isSame(one: unknown, other: unknown): boolean {
   return stringifyTagged(one) === stringifyTagged(other);
 }
 
-/** RFC 6901: `~` and `/` mean something in a pointer. */
+/** Escapes `~` and `/`, which are special in a JSON Pointer (RFC 6901). */
 function escapePointer(name: string): string {
   return name.replaceAll("~", "~0").replaceAll("/", "~1");
 }

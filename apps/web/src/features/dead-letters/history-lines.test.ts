@@ -29,7 +29,7 @@ const textsOf = (history: object) =>
     ({ actor, text }) => [actor, text],
   );
 
-it("does not call the late confirmation of a compensation a failure", () => {
+it("does not show a compensation's late confirmation as a failure", () => {
   const occurrences = [{ ...occurrence(2, 5), lastError: { name: "LateCompensation" } }];
   expect(textsOf({ occurrences })).toEqual([
     [undefined, "A late reply confirmed the compensation."],
@@ -37,7 +37,7 @@ it("does not call the late confirmation of a compensation a failure", () => {
 });
 
 describe("historyLines", () => {
-  it("tells captures and requests in the order they happened", () => {
+  it("lists captures and commands in chronological order", () => {
     const history = {
       occurrences: [occurrence(2, 9, 1), occurrence(1, 1)],
       commands: [
@@ -56,7 +56,7 @@ describe("historyLines", () => {
     ]);
   });
 
-  it("folds equal dry runs that follow each other, and no others", () => {
+  it("merges only consecutive identical dry runs", () => {
     const commands = [
       command(6),
       command(5),
@@ -72,7 +72,7 @@ describe("historyLines", () => {
     ]);
   });
 
-  it("says what waits and what is under way", () => {
+  it("describes waiting and running commands", () => {
     const commands = [
       command(4, { dryRun: false, status: "running", outcome: "retrying", finishedAt: null }),
       command(3, { status: "waiting", outcome: null, finishedAt: null }),
@@ -85,7 +85,7 @@ describe("historyLines", () => {
     ]);
   });
 
-  it("adds audit rows only for what no listed command tells", () => {
+  it("includes only audit rows that no listed command covers", () => {
     const audit = [
       {
         seq: "2",

@@ -5,19 +5,18 @@ import { reasonWords } from "./letter-words.ts";
 type History = RouterOutputs["deadLetters"]["history"];
 type Command = History["commands"][number];
 
-/** One thing that happened to a letter. */
 export interface HistoryLine {
   readonly id: string;
   readonly at: Date;
   readonly glyph: GlyphName;
   readonly isBad: boolean;
-  /** Who did it; nobody for what the engine did. */
+  /** Undefined for the engine's own actions. */
   readonly actor: string | undefined;
   readonly text: string;
   readonly reason: string | undefined;
 }
 
-/** A letter's history, the oldest first: captures, requests, and what only the audit knows. */
+/** A dead letter's captures, commands and remaining audit entries, oldest first. */
 export function historyLines(
   history: History,
   letter: { readonly source: string; readonly reason?: string; readonly sealKeyId: string | null },
@@ -27,7 +26,7 @@ export function historyLines(
     ...history.occurrences.map((occurrence) =>
       followsPutBack(occurrence, history)
         ? { ...captureLine(occurrence, ""), text: "Imported again after it was put back." }
-        : captureLine(occurrence, originalWords(letter)),
+        : captureLine(occurrence, describeOriginal(letter)),
     ),
     ...foldDryRuns(history.commands).map((command) =>
       letter.source === "external" && command.kind === "replay" && command.outcome === "processed"
@@ -60,13 +59,13 @@ function followsPutBack(
   return last?.kind === "put-back" && previous !== undefined && last.requestedAt >= previous.at;
 }
 
-/** Dated by its request, because the message may fail again before the command ends. */
+/** Uses the request time, because the message may fail again before the command finishes. */
 function sentLine(command: Folded): HistoryLine {
-  const text = `${whatWords(command)}: ${command.dryRun ? "would be sent" : "sent"}`;
+  const text = `${describeCommand(command)}: ${command.dryRun ? "would be sent" : "sent"}`;
   return { ...commandLine(command, false), at: command.requestedAt, text };
 }
 
-function originalWords(letter: {
+function describeOriginal(letter: {
   readonly reason?: string;
   readonly source: string;
   readonly sealKeyId: string | null;
@@ -105,7 +104,7 @@ interface Folded extends Command {
   readonly times: number;
 }
 
-/** A page asks for a dry run whenever it opens: equal ones of one person that follow each other are one line. */
+/** Merges consecutive identical dry runs by one user, since every page load starts one. */
 function foldDryRuns(newestFirst: readonly Command[]): Folded[] {
   const folded: Folded[] = [];
   for (const command of newestFirst) {
@@ -132,12 +131,12 @@ function commandLine(command: Folded, compensates: boolean): HistoryLine {
     glyph: dryRun ? "flask" : (GLYPHS[kind] ?? "audit"),
     isBad: false,
     actor,
-    text: `${whatWords(command)}: ${endWords(command, compensates)}`,
+    text: `${describeCommand(command)}: ${endWords(command, compensates)}`,
     reason: reason ?? undefined,
   };
 }
 
-function whatWords({ kind, dryRun, force, times }: Folded): string {
+function describeCommand({ kind, dryRun, force, times }: Folded): string {
   if (kind === "put-back") return dryRun ? "ran a dry run of a put-back" : "put it back";
   if (dryRun) return times === 1 ? "ran a dry run" : `ran ${times} dry runs`;
   if (kind === "resolve") return "resolved it without a replay";

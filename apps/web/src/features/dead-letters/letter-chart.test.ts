@@ -34,7 +34,7 @@ const step = (revision: number) =>
   >[2][number];
 
 describe("letterChartOf", () => {
-  it("breaks the transition that the envelope was to take, after the steps before it", () => {
+  it("appends the envelope's transition as failed, after the preceding steps", () => {
     const { history, activeStates } = letterChartOf(LETTER, CHART, [step(1), step(2), step(3)]);
     expect(activeStates).toEqual(["open.idle"]);
     expect(history.map(({ revision, failed }) => [revision, failed])).toEqual([
@@ -47,29 +47,29 @@ describe("letterChartOf", () => {
     ]);
   });
 
-  it("leaves out the earlier runs of a restarted saga", () => {
+  it("omits the earlier runs of a restarted saga", () => {
     const steps = [step(1), { ...step(2), event: "operator.restart" }];
     const { history } = letterChartOf(LETTER, CHART, steps);
     expect(history.map(({ revision }) => revision)).toEqual([2, 3]);
   });
 
-  it("finds the transition of a state around the active one", () => {
+  it("finds a transition on an ancestor of the active state", () => {
     const { history } = letterChartOf({ ...LETTER, event: "CLOSE" }, CHART, []);
     expect(history.at(-1)?.transitions).toMatchObject([{ from: "", to: ["closed"] }]);
   });
 
-  it("breaks nothing when the chart has no transition for the event, or never got it", () => {
+  it("marks no transition when the chart has none for the event, or never received it", () => {
     expect(letterChartOf({ ...LETTER, event: "NEVER" }, CHART, []).history).toEqual([]);
     expect(letterChartOf({ ...LETTER, reason: "instance_done" }, CHART, []).history).toEqual([]);
   });
 
-  it("stands at the start when there was no instance yet", () => {
+  it("shows the initial state when no instance existed yet", () => {
     expect(
       letterChartOf({ ...LETTER, states: [], revision: null }, CHART, []).activeStates,
     ).toEqual(["open.idle"]);
   });
 
-  it("marks the state whose service gave up, with what it said", () => {
+  it("marks the state whose service call failed, with its error", () => {
     const call = { src: "captureCard", ref: "capture", kind: "invoke", status: "dead" };
     const errors = [{ name: "Error", message: "card answered 503", attempt: 5 }];
     const letter = {

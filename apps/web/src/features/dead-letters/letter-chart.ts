@@ -12,7 +12,7 @@ type Letter = RouterOutputs["deadLetters"]["get"];
 type History = RouterOutputs["instances"]["history"];
 type Step = History["steps"][number];
 
-/** A letter's chart as it stood when the work was given up; whoever draws charts takes it from here. */
+/** The chart at the time of dead-lettering, as input for the chart-drawing feature. */
 export interface LetterChart {
   readonly graph: ChartGraph;
   readonly activeStates: readonly string[];
@@ -29,14 +29,18 @@ export interface LetterChart {
     }[];
     readonly failed?: boolean;
   }[];
-  /** Steps before those, counted. */
+  /** A summary of the steps before `history`. */
   readonly earlier: History["earlier"];
   readonly hasUnknownOutcome?: boolean;
-  /** The state whose service gave up, and what it said. */
+  /** The state whose service call failed, and its error. */
   readonly failedState: { readonly path: string; readonly text: string } | undefined;
 }
 
-/** What a letter says about its chart. Pure. @param steps - of the instance, oldest first; later ones are left out */
+/**
+ * Pure.
+ *
+ * @param steps - the instance's steps, oldest first; those after the failure are ignored
+ */
 export function letterChartOf(
   letter: Letter,
   chart: Chart,
@@ -75,7 +79,7 @@ export function letterChartOf(
   };
 }
 
-/** Where an instance would have started that the letter's envelope was to start. */
+/** The chart's initial states, for an envelope that failed to start its instance. */
 function initialStates(graph: ChartGraph): string[] {
   const enter = (path: string): string[] => {
     const state = graph.states.find((each) => each.path === path);
@@ -86,7 +90,7 @@ function initialStates(graph: ChartGraph): string[] {
   return enter("").filter((path) => path !== "");
 }
 
-/** The transitions that the envelope was to take: those of the innermost state that knows its event. */
+/** The transitions that the envelope should have triggered: those of the innermost state that handles its event. */
 function brokenTransitions(letter: Letter, graph: ChartGraph, activeStates: readonly string[]) {
   if (letter.event === undefined || letter.reason !== "max_attempts") return [];
   const own = graph.transitions.filter(({ event }) => event === letter.event);
@@ -116,6 +120,6 @@ function failedState(letter: Letter, graph: ChartGraph): LetterChart["failedStat
         letter.states.some((at) => at === path || at.startsWith(`${path}.`))),
   );
   if (!state) return undefined;
-  const said = errors.at(-1)?.message ?? "failed";
-  return { path: state.path, text: attempts > 1 ? `${said}, ${attempts}×` : said };
+  const message = errors.at(-1)?.message ?? "failed";
+  return { path: state.path, text: attempts > 1 ? `${message}, ${attempts}×` : message };
 }

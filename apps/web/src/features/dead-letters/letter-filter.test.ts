@@ -6,8 +6,8 @@ const urlOf = (text: string) => {
   return { get: (name: string) => params.get(name) ?? undefined, set: () => {} };
 };
 
-describe("filterOf", () => {
-  it("shows open letters unless told otherwise, and passes over what is no value of ours", () => {
+describe("parseLetterFilter", () => {
+  it("defaults to open dead letters, and ignores unknown values", () => {
     expect(filterOf(urlOf("state=gone&machine=mail&other=1"))).toEqual({
       state: "open",
       machine: "mail",
@@ -18,7 +18,7 @@ describe("filterOf", () => {
   });
 });
 
-describe("a filter in words", () => {
+describe("describeLetterFilter", () => {
   it.each([
     ["", false, "open"],
     ["state=all", false, ""],
@@ -28,7 +28,7 @@ describe("a filter in words", () => {
       true,
       "open, machine mail, reason corrupt, one cause, subject with “42”",
     ],
-  ])("of '%s'", (text, narrowed, words) => {
+  ])("describes '%s'", (text, narrowed, words) => {
     const filter = filterOf(urlOf(text));
     expect(isNarrowed(filter)).toBe(narrowed);
     expect(filterWords(filter)).toBe(words);

@@ -2,10 +2,8 @@ import { exactRangeOf, exactRangeWords } from "@/lib/time-range.ts";
 import type { UrlParams } from "@/lib/use-url-params.ts";
 import type { RouterInputs } from "@/trpc/react.tsx";
 
-/** What the list is narrowed to. */
 export type LetterFilter = RouterInputs["deadLetters"]["list"]["filter"];
 
-/** Open letters, those that are dealt with, or both. */
 export const LETTER_STATES = [
   { value: "open", label: "Open" },
   { value: "resolved", label: "Resolved" },
@@ -13,7 +11,6 @@ export const LETTER_STATES = [
   { value: "all", label: "All" },
 ] as const;
 
-/** How far back letters are looked for. */
 export const SINCE = [
   { value: "15m", label: "Last 15 minutes" },
   { value: "1h", label: "Last hour" },
@@ -22,7 +19,7 @@ export const SINCE = [
   { value: "30d", label: "Last 30 days" },
 ] as const;
 
-/** Takes every filter off the URL. */
+/** URL parameters that clear every filter and the page cursor. */
 export const NO_FILTER = {
   state: undefined,
   machine: undefined,
@@ -36,7 +33,7 @@ export const NO_FILTER = {
   after: undefined,
 } as const;
 
-/** Read a filter from the URL; what is no value of ours is passed over. */
+/** Unknown values in the URL are ignored. */
 export function filterOf(url: UrlParams): LetterFilter & { readonly state: string } {
   return {
     state: LETTER_STATES.find(({ value }) => value === url.get("state"))?.value ?? "open",
@@ -50,7 +47,7 @@ export function filterOf(url: UrlParams): LetterFilter & { readonly state: strin
   };
 }
 
-/** Whether open letters are left out by a filter. */
+/** Whether the filter could hide open dead letters. */
 export function isNarrowed({ state, ...rest }: LetterFilter): boolean {
   return (
     state === "resolved" ||
@@ -59,7 +56,7 @@ export function isNarrowed({ state, ...rest }: LetterFilter): boolean {
   );
 }
 
-/** The filter in words, for when it leaves nothing: `open, machine fulfil`. */
+/** Describes the filter for the empty state, such as `open, machine fulfil`. */
 export function filterWords(filter: LetterFilter): string {
   const { state, machine, reason, type, since, cause, q } = filter;
   return [

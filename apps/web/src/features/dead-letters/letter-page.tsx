@@ -31,10 +31,10 @@ import { isBrokerMessage, machineWords, titleOf } from "./letter-words.ts";
 
 type Letter = RouterOutputs["deadLetters"]["get"];
 
-/** One letter: what went wrong, where, what a replay would do, and the replay itself. */
+/** A dead letter's error, chart position, dry run and replay form. */
 export function LetterPage(props: {
   readonly id: string;
-  /** Draws a chart in the place it is given: charts are another feature's. */
+  /** Passed in because the chart-drawing feature draws the chart. */
   readonly renderChart: (chart: LetterChart) => ReactNode;
 }) {
   const trpc = useTRPC();
@@ -48,19 +48,19 @@ export function LetterPage(props: {
   if (query.isError && isNotFound(query.error)) return <NoLetter id={props.id} />;
   return (
     <QueryView query={query} what="the dead letter" consequence="It may still exist." rows={12}>
-      {(letter) => <Shown letter={letter} renderChart={props.renderChart} />}
+      {(letter) => <LetterDetails letter={letter} renderChart={props.renderChart} />}
     </QueryView>
   );
 }
 
-function Shown(props: {
+function LetterDetails(props: {
   readonly letter: Letter;
   readonly renderChart: (chart: LetterChart) => ReactNode;
 }) {
   const { letter, renderChart } = props;
   const me = useMe();
   const permissions = me.data?.permissions;
-  const Act = letter.source === "state" ? ResumeCard : ReplayCard;
+  const ActionCard = letter.source === "state" ? ResumeCard : ReplayCard;
   return (
     <>
       <LetterTitle letter={letter} mayArchive={permissions?.includes("resolve") ?? false} />
@@ -80,7 +80,12 @@ function Shown(props: {
             </div>
           </div>
         </div>
-        <Act key={letter.id} letter={letter} permissions={permissions} roleName={me.data?.role} />
+        <ActionCard
+          key={letter.id}
+          letter={letter}
+          permissions={permissions}
+          roleName={me.data?.role}
+        />
       </div>
     </>
   );

@@ -1,22 +1,22 @@
 import { describe, expect, it } from "vitest";
 import { machineWords, titleOf } from "./letter-words.ts";
 
-describe("titleOf", () => {
+describe("deadLetterTitle", () => {
   const causeTitle = "Error: card gateway is down";
 
-  it("is what the last error said, word for word", () => {
+  it("is the last error's exact message", () => {
     const errors = [{ message: "timed out" }, { message: "card answered 503" }];
     expect(titleOf({ causeTitle, errors })).toBe("card answered 503");
   });
 
-  it("is the cause where no error says anything", () => {
+  it("falls back to the cause when there is no error message", () => {
     expect(titleOf({ causeTitle, errors: [{ message: "" }] })).toBe("Card gateway is down");
     expect(titleOf({ causeTitle, errors: [] })).toBe("Card gateway is down");
   });
 });
 
-describe("machineWords", () => {
-  it("names no machine where none takes the type, and the one that refuses it otherwise", () => {
+describe("letterMachineLabel", () => {
+  it("names the rejecting machine, or none if no machine consumes the type", () => {
     const letter = { reason: "unknown_event", project: "shop" };
     expect(machineWords({ ...letter, consumer: "shop" })).toBe("none");
     expect(machineWords({ ...letter, consumer: "payment" })).toBe("payment");

@@ -17,7 +17,7 @@ const REASONS: Readonly<Record<string, string>> = {
   missing_machine: "the machine is not registered",
 };
 
-/** Why work was given up, in words; a reason that this version does not know is shown as it is. */
+/** Falls back to the raw code for a reason that this version does not know. */
 export function reasonWords(reason: string): string {
   return REASONS[reason] ?? reason;
 }
@@ -35,12 +35,11 @@ const RESOLUTIONS: Readonly<Record<string, string>> = {
   skipped: "an operator supplied the result",
 };
 
-/** How a letter was resolved, in words. */
 export function resolutionWords(resolution: string | null): string {
   return RESOLUTIONS[resolution ?? ""] ?? resolution ?? "";
 }
 
-/** The machine of a letter; a project keeps in its own name what none of its machines takes. */
+/** A dead letter that no machine consumes is stored with the project as its consumer, and is shown as `none`. */
 export function machineWords(letter: {
   readonly reason: string;
   readonly project: string;
@@ -53,7 +52,7 @@ export function machineWords(letter: {
     : consumer;
 }
 
-/** What a letter is called: what its last error said, as it said it; else its cause. */
+/** The last error's exact message, or else the cause's title. */
 export function titleOf(letter: {
   readonly causeTitle: string;
   readonly errors: readonly { readonly message: string }[];
@@ -61,7 +60,7 @@ export function titleOf(letter: {
   return letter.errors.at(-1)?.message || splitTitle(letter.causeTitle).text;
 }
 
-/** A cause's title in two parts: the kind of error, and what it says, as a heading. */
+/** Splits a cause's title into the error name and its message, capitalised as a heading. */
 export function splitTitle(title: string): {
   readonly name: string | undefined;
   readonly text: string;

@@ -9,17 +9,17 @@ vi.mock("next/navigation", () => ({
   useRouter: () => ({ push: () => {} }),
   usePathname: () => "/dead-letters",
   useSearchParams: () => {
-    const [, drawAnew] = useState(0);
-    address.onChange = () => drawAnew((times) => times + 1);
+    const [, rerender] = useState(0);
+    address.onChange = () => rerender((times) => times + 1);
     return new URLSearchParams(address.search);
   },
 }));
 
-const NOBODY = { permissions: [], role: "viewer" };
+const VIEWER = { permissions: [], role: "viewer" };
 const FACETS = { letters: 12, machines: [], reasons: [], types: [], resolvedInWeek: 0 };
 const NO_ROWS = { rows: [], nextCursor: undefined, lookedEnough: false };
 const answers = {
-  "session.me": () => NOBODY,
+  "session.me": () => VIEWER,
   "deadLetters.facets": (): unknown => FACETS,
   "deadLetters.causes": () => ({ causes: [], more: false }),
   "deadLetters.list": (): unknown => NO_ROWS,
@@ -31,12 +31,12 @@ beforeEach(() => {
 afterEach(cleanup);
 
 describe("LettersPage", () => {
-  it("says that nothing needs anybody where there is no letter at all", async () => {
+  it("shows the all-clear message when there are no dead letters", async () => {
     drawWithAnswers(<LettersPage />, answers);
     expect(await screen.findByText("No dead letters.")).toBeDefined();
   });
 
-  it("says of an empty page further on only that there is nothing further on", async () => {
+  it("shows only that there are no more results on an empty later page", async () => {
     address.search = "after=cursor";
     drawWithAnswers(<LettersPage />, answers);
     expect(await screen.findByText("No more results.")).toBeDefined();
@@ -44,7 +44,7 @@ describe("LettersPage", () => {
     expect(screen.getByRole("button", { name: "Back to the newest" })).toBeDefined();
   });
 
-  it("says that there is more to look through where so many letters held no match", async () => {
+  it("offers to search older dead letters when the search limit is reached without a match", async () => {
     address.search = "q=42";
     const list = () => ({ rows: [], nextCursor: "c", lookedEnough: true });
     drawWithAnswers(<LettersPage />, { ...answers, "deadLetters.list": list });
@@ -55,7 +55,7 @@ describe("LettersPage", () => {
     expect(screen.getByRole("button", { name: "Search older" })).toBeDefined();
   });
 
-  it("counts again when it is reopened, since no change was reported to it meanwhile", async () => {
+  it("refetches its counts when reopened, since it received no notifications while closed", async () => {
     let letters = 12;
     const read = { ...answers, "deadLetters.facets": () => ({ ...FACETS, letters }) };
     const { draw } = drawWithAnswers(<LettersPage />, read, Number.POSITIVE_INFINITY);
@@ -66,7 +66,7 @@ describe("LettersPage", () => {
     expect(await screen.findByText("0 open in 0 causes")).toBeDefined();
   });
 
-  it("counts nothing under a filter before it is counted", async () => {
+  it("does not show the previous filter's counts while the new ones load", async () => {
     const facets = ({ filter }: { readonly filter: { readonly state: string } }) =>
       filter.state === "open" ? FACETS : SILENCE;
     const read = { ...answers, "deadLetters.facets": facets };

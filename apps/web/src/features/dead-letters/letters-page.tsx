@@ -41,10 +41,10 @@ type Causes = RouterOutputs["deadLetters"]["causes"];
 type Facets = RouterOutputs["deadLetters"]["facets"];
 
 const PAGE_ROWS = 50;
-const REFRESH_MS = 500; // rows that change faster than this cannot be read
+const REFRESH_MS = 500; // faster updates would be unreadable
 const LIVE = { deadLetters: true } as const;
 
-/** Everything that was given up, grouped by why; what it is narrowed to stands in the URL, and so does a frozen selection. */
+/** Dead letters grouped by cause. The filter and any frozen selection are stored in the URL. */
 export function LettersPage() {
   const trpc = useTRPC();
   const url = useUrlParams();

@@ -11,8 +11,8 @@ const FORM = {
   isUnderWay: false,
 } as const;
 
-describe("replayObstacle", () => {
-  it("lets a replay through once there is a reason and a dry run that was not refused", () => {
+describe("replayDisabledReason", () => {
+  it("allows a replay that has a reason and a dry run that was not refused", () => {
     expect(replayObstacle(FORM)).toBeUndefined();
   });
 
@@ -23,11 +23,11 @@ describe("replayObstacle", () => {
     [{ dryRun: { answer: undefined, isRunning: false } }, "Waiting for the dry run."],
     [{ dryRun: { answer: answerOf("processed"), isRunning: true } }, "Waiting for the dry run."],
     [{ dryRun: { answer: answerOf("refused"), isRunning: false } }, "The dry run was refused."],
-  ] as const)("holds a replay back: %j", (part, words) => {
+  ] as const)("blocks a replay: %j", (part, words) => {
     expect(replayObstacle({ ...FORM, ...part })).toBe(words);
   });
 
-  it("asks no dry run of what sends nothing, but a reason", () => {
+  it("resolving needs a reason but no dry run", () => {
     const resolve = {
       ...FORM,
       way: "resolve",

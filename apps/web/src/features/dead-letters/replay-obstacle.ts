@@ -1,6 +1,6 @@
 import type { DryRun } from "./use-dry-run.ts";
 
-/** Why the button cannot be pressed yet, as a short sentence; undefined if it can. */
+/** Why the confirm button is disabled, or undefined if it is enabled. */
 export function replayObstacle(form: {
   readonly way: "replay" | "resolve" | "put-back";
   readonly reason: string;

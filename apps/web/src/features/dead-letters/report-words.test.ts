@@ -34,12 +34,12 @@ describe("verdictOf", () => {
     ["ignored", "Would be ignored", "Ignored", "amber"],
     ["dead_lettered", "Would fail again", "Failed again", "red"],
     ["refused", "Would be refused", "Refused", "red"],
-  ] as const)("says of %s what would be, and what was", (outcome, dry, real, tone) => {
+  ] as const)("gives %s a dry-run title and a real title", (outcome, dry, real, tone) => {
     expect(verdictOf({ ...REPORT, outcome })).toMatchObject({ title: dry, tone });
     expect(verdictOf({ ...REPORT, outcome, dryRun: false }).title).toBe(real);
   });
 
-  it("gives the error of a step that would fail again, and the refusals of a refused one", () => {
+  it("shows the error of a step that would fail again, and the reasons for a refusal", () => {
     const error = { name: "TypeError", message: "x is undefined" };
     expect(verdictOf({ ...REPORT, outcome: "dead_lettered", error }).detail).toBe(
       "TypeError: x is undefined",
@@ -51,8 +51,8 @@ describe("verdictOf", () => {
   });
 });
 
-describe("the facts of a report", () => {
-  it("says where the instance goes, and that it has no before if it would be started", () => {
+describe("report details", () => {
+  it("gives the state change, with no source states for a new instance", () => {
     const after = { states: ["rendering"], status: "active" } as const;
     expect(stateChangeOf(REPORT)).toBeUndefined();
     expect(stateChangeOf({ ...REPORT, after })).toEqual({
@@ -62,7 +62,7 @@ describe("the facts of a report", () => {
     });
   });
 
-  it("names each action once", () => {
+  it("lists each action once", () => {
     const transition = { id: "t", event: "GO", from: "a", to: ["b"], actions: ["keep", "count"] };
     expect(actionsOf({ transitions: [transition, transition] })).toEqual(["keep", "count"]);
   });
@@ -72,7 +72,7 @@ describe("the facts of a report", () => {
     [["changed"], "1 field changed"],
     [["changed", "added", "added"], "1 field changed, 2 added"],
     [["removed", "removed"], "2 fields removed"],
-  ] as const)("counts the context's changes %j", (kinds, words) => {
+  ] as const)("counts the context changes %j", (kinds, words) => {
     expect(changeWords(kinds.map((kind, at) => ({ path: `f${at}`, kind })))).toBe(words);
   });
 });
@@ -90,7 +90,7 @@ describe("isForcible", () => {
     refusals: checks.map(({ detail }) => detail),
   });
 
-  it("is true only if force lifts every refusal", () => {
+  it("is true only if force overrides every refusal", () => {
     expect(isForcible(refused(check("structure", true), check("version", true)))).toBe(true);
     expect(isForcible(refused(check("structure", true), check("route")))).toBe(false);
     expect(isForcible({ ...refused(check("structure", true)), outcome: "processed" })).toBe(false);
@@ -109,7 +109,7 @@ describe("branchLines", () => {
     effects: [],
   } as const;
 
-  it("tells both ways on, and that an unhandled failure brings the letter back", () => {
+  it("describes success and failure, where an unhandled failure reopens the dead letter", () => {
     expect(branchLines({ outcome: "retrying", branches: [branch] })).toEqual([
       {
         when: "if it succeeds",
@@ -120,7 +120,7 @@ describe("branchLines", () => {
     ]);
   });
 
-  it("names the guard of a way, and adds nothing where the chart handles the failure", () => {
+  it("names a branch's guard, and adds no line when the chart handles the failure", () => {
     const guarded = { id: "t", event: "e", from: "a", to: ["b"], guard: "isApproved", actions: [] };
     const lines = branchLines({
       outcome: "retrying",
@@ -145,7 +145,7 @@ describe("branchLines", () => {
     expect(lines[1]?.when).toBe("if it succeeds and no guard passes");
   });
 
-  it("has nothing to say about other outcomes", () => {
+  it("returns no lines for other outcomes", () => {
     expect(branchLines({ outcome: "processed", branches: [] })).toEqual([]);
   });
 });

@@ -3,23 +3,21 @@ import { sentence } from "@/lib/sentence.ts";
 import type { RouterOutputs } from "@/trpc/react.tsx";
 import type { Verdict } from "@/ui/verdict-banner.tsx";
 
-/** What a command answered. */
 export type CommandAnswer = RouterOutputs["deadLetters"]["dryRun"];
-/** The story of a replay, dry or real. */
+/** The report of a replay or its dry run. */
 export type Report = NonNullable<CommandAnswer["report"]>;
 
-/** Judge a report. */
 export function verdictOf(report: Report): Verdict {
   const { dryRun, outcome } = report;
-  const say = (dry: string, real: string) => (dryRun ? dry : real);
+  const pick = (dry: string, real: string) => (dryRun ? dry : real);
   if (outcome === "processed" && report.delivery) return sentVerdict(dryRun, report.delivery);
   if (runsCompensation(report) && (outcome === "retrying" || outcome === "processed"))
     return compensationVerdict(report);
   switch (outcome) {
     case "processed":
       return {
-        title: say("Would be processed", "Processed"),
-        detail: say(
+        title: pick("Would be processed", "Processed"),
+        detail: pick(
           report.machineId === undefined
             ? "It can be delivered. The dry run does not predict what its consumer will do."
             : "Checked against the current chart and snapshot. Services were not called.",
@@ -30,41 +28,41 @@ export function verdictOf(report: Report): Verdict {
       };
     case "retrying":
       return {
-        title: say("Would be retried", "Retrying"),
-        detail: say(
-          `${callWords(report)} would be called. The next step depends on its result.`,
-          `${callWords(report)} is being called. The outcome appears here.`,
+        title: pick("Would be retried", "Retrying"),
+        detail: pick(
+          `${calledServices(report)} would be called. The next step depends on its result.`,
+          `${calledServices(report)} is being called. The outcome appears here.`,
         ),
         tone: "teal",
         glyph: "call",
       };
     case "requested":
       return {
-        title: say("Would request the compensation", "Compensation requested"),
-        detail: `${report.publications[0]?.type} ${say("would be", "was")} published to undo the step. If it has a success reply, the dead letter stays open until that arrives.`,
+        title: pick("Would request the compensation", "Compensation requested"),
+        detail: `${report.publications[0]?.type} ${pick("would be", "was")} published to undo the step. If it has a success reply, the dead letter stays open until that arrives.`,
         tone: "teal",
         glyph: "call",
       };
     case "duplicate":
       return {
-        title: say("Would change nothing", "Changed nothing"),
+        title: pick("Would change nothing", "Changed nothing"),
         detail: "This envelope was processed before.",
         tone: "plain",
         glyph: "info",
       };
     case "ignored":
       return {
-        title: say("Would be ignored", "Ignored"),
+        title: pick("Would be ignored", "Ignored"),
         detail: "The chart has no transition for it in this state. The dead letter stays open.",
         tone: "amber",
         glyph: "alert",
       };
     case "dead_lettered":
       return {
-        title: say("Would fail again", "Failed again"),
+        title: pick("Would fail again", "Failed again"),
         detail: report.error
           ? `${report.error.name}: ${report.error.message}`
-          : say("The dead letter would stay open.", "The dead letter stays open."),
+          : pick("The dead letter would stay open.", "The dead letter stays open."),
         tone: "red",
         glyph: "st-failed",
       };
@@ -78,7 +76,7 @@ export function verdictOf(report: Report): Verdict {
       };
     case "refused":
       return {
-        title: say("Would be refused", "Refused"),
+        title: pick("Would be refused", "Refused"),
         detail: sentence(report.refusals.join("; ")) || "No reason was given.",
         tone: "red",
         glyph: "st-unreachable",
@@ -86,7 +84,9 @@ export function verdictOf(report: Report): Verdict {
   }
 }
 
-/** Whether a replay is of an `unknown_outcome` dead letter: it calls the step's compensation, not the step. */
+/**
+ * Whether the replay is of an `unknown_outcome` dead letter, which calls the step's compensation instead of the step.
+ */
 export function runsCompensation({ checks }: Pick<Report, "checks">): boolean {
   return checks.some(({ name }) => name === "Compensation");
 }
@@ -102,7 +102,7 @@ function compensationVerdict(report: Report): Verdict {
   }
   return {
     title: report.dryRun ? "Would run the compensation" : "Compensating",
-    detail: `${callWords(report)} ${report.dryRun ? "would be" : "is being"} called to undo the step. The step itself is not retried.`,
+    detail: `${calledServices(report)} ${report.dryRun ? "would be" : "is being"} called to undo the step. The step itself is not retried.`,
     tone: "teal",
     glyph: "call",
   };
@@ -129,11 +129,11 @@ function sentVerdict(
       };
 }
 
-function callWords({ effects }: Report): string {
+function calledServices({ effects }: Report): string {
   return effects.map(({ src }) => src).join(", ") || "The service";
 }
 
-/** Where the instance goes; undefined if the report does not say. */
+/** Undefined if the report has no resulting state. */
 export function stateChangeOf(
   report: Report,
 ):
@@ -144,12 +144,12 @@ export function stateChangeOf(
   return { from: before?.states ?? [], to: after.states, isDone: after.status !== "active" };
 }
 
-/** The actions of every transition taken, each once, in order. */
+/** The distinct actions of the transitions taken, in order. */
 export function actionsOf({ transitions }: Pick<Report, "transitions">): string[] {
   return [...new Set(transitions.flatMap(({ actions }) => actions))];
 }
 
-/** How many fields of the context change, in words: `1 field changed, 2 added`. */
+/** For example, `1 field changed, 2 added`. */
 export function changeWords(changes: Report["contextChanges"]): string {
   const count = (kind: string) => changes.filter((change) => change.kind === kind).length;
   const parts = (["changed", "added", "removed"] as const)
@@ -163,7 +163,7 @@ export function changeWords(changes: Report["contextChanges"]): string {
     .join(", ");
 }
 
-/** Whether forcing helps: every refusal comes of a check that force lifts. */
+/** Whether every refusal comes from a check that force overrides. */
 export function isForcible(report: Pick<Report, "outcome" | "checks" | "refusals">): boolean {
   const { outcome, checks, refusals } = report;
   if (outcome !== "refused" || refusals.length === 0) return false;
@@ -172,14 +172,17 @@ export function isForcible(report: Pick<Report, "outcome" | "checks" | "refusals
   );
 }
 
-/** What follows if a service answers or fails again. */
+/** What happens next if the service call succeeds or fails again. */
 export interface BranchLine {
   readonly when: string;
   readonly states: readonly string[];
   readonly steps: readonly string[];
 }
 
-/** Both ways on, in words; a service without an answer to its failure says what the engine does. */
+/**
+ * Describes the success and failure branches. If the chart does not handle the failure, adds that the dead letter
+ * reopens.
+ */
 export function branchLines({
   branches,
   outcome,
@@ -197,7 +200,7 @@ export function branchLines({
     ];
   }
   const lines = branches.map(({ when, states, status, publications, effects, transitions }) => ({
-    when: whenWords(when, transitions[0]?.guard, branches),
+    when: describeCondition(when, transitions[0]?.guard, branches),
     states,
     steps: [
       ...publications.map(({ type }) => `publishes ${type}`),
@@ -211,7 +214,7 @@ export function branchLines({
     : [...lines, { when: "if it fails again", states: [], steps: ["the dead letter reopens"] }];
 }
 
-function whenWords(
+function describeCondition(
   when: "answers" | "fails",
   guard: string | undefined,
   all: Report["branches"],

@@ -13,7 +13,7 @@ const click = fc.oneof(
   { weight: 3, arbitrary: fc.constantFrom(...(["all", "all", "clear", "filter"] as const)) },
 );
 
-it("shows as ticked, and asks the server to freeze, exactly what any sequence of clicks selected", () => {
+it("ticks and freezes exactly the dead letters that any sequence of clicks selected", () => {
   fc.assert(
     fc.property(fc.array(click, { maxLength: 20, size: "max" }), (clicks) => {
       let scope = "one";
@@ -49,7 +49,7 @@ it("shows as ticked, and asks the server to freeze, exactly what any sequence of
   );
 });
 
-it("drops ticks whose rows are no longer shown, but keeps all matching from page to page", () => {
+it("deselects rows that are no longer shown, but keeps an all-matching selection across pages", () => {
   const { result, rerender } = renderHook((cursor: string) => useChosen("filter", cursor), {
     initialProps: "one",
   });

@@ -7,7 +7,7 @@ export interface Chosen {
   readonly ids: ReadonlySet<string>;
   readonly has: (id: string) => boolean;
   readonly toggle: (id: string) => void;
-  /** Select all of these, or deselect them if all are already selected. */
+  /** Selects all of these ids, or deselects them if all are already selected. */
   readonly togglePage: (ids: readonly string[]) => void;
   readonly chooseEverything: () => void;
   readonly clear: () => void;
@@ -15,7 +15,10 @@ export interface Chosen {
 
 const NOTHING: Pick<Chosen, "isEverything" | "ids"> = { isEverything: false, ids: new Set() };
 
-/** The selection is cleared when `scope`, the filter, changes. Only "all matching" and its exceptions outlast a change of `cursor`, the page. */
+/**
+ * The selection is cleared when the filter (`scope`) changes. When the page (`cursor`) changes, only "all matching" and
+ * its exceptions are kept.
+ */
 export function useChosen(scope: string, cursor?: string): Chosen {
   const [state, setState] = useState({ scope, cursor, ...NOTHING });
   if (state.scope !== scope || (state.cursor !== cursor && !state.isEverything)) {
@@ -43,7 +46,7 @@ export function useChosen(scope: string, cursor?: string): Chosen {
   };
 }
 
-/** The selection without the ticks of rows that are no longer shown. */
+/** Removes rows that are no longer shown from the selection. */
 export function withinRows(chosen: Chosen, rows: readonly { readonly id: string }[]): Chosen {
   if (chosen.isEverything) return chosen;
   return { ...chosen, ids: new Set(rows.map(({ id }) => id).filter(chosen.has)) };

@@ -5,17 +5,16 @@ import { useTRPC } from "@/trpc/react.tsx";
 import type { CommandAnswer } from "./report-words.ts";
 import { useCommand } from "./use-command.ts";
 
-/** The dry run that stands beside a letter. */
 export interface DryRun {
   readonly answer: CommandAnswer | undefined;
-  /** Whether the answer's run, or the one that is under way, was forced. */
+  /** Whether the latest dry run, finished or in flight, was forced. */
   readonly force: boolean;
   readonly isRunning: boolean;
   readonly error: unknown;
   readonly run: (force: boolean) => void;
 }
 
-/** Asks for a dry run when the page opens, if `isWanted`, and whenever told to. */
+/** Starts a dry run on mount if `isWanted`, and again on each call to `run`. */
 export function useDryRun(letterId: string, isWanted: boolean): DryRun {
   const trpc = useTRPC();
   const { mutate, data, isPending, error } = useMutation(trpc.deadLetters.dryRun.mutationOptions());

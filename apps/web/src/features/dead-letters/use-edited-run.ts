@@ -5,17 +5,16 @@ import type { Edit, EditStep } from "./edit-patch.ts";
 import type { CommandAnswer } from "./report-words.ts";
 import { useCommand } from "./use-command.ts";
 
-/** Asking what an edited letter would do, and doing it. */
 export interface EditedRun {
   readonly answer: CommandAnswer | undefined;
-  /** The edit that the answer is about. */
+  /** The serialised edit that `answer` belongs to. */
   readonly editText: string;
   readonly isPending: boolean;
   readonly error: unknown;
   readonly run: (edit: readonly EditStep[], reason?: string) => void;
 }
 
-/** A dry run, or the real one, of a letter with other data. */
+/** Replays a dead letter with edited data, as a dry run or for real. */
 export function useEditedRun(letterId: string, dryRun: boolean): EditedRun {
   const trpc = useTRPC();
   const { mutate, data, isPending, error } = useMutation(

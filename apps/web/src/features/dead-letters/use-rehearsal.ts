@@ -7,17 +7,19 @@ import type { Job, Selection } from "./bulk-words.ts";
 
 const JOBS_MAX = 20;
 
-/** The jobs of a selection that matter to whoever is about to start one. */
 export interface SelectionJobs {
-  /** The last dry run of it, with or without force as asked. */
+  /** The selection's latest dry run with the requested `force` setting. */
   readonly rehearsal: Job | undefined;
-  /** The real one that is under way, whoever started it. */
+  /** The real job that is running or paused, regardless of who started it. */
   readonly running: Job | undefined;
   readonly error: unknown;
   readonly rehearse: (force: boolean) => void;
 }
 
-/** Follows the jobs of a selection, and rehearses it once if nobody has yet: whoever opens it again finds the same dry run. */
+/**
+ * Follows a selection's jobs, and starts a dry run only if none exists, so that reopening the selection shows the same
+ * one.
+ */
 export function useRehearsal(
   selection: Selection,
   { force, isWanted }: { readonly force: boolean; readonly isWanted: boolean },
@@ -37,7 +39,7 @@ export function useRehearsal(
   useEffect(() => {
     const key = `${selectionId} ${force}`;
     if (!isWanted || !isMissing || startedFor.current === key) return;
-    startedFor.current = key; // once a page: React may run an effect twice
+    startedFor.current = key; // React may run an effect twice
     mutate({ selectionId, hash, force });
   }, [isWanted, isMissing, selectionId, hash, force, mutate]);
   const running = jobs.data?.find(

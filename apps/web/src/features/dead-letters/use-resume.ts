@@ -10,18 +10,17 @@ type Letter = Pick<
 >;
 type Answer = RouterOutputs["operations"]["resume"];
 
-/** Having an instance do again what it failed at, or asking what that would come to. */
 export interface Resume {
   readonly answer: Answer | undefined;
   readonly report: Report | undefined;
-  /** From which revision that was asked; absent for right before the failure. */
+  /** The requested revision. Undefined means just before the failure. */
   readonly askedRevision: number | undefined;
   readonly isRunning: boolean;
   readonly error: unknown;
   readonly run: (options: { readonly revision?: number; readonly reason?: string }) => void;
 }
 
-/** A dry run of resuming a letter's instance, or the real one. */
+/** Resumes a dead letter's instance, as a dry run or for real. */
 export function useResume(letter: Letter, dryRun: boolean): Resume {
   const trpc = useTRPC();
   const { mutate, data, variables, isPending, error } = useMutation(
@@ -48,7 +47,7 @@ export function useResume(letter: Letter, dryRun: boolean): Resume {
   };
 }
 
-/** The story of an action on an instance, told as that of a replay is. */
+/** Converts an instance action's report to the shape of a replay report. */
 function asReport(report: NonNullable<Answer["report"]>, letterId: string): Report {
   const { outcome, ...rest } = report;
   return { ...rest, letterId, outcome: outcome === "failed" ? "dead_lettered" : outcome };

@@ -14,7 +14,7 @@ import { Time } from "@/ui/time.tsx";
 type Erasure = NonNullable<RouterOutputs["erasure"]["get"]>;
 type Plan = NonNullable<Erasure["plan"]>;
 
-/** What a dry run found, with the button that applies it; or what an erasure removed. */
+/** Shows a dry run's findings with the button that applies it, or what a finished erasure removed. */
 export function ErasureReport({ erasure }: { readonly erasure: Erasure }) {
   const { plan, words, finishedAt } = erasure;
   return (
@@ -93,7 +93,7 @@ function Apply({ erasure, plan }: { readonly erasure: Erasure; readonly plan: Pl
   const client = useQueryClient();
   const [reason, setReason] = useState("");
   const approval = useApproval();
-  // Also after an error: the answer may have been lost although the erasure committed.
+  // Refetch after an error too: the erasure may have committed even though its response was lost.
   const run = useMutation(
     trpc.erasure.run.mutationOptions({
       onSettled: () => client.invalidateQueries(),

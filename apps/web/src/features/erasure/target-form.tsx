@@ -9,7 +9,7 @@ import { Note } from "@/ui/note.tsx";
 
 type Target = NonNullable<RouterOutputs["erasure"]["dryRun"]["plan"]>["target"];
 
-/** Whose data to erase. Submitting it makes a dry run. */
+/** Selects whose data to erase. Submitting it starts a dry run. */
 export function TargetForm(props: {
   readonly initial?: Target;
   readonly onPlanned: (id: string) => void;

@@ -10,7 +10,7 @@ import { splitTitle } from "../letter-words.ts";
 
 type Cause = RouterOutputs["deadLetters"]["causes"]["causes"][number];
 
-/** Causes to choose one from; choosing the chosen one shows all again. */
+/** Selecting a cause filters the list by it. Selecting it again clears that filter. */
 export function CauseList(props: {
   readonly causes: readonly Cause[];
   readonly chosen: string | undefined;
@@ -70,7 +70,7 @@ function CauseButton(props: {
           <span className="flex flex-wrap items-center gap-x-2 whitespace-nowrap text-ink-3">
             <Span firstAt={cause.firstAt} lastAt={cause.lastAt} />
             {cause.cameBack > 0 && (
-              <Chip glyph="replay" className="text-amber" title={cameBackWords(cause)}>
+              <Chip glyph="replay" className="text-amber" title={describeRepeatFailures(cause)}>
                 failed again{" "}
               </Chip>
             )}
@@ -86,7 +86,7 @@ function CauseButton(props: {
           values={cause.trend}
           width={104}
           height={24}
-          label={trendWords(cause.trend)}
+          label={describeTrend(cause.trend)}
           className={isRising ? "text-red" : "text-ink-2"}
         />
       </span>
@@ -115,11 +115,11 @@ function Span({ firstAt, lastAt }: Pick<Cause, "firstAt" | "lastAt">): ReactNode
   );
 }
 
-function cameBackWords({ cameBack }: Cause): string {
+function describeRepeatFailures({ cameBack }: Cause): string {
   return `${formatPlural(cameBack, "dead letter")} failed more than once`;
 }
 
-function trendWords(trend: readonly number[]): string {
+function describeTrend(trend: readonly number[]): string {
   const sum = trend.reduce((total, count) => total + count, 0);
   return `${formatPlural(sum, "dead letter")} captured in the last 24 hours, ${trend.at(-1) ?? 0} in the last hour`;
 }

@@ -8,8 +8,8 @@ const CHOSEN = { ids: new Set(["l-1"]), isEverything: false } as unknown as Chos
 
 afterEach(cleanup);
 
-describe("ChosenBar", () => {
-  it("freezes letters once, however often the key is pressed while that is under way", async () => {
+describe("BulkActionBar", () => {
+  it("creates one selection when the shortcut is pressed repeatedly while the request is pending", async () => {
     const { callsOf } = drawWithAnswers(
       <ChosenBar
         chosen={CHOSEN}
@@ -26,7 +26,7 @@ describe("ChosenBar", () => {
     await vi.waitFor(() => expect(callsOf("replayJobs.preview")).toHaveLength(1));
     fireEvent.keyDown(document.body, { key: "r" });
     fireEvent.keyDown(document.body, { key: "r" });
-    await act(async () => {}); // what was asked for has been asked then
+    await act(async () => {}); // flush any pending requests
     expect(callsOf("replayJobs.preview")).toHaveLength(1);
   });
 });

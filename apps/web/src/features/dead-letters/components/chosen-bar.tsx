@@ -11,12 +11,12 @@ import { type Purpose, previewOf, purposesFor } from "../bulk-purposes.ts";
 import type { LetterFilter } from "../letter-filter.ts";
 import type { Chosen } from "../use-chosen.ts";
 
-/** What is chosen, and what can be done with it. Whatever it is, the letters are frozen first and shown before anything moves. */
+/** The selection count and bulk actions. Every action first freezes the selection and shows it for review. */
 export function ChosenBar(props: {
   readonly chosen: Chosen | undefined;
   readonly permissions: readonly string[];
   readonly filter: LetterFilter;
-  /** How many letters the filter finds. */
+  /** The number of dead letters that match the filter. */
   readonly count: number | undefined;
   readonly onFrozen: (selectionId: string) => void;
   readonly children: ReactNode;
@@ -28,7 +28,7 @@ export function ChosenBar(props: {
   );
   const isAny = chosen !== undefined && (chosen.isEverything || chosen.ids.size > 0);
   const freeze = (purpose: Purpose) => {
-    if (preview.isPending) return; // a key pressed twice
+    if (preview.isPending) return; // ignore a repeated key press
     if (chosen) preview.mutate(previewOf(purpose, filter, chosen));
   };
   const actions = chosen ? purposesFor(filter.state, permissions) : [];
@@ -53,7 +53,7 @@ export function ChosenBar(props: {
         {chosen && (
           <>
             <span role="status" className={isAny ? "font-strong text-ink" : ""}>
-              {chosenWords(chosen, count)}
+              {describeSelection(chosen, count)}
             </span>
             {!chosen.isEverything && count !== undefined && count > 0 && (
               <button type="button" className="link" onClick={chosen.chooseEverything}>
@@ -93,7 +93,7 @@ const KEYS = {
   restore: "z",
 } as const satisfies Record<Purpose, string>;
 
-function chosenWords({ isEverything, ids }: Chosen, count: number | undefined): string {
+function describeSelection({ isEverything, ids }: Chosen, count: number | undefined): string {
   if (isEverything) {
     const all = count === undefined ? "Everything matching" : `All ${formatCount(count)} matching`;
     return ids.size === 0 ? all : `${all} except ${formatCount(ids.size)}`;

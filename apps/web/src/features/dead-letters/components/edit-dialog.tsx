@@ -16,9 +16,12 @@ import { LetterSchema } from "./schema-help.tsx";
 
 type Letter = RouterOutputs["deadLetters"]["get"];
 
-const SETTLE_MS = 600; // a check for each letter that is typed would only be in the way
+const DEBOUNCE_MS = 600; // avoids a dry run for every keystroke
 
-/** Replay other data: as a new envelope that is checked against its machine's schema, or as the same imported message. */
+/**
+ * Replays a dead letter with edited data: as a new envelope validated against its machine's schema, or as the same
+ * imported message.
+ */
 export function EditDialog(props: {
   readonly letter: Letter;
   /** The headers that an unedited replay of an imported message removes. */
@@ -43,7 +46,7 @@ export function EditDialog(props: {
   const { run } = dry;
   useEffect(() => {
     if (patchText === "") return;
-    const timer = setTimeout(() => run(JSON.parse(patchText)), SETTLE_MS);
+    const timer = setTimeout(() => run(JSON.parse(patchText)), DEBOUNCE_MS);
     return () => clearTimeout(timer);
   }, [patchText, run]);
   const isChecked = patchText !== "" && dry.editText === patchText && !dry.isPending;
@@ -184,7 +187,7 @@ function Outcome({ run }: { readonly run: ReturnType<typeof useEditedRun> }) {
   ) : null;
 }
 
-/** Why the button cannot be pressed yet; undefined if it can. */
+/** Why the confirm button is disabled, or undefined if it is enabled. */
 export function obstacleOf(form: {
   readonly problem: string | undefined;
   readonly hasChange: boolean;

@@ -8,10 +8,10 @@ import type { EditStep } from "../edit-patch.ts";
 import { type CommandAnswer, verdictOf } from "../report-words.ts";
 import { ReportView } from "./report-view.tsx";
 
-/** What is different, and what would come of it. */
+/** The edit's changes and the result of their dry run. */
 export function EditedDryRun(props: {
   readonly patch: readonly EditStep[];
-  /** The envelope or message that the steps point into. */
+  /** The envelope or message that the patch's paths refer to. */
   readonly before: unknown;
   readonly answer: CommandAnswer | undefined;
   readonly isRunning: boolean;

@@ -12,7 +12,7 @@ import { UnsealDialog } from "./unseal-dialog.tsx";
 
 type Letter = RouterOutputs["deadLetters"]["get"];
 
-/** What was to be handled, with what is secret masked, and the instance as it was then. */
+/** The masked envelope or message, and the instance's snapshot at the time of the failure. */
 export function EnvelopeCard(props: { readonly letter: Letter; readonly mayUnseal: boolean }) {
   const { letter, mayUnseal } = props;
   const [isUnsealing, setIsUnsealing] = useState(false);

@@ -18,7 +18,7 @@ import { reasonWords } from "../letter-words.ts";
 type Facets = RouterOutputs["deadLetters"]["facets"];
 type Facet = Facets["machines"][number];
 
-/** What the letters are narrowed to, with how many letters each choice would leave. Every change begins at the first page. */
+/** Each option shows how many dead letters it matches. Every filter change returns to the first page. */
 export function FilterBar(props: {
   readonly filter: LetterFilter;
   readonly url: UrlParams;

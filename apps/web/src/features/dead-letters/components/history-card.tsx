@@ -12,7 +12,7 @@ import { type HistoryLine, historyLines } from "../history-lines.ts";
 
 type Letter = RouterOutputs["deadLetters"]["get"];
 
-/** What happened to a letter, the newest at the end. */
+/** A dead letter's history, oldest first. */
 export function HistoryCard({ letter }: { readonly letter: Letter }) {
   const trpc = useTRPC();
   const query = useLiveQuery(trpc.deadLetters.history.queryOptions({ id: letter.id }), {

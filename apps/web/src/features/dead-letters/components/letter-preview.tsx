@@ -18,7 +18,7 @@ import type { LetterRow } from "./letter-table.tsx";
 
 type Letter = RouterOutputs["deadLetters"]["get"];
 
-/** What one would open the selected letter for, if that is all one wants to know. */
+/** A summary of the selected dead letter, which often saves opening it. */
 export function LetterPreview({ row }: { readonly row: LetterRow }) {
   const trpc = useTRPC();
   const query = useLiveQuery(trpc.deadLetters.get.queryOptions({ id: row.id }), {
@@ -142,7 +142,6 @@ function Pane(props: {
   );
 }
 
-/** How many values were taken out of what is shown. */
 export function Redacted({ count }: { readonly count: number }) {
   return <Chip glyph="lock">{count} redacted</Chip>;
 }

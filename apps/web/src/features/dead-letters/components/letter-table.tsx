@@ -9,18 +9,17 @@ import { machineWords, resolutionWords, splitTitle } from "../letter-words.ts";
 import type { Chosen } from "../use-chosen.ts";
 import { currentSend, SendChip } from "./send-status.tsx";
 
-/** Beside the preview, which names the machine, the error needs the room. */
+/** Hides the machine column beside the preview, which already names the machine, to leave room for the error. */
 const MACHINE_HIDDEN = "max-narrow:hidden wide:max-huge:hidden";
 
-/** A letter of the list. */
 export type LetterRow = RouterOutputs["deadLetters"]["list"]["rows"][number];
 
-/** One row a letter; a click anywhere on it shows it beside, its box chooses it, its subject leads to it. */
+/** Clicking a row previews it, its checkbox selects it for bulk actions, and its subject links to its page. */
 export function LetterTable(props: {
   readonly rows: readonly LetterRow[];
   readonly rowProps: (id: string) => { readonly "data-row": string; readonly selected: boolean };
   readonly onSelect: (id: string) => void;
-  /** Undefined for whoever may do nothing with letters. */
+  /** Undefined if the user is not allowed any bulk action. */
   readonly chosen: Chosen | undefined;
 }) {
   const { rows, rowProps, onSelect, chosen } = props;

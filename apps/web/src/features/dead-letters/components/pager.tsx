@@ -3,11 +3,11 @@ import type { UrlParams } from "@/lib/use-url-params.ts";
 import type { RouterOutputs } from "@/trpc/react.tsx";
 import { PageButtons } from "@/ui/page-buttons.tsx";
 
-/** From page to page. Pages begin after a letter, so that new ones do not push rows from one page to the next. */
+/** Uses cursor pagination, so that new dead letters do not shift rows between pages. */
 export function Pager(props: {
   readonly url: UrlParams;
   readonly page: RouterOutputs["deadLetters"]["list"] | undefined;
-  /** A held list may show other rows than its latest page has. */
+  /** While its updates are held back, the list may show different rows than the latest page. */
   readonly shownCount: number;
   readonly isFirst: boolean;
 }) {
@@ -16,7 +16,7 @@ export function Pager(props: {
   const next = page.nextCursor;
   return (
     <span className="ml-auto flex flex-none items-center gap-2">
-      <span title={page.lookedEnough ? LOOKED_ENOUGH : undefined}>
+      <span title={page.lookedEnough ? SEARCH_LIMIT_HINT : undefined}>
         {page.lookedEnough
           ? `${formatPlural(page.rows.length, "match", "matches")} among the next 20,000 dead letters`
           : `${formatCount(shownCount)} shown`}
@@ -32,5 +32,5 @@ export function Pager(props: {
   );
 }
 
-const LOOKED_ENOUGH =
+const SEARCH_LIMIT_HINT =
   "A subject filter searches this many dead letters at a time, newest first. Replaying all matches includes the older ones too.";

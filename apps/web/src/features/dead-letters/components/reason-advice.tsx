@@ -8,7 +8,7 @@ type Letter = Pick<
   "reason" | "resolvedAt" | "consumer" | "subject" | "call" | "instance"
 >;
 
-/** What to do about an open dead letter for which a retry is not the answer; nothing for any other. */
+/** Advice for an open dead letter that a retry would not fix. Renders nothing for others. */
 export function ReasonAdvice(props: { readonly letter: Letter; readonly mayOperate: boolean }) {
   const { reason, resolvedAt, consumer, subject, call, instance } = props.letter;
   if (resolvedAt !== null) return null;

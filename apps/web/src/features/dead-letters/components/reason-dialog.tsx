@@ -4,7 +4,7 @@ import { Button } from "@/ui/button.tsx";
 import { Dialog, DialogFooter } from "@/ui/dialog.tsx";
 import { ReasonField } from "@/ui/reason-field.tsx";
 
-/** Something that needs a reason and nothing else; what came of it stands in place of the form. Enter never confirms. */
+/** Confirms an action that needs only a reason. Its result replaces the form. Enter never confirms. */
 export function ReasonDialog(props: {
   readonly title: string;
   readonly sub?: string;
@@ -12,7 +12,7 @@ export function ReasonDialog(props: {
   readonly button: string;
   readonly isPending: boolean;
   readonly error: unknown;
-  /** Shown once it is done. */
+  /** Shown once the action has finished. */
   readonly result: ReactNode | undefined;
   readonly onConfirm: (reason: string) => void;
   readonly onClose: () => void;

@@ -41,7 +41,7 @@ const answer = (fields: Partial<CommandAnswer>): CommandAnswer => ({
   ...fields,
 });
 
-/** The card over a server that answers as told. */
+/** Renders the card against a fake server with the given responses. */
 const draw = (
   answers: Readonly<Record<string, (input: never) => CommandAnswer>>,
   permissions = RESPONDER,
@@ -58,10 +58,10 @@ const wouldBeProcessed = () => answer({ report: report({}) });
 
 afterEach(cleanup);
 
-vi.setConfig({ testTimeout: 60_000 }); // a slow machine is no failure
+vi.setConfig({ testTimeout: 60_000 }); // allow for slow machines
 
 describe("ReplayCard", () => {
-  it("says that the replay of an unknown outcome compensates, and does not retry", async () => {
+  it("explains that replaying an unknown outcome compensates instead of retrying", async () => {
     const checks = [{ name: "Compensation", ok: true, detail: "the call succeeded late" }];
     const effects = [{ kind: "action", src: "refund", ref: "compensate_charge" }];
     drawWithAnswers(
@@ -123,7 +123,7 @@ describe("ReplayCard", () => {
     });
   });
 
-  it("asks for one dry run when it opens, and replays only with a reason of one's own", async () => {
+  it("requests one dry run on opening, and replays only after the user enters a reason", async () => {
     const { callsOf } = draw({
       "deadLetters.dryRun": wouldBeProcessed,
       "deadLetters.replay": () => answer({ dryRun: false, report: report({ dryRun: false }) }),
@@ -161,7 +161,7 @@ describe("ReplayCard", () => {
     expect(screen.queryByText("Would be retried")).toBeNull();
   });
 
-  it("offers force only where it helps, and dry-runs with it before it replays with it", async () => {
+  it("offers force only when it would help, and repeats the dry run with force before replaying", async () => {
     const detail = "version moved from 3 to 4";
     const refused = report({
       outcome: "refused",
@@ -191,7 +191,7 @@ describe("ReplayCard", () => {
     expect(screen.getByRole("button", { name: "Replay 1 dead letter" })).toBeDefined();
   });
 
-  it("says that it waits for a worker, and shows the answer when one has given it", async () => {
+  it("shows that it is waiting for a worker, then shows the worker's result", async () => {
     let worker: "absent" | "back" = "absent";
     draw({
       "deadLetters.dryRun": () => answer({ status: "waiting", finishedAt: undefined }),
@@ -204,18 +204,18 @@ describe("ReplayCard", () => {
     expect(screen.getByText("Waiting for the dry run.")).toBeDefined();
 
     worker = "back";
-    window.dispatchEvent(new Event("visibilitychange")); // reads again at once, as a hint would make it
+    window.dispatchEvent(new Event("visibilitychange")); // triggers an immediate refetch, as a notification would
     await waitFor(() => screen.getByText("Would be processed"));
   });
 
-  it("lets people look who may do no more, and asks nothing for them", async () => {
+  it("is read-only for viewers, and sends no dead-letter requests for them", async () => {
     const { calls } = draw({}, ["view"]);
     await screen.findByText("The role responder is read-only.");
     expect(screen.queryByRole("textbox")).toBeNull();
     expect(calls.filter(({ path }) => path.startsWith("deadLetters"))).toEqual([]);
   });
 
-  it("does not say that nothing was asked for where the console did not answer, and keeps the reason", async () => {
+  it("does not report a network failure as a rejection, and keeps the reason", async () => {
     draw({
       "deadLetters.dryRun": wouldBeProcessed,
       "deadLetters.replay": () => {
@@ -231,7 +231,7 @@ describe("ReplayCard", () => {
     expect(reason()).toHaveProperty("value", "mail v4 is out");
   });
 
-  it("says what the server said where it refused", async () => {
+  it("shows the server's message when it rejects the replay", async () => {
     draw({
       "deadLetters.dryRun": wouldBeProcessed,
       "deadLetters.replay": () => {
@@ -245,7 +245,7 @@ describe("ReplayCard", () => {
     expect(failed.closest("[role=alert]")?.textContent).toContain("The dead letter is resolved.");
   });
 
-  it("takes no resolution while a replay is under way, and keeps that in sight", async () => {
+  it("disables resolving while a replay is in flight, and keeps the replay's status visible", async () => {
     const waiting = { status: "waiting", finishedAt: undefined } as const;
     draw({
       "deadLetters.dryRun": wouldBeProcessed,

@@ -23,10 +23,10 @@ type Letter = RouterOutputs["deadLetters"]["get"];
 /** In one column, the card comes first and fits the screen, so that the verdict and the reason field are both in view. */
 const FIRST_WHEN_STACKED = "max-drawer:order-first max-drawer:max-h-[max(28rem,100dvh-15rem)]";
 
-/** The dry run, and under it the replay: always together. */
+/** The replay form, always shown below its dry run. */
 export function ReplayCard(props: {
   readonly letter: Letter;
-  /** What the person may do; undefined until it is known. */
+  /** The user's permissions; undefined while they load. */
   readonly permissions: readonly string[] | undefined;
   readonly roleName: string | undefined;
 }) {
@@ -98,7 +98,7 @@ export function ReplayCard(props: {
   );
 }
 
-/** Only an envelope or an imported message can be sent with other data. */
+/** Only an envelope or an imported message can be replayed with edited data. */
 function isEditable({ source, envelope, resolvedAt }: Letter): boolean {
   return ["envelope", "external"].includes(source) && envelope !== null && resolvedAt === null;
 }

@@ -18,44 +18,44 @@ import type { DryRun } from "../use-dry-run.ts";
 
 type Letter = RouterOutputs["deadLetters"]["get"];
 
-const WAYS = [
+const ACTIONS = [
   { value: "replay", label: "Replay" },
   { value: "resolve", label: "Resolve without a replay" },
 ] as const;
 
-const IMPORTED_WAYS = [
+const IMPORTED_ACTIONS = [
   { value: "replay", label: "Replay" },
   { value: "resolve", label: "Resolve" },
   { value: "put-back", label: "Put back" },
 ] as const;
 
-type Way = (typeof IMPORTED_WAYS)[number]["value"];
+type Action = (typeof IMPORTED_ACTIONS)[number]["value"];
 
 const IMPORTED_HINTS = {
   replay: "Sends the original bytes. A second replay would send them again.",
   resolve: "Nothing is sent. The dead letter is closed.",
   "put-back": "Returns the message to its dead-letter queue. The source must be paused.",
-} satisfies Record<Way, string>;
+} satisfies Record<Action, string>;
 
-interface ReplayLook {
+interface ReplayButtonSpec {
   readonly kind: "danger" | "plain";
   readonly label: string;
   readonly hint: string;
 }
 
-const REPLAY: ReplayLook = {
+const REPLAY: ReplayButtonSpec = {
   kind: "danger",
   label: "Replay 1 dead letter",
   hint: "Replays the original bytes with the same id; a second replay has no effect.",
 };
 
-const REPLAY_BY_REASON: Readonly<Record<string, ReplayLook>> = {
+const REPLAY_BY_REASON: Readonly<Record<string, ReplayButtonSpec>> = {
   unknown_outcome: {
     kind: "danger",
     label: "Run the compensation",
     hint: "Its success resolves the dead letter.",
   },
-  // Not the main action: that is to supply the result.
+  // Styled as secondary, because the recommended action is to supply the result.
   unstorable_result: {
     kind: "plain",
     label: "Call the service again",
@@ -64,7 +64,7 @@ const REPLAY_BY_REASON: Readonly<Record<string, ReplayLook>> = {
   unused_event: { ...REPLAY, hint: "Delivers the event to the instance again." },
 };
 
-/** A reason, and the button that cannot be taken back. Enter never confirms. */
+/** The reason field and the button for an irreversible action. Enter never confirms. */
 export function ReplayForm(props: {
   readonly letter: Letter;
   readonly dryRun: DryRun;
@@ -73,20 +73,20 @@ export function ReplayForm(props: {
 }) {
   const { letter, dryRun, mayResolve, reasonRef } = props;
   const trpc = useTRPC();
-  const [way, setWay] = useState<Way>("replay");
+  const [way, setWay] = useState<Action>("replay");
   const [reason, setReason] = useState("");
   const [outcome, focusOutcome] = useFocusPlace();
   const replay = useMutation(trpc.deadLetters.replay.mutationOptions());
   const resolve = useMutation(trpc.deadLetters.resolve.mutationOptions());
   const putBack = useMutation(trpc.deadLetters.putBack.mutationOptions());
   const isImported = letter.source === "external";
-  const look = REPLAY_BY_REASON[letter.reason] ?? REPLAY;
-  const [asked, setAsked] = useState(way); // what was had done last, whatever is looked at since
-  const last = { replay, resolve, "put-back": putBack }[asked];
+  const button = REPLAY_BY_REASON[letter.reason] ?? REPLAY;
+  const [submitted, setSubmitted] = useState(way); // the last submitted action, regardless of which is selected now
+  const last = { replay, resolve, "put-back": putBack }[submitted];
   const answer = useCommand(letter.id, last.data);
   const isUnderWay = last.isPending || (answer !== undefined && !hasEnded(answer));
   const hasFailedAgain =
-    asked === "replay" &&
+    submitted === "replay" &&
     closesLetter(answer) &&
     letter.replay?.state === "failed-again" &&
     answer !== undefined &&
@@ -95,7 +95,7 @@ export function ReplayForm(props: {
   const obstacle = replayObstacle({ way, reason, dryRun, isUnderWay });
   const start = () => {
     focusOutcome();
-    setAsked(way);
+    setSubmitted(way);
     if (way === "replay") replay.mutate({ id: letter.id, reason, force: dryRun.force });
     else if (way === "put-back") putBack.mutate({ id: letter.id, reason, dryRun: false });
     else resolve.mutate({ id: letter.id, reason });
@@ -120,7 +120,7 @@ export function ReplayForm(props: {
             <Segmented
               label="Action"
               value={way}
-              options={isImported ? IMPORTED_WAYS : WAYS}
+              options={isImported ? IMPORTED_ACTIONS : ACTIONS}
               onChange={setWay}
               fill
               className="mb-2.5"
@@ -131,12 +131,12 @@ export function ReplayForm(props: {
           <div className="mt-2.5 flex items-center gap-2.5 max-narrow:flex-wrap">
             {way === "replay" ? (
               <Button
-                kind={look.kind}
+                kind={button.kind}
                 glyph="replay"
                 disabled={obstacle !== undefined}
                 onClick={start}
               >
-                {look.label}
+                {button.label}
               </Button>
             ) : (
               <Button glyph="check" disabled={obstacle !== undefined} onClick={start}>
@@ -146,7 +146,7 @@ export function ReplayForm(props: {
             <span className="text-12 leading-4 text-ink-3">
               {obstacle ??
                 (isImported ? IMPORTED_HINTS[way] : undefined) ??
-                (way === "replay" ? look.hint : "Nothing is sent. The dead letter is closed.")}
+                (way === "replay" ? button.hint : "Nothing is sent. The dead letter is closed.")}
             </span>
           </div>
         </>
@@ -157,12 +157,12 @@ export function ReplayForm(props: {
 
 const CLOSING = new Set(["processed", "duplicate"]);
 
-/** Whether a command closed its letter, which the letter itself says a moment later. */
+/** Whether a command resolved its dead letter. The dead letter's own query reflects that slightly later. */
 function closesLetter(answer: CommandAnswer | undefined): boolean {
   return answer?.status === "done" && CLOSING.has(answer.report?.outcome ?? "");
 }
 
-/** Only where it can help: it lifts what the dry run was refused for, and the dry run is asked again with it. */
+/** Offered only if force would override the dry run's refusal. Toggling it repeats the dry run. */
 function Force({ dryRun }: { readonly dryRun: DryRun }) {
   const report = dryRun.answer?.report;
   if (!dryRun.force && !(report && isForcible(report))) return null;
@@ -176,7 +176,6 @@ function Force({ dryRun }: { readonly dryRun: DryRun }) {
   );
 }
 
-/** What came of it, in place. */
 function Result(props: {
   readonly answer: CommandAnswer | undefined;
   readonly isPending: boolean;

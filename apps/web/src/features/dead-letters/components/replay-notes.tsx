@@ -9,7 +9,7 @@ import { currentSend } from "./send-status.tsx";
 
 type Letter = RouterOutputs["deadLetters"]["get"];
 
-/** That nothing is left to do; nothing for a letter that is open. */
+/** Shows how a dead letter was resolved. Renders nothing for an open one. */
 export function Resolved({ letter }: { readonly letter: Letter }) {
   if (letter.resolvedAt === null) return null;
   const send = currentSend(letter);
@@ -33,13 +33,13 @@ export function Resolved({ letter }: { readonly letter: Letter }) {
   );
 }
 
-/** Resolutions that do not mean that the work was done. */
+/** Notes for resolutions that do not guarantee that the work was completed. */
 const NEXT_STEPS: Readonly<Record<string, string>> = {
   "retried elsewhere": "This dead letter reopens if the job fails again.",
   "removed elsewhere": "The job is no longer in its queue, and may never have completed.",
 };
 
-/** Whose role looks and no more. */
+/** Shown to users with a read-only role. */
 export function NotAllowed({ roleName }: { readonly roleName: string | undefined }) {
   return (
     <Note kind="info" className="m-3.5" title={`The role ${roleName ?? "you have"} is read-only.`}>

@@ -18,7 +18,7 @@ import {
 } from "../report-words.ts";
 import { DeliveryView } from "./delivery-view.tsx";
 
-/** The story of a replay: what changes, what would be called and published, what was looked at. */
+/** A replay's report: state changes, service calls, published events and checks. */
 export function ReportView(props: { readonly report: Report; readonly waiting: number }) {
   const { report, waiting } = props;
   const branches = branchLines(report);
@@ -142,7 +142,7 @@ function factsOf(report: Report): (readonly [string, ReactNode])[] {
   ];
 }
 
-/** From where to where, drawn as the chart draws it: the state it is in, the way, and the state it would reach. */
+/** Draws the current state, the transition and the resulting state in the chart's style. */
 function StateChange(
   props: NonNullable<ReturnType<typeof stateChangeOf>> & {
     readonly event: string | undefined;

@@ -5,7 +5,7 @@ import { drawWithAnswers } from "@/trpc/testing/draw-with-answers.tsx";
 import { ResumeCard } from "./resume-card.tsx";
 
 type Letter = RouterOutputs["deadLetters"]["get"];
-type Order = { readonly dryRun: boolean; readonly revision?: number };
+type ResumeInput = { readonly dryRun: boolean; readonly revision?: number };
 
 const LETTER = {
   id: "l-1",
@@ -41,7 +41,7 @@ const answer = (fields: object) => ({
   report: undefined,
   ...fields,
 });
-const done = ({ dryRun }: Order) => answer({ dryRun, report: report(dryRun) });
+const done = ({ dryRun }: ResumeInput) => answer({ dryRun, report: report(dryRun) });
 
 function Card({ letter = LETTER }: { readonly letter?: Letter }) {
   const permissions = ["view", "dryRun", "operate", "resolve"];
@@ -57,10 +57,10 @@ const giveReason = () =>
 
 afterEach(cleanup);
 
-vi.setConfig({ testTimeout: 60_000 }); // a slow machine is no failure
+vi.setConfig({ testTimeout: 60_000 }); // allow for slow machines
 
 describe("ResumeCard", () => {
-  it("resumes from the revision that was rehearsed and from no other", async () => {
+  it("resumes only from the revision that the dry run used", async () => {
     const { callsOf } = drawWithAnswers(<Card />, { "operations.resume": done });
     await screen.findByText("Would be processed");
     giveReason();
@@ -75,13 +75,13 @@ describe("ResumeCard", () => {
     await waitFor(() => expect(resume().disabled).toBe(false));
     fireEvent.click(resume());
     await screen.findByText("Processed.");
-    const [, , real] = callsOf("operations.resume").map(({ input }) => input as Order);
+    const [, , real] = callsOf("operations.resume").map(({ input }) => input as ResumeInput);
     expect(real).toMatchObject({ dryRun: false, revision: 3 });
   });
 
-  it("says that a command failed where the worker gave no report", async () => {
+  it("reports a failed command when the worker returns no report", async () => {
     drawWithAnswers(<Card />, {
-      "operations.resume": ({ dryRun }: Order) =>
+      "operations.resume": ({ dryRun }: ResumeInput) =>
         dryRun ? done({ dryRun }) : answer({ dryRun, status: "failed" }),
     });
     await screen.findByText("Would be processed");
@@ -90,12 +90,12 @@ describe("ResumeCard", () => {
     expect(await screen.findByText("The command failed.")).toBeDefined();
   });
 
-  it("says that a dry run failed where the worker gave no report", async () => {
+  it("reports a failed dry run when the worker returns no report", async () => {
     drawWithAnswers(<Card />, { "operations.resume": () => answer({ status: "failed" }) });
     expect(await screen.findByText("The dry run failed.")).toBeDefined();
   });
 
-  it("keeps in sight what came of it once the letter is resolved by it, and drops the dry run", async () => {
+  it("keeps showing the result after it resolves the dead letter, and hides the dry run", async () => {
     const { draw } = drawWithAnswers(<Card />, { "operations.resume": done });
     await screen.findByText("Would be processed");
     giveReason();

@@ -25,15 +25,18 @@ import { ReportView } from "./report-view.tsx";
 
 type Letter = RouterOutputs["deadLetters"]["get"];
 
-const WAYS = [
+const ACTIONS = [
   { value: "resume", label: "Resume the instance" },
   { value: "resolve", label: "Resolve without resuming" },
 ] as const;
 
-/** A letter of a chart state has no envelope to replay: its instance is resumed, from right before the failure or an earlier step. */
+/**
+ * A dead letter from a chart state has no envelope to replay. Instead, its instance is resumed from just before the
+ * failure or from an earlier step.
+ */
 export function ResumeCard(props: {
   readonly letter: Letter;
-  /** What the person may do; undefined until it is known. */
+  /** The user's permissions; undefined while they load. */
   readonly permissions: readonly string[] | undefined;
   readonly roleName: string | undefined;
 }) {
@@ -43,7 +46,7 @@ export function ResumeCard(props: {
   const [revision, setRevision] = useState("");
   const dry = useResume(letter, true);
   const reason = useRef<HTMLTextAreaElement>(null);
-  const from = revisionOf(revision);
+  const from = parseRevision(revision);
   const { run } = dry;
   const ask = () => run({ revision: from.value });
   const isWanted = isOpen && may("operate");
@@ -88,7 +91,7 @@ export function ResumeCard(props: {
 }
 
 function DryRun({ dry, letter }: { readonly dry: Resume; readonly letter: Letter }) {
-  // What would have come of it is no news of a letter that is dealt with.
+  // A dry run is irrelevant once the dead letter is resolved.
   if (letter.resolvedAt !== null) return <Resolved letter={letter} />;
   if (dry.error !== null && dry.error !== undefined) {
     return (
@@ -126,8 +129,8 @@ interface Revision {
   readonly fits: boolean;
 }
 
-/** A revision as it was typed; empty for right before the failure. */
-function revisionOf(text: string): Revision {
+/** Parses the revision field. Empty means just before the failure. */
+function parseRevision(text: string): Revision {
   if (text.trim() === "") return { value: undefined, fits: true };
   const value = Number(text);
   return { value, fits: Number.isSafeInteger(value) && value >= 1 };
@@ -145,7 +148,7 @@ function ResumeForm(props: {
   const { letter, dry, revision, setRevision, from, mayResolve, reasonRef } = props;
   const trpc = useTRPC();
   const [way, setWay] = useState<"resume" | "resolve">("resume");
-  const [asked, setAsked] = useState(way); // what was had done last, whatever is looked at since
+  const [submitted, setSubmitted] = useState(way); // the last submitted action, regardless of which is selected now
   const [reason, setReason] = useState("");
   const [outcome, focusOutcome] = useFocusPlace();
   const real = useResume(letter, false);
@@ -153,14 +156,14 @@ function ResumeForm(props: {
   const resolution = useCommand(letter.id, resolve.data);
   const isResolving = resolve.isPending || (resolution !== undefined && !hasEnded(resolution));
   const isUnderWay = real.isRunning || isResolving;
-  const obstacle = obstacleOf({ way, reason, dry, from, isUnderWay });
-  const error = asked === "resume" ? real.error : resolve.error;
-  const answer = asked === "resume" ? real.answer : resolution;
+  const obstacle = disabledReason({ way, reason, dry, from, isUnderWay });
+  const error = submitted === "resume" ? real.error : resolve.error;
+  const answer = submitted === "resume" ? real.answer : resolution;
   const isOpen = letter.resolvedAt === null;
   if (!isOpen && !isUnderWay && answer === undefined && !error) return null;
   const start = () => {
     focusOutcome();
-    setAsked(way);
+    setSubmitted(way);
     if (way === "resume") real.run({ revision: from.value, reason });
     else resolve.mutate({ id: letter.id, reason });
   };
@@ -173,14 +176,14 @@ function ResumeForm(props: {
       {error !== null && error !== undefined && (
         <NotDone className="mb-2.5" title="The request was rejected." error={error} />
       )}
-      {answer && <Came way={asked} answer={answer} report={real.report} />}
+      {answer && <CommandResult way={submitted} answer={answer} report={real.report} />}
       {isOpen && (
         <>
           {mayResolve && (
             <Segmented
               label="Action"
               value={way}
-              options={WAYS}
+              options={ACTIONS}
               onChange={setWay}
               fill
               className="mb-2.5"
@@ -218,11 +221,11 @@ function ResumeForm(props: {
   );
 }
 
-/** What came of it, in place; also if that is nothing, or nothing yet. */
-function Came(props: {
+/** The command's result, including when it is pending or has no report. */
+function CommandResult(props: {
   readonly way: "resume" | "resolve";
   readonly answer: Pick<CommandAnswer, "status" | "requestedAt" | "finishedAt">;
-  /** Of resuming. */
+  /** Only a resume has a report. */
   readonly report: Resume["report"];
 }) {
   const { way, answer, report } = props;
@@ -260,7 +263,7 @@ function Came(props: {
   );
 }
 
-function obstacleOf(form: {
+function disabledReason(form: {
   readonly way: "resume" | "resolve";
   readonly reason: string;
   readonly dry: Resume;

@@ -9,7 +9,7 @@ export function currentSend({ replay, resolution }: Letter): Letter["replay"] {
   return [null, "replayed", "covered"].includes(resolution) ? replay : undefined;
 }
 
-/** Sent, failed again or not seen again. */
+/** The status of an imported message's replay: sent, failed again or not seen again. */
 export function SendChip({ send }: { readonly send: NonNullable<Letter["replay"]> }) {
   return (
     <span title={send.detail} className="inline-flex">

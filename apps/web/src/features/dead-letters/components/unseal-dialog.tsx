@@ -3,7 +3,10 @@ import { useTRPC } from "@/trpc/react.tsx";
 import { JsonView } from "@/ui/json-view.tsx";
 import { ReasonDialog } from "./reason-dialog.tsx";
 
-/** Masked fields as they were sent: only here, only while this is open, and the audit says who saw which. */
+/**
+ * Shows the original values of masked fields, only while the dialog is open. The audit log records who saw which
+ * fields.
+ */
 export function UnsealDialog(props: {
   readonly letterId: string;
   readonly redacted: number;
@@ -11,7 +14,7 @@ export function UnsealDialog(props: {
 }) {
   const { letterId, redacted, onClose } = props;
   const trpc = useTRPC();
-  // Nothing of it is kept after the dialog is closed.
+  // `gcTime: 0` removes the unsealed values from the cache when the dialog closes.
   const unseal = useMutation(trpc.deadLetters.unseal.mutationOptions({ gcTime: 0 }));
   return (
     <ReasonDialog

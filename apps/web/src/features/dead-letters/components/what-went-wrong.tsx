@@ -17,7 +17,7 @@ type LetterError = Letter["errors"][number];
 
 const TICKS_MAX = 20;
 
-/** The error that ended it, those before it, and how often it was tried. */
+/** The final error, the earlier errors and the attempts. */
 export function WhatWentWrong({ letter }: { readonly letter: Letter }) {
   const { errors, reason, openOfCause, fingerprint, occurrences } = letter;
   const last = errors.at(-1);
@@ -40,7 +40,7 @@ export function WhatWentWrong({ letter }: { readonly letter: Letter }) {
           href={paths.deadLetters({ cause: fingerprint })}
           className="pr-1.5 text-12 font-medium text-ink-2 hover:text-ink"
         >
-          {shareWords(openOfCause)} this cause
+          {describeSameCause(openOfCause)} this cause
         </Link>
       </CardHeader>
       <div
@@ -73,7 +73,7 @@ export function WhatWentWrong({ letter }: { readonly letter: Letter }) {
   );
 }
 
-function shareWords(open: number): string {
+function describeSameCause(open: number): string {
   if (open === 0) return "no open dead letter has";
   return open === 1 ? "1 open dead letter has" : `${formatPlural(open, "open dead letter")} share`;
 }
@@ -116,7 +116,7 @@ function ErrorOrigin({ error, letter }: { readonly error: LetterError; readonly 
   );
 }
 
-/** The errors before the last one, each text once. */
+/** The distinct errors before the last one. */
 function EarlierErrors({ errors }: { readonly errors: readonly LetterError[] }) {
   const last = errors.at(-1);
   const texts = errors
@@ -162,7 +162,7 @@ function Attempts({ letter }: { readonly letter: Letter }) {
       >
         {Array.from({ length: shown }, (_, at) => (
           <i
-            // biome-ignore lint/suspicious/noArrayIndexKey: an attempt is its place
+            // biome-ignore lint/suspicious/noArrayIndexKey: attempts have no identity other than their position
             key={at}
             className="grid h-4.5 flex-1 place-items-center rounded-[3px] bg-red-tint text-red inset-ring inset-ring-red-line"
           >

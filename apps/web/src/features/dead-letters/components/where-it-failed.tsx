@@ -15,7 +15,7 @@ interface WhereProps {
   readonly renderChart: (chart: LetterChart) => ReactNode;
 }
 
-/** The chart at the failure: where the instance stood, and what did not get there. */
+/** The chart at the time of the failure, with the active state and the failed transition. */
 export function WhereItFailed({ letter, renderChart }: WhereProps) {
   const { machineId, machineVersion, chartId, subject, instance } = letter;
   return (
@@ -68,7 +68,7 @@ function Marked({ letter, chart, renderChart }: WhereProps & { readonly chart: C
     trpc.instances.history.queryOptions({
       machineId,
       subject: letter.subject,
-      before: (letter.revision ?? 0) + 1, // what came after the letter is not looked at
+      before: (letter.revision ?? 0) + 1, // exclude steps after the failure
     }),
   );
   const past = history.data;
