@@ -13,7 +13,7 @@ import {
   ingestHostileRequests,
 } from "@/server/testing/hostile-flow.ts";
 import { readEnvelope, readLetter } from "@/server/testing/hostile-reads.ts";
-import { dangersIn, drawStill } from "@/trpc/testing/draw-still.tsx";
+import { findInjectionRisks, renderStaticHtml } from "@/trpc/testing/render-static-html.tsx";
 
 vi.mock("next/navigation", () => ({
   useRouter: () => ({ push: () => {} }),
@@ -110,7 +110,7 @@ function createPageCheck() {
     counts,
     check(html: string, input: unknown): void {
       expect(html).not.toMatch(/Loading the (envelope|dead letter)/);
-      expect(dangersIn(html), JSON.stringify(input).slice(0, 2_000)).toEqual([]);
+      expect(findInjectionRisks(html), JSON.stringify(input).slice(0, 2_000)).toEqual([]);
       counts.shown += 1;
       if (html.includes("__pwned")) counts.withMarkup += 1;
     },
@@ -120,8 +120,8 @@ function createPageCheck() {
 async function renderEnvelope(envelope: Envelope, position: number): Promise<string> {
   const view = await readEnvelope(envelope, position);
   const { id, correlationId } = view;
-  return drawStill(
-    <EnvelopeDock id={id} correlationId={correlationId} deeds={[]} />,
+  return renderStaticHtml(
+    <EnvelopeDock id={id} correlationId={correlationId} activity={[]} />,
     (cache, trpc) =>
       cache.setQueryData(
         trpc.envelopes.get.queryKey({ id, correlationId: correlationId }),
@@ -132,7 +132,7 @@ async function renderEnvelope(envelope: Envelope, position: number): Promise<str
 
 async function renderLetter(state: Parameters<typeof readLetter>[0]): Promise<string> {
   const letter = await readLetter(state);
-  return drawStill(<LetterPage id={letter.id} renderChart={() => null} />, (cache, trpc) => {
+  return renderStaticHtml(<LetterPage id={letter.id} renderChart={() => null} />, (cache, trpc) => {
     cache.setQueryData(trpc.deadLetters.get.queryKey({ id: letter.id }), letter as never);
     cache.setQueryData(trpc.session.me.queryKey(), ADMIN as never);
   });

@@ -14,10 +14,10 @@ import { JobsPage } from "@/features/replay-jobs/jobs-page.tsx";
 import { sentence } from "@/lib/sentence.ts";
 import {
   type Answers,
-  drawWithAnswers,
+  NEVER_RESPONDS,
   refusal,
-  SILENCE,
-} from "@/trpc/testing/draw-with-answers.tsx";
+  renderWithMockServer,
+} from "@/trpc/testing/render-with-mock-server.tsx";
 
 vi.mock("next/navigation", () => ({
   useRouter: () => ({ push: () => {} }),
@@ -50,9 +50,9 @@ afterEach(cleanup);
 
 describe.each(PAGES)("the page that loads %s", (what, page, empty) => {
   it("shows a loading state until the server answers", async () => {
-    drawWithAnswers(
+    renderWithMockServer(
       page,
-      answerAll(() => SILENCE),
+      answerAll(() => NEVER_RESPONDS),
     );
     expect(await screen.findAllByText(`Loading ${what}`)).not.toEqual([]);
     expect(screen.queryByText(empty)).toBeNull();
@@ -62,7 +62,7 @@ describe.each(PAGES)("the page that loads %s", (what, page, empty) => {
     const fail = () => {
       throw refusal("INTERNAL_SERVER_ERROR", "the database did not answer");
     };
-    drawWithAnswers(page, answerAll(fail));
+    renderWithMockServer(page, answerAll(fail));
     expect(await screen.findAllByText(`${sentence(what)} could not be loaded`)).not.toEqual([]);
     expect(screen.queryByText(`Loading ${what}`)).toBeNull();
     expect(screen.queryByText(empty)).toBeNull();

@@ -21,7 +21,7 @@ export function letterRangeOf(range: ChartRange): Exclude<ChartRange, "15m" | "1
 }
 
 /** Parse a range from the URL, or return `fallback` if it is invalid. */
-export function chartRangeOf<Usual extends ChartRange | undefined>(
+export function chartRangeOf<Fallback extends ChartRange | undefined>(
   text: string | undefined,
   fallback: Fallback,
 ): ChartRange | Fallback {

@@ -1,5 +1,5 @@
 import { describe, expect, it } from "vitest";
-import { cutMiddle } from "./cut-middle.ts";
+import { elideMiddle } from "./elide-middle.ts";
 import { formatAge, formatCountdown, formatDuration } from "./format-duration.ts";
 import {
   formatBytes,
@@ -84,8 +84,8 @@ describe("numbers and ids", () => {
   });
 
   it("are elided in the middle only if long", () => {
-    expect(cutMiddle("0198c6f1-2a5c-7d40-9f0e-44c1d1a0b6e3")).toBe("0198c6f1…b6e3");
-    expect(cutMiddle("c-7f31e0")).toBe("c-7f31e0");
+    expect(elideMiddle("0198c6f1-2a5c-7d40-9f0e-44c1d1a0b6e3")).toBe("0198c6f1…b6e3");
+    expect(elideMiddle("c-7f31e0")).toBe("c-7f31e0");
   });
 });
 

@@ -1,7 +1,7 @@
 /** Above this many items, starting a job requires typing their count. */
 export const TYPED_ABOVE = 100;
 /** A dry run must cover this many items, or all if there are fewer, before the job can start. */
-export const REHEARSED_MIN = 1_000;
+export const DRY_RUN_ITEMS_MIN = 1_000;
 
 interface Numbers {
   readonly canary: number;
@@ -11,7 +11,7 @@ interface Numbers {
 }
 
 /** Parse the pacing fields of the job form. Returns undefined if any is invalid. The server enforces the limits. */
-export function numbersOf(pace: {
+export function parseJobPacing(pace: {
   readonly canary: string;
   readonly rate: string;
   readonly pauseAt: string;

@@ -10,7 +10,7 @@ export const REPLAY_OUTCOMES = {
 } as const satisfies Readonly<Record<string, { readonly dry: string; readonly real: string }>>;
 
 /** The number of a job's items that have finished, with any outcome. */
-export function endedOf(job: {
+export function countFinishedItems(job: {
   readonly letters: number;
   readonly open: number;
   readonly waiting: number;

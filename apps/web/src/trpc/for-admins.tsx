@@ -3,7 +3,7 @@
 import type { ReactNode } from "react";
 import { EmptyState } from "@/ui/empty-state.tsx";
 import { QueryView } from "./query-view.tsx";
-import { useMay, useMe } from "./use-me.ts";
+import { useHasPermission, useMe } from "./use-me.ts";
 
 /**
  * Renders its children if the user has `permission` (default: administer), and otherwise explains whom to ask. The
@@ -32,5 +32,5 @@ export function ForAdmins(props: {
 
 /** An action beside a page's title that only admins see. */
 export function AdminAction({ children }: { readonly children: ReactNode }) {
-  return useMay("administer") ? children : null;
+  return useHasPermission("administer") ? children : null;
 }

@@ -2,12 +2,12 @@ import type { TRPCClient } from "@trpc/client";
 import type { LiveFilter, LiveHint } from "@/server/live/live-filter.ts";
 import type { AppRouter } from "@/server/trpc/router.ts";
 import {
+  changeLabels,
   concerns,
   type LiveState,
+  mergeLiveNotifications,
   unionOfFilters,
-  unionOfHints,
   type Watcher,
-  wordsOfHint,
 } from "./live-store.ts";
 
 const REFILTER_MS = 50; // debounce, so that components that mount together open one stream
@@ -60,8 +60,8 @@ export function createLiveConnection(client: TRPCClient<AppRouter>): LiveConnect
   }
 
   function hold(hint: LiveHint): void {
-    held = held ? unionOfHints(held, hint) : hint;
-    const words = wordsOfHint(held);
+    held = held ? mergeLiveNotifications(held, hint) : hint;
+    const words = changeLabels(held);
     if (words.join() === waiting.join()) return;
     waiting = words;
     notifyStateListeners();

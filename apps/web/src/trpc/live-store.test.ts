@@ -1,6 +1,6 @@
 import { describe, expect, it } from "vitest";
 import type { LiveHint } from "@/server/live/live-filter.ts";
-import { concerns, unionOfFilters, unionOfHints, wordsOfHint } from "./live-store.ts";
+import { changeLabels, concerns, mergeLiveNotifications, unionOfFilters } from "./live-store.ts";
 
 const hint: LiveHint = {
   everything: false,
@@ -50,16 +50,16 @@ describe("concerns", () => {
 
 describe("buffered changes", () => {
   it("have readable labels, and none if nothing is known to have changed", () => {
-    expect(wordsOfHint({ ...hint, again: true })).toEqual([]);
-    expect(wordsOfHint({ ...hint, anyInstance: true, deadLetters: true })).toEqual([
+    expect(changeLabels({ ...hint, again: true })).toEqual([]);
+    expect(changeLabels({ ...hint, anyInstance: true, deadLetters: true })).toEqual([
       "instances",
       "dead letters",
     ]);
-    expect(wordsOfHint({ ...hint, everything: true, audit: true })).toEqual(["everything"]);
+    expect(changeLabels({ ...hint, everything: true, audit: true })).toEqual(["everything"]);
   });
 
   it("are merged without duplicates", () => {
-    const both = unionOfHints(
+    const both = mergeLiveNotifications(
       { ...hint, instances: ["a/1", "a/2"], audit: true },
       { ...hint, instances: ["a/2", "a/3"], workers: true },
     );

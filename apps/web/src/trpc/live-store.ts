@@ -41,7 +41,7 @@ export function concerns(hint: LiveHint, filter: LiveFilter): boolean {
 }
 
 /** Merge two notifications, for a paused page. */
-export function unionOfHints(one: LiveHint, other: LiveHint): LiveHint {
+export function mergeLiveNotifications(one: LiveHint, other: LiveHint): LiveHint {
   const names = (pick: (hint: LiveHint) => readonly string[]) => [
     ...new Set([...pick(one), ...pick(other)]),
   ];
@@ -61,7 +61,7 @@ export function unionOfHints(one: LiveHint, other: LiveHint): LiveHint {
 }
 
 /** Labels for the changes in a notification. Empty if it only asks for a refetch. */
-export function wordsOfHint(hint: LiveHint): readonly string[] {
+export function changeLabels(hint: LiveHint): readonly string[] {
   if (hint.everything) return ["everything"];
   const kinds = [
     ["instances", hint.anyInstance || hint.instances.length > 0],

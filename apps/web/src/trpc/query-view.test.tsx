@@ -2,9 +2,13 @@ import { keepPreviousData, useQuery } from "@tanstack/react-query";
 import { act, cleanup, fireEvent, screen } from "@testing-library/react";
 import { useState } from "react";
 import { afterEach, describe, expect, it, vi } from "vitest";
-import { answerOf, QueryView } from "./query-view.tsx";
+import { currentQueryData, QueryView } from "./query-view.tsx";
 import { useTRPC } from "./react.tsx";
-import { drawWithAnswers, refusal, SILENCE } from "./testing/draw-with-answers.tsx";
+import {
+  NEVER_RESPONDS,
+  refusal,
+  renderWithMockServer,
+} from "./testing/render-with-mock-server.tsx";
 
 afterEach(() => {
   cleanup();
@@ -22,7 +26,7 @@ function Names({ grows }: { readonly grows?: boolean }) {
       <button type="button" onClick={() => setCause("other")}>
         Other
       </button>
-      <p>known: {answerOf(query)?.assignee ?? "…"}</p>
+      <p>known: {currentQueryData(query)?.assignee ?? "…"}</p>
       <QueryView query={query} what="names" consequence="There may be some." grows={grows}>
         {({ assignee }) => <b>{assignee}</b>}
       </QueryView>
@@ -37,9 +41,9 @@ const answers = (other: () => unknown) => ({
 
 describe("QueryView", () => {
   it("shows the previous query's data only briefly while the next one loads", async () => {
-    drawWithAnswers(
+    renderWithMockServer(
       <Names />,
-      answers(() => SILENCE),
+      answers(() => NEVER_RESPONDS),
     );
     await screen.findByText("Mara");
     vi.useFakeTimers();
@@ -52,9 +56,9 @@ describe("QueryView", () => {
   });
 
   it("keeps the previous data while loading if grows is set", async () => {
-    drawWithAnswers(
+    renderWithMockServer(
       <Names grows />,
-      answers(() => SILENCE),
+      answers(() => NEVER_RESPONDS),
     );
     await screen.findByText("Mara");
     vi.useFakeTimers();
@@ -64,7 +68,7 @@ describe("QueryView", () => {
   });
 
   it("hides the previous rows if the new query fails", async () => {
-    drawWithAnswers(
+    renderWithMockServer(
       <Names />,
       answers(() => {
         throw refusal("INTERNAL_SERVER_ERROR", "the database did not answer");

@@ -79,7 +79,7 @@ function useHeldFor(is: boolean, ms: number): boolean {
 }
 
 /** The query's data, or undefined while it is placeholder data from another filter or page. */
-export function answerOf<Data>(query: UseQueryResult<Data, unknown>): Data | undefined {
+export function currentQueryData<Data>(query: UseQueryResult<Data, unknown>): Data | undefined {
   return query.isPlaceholderData ? undefined : query.data;
 }
 

@@ -27,7 +27,7 @@ const BATCH_MAX = 50; // the server's limit
 const ENDPOINT = "/api/trpc";
 
 /** Exempts a slow query from batching, so that it does not delay the others. */
-export const ASKED_ALONE = { context: { alone: true } } as const;
+export const UNBATCHED = { context: { alone: true } } as const;
 
 /** Provides queries, mutations and live updates. */
 export function DataProvider({ children }: { readonly children: ReactNode }) {

@@ -4,7 +4,7 @@ import { formatCount, formatPlural } from "@/lib/format-number.ts";
 import { paths } from "@/lib/paths.ts";
 import { Button } from "@/ui/button.tsx";
 import { Note } from "@/ui/note.tsx";
-import { NotDone } from "./not-done.tsx";
+import { MutationErrorNote } from "./mutation-error-note.tsx";
 import { messageOf } from "./query-view.tsx";
 import { type RouterOutputs, useTRPC } from "./react.tsx";
 import { useMe } from "./use-me.ts";
@@ -66,7 +66,11 @@ function Offer({ job: { id, letters }, className }: Props) {
         </Button>
       </div>
       {select.error && (
-        <NotDone className="mt-2" title="They could not be selected." error={select.error} />
+        <MutationErrorNote
+          className="mt-2"
+          title="They could not be selected."
+          error={select.error}
+        />
       )}
     </Note>
   );

@@ -9,6 +9,6 @@ export function useMe() {
 }
 
 /** Whether the user has a permission; false while that is unknown. The server enforces permissions regardless. */
-export function useMay(permission: Permission): boolean {
+export function useHasPermission(permission: Permission): boolean {
   return useMe().data?.permissions.includes(permission) ?? false;
 }

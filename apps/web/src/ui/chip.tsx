@@ -2,7 +2,14 @@ import type { ReactNode } from "react";
 import { cx } from "../lib/cx.ts";
 import { Glyph } from "./glyph.tsx";
 import type { GlyphName } from "./glyph-shapes.tsx";
-import { lookOf, STATES, type StateName, TONE_CHIP, TONE_TEXT, type Tone } from "./state-table.ts";
+import {
+  STATES,
+  type StateName,
+  stateStyle,
+  TONE_CHIP,
+  TONE_TEXT,
+  type Tone,
+} from "./state-table.ts";
 
 /** A small neutral label, such as a version, type or count. `outlined` marks a link, such as a subject. */
 export function Chip(props: {
@@ -65,7 +72,7 @@ export function StateChip(props: {
   readonly children?: ReactNode;
   readonly className?: string;
 }) {
-  const look = lookOf(props.state);
+  const look = stateStyle(props.state);
   return (
     <ToneChip tone={look.tone} glyph={look.glyph} className={props.className}>
       {props.children ?? look.label}

@@ -98,7 +98,7 @@ export function TextArea({
 }
 
 /** A compact date and time input with an inline label, for filters. */
-export function MomentInput({
+export function DateTimeInput({
   label,
   ...rest
 }: { readonly label: string } & InputHTMLAttributes<HTMLInputElement>) {

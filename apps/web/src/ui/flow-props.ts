@@ -11,7 +11,7 @@ export const READ_ONLY_FLOW = {
   proOptions: { hideAttribution: true },
 } as const;
 
-export const MINIMAP_LOOK = {
+export const MINIMAP_STYLE = {
   className: "m-2! overflow-hidden rounded-2 shadow-2",
   bgColor: "var(--surface)",
   maskColor: "color-mix(in srgb, var(--bg) 70%, transparent)",

@@ -1,7 +1,7 @@
 "use client";
 
-import { cutMiddle } from "../lib/cut-middle.ts";
 import { cx } from "../lib/cx.ts";
+import { elideMiddle } from "../lib/elide-middle.ts";
 import { COPY_WORDS, useCopy } from "../lib/use-copy.ts";
 import { Glyph } from "./glyph.tsx";
 
@@ -20,7 +20,7 @@ export function IdText(props: {
   readonly className?: string;
 }) {
   const { id, lengthMax, copy = true, className } = props;
-  const text = <span aria-hidden="true">{cutMiddle(id, lengthMax)}</span>;
+  const text = <span aria-hidden="true">{elideMiddle(id, lengthMax)}</span>;
   if (!copy) {
     return (
       <span title={id} className={cx("mono", className)}>

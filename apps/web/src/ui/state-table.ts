@@ -75,7 +75,7 @@ export const STATES = {
 
 export type StateName = keyof typeof STATES;
 
-export function lookOf(state: StateName): StateLook {
+export function stateStyle(state: StateName): StateLook {
   return STATES[state];
 }
 

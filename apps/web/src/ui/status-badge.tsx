@@ -4,7 +4,7 @@ import type { GlyphName } from "./glyph-shapes.tsx";
 import type { Tone } from "./state-table.ts";
 
 /** The colour and glyph of each status. Only success is green. */
-export const STATUS_LOOKS = {
+export const STATUS_STYLES = {
   held: { tone: "amber", glyph: "lock" },
   stuck: { tone: "amber", glyph: "st-stuck" },
   outcome_unknown: { tone: "red", glyph: "st-dead" },
@@ -25,7 +25,7 @@ export function StatusBadge(props: {
 }) {
   const { label, meaning } = STATUS_TEXTS[props.status];
   return (
-    <ToneChip {...STATUS_LOOKS[props.status]} title={meaning} className={props.className}>
+    <ToneChip {...STATUS_STYLES[props.status]} title={meaning} className={props.className}>
       {label}
     </ToneChip>
   );

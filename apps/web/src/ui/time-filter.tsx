@@ -2,7 +2,7 @@
 import { useState } from "react";
 import { type ExactRange, fieldValueOf, instantOfField } from "@/lib/time-range.ts";
 import { useTimeZone } from "@/lib/time-zone.ts";
-import { MomentInput, Select } from "./field.tsx";
+import { DateTimeInput, Select } from "./field.tsx";
 
 const EXACT = "exact";
 
@@ -46,7 +46,7 @@ export function TimeFilter(props: {
       </Select>
       {isExact &&
         (["from", "before"] as const).map((end) => (
-          <MomentInput
+          <DateTimeInput
             key={end}
             label={end === "from" ? "From" : "Before"}
             value={fieldValueOf(value[end], zone)}

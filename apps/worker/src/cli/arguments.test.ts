@@ -1,6 +1,6 @@
 import { readGolden } from "@sagascope/core/testing";
 import { describe, expect, it } from "vitest";
-import { argumentsOf, durationMsOf, instantOf, oneOf } from "./arguments.ts";
+import { argumentsOf, oneOf, parseDurationOption, parseInstantOption } from "./arguments.ts";
 import { UsageError } from "./errors.ts";
 import { rowLimit } from "./options.ts";
 
@@ -8,11 +8,11 @@ interface ReplayVectors {
   readonly age_parse: readonly (readonly [string, number | null])[];
 }
 
-describe("durationMsOf", () => {
+describe("parseDurationOption", () => {
   it.each(readGolden<ReplayVectors>("replay_and_cli_vectors").age_parse)(
     "reads %j as %j seconds [CLI-06]",
     (text, seconds) => {
-      const read = () => durationMsOf("--expires", text);
+      const read = () => parseDurationOption("--expires", text);
       if (text === "5w")
         expect(read()).toBe(35 * 86_400_000); // the vectors predate weeks
       else if (seconds === null) expect(read).toThrow(`invalid age '${text}'`);
@@ -26,11 +26,11 @@ describe("durationMsOf", () => {
     ["500ms", 500],
     ["2w", 1_209_600_000],
   ])("reads %s", (text, ms) => {
-    expect(durationMsOf("--wait", text)).toBe(ms);
+    expect(parseDurationOption("--wait", text)).toBe(ms);
   });
 
   it.each(["1h30", "1month", "x1h", "1h-5m"])("refuses %s", (text) => {
-    expect(() => durationMsOf("--wait", text)).toThrow(`invalid age '${text}'`);
+    expect(() => parseDurationOption("--wait", text)).toThrow(`invalid age '${text}'`);
   });
 });
 
@@ -38,14 +38,16 @@ describe("instantOf", () => {
   it.each(["2027-02-30T10:00:00Z", "2027-02-29", "2027-04-31T00:00+02:00"])(
     "refuses %s",
     (text) => {
-      expect(() => instantOf("--at", text)).toThrow(
+      expect(() => parseInstantOption("--at", text)).toThrow(
         `--at: there is no such day as ${text.slice(0, 10)}`,
       );
     },
   );
 
   it("accepts a leap day", () => {
-    expect(instantOf("--at", "2028-02-29T23:00:00-02:00")).toEqual(new Date("2028-03-01T01:00Z"));
+    expect(parseInstantOption("--at", "2028-02-29T23:00:00-02:00")).toEqual(
+      new Date("2028-03-01T01:00Z"),
+    );
   });
 });
 

@@ -59,7 +59,7 @@ export function numberOf(name: string, text: string, min: number): number {
  *
  * @throws {UsageError} if it is invalid
  */
-export function instantOf(name: string, text: string): Date {
+export function parseInstantOption(name: string, text: string): Date {
   const at = new Date(text);
   const [day] = /^\d{4}-\d\d-\d\d/.exec(text) ?? [];
   // Date would move 30 February to March.
@@ -85,7 +85,7 @@ export function oneOf<Word extends string>(
  *
  * @throws {UsageError} if it is invalid
  */
-export function durationMsOf(name: string, text: string): number {
+export function parseDurationOption(name: string, text: string): number {
   const parts = [...text.matchAll(DURATION_PART)];
   if (parts.length === 0 || parts.map(([part]) => part).join("") !== text) {
     throw new UsageError(

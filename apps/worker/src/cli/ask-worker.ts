@@ -1,6 +1,6 @@
 import type { CommandReport } from "@sagascope/core";
 import type { CommandRequest, CommandView, SqlPool } from "@sagascope/core/postgres";
-import { durationMsOf } from "./arguments.ts";
+import { parseDurationOption } from "./arguments.ts";
 import { CommandFailedError, UsageError } from "./errors.ts";
 import { flag, type Option, type OptionValues, text } from "./options.ts";
 
@@ -20,7 +20,7 @@ export const CONSENT_OPTIONS = {
 const WAIT: Option<number> = {
   type: "string",
   help: `how long to wait for a worker (default: ${DEFAULT_WAIT})`,
-  read: (name, given = DEFAULT_WAIT) => durationMsOf(name, String(given)),
+  read: (name, given = DEFAULT_WAIT) => parseDurationOption(name, String(given)),
 };
 
 /** Options of every command that a worker executes. */

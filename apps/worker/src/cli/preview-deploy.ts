@@ -13,7 +13,7 @@ import { plural } from "../services/plural.ts";
 import { currentActor } from "./actor.ts";
 import type { Invocation } from "./command.ts";
 import { CommandFailedError } from "./errors.ts";
-import { findRing } from "./find-ring.ts";
+import { findSealKeyRing } from "./find-seal-key-ring.ts";
 import type { PreviewRequest } from "./preview-options.ts";
 import { historyText, lettersText, type ShownHistory } from "./preview-text.ts";
 import { readPublicUrl } from "./public-url.ts";
@@ -36,7 +36,7 @@ export async function previewDeploy(
   project: Project,
   { periodMs, saves }: PreviewRequest,
 ): Promise<DeployPreview> {
-  const keys = await findRing(invocation);
+  const keys = await findSealKeyRing(invocation);
   const origin = saves ? readPublicUrl(invocation) : undefined;
   const preview = await preparePreview(project, postgresPreviewSource(sql, project.name));
   if (preview.versions.length === 0)

@@ -1,4 +1,4 @@
-import { durationMsOf } from "./arguments.ts";
+import { parseDurationOption } from "./arguments.ts";
 import { UsageError } from "./errors.ts";
 import { flag, type OptionValues, parsed } from "./options.ts";
 
@@ -6,7 +6,7 @@ import { flag, type OptionValues, parsed } from "./options.ts";
 export const PREVIEW_OPTIONS = {
   history: parsed(
     "run the steps of this period (such as 30d) again on this code, and exit with 3 if any differ; includes --dead-letters",
-    durationMsOf,
+    parseDurationOption,
   ),
   save: flag(
     "with --history: store each group of affected instances, for the console and bulk actions",

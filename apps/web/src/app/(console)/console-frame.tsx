@@ -5,7 +5,7 @@ import { bannersOf } from "@/features/live/banners.tsx";
 import { HitPreview } from "@/features/search/hit-preview.tsx";
 import { usePalettePins } from "@/features/search/use-palette-pins.ts";
 import { usePaletteSearch } from "@/features/search/use-palette-search.ts";
-import { useRememberPlaces } from "@/features/search/use-places.ts";
+import { useRecordVisits } from "@/features/search/use-places.ts";
 import { useSiblingSearch } from "@/features/search/use-sibling-search.ts";
 import { ReviewBanner } from "@/features/settings-access/review-notice.tsx";
 import { AppShell } from "@/features/shell/app-shell.tsx";
@@ -29,7 +29,7 @@ export function ConsoleFrame(props: {
   const trpc = useTRPC();
   const { state, waiting, pause, resume } = useLiveState();
   const search = usePaletteSearch();
-  useRememberPlaces();
+  useRecordVisits();
   const { data: counts, error } = useLiveQuery(
     trpc.shell.counts.queryOptions(),
     { anyInstance: true, deadLetters: true, workers: true },

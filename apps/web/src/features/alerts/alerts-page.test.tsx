@@ -1,6 +1,6 @@
 import { cleanup, fireEvent, screen } from "@testing-library/react";
 import { afterEach, describe, expect, it } from "vitest";
-import { drawWithAnswers } from "@/trpc/testing/draw-with-answers.tsx";
+import { renderWithMockServer } from "@/trpc/testing/render-with-mock-server.tsx";
 import { AlertsPage } from "./alerts-page.tsx";
 
 const ALERTS = {
@@ -33,7 +33,7 @@ describe("AlertsPage", () => {
       "Alert status is unknown until the rules are evaluated again.",
     ],
   ])("does not report all clear while nothing is evaluated (%#)", async (rules, alerts, words) => {
-    drawWithAnswers(<AlertsPage />, {
+    renderWithMockServer(<AlertsPage />, {
       "session.me": () => ({ permissions: [], role: "viewer" }),
       "alerts.list": () => alerts,
       "alerts.rules": () => rules,
@@ -44,7 +44,7 @@ describe("AlertsPage", () => {
 
   it("warns of a channel whose secrets cannot be decrypted", async () => {
     const channels = [{ id: "c-1", name: "pager", problem: "its secrets cannot be decrypted" }];
-    drawWithAnswers(<AlertsPage />, {
+    renderWithMockServer(<AlertsPage />, {
       "session.me": () => ({ permissions: [], role: "viewer" }),
       "alerts.list": () => ALERTS,
       "alerts.rules": () => [{ ...RULE, channels }],
@@ -53,7 +53,7 @@ describe("AlertsPage", () => {
   });
 
   it("offers an admin the basic rules that are missing", async () => {
-    const { callsOf } = drawWithAnswers(<AlertsPage />, {
+    const { callsOf } = renderWithMockServer(<AlertsPage />, {
       "session.me": () => ({ permissions: ["administer"], role: "admin" }),
       "alerts.list": () => ALERTS,
       "alerts.rules": () => [RULE],
@@ -66,7 +66,7 @@ describe("AlertsPage", () => {
   });
   it("shows a rule that another user created, without a reload", async () => {
     let rules: readonly object[] = [];
-    const { hint } = drawWithAnswers(<AlertsPage />, {
+    const { hint } = renderWithMockServer(<AlertsPage />, {
       "session.me": () => ({ permissions: [], role: "viewer" }),
       "alerts.list": () => ALERTS,
       "alerts.rules": () => rules,

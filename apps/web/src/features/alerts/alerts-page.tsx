@@ -9,13 +9,13 @@ import { useLiveQuery } from "@/trpc/use-live-query.ts";
 import { useMe } from "@/trpc/use-me.ts";
 import { Button, ButtonLink } from "@/ui/button.tsx";
 import { PageTitle } from "@/ui/page-title.tsx";
-import type { Rule } from "./alert-words.ts";
+import type { Rule } from "./alert-format.ts";
 import { AlertsCard } from "./components/alerts-card.tsx";
+import { EvaluationStatus, isEvaluated } from "./components/evaluation-status.tsx";
 import { RuleDialog } from "./components/rule-dialog.tsx";
 import { RulesCard } from "./components/rules-card.tsx";
 import { SealedChannelsNote } from "./components/sealed-channels-note.tsx";
 import { SuggestedRules } from "./components/suggested-rules.tsx";
-import { isEvaluated, WatchLine } from "./components/watch-line.tsx";
 
 /** Matches the interval at which alert rules are evaluated and notifications are sent. */
 const REFRESH_MS = 5_000;
@@ -43,7 +43,7 @@ export function AlertsPage() {
           )
         }
       >
-        {alerts.data && <WatchLine watch={alerts.data.watch} at={alerts.data.at} />}
+        {alerts.data && <EvaluationStatus watch={alerts.data.watch} at={alerts.data.at} />}
       </PageTitle>
       <SealedChannelsNote channels={rules.data?.flatMap(({ channels }) => channels) ?? []} />
       <QueryView query={alerts} what="alerts" consequence="There may be active alerts." rows={6}>

@@ -1,7 +1,7 @@
 import { describe } from "vitest";
 import { testForAdmins } from "@/trpc/testing/for-admins.tsx";
 import { type ReadPage, testReadStates } from "@/trpc/testing/read-states.tsx";
-import type { Channel } from "./alert-words.ts";
+import type { Channel } from "./alert-format.ts";
 import { ChannelsPage } from "./channels-page.tsx";
 
 const CHANNEL: Channel = {

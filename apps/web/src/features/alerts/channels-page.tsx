@@ -9,7 +9,7 @@ import { Button } from "@/ui/button.tsx";
 import { Card } from "@/ui/card.tsx";
 import { EmptyState } from "@/ui/empty-state.tsx";
 import { PageTitle } from "@/ui/page-title.tsx";
-import type { Channel } from "./alert-words.ts";
+import type { Channel } from "./alert-format.ts";
 import { ChannelDialog } from "./components/channel-dialog.tsx";
 import { ChannelRow } from "./components/channel-row.tsx";
 

@@ -23,9 +23,9 @@ import {
   type Changes,
   type Document,
   type DocumentKind,
+  defaultMessage,
   findMessages,
   type Message,
-  openingMessage,
   type Traffic,
 } from "./document.ts";
 import { useHash } from "./use-hash.ts";
@@ -143,7 +143,7 @@ function useInitialMessage(
   traffic: Traffic | undefined,
 ): Message | undefined {
   const [kept, setKept] = useState<string>();
-  const opening = openingMessage(found, traffic);
+  const opening = defaultMessage(found, traffic);
   if (kept === undefined && traffic && opening) setKept(opening.key);
   return found.find(({ key }) => key === kept) ?? opening;
 }

@@ -1,13 +1,13 @@
 import { describe, expect, it } from "vitest";
 import {
   changesOf,
+  defaultMessage,
+  describePublication,
   findMessages,
   type Message,
-  openingMessage,
-  publishedWords,
+  mostSevereChangeClass,
   type Traffic,
   trafficOf,
-  worstOf,
 } from "./document.ts";
 
 const MESSAGE: Message = {
@@ -77,10 +77,10 @@ describe("defaultMessage", () => {
 
   it("picks the first message with traffic, or else the first message", () => {
     const messages = [silent, MESSAGE];
-    expect(openingMessage(messages, undefined)).toBe(silent);
-    expect(openingMessage(messages, trafficFrom([]))).toBe(silent);
-    expect(openingMessage(messages, trafficFrom([type({})]))).toBe(MESSAGE);
-    expect(openingMessage([], trafficFrom([]))).toBeUndefined();
+    expect(defaultMessage(messages, undefined)).toBe(silent);
+    expect(defaultMessage(messages, trafficFrom([]))).toBe(silent);
+    expect(defaultMessage(messages, trafficFrom([type({})]))).toBe(MESSAGE);
+    expect(defaultMessage([], trafficFrom([]))).toBeUndefined();
   });
 });
 
@@ -113,9 +113,9 @@ describe("changesOf", () => {
   });
 
   it("provides changes from which the most severe class is picked", () => {
-    expect(worstOf(changesOf(MESSAGE, changes))).toBe("breaking");
-    expect(worstOf(changesOf(MESSAGE, changes, "data.note"))).toBe("compatible");
-    expect(worstOf([])).toBeUndefined();
+    expect(mostSevereChangeClass(changesOf(MESSAGE, changes))).toBe("breaking");
+    expect(mostSevereChangeClass(changesOf(MESSAGE, changes, "data.note"))).toBe("compatible");
+    expect(mostSevereChangeClass([])).toBeUndefined();
   });
 });
 
@@ -146,6 +146,6 @@ describe("describePublication", () => {
     ["", "automatically in paying"],
     ["PAY", "on PAY in paying"],
   ])("describes %j as %j", (event, words) => {
-    expect(publishedWords({ from: "paying", event })).toBe(words);
+    expect(describePublication({ from: "paying", event })).toBe(words);
   });
 });

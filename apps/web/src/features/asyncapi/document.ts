@@ -21,7 +21,7 @@ export function trafficOf(message: Message, traffic: Traffic | undefined): TypeT
 }
 
 /** The first message with recent traffic, or else the first message. */
-export function openingMessage(
+export function defaultMessage(
   messages: readonly Message[],
   traffic: Traffic | undefined,
 ): Message | undefined {
@@ -30,7 +30,7 @@ export function openingMessage(
 }
 
 /** Undefined if there are no changes. */
-export function worstOf(changes: readonly Change[]): Change["class"] | undefined {
+export function mostSevereChangeClass(changes: readonly Change[]): Change["class"] | undefined {
   const order = ["breaking", "unclear", "compatible"] as const;
   return order.find((found) => changes.some((change) => change.class === found));
 }
@@ -59,7 +59,7 @@ export function findMessages(messages: readonly Message[], text: string): readon
 }
 
 /** Describes the state and trigger at which the chart publishes a message. */
-export function publishedWords({ from, event }: Message["publishedAt"][number]): string {
+export function describePublication({ from, event }: Message["publishedAt"][number]): string {
   return event === null ? `on entering ${from}` : `${triggerWords(event)} in ${from}`;
 }
 

@@ -1,5 +1,5 @@
 import { describe, expect, it } from "vitest";
-import { filterOf, filterWords, isNarrowed } from "./audit-filter.ts";
+import { describeAuditFilter, hasAuditFilter, parseAuditFilter } from "./audit-filter.ts";
 
 const urlOf = (query: string) => {
   const params = new URLSearchParams(query);
@@ -9,7 +9,7 @@ const urlOf = (query: string) => {
 describe("audit filter", () => {
   it("parses a time range from the URL into dates", () => {
     const query = "actor=mara&from=2026-11-30T08:00:00.000Z&before=2026-11-30T09:30:00.000Z";
-    expect(filterOf(urlOf(query))).toEqual({
+    expect(parseAuditFilter(urlOf(query))).toEqual({
       actor: "mara",
       action: undefined,
       q: undefined,
@@ -19,12 +19,12 @@ describe("audit filter", () => {
   });
 
   it("ignores values that are not valid timestamps", () => {
-    expect(isNarrowed(filterOf(urlOf("from=yesterday&before=")))).toBe(false);
+    expect(hasAuditFilter(parseAuditFilter(urlOf("from=yesterday&before=")))).toBe(false);
   });
 
   it("is formatted as readable text", () => {
     const from = new Date("2026-11-30T08:00:00Z");
-    expect(filterWords({ action: "replay", from })).toBe(
+    expect(describeAuditFilter({ action: "replay", from })).toBe(
       "action replay, from 2026-11-30 08:00 UTC",
     );
   });

@@ -15,7 +15,7 @@ export const NO_FILTER = {
 } as const;
 
 /** Invalid timestamps in the URL are ignored. */
-export function filterOf(url: Pick<UrlParams, "get">): AuditFilter {
+export function parseAuditFilter(url: Pick<UrlParams, "get">): AuditFilter {
   return {
     actor: url.get("actor"),
     action: url.get("action"),
@@ -25,12 +25,12 @@ export function filterOf(url: Pick<UrlParams, "get">): AuditFilter {
   };
 }
 
-export function isNarrowed(filter: AuditFilter): boolean {
+export function hasAuditFilter(filter: AuditFilter): boolean {
   return Object.values(filter).some((value) => value !== undefined);
 }
 
 /** Describes the filter for the empty state. */
-export function filterWords({ actor, action, q, from, before }: AuditFilter): string {
+export function describeAuditFilter({ actor, action, q, from, before }: AuditFilter): string {
   const parts = [
     actor && `actor ${actor}`,
     action && `action ${action}`,

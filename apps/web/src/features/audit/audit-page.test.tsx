@@ -1,6 +1,6 @@
 import { cleanup, screen } from "@testing-library/react";
 import { afterEach, describe, expect, it, vi } from "vitest";
-import { drawWithAnswers } from "@/trpc/testing/draw-with-answers.tsx";
+import { renderWithMockServer } from "@/trpc/testing/render-with-mock-server.tsx";
 import { AuditPage } from "./audit-page.tsx";
 
 const address = vi.hoisted(() => ({ search: "" }));
@@ -20,13 +20,13 @@ afterEach(cleanup);
 describe("AuditPage", () => {
   it("shows that there are no entries yet on an empty first page", async () => {
     address.search = "";
-    drawWithAnswers(<AuditPage />, answers);
+    renderWithMockServer(<AuditPage />, answers);
     expect(await screen.findByText("No audit entries yet.")).toBeDefined();
   });
 
   it("offers to return to the first page from an empty later page", async () => {
     address.search = "after=1";
-    drawWithAnswers(<AuditPage />, answers);
+    renderWithMockServer(<AuditPage />, answers);
     expect(await screen.findByText(/^No older results/)).toBeDefined();
     expect(screen.queryByText("No audit entries yet.")).toBeNull();
     expect(screen.getByRole("button", { name: /^Back to the/ })).toBeDefined();

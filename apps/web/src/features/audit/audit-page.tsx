@@ -4,7 +4,7 @@ import { useQuery } from "@tanstack/react-query";
 import { formatKnownCount } from "@/lib/format-number.ts";
 import { useHeldList } from "@/lib/use-held-list.ts";
 import { type UrlParams, useUrlParams } from "@/lib/use-url-params.ts";
-import { answerOf, QueryView } from "@/trpc/query-view.tsx";
+import { currentQueryData, QueryView } from "@/trpc/query-view.tsx";
 import { type RouterOutputs, useTRPC } from "@/trpc/react.tsx";
 import { useLiveQuery } from "@/trpc/use-live-query.ts";
 import { Button } from "@/ui/button.tsx";
@@ -13,7 +13,13 @@ import { EmptyState } from "@/ui/empty-state.tsx";
 import { HeldList } from "@/ui/held-list.tsx";
 import { PageButtons } from "@/ui/page-buttons.tsx";
 import { PageTitle } from "@/ui/page-title.tsx";
-import { type AuditFilter, filterOf, filterWords, isNarrowed, NO_FILTER } from "./audit-filter.ts";
+import {
+  type AuditFilter,
+  describeAuditFilter,
+  hasAuditFilter,
+  NO_FILTER,
+  parseAuditFilter,
+} from "./audit-filter.ts";
 import { AuditTable } from "./components/audit-table.tsx";
 import { ChainState } from "./components/chain-state.tsx";
 import { ExportMenu } from "./components/export-menu.tsx";
@@ -27,7 +33,7 @@ const REFRESH_MS = 500;
 export function AuditPage() {
   const trpc = useTRPC();
   const url = useUrlParams();
-  const filter = filterOf(url);
+  const filter = parseAuditFilter(url);
   const cursor = readSeq(url.get("after"));
   const query = useLiveQuery(
     trpc.audit.list.queryOptions(
@@ -44,7 +50,7 @@ export function AuditPage() {
   });
   const facets = useQuery(trpc.audit.facets.queryOptions());
   const clear = () => url.set(NO_FILTER, "push");
-  const found = answerOf(query);
+  const found = currentQueryData(query);
   const count =
     found &&
     `${formatKnownCount(found.count, found.count >= found.countMax)} ${found.count === 1 ? "entry" : "entries"}`;
@@ -60,7 +66,7 @@ export function AuditPage() {
           filter={filter}
           url={url}
           facets={facets.data}
-          onClear={isNarrowed(filter) ? clear : undefined}
+          onClear={hasAuditFilter(filter) ? clear : undefined}
         />
         <QueryView
           query={query}
@@ -112,7 +118,7 @@ function NoRows(props: {
       />
     );
   }
-  if (!isNarrowed(filter)) {
+  if (!hasAuditFilter(filter)) {
     return (
       <EmptyState title="No audit entries yet." because="filtered">
         Replays and resolutions appear here, each with its reason.
@@ -125,7 +131,7 @@ function NoRows(props: {
       because="filtered"
       action={<Button onClick={onClear}>Clear filters</Button>}
     >
-      Filters: {filterWords(filter)}.
+      Filters: {describeAuditFilter(filter)}.
     </EmptyState>
   );
 }

@@ -15,7 +15,7 @@ import { hoursCounted } from "./choreography.ts";
 import { FindingsCard } from "./components/findings-card.tsx";
 import { LinksTable } from "./components/links-table.tsx";
 import { MapDrawing } from "./components/map-drawing.tsx";
-import { PlaceCard } from "./components/place-card.tsx";
+import { MapNodeCard } from "./components/map-node-card.tsx";
 
 const VIEWS = [
   { value: "map", label: "Map", glyph: "map" },
@@ -89,7 +89,7 @@ function Content(props: { readonly data: ChoreographyView; readonly view: "map" 
       </Card>
       <div className="flex min-h-0 flex-col gap-3.5 overflow-y-auto">
         {selected && (
-          <PlaceCard
+          <MapNodeCard
             data={data}
             place={selected}
             onClose={() => select(undefined)}

@@ -1,21 +1,21 @@
 import { describe, expect, it } from "vitest";
-import { hoursCounted, orphansOf, rateWords } from "./choreography.ts";
+import { formatEventRate, hoursCounted, orphansOf } from "./choreography.ts";
 
 describe("formatEventRate", () => {
   it("picks a unit that suits the rate", () => {
-    expect(rateWords(0, 24)).toBe("");
-    expect(rateWords(2, 24)).toBe("2 per day");
-    expect(rateWords(84, 24)).toBe("3.5 per h");
-    expect(rateWords(17_280, 24)).toBe("12 per min");
-    expect(rateWords(20_000, 0.1)).toBe("3,333 per min");
+    expect(formatEventRate(0, 24)).toBe("");
+    expect(formatEventRate(2, 24)).toBe("2 per day");
+    expect(formatEventRate(84, 24)).toBe("3.5 per h");
+    expect(formatEventRate(17_280, 24)).toBe("12 per min");
+    expect(formatEventRate(20_000, 0.1)).toBe("3,333 per min");
   });
 });
 
 describe("hoursCounted", () => {
   it("returns the period that the counts cover, and at least a minute", () => {
     const since = new Date(0);
-    expect(rateWords(59, hoursCounted({ since }, 180_000))).toBe("20 per min");
-    expect(rateWords(1, hoursCounted({ since }, 5))).toBe("1 per min");
+    expect(formatEventRate(59, hoursCounted({ since }, 180_000))).toBe("20 per min");
+    expect(formatEventRate(1, hoursCounted({ since }, 5))).toBe("1 per min");
     expect(hoursCounted({ since }, 86_400_000)).toBe(24);
   });
 });

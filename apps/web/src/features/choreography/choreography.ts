@@ -22,11 +22,11 @@ export interface LinkBundle {
   readonly to: string;
   /** Sorted by count, descending. */
   readonly links: readonly MapLink[];
-  readonly look: BundleLook;
+  readonly look: BundleStyle;
 }
 
 /** Determined by the bundle's most severe link. */
-export type BundleLook = "failed" | "warning" | "rest" | "untaken";
+export type BundleStyle = "failed" | "warning" | "rest" | "untaken";
 
 /** Groups links by source and target, since one arrow per event type would clutter the map. */
 export function bundlesOf(links: readonly MapLink[]): readonly LinkBundle[] {
@@ -40,13 +40,13 @@ export function bundlesOf(links: readonly MapLink[]): readonly LinkBundle[] {
   });
 }
 
-function bundleStyle(links: readonly MapLink[]): BundleLook {
+function bundleStyle(links: readonly MapLink[]): BundleStyle {
   if (links.some(({ openLetters, isUnhandled }) => openLetters > 0 || isUnhandled)) return "failed";
   if (links.some(({ isEndless }) => isEndless)) return "warning";
   return links.some(({ count }) => count > 0) ? "rest" : "untaken";
 }
 
-export function nameOf(nodes: readonly MapNode[], id: string): string {
+export function mapNodeName(nodes: readonly MapNode[], id: string): string {
   return nodes.find((node) => node.id === id)?.name ?? id;
 }
 
@@ -58,7 +58,7 @@ export function hoursCounted({ since }: Pick<ChoreographyView, "since">, nowMs: 
 }
 
 /** The average rate: `12 per min`, `3.5 per h`, `2 per day`; empty for a count of zero. */
-export function rateWords(count: number, hours: number): string {
+export function formatEventRate(count: number, hours: number): string {
   if (count === 0) return "";
   const perHour = count / hours;
   if (perHour >= 60) return `${rounded(perHour / 60)} per min`;

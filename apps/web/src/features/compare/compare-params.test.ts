@@ -1,5 +1,5 @@
 import { describe, expect, it } from "vitest";
-import { readComparison, writeName } from "./compare-params.ts";
+import { formatInstanceName, readComparison } from "./compare-params.ts";
 
 const read = (query: string) => {
   const params = new URLSearchParams(query);
@@ -9,7 +9,7 @@ const read = (query: string) => {
 describe("readComparison", () => {
   it("parses two instances whose subjects may contain slashes", () => {
     const name = { machineId: "order", subject: "shop/42" };
-    expect(read(`a=${writeName(name)}&b=order/43`)).toEqual({
+    expect(read(`a=${formatInstanceName(name)}&b=order/43`)).toEqual({
       kind: "instances",
       first: name,
       second: { machineId: "order", subject: "43" },

@@ -31,7 +31,7 @@ export function readComparison(url: Pick<UrlParams, "get">): Comparison {
 }
 
 /** `machine/subject`. A subject may contain slashes, but a machine name may not. */
-export function writeName({ machineId, subject }: InstanceName): string {
+export function formatInstanceName({ machineId, subject }: InstanceName): string {
   return `${machineId}/${subject}`;
 }
 

@@ -16,7 +16,7 @@ export interface ChartSide {
 }
 
 /** An instance with the history and chart needed to draw it. */
-export interface InstanceStory {
+export interface ComparedInstance {
   readonly instance: Instance;
   readonly steps: readonly Step[];
   /** Whether there are older steps, which `earlier` summarises. */
@@ -30,8 +30,8 @@ export interface InstanceStory {
 
 /** One side of an instance comparison. `other` is needed to mark what only `own` visited. */
 export interface InstanceSide {
-  readonly own: InstanceStory;
-  readonly other: InstanceStory;
+  readonly own: ComparedInstance;
+  readonly other: ComparedInstance;
 }
 
 /** Resolves the requested versions. Defaults to the current version and the one before it. */

@@ -1,5 +1,5 @@
 import { describe, expect, it } from "vitest";
-import { partingOf } from "./compare-steps.ts";
+import { findDivergence } from "./compare-steps.ts";
 
 const stepsFrom = (...steps: string[]) =>
   steps.map((step) => {
@@ -9,16 +9,16 @@ const stepsFrom = (...steps: string[]) =>
 
 describe("findDivergence", () => {
   it("returns the first step that differs in its event or resulting states", () => {
-    expect(partingOf(stepsFrom("A>a", "B>b"), stepsFrom("A>a", "C>b"))).toBe(1);
-    expect(partingOf(stepsFrom("A>a", "B>b"), stepsFrom("A>a", "B>c"))).toBe(1);
+    expect(findDivergence(stepsFrom("A>a", "B>b"), stepsFrom("A>a", "C>b"))).toBe(1);
+    expect(findDivergence(stepsFrom("A>a", "B>b"), stepsFrom("A>a", "B>c"))).toBe(1);
   });
 
   it("returns the end of the shorter history if it is a prefix of the other", () => {
-    expect(partingOf(stepsFrom("A>a"), stepsFrom("A>a", "B>b"))).toBe(1);
+    expect(findDivergence(stepsFrom("A>a"), stepsFrom("A>a", "B>b"))).toBe(1);
   });
 
   it("returns undefined for identical histories", () => {
-    expect(partingOf(stepsFrom("A>a"), stepsFrom("A>a"))).toBeUndefined();
-    expect(partingOf([], [])).toBeUndefined();
+    expect(findDivergence(stepsFrom("A>a"), stepsFrom("A>a"))).toBeUndefined();
+    expect(findDivergence([], [])).toBeUndefined();
   });
 });

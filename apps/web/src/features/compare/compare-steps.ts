@@ -1,11 +1,14 @@
 /** The parts of a step that are compared: its event and resulting states. */
-export interface StepWay {
+export interface ComparableStep {
   readonly event: string;
   readonly states: readonly string[];
 }
 
 /** The index of the first step at which two histories differ, or undefined if they are identical. */
-export function partingOf(one: readonly StepWay[], other: readonly StepWay[]): number | undefined {
+export function findDivergence(
+  one: readonly ComparableStep[],
+  other: readonly ComparableStep[],
+): number | undefined {
   const length = Math.max(one.length, other.length);
   for (let at = 0; at < length; at += 1) {
     const [a, b] = [one[at], other[at]];
@@ -14,6 +17,6 @@ export function partingOf(one: readonly StepWay[], other: readonly StepWay[]): n
   return undefined;
 }
 
-function isSame(one: StepWay, other: StepWay): boolean {
+function isSame(one: ComparableStep, other: ComparableStep): boolean {
   return one.event === other.event && one.states.join() === other.states.join();
 }

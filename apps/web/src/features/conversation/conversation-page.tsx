@@ -16,12 +16,12 @@ import { ConversationTitle } from "./components/conversation-title.tsx";
 import { EnvelopeDock } from "./components/envelope-dock.tsx";
 import {
   type Conversation,
-  type Deeds,
+  type ConversationActivity,
   type DrawnCounts,
   type SkeletonPage,
   summaryOf,
 } from "./conversation.ts";
-import { useDeeds } from "./use-deeds.ts";
+import { useEnvelopeActivity } from "./use-envelope-activity.ts";
 import { useSkeleton } from "./use-skeleton.ts";
 
 /** The envelopes that have their own box, and the drawing's counts. */
@@ -42,7 +42,7 @@ export interface GraphSlot {
       readonly letters: readonly Omit<Conversation["letters"][number], "id">[];
     };
   };
-  readonly deeds: readonly Deeds[];
+  readonly activity: readonly ConversationActivity[];
   readonly selected: string | undefined;
   readonly onSelect: (id: string) => void;
   readonly onDrawn: (drawn: DrawnEnvelopes) => void;
@@ -109,13 +109,13 @@ const NO_SEQS: readonly string[] = [];
 
 function useGraph({ conversation, skeleton, readAt }: ChainProps) {
   const [drawn, setDrawn] = useState<DrawnEnvelopes>();
-  const deeds = useDeeds(conversation.correlationId, drawn?.seqs ?? NO_SEQS, readAt);
+  const activity = useEnvelopeActivity(conversation.correlationId, drawn?.seqs ?? NO_SEQS, readAt);
   const marks = useMarks(conversation);
   const source = useMemo(
     () => (skeleton.data ? { pages: skeleton.data, marks } : undefined),
     [skeleton.data, marks],
   );
-  return { drawn, setDrawn, deeds, source };
+  return { drawn, setDrawn, activity, source };
 }
 
 /** A conversation's live graph, for embedding in another page. Selecting an envelope opens the conversation page. */
@@ -147,7 +147,7 @@ export function CausationCard({ correlationId, renderGraph }: ConversationPagePr
 function LinkedGraph(props: ChainProps) {
   const { conversation, skeleton, renderGraph } = props;
   const router = useRouter();
-  const { setDrawn, deeds, source } = useGraph(props);
+  const { setDrawn, activity, source } = useGraph(props);
   const onSelect = (event: string) =>
     router.push(paths.conversation(conversation.correlationId, { event }));
   return (
@@ -159,7 +159,8 @@ function LinkedGraph(props: ChainProps) {
       grows
     >
       {() =>
-        source && renderGraph({ source, deeds, selected: undefined, onSelect, onDrawn: setDrawn })
+        source &&
+        renderGraph({ source, activity, selected: undefined, onSelect, onDrawn: setDrawn })
       }
     </QueryView>
   );
@@ -169,7 +170,7 @@ function Chain(props: ChainProps) {
   const { conversation, skeleton, renderGraph } = props;
   const { correlationId } = conversation;
   const url = useUrlParams();
-  const { drawn, setDrawn, deeds, source } = useGraph(props);
+  const { drawn, setDrawn, activity, source } = useGraph(props);
   const selected = url.get("event") ?? skeleton.data?.[0]?.ids[0];
   const onSelect = (id: string) => url.set({ event: id });
   return (
@@ -187,10 +188,10 @@ function Chain(props: ChainProps) {
           rows={8}
           grows
         >
-          {() => source && renderGraph({ source, deeds, selected, onSelect, onDrawn: setDrawn })}
+          {() => source && renderGraph({ source, activity, selected, onSelect, onDrawn: setDrawn })}
         </QueryView>
       </Card>
-      {selected && <EnvelopeDock id={selected} correlationId={correlationId} deeds={deeds} />}
+      {selected && <EnvelopeDock id={selected} correlationId={correlationId} activity={activity} />}
     </>
   );
 }

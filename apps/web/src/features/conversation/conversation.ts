@@ -5,7 +5,7 @@ export type Conversation = RouterOutputs["conversations"]["get"];
 /** A page of the conversation's envelopes, with only the fields needed to draw them. */
 export type SkeletonPage = RouterOutputs["conversations"]["skeleton"];
 /** How one envelope was published and processed. */
-export type Deeds = RouterOutputs["conversations"]["deeds"][number];
+export type ConversationActivity = RouterOutputs["conversations"]["deeds"][number];
 /** An envelope with its masked data and its effects. */
 export type Envelope = RouterOutputs["envelopes"]["get"];
 

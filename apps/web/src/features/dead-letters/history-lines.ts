@@ -1,6 +1,6 @@
 import type { RouterOutputs } from "@/trpc/react.tsx";
 import type { GlyphName } from "@/ui/glyph-shapes.tsx";
-import { reasonWords } from "./letter-words.ts";
+import { deadLetterReasonLabel } from "./letter-format.ts";
 
 type History = RouterOutputs["deadLetters"]["history"];
 type Command = History["commands"][number];
@@ -95,8 +95,8 @@ function captureLine(
     isBad: true,
     text:
       number === 1
-        ? `Captured ${tried}: ${reasonWords(reason)}.${original}`
-        : `Failed again ${tried}: ${reasonWords(reason)}.`,
+        ? `Captured ${tried}: ${deadLetterReasonLabel(reason)}.${original}`
+        : `Failed again ${tried}: ${deadLetterReasonLabel(reason)}.`,
   };
 }
 

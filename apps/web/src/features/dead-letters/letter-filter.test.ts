@@ -1,5 +1,5 @@
 import { describe, expect, it } from "vitest";
-import { filterOf, filterWords, isNarrowed } from "./letter-filter.ts";
+import { describeLetterFilter, isNarrowed, parseLetterFilter } from "./letter-filter.ts";
 
 const urlOf = (text: string) => {
   const params = new URLSearchParams(text);
@@ -8,7 +8,7 @@ const urlOf = (text: string) => {
 
 describe("parseLetterFilter", () => {
   it("defaults to open dead letters, and ignores unknown values", () => {
-    expect(filterOf(urlOf("state=gone&machine=mail&other=1"))).toEqual({
+    expect(parseLetterFilter(urlOf("state=gone&machine=mail&other=1"))).toEqual({
       state: "open",
       machine: "mail",
       reason: undefined,
@@ -29,8 +29,8 @@ describe("describeLetterFilter", () => {
       "open, machine mail, reason corrupt, one cause, subject with “42”",
     ],
   ])("describes '%s'", (text, narrowed, words) => {
-    const filter = filterOf(urlOf(text));
+    const filter = parseLetterFilter(urlOf(text));
     expect(isNarrowed(filter)).toBe(narrowed);
-    expect(filterWords(filter)).toBe(words);
+    expect(describeLetterFilter(filter)).toBe(words);
   });
 });

@@ -34,7 +34,7 @@ export const NO_FILTER = {
 } as const;
 
 /** Unknown values in the URL are ignored. */
-export function filterOf(url: UrlParams): LetterFilter & { readonly state: string } {
+export function parseLetterFilter(url: UrlParams): LetterFilter & { readonly state: string } {
   return {
     state: LETTER_STATES.find(({ value }) => value === url.get("state"))?.value ?? "open",
     machine: url.get("machine"),
@@ -57,7 +57,7 @@ export function isNarrowed({ state, ...rest }: LetterFilter): boolean {
 }
 
 /** Describes the filter for the empty state, such as `open, machine fulfil`. */
-export function filterWords(filter: LetterFilter): string {
+export function describeLetterFilter(filter: LetterFilter): string {
   const { state, machine, reason, type, since, cause, q } = filter;
   return [
     state === "all" ? undefined : state,

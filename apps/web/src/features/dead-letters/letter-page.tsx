@@ -3,7 +3,7 @@
 import Link from "next/link";
 import type { ReactNode } from "react";
 import { paths } from "@/lib/paths.ts";
-import { isWatched } from "@/lib/send-looks.ts";
+import { isWatched } from "@/lib/send-status-styles.ts";
 import { isNotFound, QueryView } from "@/trpc/query-view.tsx";
 import { type RouterOutputs, useTRPC } from "@/trpc/react.tsx";
 import { useLiveQuery } from "@/trpc/use-live-query.ts";
@@ -16,7 +16,7 @@ import { Glyph } from "@/ui/glyph.tsx";
 import { PageTitle } from "@/ui/page-title.tsx";
 import { Time } from "@/ui/time.tsx";
 import { ArchiveButton } from "./components/archive-button.tsx";
-import { CauseCare } from "./components/cause-care.tsx";
+import { CauseAssigneeAndNotes } from "./components/cause-assignee-and-notes.tsx";
 import { EnvelopeCard } from "./components/envelope-card.tsx";
 import { HistoryCard } from "./components/history-card.tsx";
 import { ReasonAdvice } from "./components/reason-advice.tsx";
@@ -27,7 +27,7 @@ import { WhatWentWrong } from "./components/what-went-wrong.tsx";
 import { WhereItFailed } from "./components/where-it-failed.tsx";
 import { correlationPath } from "./correlation-path.ts";
 import type { LetterChart } from "./letter-chart.ts";
-import { isBrokerMessage, machineWords, titleOf } from "./letter-words.ts";
+import { deadLetterTitle, isBrokerMessage, letterMachineLabel } from "./letter-format.ts";
 
 type Letter = RouterOutputs["deadLetters"]["get"];
 
@@ -75,7 +75,7 @@ function LetterDetails(props: {
               <HistoryCard letter={letter} />
               <Card label="Cause" className="flex-none overflow-hidden">
                 <CardHeader title="Cause" sub="assignee and notes, shared by its dead letters" />
-                <CauseCare cause={letter.fingerprint} />
+                <CauseAssigneeAndNotes cause={letter.fingerprint} />
               </Card>
             </div>
           </div>
@@ -102,9 +102,9 @@ function LetterTitle(props: { readonly letter: Letter; readonly mayArchive: bool
           <Glyph name="st-dead" className={resolvedAt ? "text-ink-3" : "text-red"} />
           <span
             className="line-clamp-3 min-w-0 narrow:line-clamp-1 narrow:max-w-[48ch]"
-            title={titleOf(letter)}
+            title={deadLetterTitle(letter)}
           >
-            {titleOf(letter)}
+            {deadLetterTitle(letter)}
           </span>
         </span>
       }
@@ -135,7 +135,7 @@ function LetterTitle(props: { readonly letter: Letter; readonly mayArchive: bool
         </Chip>
       )}
       <span className="text-ink-2">
-        {letter.source === "external" ? "source" : "machine"} {machineWords(letter)},{" "}
+        {letter.source === "external" ? "source" : "machine"} {letterMachineLabel(letter)},{" "}
         <Time at={capturedAt} />, <Time at={capturedAt} show="age" />
       </span>
     </PageTitle>

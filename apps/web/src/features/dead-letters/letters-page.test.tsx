@@ -1,7 +1,7 @@
 import { act, cleanup, screen } from "@testing-library/react";
 import { useState } from "react";
 import { afterEach, beforeEach, describe, expect, it, vi } from "vitest";
-import { drawWithAnswers, SILENCE } from "@/trpc/testing/draw-with-answers.tsx";
+import { NEVER_RESPONDS, renderWithMockServer } from "@/trpc/testing/render-with-mock-server.tsx";
 import { LettersPage } from "./letters-page.tsx";
 
 const address = vi.hoisted(() => ({ search: "", onChange: () => {} }));
@@ -32,13 +32,13 @@ afterEach(cleanup);
 
 describe("LettersPage", () => {
   it("shows the all-clear message when there are no dead letters", async () => {
-    drawWithAnswers(<LettersPage />, answers);
+    renderWithMockServer(<LettersPage />, answers);
     expect(await screen.findByText("No dead letters.")).toBeDefined();
   });
 
   it("shows only that there are no more results on an empty later page", async () => {
     address.search = "after=cursor";
-    drawWithAnswers(<LettersPage />, answers);
+    renderWithMockServer(<LettersPage />, answers);
     expect(await screen.findByText("No more results.")).toBeDefined();
     expect(screen.queryByText("No dead letters.")).toBeNull();
     expect(screen.getByRole("button", { name: "Back to the newest" })).toBeDefined();
@@ -47,7 +47,7 @@ describe("LettersPage", () => {
   it("offers to search older dead letters when the search limit is reached without a match", async () => {
     address.search = "q=42";
     const list = () => ({ rows: [], nextCursor: "c", lookedEnough: true });
-    drawWithAnswers(<LettersPage />, { ...answers, "deadLetters.list": list });
+    renderWithMockServer(<LettersPage />, { ...answers, "deadLetters.list": list });
     expect(
       await screen.findByText("No matches in the dead letters searched so far."),
     ).toBeDefined();
@@ -58,7 +58,7 @@ describe("LettersPage", () => {
   it("refetches its counts when reopened, since it received no notifications while closed", async () => {
     let letters = 12;
     const read = { ...answers, "deadLetters.facets": () => ({ ...FACETS, letters }) };
-    const { draw } = drawWithAnswers(<LettersPage />, read, Number.POSITIVE_INFINITY);
+    const { draw } = renderWithMockServer(<LettersPage />, read, Number.POSITIVE_INFINITY);
     await screen.findByText("12 open in 0 causes");
     draw(null);
     letters = 0;
@@ -68,9 +68,9 @@ describe("LettersPage", () => {
 
   it("does not show the previous filter's counts while the new ones load", async () => {
     const facets = ({ filter }: { readonly filter: { readonly state: string } }) =>
-      filter.state === "open" ? FACETS : SILENCE;
+      filter.state === "open" ? FACETS : NEVER_RESPONDS;
     const read = { ...answers, "deadLetters.facets": facets };
-    drawWithAnswers(<LettersPage />, read);
+    renderWithMockServer(<LettersPage />, read);
     expect(await screen.findByText("12 open in 0 causes")).toBeDefined();
     address.search = "state=resolved";
     act(() => address.onChange());

@@ -6,10 +6,10 @@ import { formatCount, formatKnownCount, formatPlural } from "@/lib/format-number
 import { useKeys } from "@/lib/keys/use-keys.ts";
 import { useRowKeys } from "@/lib/keys/use-row-keys.ts";
 import { paths } from "@/lib/paths.ts";
-import { isWatched } from "@/lib/send-looks.ts";
+import { isWatched } from "@/lib/send-status-styles.ts";
 import { useHeldList } from "@/lib/use-held-list.ts";
 import { type UrlParams, useUrlParams } from "@/lib/use-url-params.ts";
-import { answerOf, QueryView } from "@/trpc/query-view.tsx";
+import { currentQueryData, QueryView } from "@/trpc/query-view.tsx";
 import { type RouterOutputs, useTRPC } from "@/trpc/react.tsx";
 import { useLiveQuery } from "@/trpc/use-live-query.ts";
 import { useMe } from "@/trpc/use-me.ts";
@@ -20,20 +20,20 @@ import { ExportMenu } from "@/ui/export-menu.tsx";
 import { HeldList } from "@/ui/held-list.tsx";
 import { PageTitle } from "@/ui/page-title.tsx";
 import { BulkDialog } from "./components/bulk/bulk-dialog.tsx";
+import { BulkActionBar } from "./components/bulk-action-bar.tsx";
 import { CausesCard } from "./components/causes-card.tsx";
-import { ChosenBar } from "./components/chosen-bar.tsx";
 import { FilterBar } from "./components/filter-bar.tsx";
 import { LetterPreview } from "./components/letter-preview.tsx";
 import { LetterTable } from "./components/letter-table.tsx";
 import { Pager } from "./components/pager.tsx";
 import {
-  filterOf,
-  filterWords,
+  describeLetterFilter,
   isNarrowed,
   type LetterFilter,
   NO_FILTER,
+  parseLetterFilter,
 } from "./letter-filter.ts";
-import { splitTitle } from "./letter-words.ts";
+import { splitTitle } from "./letter-format.ts";
 import { type Chosen, useChosen, withinRows } from "./use-chosen.ts";
 
 type Page = RouterOutputs["deadLetters"]["list"];
@@ -48,7 +48,7 @@ const LIVE = { deadLetters: true } as const;
 export function LettersPage() {
   const trpc = useTRPC();
   const url = useUrlParams();
-  const filter = filterOf(url);
+  const filter = parseLetterFilter(url);
   const cursor = url.get("after");
   const live = { intervalMs: REFRESH_MS };
   const letters = useLiveQuery(
@@ -78,15 +78,15 @@ export function LettersPage() {
     <>
       <PageTitle title="Dead letters">
         <span className="mr-2 text-ink-2">
-          {countWords(filter, answerOf(facets), answerOf(causes))}
+          {countWords(filter, currentQueryData(facets), currentQueryData(causes))}
         </span>
         <FilterBar filter={filter} url={url} facets={facets.data} />
       </PageTitle>
       <div className="grid min-h-0 flex-1 grid-cols-1 gap-3.5 drawer:grid-cols-[300px_minmax(0,1fr)] huge:grid-cols-[340px_minmax(0,1fr)]">
-        <CausesCard query={causes} filter={filter} url={url} facets={answerOf(facets)} />
+        <CausesCard query={causes} filter={filter} url={url} facets={currentQueryData(facets)} />
         <LettersPane
           query={letters}
-          count={answerOf(facets)?.letters}
+          count={currentQueryData(facets)?.letters}
           cause={causes.data?.causes.find(({ fingerprint }) => fingerprint === filter.cause)}
           filter={filter}
           url={url}
@@ -207,7 +207,7 @@ function LettersPane(props: {
           }
         </QueryView>
         {(rows.length > 0 || !isFirst || query.data?.nextCursor) && (
-          <ChosenBar
+          <BulkActionBar
             chosen={mayAct ? chosen : undefined}
             permissions={permissions}
             filter={filter}
@@ -215,7 +215,7 @@ function LettersPane(props: {
             onFrozen={(id) => url.set({ selection: id }, "push")}
           >
             <Pager url={url} page={query.data} shownCount={rows.length} isFirst={isFirst} />
-          </ChosenBar>
+          </BulkActionBar>
         )}
       </Card>
       {current && (
@@ -268,7 +268,7 @@ function NoLetters(props: {
       because="filtered"
       action={<Button onClick={() => url.set(NO_FILTER, "push")}>Clear filters</Button>}
     >
-      Filters: {filterWords(filter)}.
+      Filters: {describeLetterFilter(filter)}.
     </EmptyState>
   );
 }

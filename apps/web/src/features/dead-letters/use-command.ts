@@ -1,7 +1,7 @@
 import type { QueryKey } from "@tanstack/react-query";
 import { useTRPC } from "@/trpc/react.tsx";
-import { useFollowed } from "@/trpc/use-followed.ts";
-import type { CommandAnswer } from "./report-words.ts";
+import { useCommandStatus } from "@/trpc/use-command-status.ts";
+import type { CommandAnswer } from "./report-format.ts";
 
 /** The queries that a command on a dead letter invalidates. */
 export function useLetterKeys(id: string): readonly QueryKey[] {
@@ -15,5 +15,5 @@ export function useCommand(
   answer: CommandAnswer | undefined,
 ): CommandAnswer | undefined {
   const { command } = useTRPC().deadLetters;
-  return useFollowed(answer, (id) => command.queryOptions({ id }), useLetterKeys(letterId));
+  return useCommandStatus(answer, (id) => command.queryOptions({ id }), useLetterKeys(letterId));
 }

@@ -2,7 +2,7 @@ import { useMutation } from "@tanstack/react-query";
 import { useState } from "react";
 import { useOnceFor } from "@/lib/use-once-for.ts";
 import { useTRPC } from "@/trpc/react.tsx";
-import type { CommandAnswer } from "./report-words.ts";
+import type { CommandAnswer } from "./report-format.ts";
 import { useCommand } from "./use-command.ts";
 
 export interface DryRun {

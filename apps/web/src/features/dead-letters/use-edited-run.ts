@@ -2,7 +2,7 @@ import { useMutation } from "@tanstack/react-query";
 import { useCallback, useState } from "react";
 import { useTRPC } from "@/trpc/react.tsx";
 import type { Edit, EditStep } from "./edit-patch.ts";
-import type { CommandAnswer } from "./report-words.ts";
+import type { CommandAnswer } from "./report-format.ts";
 import { useCommand } from "./use-command.ts";
 
 export interface EditedRun {

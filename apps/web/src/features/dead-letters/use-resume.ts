@@ -1,7 +1,7 @@
 import { useMutation } from "@tanstack/react-query";
 import { type RouterOutputs, useTRPC } from "@/trpc/react.tsx";
-import { hasEnded, useFollowed } from "@/trpc/use-followed.ts";
-import type { Report } from "./report-words.ts";
+import { hasEnded, useCommandStatus } from "@/trpc/use-command-status.ts";
+import type { Report } from "./report-format.ts";
 import { useLetterKeys } from "./use-command.ts";
 
 type Letter = Pick<
@@ -31,7 +31,7 @@ export function useResume(letter: Letter, dryRun: boolean): Resume {
   const run: Resume["run"] = (options) =>
     mutate({ machineId, subject, letterId, dryRun, ...options });
   const letterKeys = useLetterKeys(letterId);
-  const answer = useFollowed(
+  const answer = useCommandStatus(
     data,
     (id) => trpc.operations.command.queryOptions({ id }),
     dryRun ? [] : letterKeys,

@@ -7,7 +7,7 @@ import { useUrlParams } from "@/lib/use-url-params.ts";
 import { QueryView } from "@/trpc/query-view.tsx";
 import { useTRPC } from "@/trpc/react.tsx";
 import { useLiveQuery } from "@/trpc/use-live-query.ts";
-import { useMay } from "@/trpc/use-me.ts";
+import { useHasPermission } from "@/trpc/use-me.ts";
 import { Button } from "@/ui/button.tsx";
 import { Card } from "@/ui/card.tsx";
 import { EmptyState } from "@/ui/empty-state.tsx";
@@ -15,7 +15,7 @@ import { HeldList } from "@/ui/held-list.tsx";
 import { Note } from "@/ui/note.tsx";
 import { PageTitle } from "@/ui/page-title.tsx";
 import { Segmented } from "@/ui/segmented.tsx";
-import { type FailureGroup, RANGES, rangeWords } from "./failure-group.ts";
+import { endedRangeSuffix, type FailureGroup, RANGES } from "./failure-group.ts";
 import { GroupRow } from "./group-row.tsx";
 import { RestartDialog } from "./restart-dialog.tsx";
 
@@ -40,7 +40,7 @@ export function FailedSagasPage() {
     idOf: ({ fingerprint }) => fingerprint,
     hasMore: ({ groups, groupCount }) => groupCount > groups.length,
   });
-  const mayOperate = useMay("operate");
+  const mayOperate = useHasPermission("operate");
   const [chosen, setChosen] = useState<FailureGroup>();
   const { data } = query;
   const scope = machine === undefined ? "" : ` of ${machine}`;
@@ -51,7 +51,7 @@ export function FailedSagasPage() {
         title="Failed sagas"
         sub={
           data && data.sagaCount > 0
-            ? `${formatPlural(data.sagaCount, "saga")}${scope} failed${rangeWords(ended)}, in ${formatPlural(data.groupCount, "group")} by step and error.`
+            ? `${formatPlural(data.sagaCount, "saga")}${scope} failed${endedRangeSuffix(ended)}, in ${formatPlural(data.groupCount, "group")} by step and error.`
             : "Grouped by failed step and error."
         }
       />
@@ -104,7 +104,7 @@ export function FailedSagasPage() {
               </Note>
             ) : machine !== undefined || ended !== undefined ? (
               <EmptyState
-                title={`No failed sagas${scope}${rangeWords(ended)}.`}
+                title={`No failed sagas${scope}${endedRangeSuffix(ended)}.`}
                 because="filtered"
                 action={<Button onClick={showAll}>Show all</Button>}
               />

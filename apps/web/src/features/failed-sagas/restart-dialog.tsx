@@ -1,13 +1,13 @@
 import { useState } from "react";
 import { failedWhere } from "@/lib/failure-words.ts";
 import { formatPlural } from "@/lib/format-number.ts";
-import { NotDone } from "@/trpc/not-done.tsx";
+import { MutationErrorNote } from "@/trpc/mutation-error-note.tsx";
 import { RepeatSteps } from "@/trpc/repeat-steps.tsx";
 import { useInstanceDryRun } from "@/trpc/use-instance-dry-run.ts";
 import { Button } from "@/ui/button.tsx";
 import { Dialog, DialogFooter } from "@/ui/dialog.tsx";
 import { Note } from "@/ui/note.tsx";
-import { type Ended, type FailureGroup, filterOfGroup, rangeWords } from "./failure-group.ts";
+import { type Ended, endedRangeSuffix, type FailureGroup, filterOfGroup } from "./failure-group.ts";
 
 const TITLE = "Restart failed sagas";
 
@@ -42,7 +42,7 @@ function Form(props: { readonly group: FailureGroup; readonly ended: Ended | und
         <p>
           <b className="font-strong">{formatPlural(group.count, `${group.machineId} saga`)}</b>{" "}
           failed {failedWhere(group)}
-          {rangeWords(ended)}: {group.title}
+          {endedRangeSuffix(ended)}: {group.title}
         </p>
         <p className="text-ink-2">
           Each runs again from its first step, with its original input and new idempotency keys, so
@@ -56,7 +56,9 @@ function Form(props: { readonly group: FailureGroup; readonly ended: Ended | und
           onChange={setRepeat}
         />
         {dryRun.isEmpty && <Note kind="warn" title="No saga is left in this group." />}
-        {dryRun.error && <NotDone title="The dry run did not start." error={dryRun.error} />}
+        {dryRun.error && (
+          <MutationErrorNote title="The dry run did not start." error={dryRun.error} />
+        )}
       </div>
       <DialogFooter hint="Nothing changes until you apply the dry run.">
         <Button

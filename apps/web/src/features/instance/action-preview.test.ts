@@ -1,7 +1,7 @@
 import { parseChart } from "@sagascope/core/charts";
 import { describe, expect, it } from "vitest";
 import { buildPreview } from "./action-preview.ts";
-import type { ActionReport } from "./actions/report-words.ts";
+import type { ActionReport } from "./actions/report-format.ts";
 import { makeMoment } from "./testing/make-instance.ts";
 
 const moved = {

@@ -1,6 +1,6 @@
 import type { Chart } from "@sagascope/core/charts";
 import { chartGraph, reachabilityOf } from "@sagascope/core/internal/charts";
-import type { ActionReport } from "./actions/report-words.ts";
+import type { ActionReport } from "./actions/report-format.ts";
 import { buildFacts, type ChartFacts } from "./build-facts.ts";
 import type { Moment } from "./instance.ts";
 

@@ -20,11 +20,11 @@ import { ChainCard } from "./components/chain-card.tsx";
 import { ChildChoice, ChildContext } from "./components/child-choice.tsx";
 import { InstanceDiagnosis } from "./components/instance-diagnosis.tsx";
 import { InstanceNotices } from "./components/instance-notices.tsx";
+import { InstanceTabs } from "./components/instance-tabs.tsx";
 import { InstanceTitle } from "./components/instance-title.tsx";
 import { LettersCard } from "./components/letters-card.tsx";
 import { RestartNotice } from "./components/restart-notice.tsx";
 import { StepSlider } from "./components/step-slider.tsx";
-import { StoryTabs } from "./components/story-tabs.tsx";
 import { TimersCard } from "./components/timers-card.tsx";
 import type { DrawnChart, Instance } from "./instance.ts";
 import { type InstanceKey, useInstance } from "./use-instance.ts";
@@ -185,7 +185,7 @@ function InstanceDetails(props: InstanceDetailsProps) {
         ...ofChild,
       })}
       <div className="grid grid-cols-1 gap-3.5 drawer:h-125 drawer:grid-cols-[minmax(0,1fr)_384px] drawer:grid-rows-1">
-        <StoryTabs moment={moment} story={story} onSelect={select} />
+        <InstanceTabs moment={moment} story={story} onSelect={select} />
         <div className="grid min-h-0 grid-cols-1 gap-3.5 narrow:max-drawer:grid-cols-3 drawer:grid-rows-3">
           <TimersCard moment={moment} />
           <ChainCard moment={moment} />

@@ -21,14 +21,16 @@ export function nameOfStep({ states }: Pick<Step, "states">, graph: ChartGraph):
  * they undo.
  */
 export function nameOfState(path: string, graph: ChartGraph): string {
-  return undoWords(path, graph) ?? /(^|\.)(compensating\..+|[^.]+)$/.exec(path)?.[2] ?? path;
+  return (
+    compensationStateLabel(path, graph) ?? /(^|\.)(compensating\..+|[^.]+)$/.exec(path)?.[2] ?? path
+  );
 }
 
 /**
  * The label of a saga's compensation, such as `undo debit`. Undefined for other charts, where `compensating.refund`
  * does not undo a refund.
  */
-export function undoWords(path: string, graph: ChartGraph): string | undefined {
+export function compensationStateLabel(path: string, graph: ChartGraph): string | undefined {
   const [, step, rest] = /^compensating\.([^.]+)(.*)$/.exec(path) ?? [];
   const isUndo = step !== undefined && graph.states.some((one) => one.path === `steps.${step}`);
   return isUndo ? `undo ${step}${rest}` : undefined;

@@ -40,7 +40,7 @@ export function columnsOf(text: string | undefined): readonly ColumnId[] {
 /** Columns hidden in narrow windows, unless the user has customized the columns. */
 const HIDDEN_WHEN_NARROW: ReadonlySet<ColumnId> = new Set(["step", "took"]);
 
-export function givesWay(id: ColumnId, columns: readonly ColumnId[]): boolean {
+export function isHiddenWhenNarrow(id: ColumnId, columns: readonly ColumnId[]): boolean {
   return writeColumns(columns) === undefined && HIDDEN_WHEN_NARROW.has(id);
 }
 

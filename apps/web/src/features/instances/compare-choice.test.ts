@@ -18,16 +18,16 @@ describe("readChoice", () => {
     expect(readChoice([])).toEqual({ kind: "none" });
     expect(readChoice([one])).toMatchObject({
       kind: "not yet",
-      says: expect.stringMatching(/another instance of order/),
+      message: expect.stringMatching(/another instance of order/),
     });
     expect(readChoice([one, two, three])).toMatchObject({
       kind: "not yet",
-      says: expect.stringMatching(/Only two/),
+      message: expect.stringMatching(/Only two/),
     });
     const other = { machineId: "payment", subject: "order-1" };
     expect(readChoice([one, other])).toMatchObject({
       kind: "not yet",
-      says: expect.stringMatching(/of one machine/),
+      message: expect.stringMatching(/of one machine/),
     });
   });
 });

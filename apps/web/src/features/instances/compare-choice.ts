@@ -7,8 +7,8 @@ export interface ChosenInstance {
 /** Whether the selection can be compared, which requires two instances of one machine. */
 export type CompareChoice =
   | { readonly kind: "none" }
-  | { readonly kind: "pair"; readonly a: string; readonly b: string; readonly says: string }
-  | { readonly kind: "not yet"; readonly says: string };
+  | { readonly kind: "pair"; readonly a: string; readonly b: string; readonly message: string }
+  | { readonly kind: "not yet"; readonly message: string };
 
 /** `machine/subject`, the form used in a comparison's URL. */
 export function nameOf({ machineId, subject }: ChosenInstance): string {
@@ -32,20 +32,20 @@ export function readChoice(chosen: readonly ChosenInstance[]): CompareChoice {
   if (b === undefined) {
     return {
       kind: "not yet",
-      says: `${a.subject} is selected. Select another instance of ${a.machineId}.`,
+      message: `${a.subject} is selected. Select another instance of ${a.machineId}.`,
     };
   }
   if (chosen.length > 2) {
-    return { kind: "not yet", says: `${chosen.length} are selected. Only two can be compared.` };
+    return { kind: "not yet", message: `${chosen.length} are selected. Only two can be compared.` };
   }
   if (a.machineId !== b.machineId) {
-    const says = `One is of ${a.machineId}, one of ${b.machineId}. Only two of one machine can be compared.`;
-    return { kind: "not yet", says };
+    const message = `One is of ${a.machineId}, one of ${b.machineId}. Only two of one machine can be compared.`;
+    return { kind: "not yet", message };
   }
   return {
     kind: "pair",
     a: nameOf(a),
     b: nameOf(b),
-    says: `${a.subject} and ${b.subject} are selected.`,
+    message: `${a.subject} and ${b.subject} are selected.`,
   };
 }

@@ -1,5 +1,11 @@
 import { describe, expect, it } from "vitest";
-import { filterOf, filterWords, isNarrowed, readCursor, writeCursor } from "./instance-filter.ts";
+import {
+  describeInstanceListFilter,
+  filterOf,
+  isNarrowed,
+  readCursor,
+  writeCursor,
+} from "./instance-filter.ts";
 
 const urlOf = (query: string) => {
   const params = new URLSearchParams(query);
@@ -35,7 +41,9 @@ describe("filterOf", () => {
 
   it("can be described as text", () => {
     expect(
-      filterWords(filterOf(urlOf("machine=fulfil&q=42&age=over-1d&ended=1h&attention=letters"))),
+      describeInstanceListFilter(
+        filterOf(urlOf("machine=fulfil&q=42&age=over-1d&ended=1h&attention=letters")),
+      ),
     ).toBe(
       "subject “42”, machine fulfil, older than a day, ended in the last hour, with dead letters",
     );

@@ -116,7 +116,7 @@ export function isNarrowed(filter: InstanceFilter): boolean {
 }
 
 /** Describe the filter for the empty state: `machine fulfil, phase completed`. */
-export function filterWords(filter: InstanceFilter): string {
+export function describeInstanceListFilter(filter: InstanceFilter): string {
   return FILTER_PARAMS.flatMap((name) => {
     const value = filter[name];
     if (value === undefined) return [];

@@ -1,6 +1,6 @@
 import { cleanup, fireEvent, screen } from "@testing-library/react";
 import { afterEach, describe, expect, it, vi } from "vitest";
-import { drawWithAnswers, SILENCE } from "@/trpc/testing/draw-with-answers.tsx";
+import { NEVER_RESPONDS, renderWithMockServer } from "@/trpc/testing/render-with-mock-server.tsx";
 import { InstancesPage } from "./instances-page.tsx";
 
 const address = vi.hoisted(() => ({ search: "" }));
@@ -26,13 +26,13 @@ afterEach(cleanup);
 describe("InstancesPage", () => {
   it("shows the 'No instances yet' message on an empty first page", async () => {
     address.search = "";
-    drawWithAnswers(<InstancesPage views={null} />, answers);
+    renderWithMockServer(<InstancesPage views={null} />, answers);
     expect(await screen.findByText("No instances yet.")).toBeDefined();
   });
 
   it("links to Failed sagas from an empty list of failed instances", async () => {
     address.search = "is=failed&machine=pay";
-    drawWithAnswers(<InstancesPage views={null} />, answers);
+    renderWithMockServer(<InstancesPage views={null} />, answers);
     const link = await screen.findByRole("link", { name: "Open Failed sagas" });
     expect(link.getAttribute("href")).toBe("/failed-sagas?machine=pay");
   });
@@ -48,10 +48,10 @@ describe("InstancesPage", () => {
       attention: [],
     };
     address.search = "";
-    const { draw } = drawWithAnswers(<InstancesPage views={null} />, {
+    const { draw } = renderWithMockServer(<InstancesPage views={null} />, {
       ...answers,
       "instances.facets": ({ filter }: { filter: { q?: string } }) =>
-        filter.q ? SILENCE : { ...none, machines },
+        filter.q ? NEVER_RESPONDS : { ...none, machines },
     });
     const option = await screen.findByRole("option", { name: "order (3)" });
     address.search = "q=order-42";
@@ -67,7 +67,7 @@ describe("InstancesPage", () => {
       this.open = true;
     };
     address.search = "machine=locker&cols=machine";
-    const { draw } = drawWithAnswers(<InstancesPage views={null} />, {
+    const { draw } = renderWithMockServer(<InstancesPage views={null} />, {
       "session.me": () => ({ permissions: ["operate"] }),
       "instances.list": ({ filter: { machine } }: { filter: { machine: string } }) => ({
         rows: [1, 2, 3].map((n) => ({ machineId: machine, subject: `${machine}-${n}` })),
@@ -90,7 +90,7 @@ describe("InstancesPage", () => {
 
   it("links back to the first page from an empty later page", async () => {
     address.search = "after=2026-08-21T14%253A47%253A03.000000Z/order/order-42";
-    drawWithAnswers(<InstancesPage views={null} />, answers);
+    renderWithMockServer(<InstancesPage views={null} />, answers);
     expect(await screen.findByText(/^No more results/)).toBeDefined();
     expect(screen.queryByText("No instances yet.")).toBeNull();
     expect(screen.getByRole("button", { name: /^Back to the/ })).toBeDefined();

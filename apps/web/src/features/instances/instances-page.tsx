@@ -5,7 +5,7 @@ import { formatKnownCount } from "@/lib/format-number.ts";
 import { paths } from "@/lib/paths.ts";
 import { useHeldList } from "@/lib/use-held-list.ts";
 import { useUrlParams } from "@/lib/use-url-params.ts";
-import { answerOf, QueryView } from "@/trpc/query-view.tsx";
+import { currentQueryData, QueryView } from "@/trpc/query-view.tsx";
 import { useTRPC } from "@/trpc/react.tsx";
 import { useLiveQuery } from "@/trpc/use-live-query.ts";
 import { Button, ButtonLink } from "@/ui/button.tsx";
@@ -24,14 +24,14 @@ import { InstanceTable } from "./components/instance-table.tsx";
 import { Pager } from "./components/pager.tsx";
 import { PreviewNote } from "./components/preview-note.tsx";
 import {
+  describeInstanceListFilter,
   FILTER_PARAMS,
   filterOf,
-  filterWords,
   isNarrowed,
   orderOf,
   readCursor,
 } from "./instance-filter.ts";
-import { useTicks } from "./use-ticks.ts";
+import { useCheckedInstances } from "./use-checked-instances.ts";
 
 const PAGE_ROWS = 50;
 const REFRESH_MS = 500; // faster updates would make the rows unreadable
@@ -46,7 +46,7 @@ export function InstancesPage({ views }: { readonly views: ReactNode }) {
   const order = orderOf(url);
   const columns = columnsOf(url.get("cols"));
   const cursor = readCursor(url.get("after"));
-  const [checked, choose] = useTicks(JSON.stringify([filter, order, cursor]));
+  const [checked, choose] = useCheckedInstances(JSON.stringify([filter, order, cursor]));
   const watched = { anyInstance: true, deadLetters: true };
   const query = useLiveQuery(
     trpc.instances.list.queryOptions(
@@ -71,7 +71,7 @@ export function InstancesPage({ views }: { readonly views: ReactNode }) {
     { intervalMs: FACETS_REFRESH_MS },
   );
   const clear = () => url.set({ ...NO_FILTER, after: undefined }, "push");
-  const found = answerOf(query);
+  const found = currentQueryData(query);
   const count = formatKnownCount(
     found?.count,
     found && (found.more || found.count >= found.countMax),
@@ -107,7 +107,7 @@ export function InstancesPage({ views }: { readonly views: ReactNode }) {
       <Card label="Instances" className="flex min-h-0 flex-1 flex-col overflow-clip">
         <FilterBar
           filter={filter}
-          facets={answerOf(facets)}
+          facets={currentQueryData(facets)}
           choices={facets.data}
           url={url}
           onClear={clear}
@@ -154,7 +154,7 @@ export function InstancesPage({ views }: { readonly views: ReactNode }) {
                   </span>
                 }
               >
-                Filters: {filterWords(filter)}.
+                Filters: {describeInstanceListFilter(filter)}.
                 {filter.is === "failed" &&
                   " A saga that failed and was undone has the status Compensated, and is listed under Failed sagas."}
               </EmptyState>

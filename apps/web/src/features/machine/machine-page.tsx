@@ -10,7 +10,7 @@ import { QueryView } from "@/trpc/query-view.tsx";
 import { useTRPC } from "@/trpc/react.tsx";
 import { type DrawnChart, useCharts } from "@/trpc/use-charts.ts";
 import { useLiveQuery } from "@/trpc/use-live-query.ts";
-import { useMay } from "@/trpc/use-me.ts";
+import { useHasPermission } from "@/trpc/use-me.ts";
 import { Button, ButtonLink } from "@/ui/button.tsx";
 import { Card, CardHeader } from "@/ui/card.tsx";
 import { EmptyState } from "@/ui/empty-state.tsx";
@@ -225,7 +225,7 @@ function Figures(props: {
 }
 
 function StartLink({ machineId }: { readonly machineId: string }) {
-  if (!useMay("operate")) return null;
+  if (!useHasPermission("operate")) return null;
   return (
     <ButtonLink glyph="plus" href={paths.machines({ start: machineId })}>
       Start an instance

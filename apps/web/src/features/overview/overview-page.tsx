@@ -3,15 +3,15 @@
 import { QueryView } from "@/trpc/query-view.tsx";
 import type { RouterOutputs } from "@/trpc/react.tsx";
 import { PageTitle } from "@/ui/page-title.tsx";
+import { AttentionCard } from "./components/attention-card.tsx";
 import { CausesCard } from "./components/causes-card.tsx";
 import { ChartsRow } from "./components/charts-card.tsx";
 import { HeldNote } from "./components/held-note.tsx";
 import { MachinesCard } from "./components/machines-card.tsx";
-import { NeedsCard } from "./components/needs-card.tsx";
-import { NumbersCard } from "./components/numbers-card.tsx";
 import { PipesCard } from "./components/pipes-card.tsx";
 import { StalledNotes } from "./components/stalled-notes.tsx";
-import { needsYou } from "./needs-you.ts";
+import { TotalsCard } from "./components/totals-card.tsx";
+import { listAttentionItems } from "./list-attention-items.ts";
 import { GetStartedCard } from "./start/get-started-card.tsx";
 import { useOverview } from "./use-overview.tsx";
 
@@ -46,7 +46,7 @@ type Props = { readonly overview: RouterOutputs["overview"]["get"] };
 function NewProject({ overview }: Props) {
   return (
     <>
-      {needsYou(overview).length > 0 && <NeedsCard overview={overview} />}
+      {listAttentionItems(overview).length > 0 && <AttentionCard overview={overview} />}
       <GetStartedCard machineIds={overview.machines.map(({ machineId }) => machineId)} />
       <div className={`${COLUMNS} flex-1`}>
         <MachinesCard overview={overview} range={overview.range} />
@@ -60,14 +60,14 @@ function RunningProject({ overview }: Props) {
   return (
     <>
       <div className={`${COLUMNS} flex-none`}>
-        <NeedsCard overview={overview} />
+        <AttentionCard overview={overview} />
         <CausesCard overview={overview} range={overview.range} />
       </div>
       {overview.hasOnlySources ? (
         <PipesCard overview={overview} hasOnlySources />
       ) : (
         <>
-          <NumbersCard overview={overview} range={overview.range} />
+          <TotalsCard overview={overview} range={overview.range} />
           <ChartsRow overview={overview} range={overview.range} />
           <div className={`${COLUMNS} flex-1`}>
             <MachinesCard overview={overview} range={overview.range} />

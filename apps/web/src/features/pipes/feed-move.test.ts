@@ -1,5 +1,5 @@
 import { describe, expect, it } from "vitest";
-import { moveLines, nextPositionOf } from "./feed-move.ts";
+import { describeFeedMove, nextPositionOf } from "./feed-move.ts";
 
 describe("describing a feed move", () => {
   it.each([
@@ -26,11 +26,11 @@ describe("describing a feed move", () => {
     [["4"], "4", "Would stay after position 4. Nothing changes."],
     [[null], null, "Would stay at the beginning. Nothing changes."],
   ])("from %j to %j", (from, to, words) => {
-    expect(moveLines({ from, to })).toEqual([words]);
+    expect(describeFeedMove({ from, to })).toEqual([words]);
   });
 
   it("describes each partition separately, since they can move in opposite directions", () => {
-    expect(moveLines({ from: ["10", "6"], to: "8" })).toEqual([
+    expect(describeFeedMove({ from: ["10", "6"], to: "8" })).toEqual([
       "Partition 1 would move back from position 10 to after position 8. Later events are delivered again.",
       "Partition 2 would move forward from position 6 to after position 8. Events in between are skipped.",
     ]);

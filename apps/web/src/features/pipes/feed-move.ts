@@ -10,7 +10,7 @@ export function nextPositionOf({ position }: Pick<Feed, "position">): string {
 }
 
 /** Describes a move for each partition: whether events are redelivered or skipped. */
-export function moveLines({ from, to }: Moved): readonly string[] {
+export function describeFeedMove({ from, to }: Moved): readonly string[] {
   const after = BigInt(to ?? 0);
   return from.map((position, at) => {
     const before = BigInt(position ?? 0);

@@ -6,26 +6,26 @@ import { useUrlParams } from "@/lib/use-url-params.ts";
 import { QueryView } from "@/trpc/query-view.tsx";
 import { useTRPC } from "@/trpc/react.tsx";
 import { useLiveQuery } from "@/trpc/use-live-query.ts";
-import { useMay } from "@/trpc/use-me.ts";
+import { useHasPermission } from "@/trpc/use-me.ts";
 import { Note } from "@/ui/note.tsx";
 import { PageTitle } from "@/ui/page-title.tsx";
 import { RangeChoice } from "@/ui/range-choice.tsx";
 import { DispatchersCard } from "./components/dispatchers-card.tsx";
 import { FeedsCard } from "./components/feeds-card.tsx";
-import { HandBackDialog } from "./components/hand-back-dialog.tsx";
 import { InputsCard } from "./components/inputs-card.tsx";
 import { MoveFeedDialog } from "./components/move-feed-dialog.tsx";
 import { OutboxCard } from "./components/outbox-card.tsx";
+import { ReleaseLeasesDialog } from "./components/release-leases-dialog.tsx";
 import { SchedulesCard } from "./components/schedules-card.tsx";
 import { TimersCard } from "./components/timers-card.tsx";
 import { TrendCards } from "./components/trend-cards.tsx";
 import { WorkersCard } from "./components/workers-card.tsx";
 import {
+  describeBlockingTransaction,
   type Feed,
-  holderInWords,
-  lastingHolders,
+  longRunningBlockers,
   type Pipes,
-  pipesInWords,
+  summarizePipes,
   type Worker,
 } from "./pipes.ts";
 
@@ -36,7 +36,7 @@ export function PipesPage() {
   const trpc = useTRPC();
   const url = useUrlParams();
   const range = chartRangeOf(url.get("range"), "1h");
-  const mayOperate = useMay("operate");
+  const mayOperate = useHasPermission("operate");
   const [feedToMove, setFeedToMove] = useState<Feed>();
   const [workerToRelease, setWorkerToRelease] = useState<Worker>();
   const query = useLiveQuery(
@@ -59,7 +59,7 @@ export function PipesPage() {
           />
         }
       >
-        <span className="text-13 text-ink-2">{query.data && pipesInWords(query.data)}</span>
+        <span className="text-13 text-ink-2">{query.data && summarizePipes(query.data)}</span>
       </PageTitle>
       <QueryView
         query={query}
@@ -100,14 +100,17 @@ export function PipesPage() {
               </div>
             </div>
             <div id="workers">
-              <WorkersCard pipes={pipes} onHandBack={mayOperate ? setWorkerToRelease : undefined} />
+              <WorkersCard pipes={pipes} onRelease={mayOperate ? setWorkerToRelease : undefined} />
             </div>
           </>
         )}
       </QueryView>
       {feedToMove && <MoveFeedDialog feed={feedToMove} onClose={() => setFeedToMove(undefined)} />}
       {workerToRelease && (
-        <HandBackDialog worker={workerToRelease} onClose={() => setWorkerToRelease(undefined)} />
+        <ReleaseLeasesDialog
+          worker={workerToRelease}
+          onClose={() => setWorkerToRelease(undefined)}
+        />
       )}
     </>
   );
@@ -117,13 +120,13 @@ export function PipesPage() {
 function BlockageNotes({ pipes }: { readonly pipes: Pipes }) {
   return (
     <>
-      {lastingHolders(pipes.holders).map((holder) => (
+      {longRunningBlockers(pipes.holders).map((holder) => (
         <Note
           key={`${holder.topic} ${holder.pid}`}
           kind="bad"
           title={`Feeds of topic ${holder.topic} are blocked.`}
         >
-          {holderInWords(holder)}
+          {describeBlockingTransaction(holder)}
         </Note>
       ))}
       {pipes.scheduled.due > 0 && pipes.workers.every(({ stoppedAt }) => stoppedAt !== null) && (

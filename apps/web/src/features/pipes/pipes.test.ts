@@ -1,22 +1,22 @@
 import { describe, expect, it } from "vitest";
 import {
-  behindOf,
+  consumerKindLabel,
+  describeBlockingTransaction,
+  describeMissingSamples,
   type Feed,
-  holderInWords,
-  lastingHolders,
+  feedPartitionLag,
+  feedPipeStatus,
+  formatFencingTokens,
+  longRunningBlockers,
   mayHoldLeases,
-  missingInWords,
   type OutboxLine,
+  outboxPipeStatus,
   type Pipes,
-  pipesInWords,
-  standingOfFeed,
-  standingOfLine,
-  standingOfWorker,
-  takerWords,
-  tokensInWords,
+  summarizePipes,
   trendOf,
   type Worker,
   workerName,
+  workerPipeStatus,
 } from "./pipes.ts";
 
 const NOW = new Date("2026-03-01T12:00:00Z");
@@ -89,8 +89,8 @@ describe("the status of an outbox row", () => {
     [{ dead: 2 }, "dead", "2 dead letters"],
     [{ waiting: 3 }, "waiting", "running"],
     [{ waiting: 3, retrying: 1 }, "overdue", "1 awaiting retry"],
-  ])("%j is %s: %s", (fields, state, words) => {
-    expect(standingOfLine(line(fields))).toEqual({ state, words });
+  ])("%j is %s: %s", (fields, state, text) => {
+    expect(outboxPipeStatus(line(fields))).toEqual({ state, text });
   });
 });
 
@@ -99,8 +99,8 @@ describe("the consumer kind of an outbox row", () => {
     [{}, "relay"],
     [{ kind: "queue", name: "order" } as const, "machine"],
     [{ kind: "queue", name: "shop" } as const, "unrouted"],
-  ])("%j is %s", (fields, words) => {
-    expect(takerWords(line(fields))).toBe(words);
+  ])("%j is %s", (fields, text) => {
+    expect(consumerKindLabel(line(fields))).toBe(text);
   });
 });
 
@@ -116,13 +116,13 @@ describe("the status of a feed", () => {
     [{ streamState: "waiting", leader: null }, "waiting", "its topic is being sequenced"],
     [{ lastError: error, leader: null }, "failed", "no"],
     [{ declared: false, leader: null }, "unreachable", "no longer declared"],
-  ])("%j is %s: %s", (fields, state, words) => {
-    expect(standingOfFeed(feed(fields))).toEqual({ state, words });
+  ])("%j is %s: %s", (fields, state, text) => {
+    expect(feedPipeStatus(feed(fields))).toEqual({ state, text });
   });
 
   it("includes events without a position in the lag", () => {
-    expect(behindOf({ behind: "3", notNumbered: "2", oldestAt: NOW })).toBe(5);
-    expect(behindOf({ behind: "3", notNumbered: "2", oldestAt: null })).toBe(0); // all of these events belong to other partitions
+    expect(feedPartitionLag({ behind: "3", notNumbered: "2", oldestAt: NOW })).toBe(5);
+    expect(feedPartitionLag({ behind: "3", notNumbered: "2", oldestAt: null })).toBe(0); // all of these events belong to other partitions
   });
 });
 
@@ -131,8 +131,8 @@ describe("the status of a worker", () => {
     [{}, "done", "alive"],
     [{ heartbeatAt: ago(41_000) }, "failed", "no heartbeat for 41 s"],
     [{ heartbeatAt: ago(41_000), stoppedAt: ago(30_000) }, "unreachable", "stopped"],
-  ])("%j is %s: %s", (fields, state, words) => {
-    expect(standingOfWorker(worker(fields))).toEqual({ state, words });
+  ])("%j is %s: %s", (fields, state, text) => {
+    expect(workerPipeStatus(worker(fields))).toEqual({ state, text });
   });
 
   it.each([
@@ -177,8 +177,8 @@ describe("missing samples", () => {
       trend(14_400_000, 42, 5),
       "No sample was recorded in 5 of the 41 spans of 4 h before this one.",
     ],
-  ])("are described in the chart's time unit: %#", (of, words) => {
-    expect(missingInWords(of)).toBe(words);
+  ])("are described in the chart's time unit: %#", (of, text) => {
+    expect(describeMissingSamples(of)).toBe(text);
   });
 });
 
@@ -186,8 +186,8 @@ describe("the fencing tokens of leases", () => {
   it("are formatted as one token or a range", () => {
     const lease = { project: "shop", owner: "host:1:x", shards: 2, leasedUntil: NOW };
 
-    expect(tokensInWords({ ...lease, lowestToken: "8", highestToken: "8" })).toBe("#8");
-    expect(tokensInWords({ ...lease, lowestToken: "8", highestToken: "71" })).toBe("#8–71");
+    expect(formatFencingTokens({ ...lease, lowestToken: "8", highestToken: "8" })).toBe("#8");
+    expect(formatFencingTokens({ ...lease, lowestToken: "8", highestToken: "71" })).toBe("#8–71");
   });
 });
 
@@ -208,7 +208,7 @@ describe("the page summary", () => {
       inputs: [],
       trend: TREND,
     } as Pipes;
-    expect(pipesInWords(pipes)).toBe("≥ 15 deliveries pending, 1 relay, 1 feed, 1 worker alive");
+    expect(summarizePipes(pipes)).toBe("≥ 15 deliveries pending, 1 relay, 1 feed, 1 worker alive");
   });
 });
 
@@ -225,18 +225,20 @@ describe("a transaction that blocks a topic", () => {
     oldestPendingAt: NOW,
   };
   it("is described by its process and age, where these are visible", () => {
-    expect(holderInWords(holder)).toBe(
+    expect(describeBlockingTransaction(holder)).toBe(
       "A transaction of billing-import (server process 4182, open for 4 min 12 s) is older than the pending events.",
     );
-    expect(holderInWords({ ...holder, application: null, user: null, openSince: null })).toBe(
-      "A transaction of a session (server process 4182) is older than the pending events.",
+    expect(
+      describeBlockingTransaction({ ...holder, application: null, user: null, openSince: null }),
+    ).toBe("A transaction of a session (server process 4182) is older than the pending events.");
+    expect(describeBlockingTransaction({ ...holder, pid: null })).toBe(
+      "A prepared transaction is open.",
     );
-    expect(holderInWords({ ...holder, pid: null })).toBe("A prepared transaction is open.");
   });
 
   it("is reported only when it has been open longer than a normal publish", () => {
     const brief = { ...holder, openSince: ago(800) };
     const unknown = { ...holder, openSince: null };
-    expect(lastingHolders([brief, holder, unknown])).toEqual([holder, unknown]);
+    expect(longRunningBlockers([brief, holder, unknown])).toEqual([holder, unknown]);
   });
 });

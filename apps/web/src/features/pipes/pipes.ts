@@ -14,9 +14,9 @@ export type Lease = Pipes["leases"][number];
 type TrendLine = Pipes["trend"]["lines"][number];
 
 /** A row's status icon and text. */
-export interface Standing {
+export interface PipeStatus {
   readonly state: StateName;
-  readonly words: string;
+  readonly text: string;
 }
 
 /** A worker without a heartbeat for this long is considered dead. Heartbeats are sent every few seconds. */
@@ -29,43 +29,47 @@ const FEED_STALLED_MS = 60_000;
 /**
  * The kind of consumer. A row named after the project holds events that no route matches, which become dead letters.
  */
-export function takerWords({ kind, project, name }: OutboxLine): "relay" | "machine" | "unrouted" {
+export function consumerKindLabel({
+  kind,
+  project,
+  name,
+}: OutboxLine): "relay" | "machine" | "unrouted" {
   if (kind === "relay") return "relay";
   return name === project ? "unrouted" : "machine";
 }
 
-export function standingOfLine(line: OutboxLine): Standing {
+export function outboxPipeStatus(line: OutboxLine): PipeStatus {
   if (line.waiting === 0) {
     return line.dead === 0
-      ? { state: "done", words: "all delivered" }
-      : { state: "dead", words: formatPlural(line.dead, "dead letter") };
+      ? { state: "done", text: "all delivered" }
+      : { state: "dead", text: formatPlural(line.dead, "dead letter") };
   }
   if (line.retrying > 0) {
-    return { state: "overdue", words: `${formatCount(line.retrying)} awaiting retry` };
+    return { state: "overdue", text: `${formatCount(line.retrying)} awaiting retry` };
   }
-  return { state: "waiting", words: "running" };
+  return { state: "waiting", text: "running" };
 }
 
-export function standingOfFeed(feed: Feed): Standing {
-  if (!feed.declared) return { state: "unreachable", words: "no longer declared" };
-  if (feed.lastError) return { state: "failed", words: feed.lastError.message };
+export function feedPipeStatus(feed: Feed): PipeStatus {
+  if (!feed.declared) return { state: "unreachable", text: "no longer declared" };
+  if (feed.lastError) return { state: "failed", text: feed.lastError.message };
   if (feed.streamState !== "open")
-    return { state: "waiting", words: "its topic is being sequenced" };
-  if (feed.leader === null) return { state: "stuck", words: "no leader" };
-  if (feed.oldestAt === null) return { state: "done", words: "all delivered" };
+    return { state: "waiting", text: "its topic is being sequenced" };
+  if (feed.leader === null) return { state: "stuck", text: "no leader" };
+  if (feed.oldestAt === null) return { state: "done", text: "all delivered" };
   const ageMs = feed.now.getTime() - feed.oldestAt.getTime();
   const advancedMs = feed.now.getTime() - (feed.advancedAt ?? feed.registeredAt).getTime();
   return ageMs > FEED_STALLED_MS && advancedMs > FEED_STALLED_MS
-    ? { state: "stuck", words: "stalled" }
-    : { state: "waiting", words: "moving" };
+    ? { state: "stuck", text: "stalled" }
+    : { state: "waiting", text: "moving" };
 }
 
-export function standingOfWorker(worker: Worker): Standing {
+export function workerPipeStatus(worker: Worker): PipeStatus {
   const silentMs = worker.now.getTime() - worker.heartbeatAt.getTime();
-  if (worker.stoppedAt !== null) return { state: "unreachable", words: "stopped" };
+  if (worker.stoppedAt !== null) return { state: "unreachable", text: "stopped" };
   return silentMs > HEARTBEAT_TIMEOUT_MS
-    ? { state: "failed", words: `no heartbeat for ${formatDuration(silentMs)}` }
-    : { state: "done", words: "alive" };
+    ? { state: "failed", text: `no heartbeat for ${formatDuration(silentMs)}` }
+    : { state: "done", text: "alive" };
 }
 
 /**
@@ -73,7 +77,7 @@ export function standingOfWorker(worker: Worker): Standing {
  * holds none once they have expired.
  */
 export function mayHoldLeases(worker: Worker): boolean {
-  if (standingOfWorker(worker).state === "done") return false;
+  if (workerPipeStatus(worker).state === "done") return false;
   const silentMs = worker.now.getTime() - worker.heartbeatAt.getTime();
   return worker.stoppedAt === null || worker.shards > 0 || silentMs < LEASES_EXPIRED_MS;
 }
@@ -82,7 +86,7 @@ export function mayHoldLeases(worker: Worker): boolean {
 const LEASES_EXPIRED_MS = 60_000;
 
 /** An upper bound on a partition's undelivered events. It includes interleaved events of other partitions. */
-export function behindOf(feed: Pick<Feed, "behind" | "notNumbered" | "oldestAt">): number {
+export function feedPartitionLag(feed: Pick<Feed, "behind" | "notNumbered" | "oldestAt">): number {
   return feed.oldestAt === null ? 0 : Number(feed.behind) + Number(feed.notNumbered);
 }
 
@@ -90,7 +94,7 @@ export function behindOf(feed: Pick<Feed, "behind" | "notNumbered" | "oldestAt">
 const LONG_TRANSACTION_MS = 5_000;
 
 /** The transactions that have blocked feeds long enough to report, or whose age is unknown. */
-export function lastingHolders(holders: readonly Holder[]): readonly Holder[] {
+export function longRunningBlockers(holders: readonly Holder[]): readonly Holder[] {
   return holders.filter(
     ({ openSince, now }) =>
       openSince === null || now.getTime() - openSince.getTime() >= LONG_TRANSACTION_MS,
@@ -117,7 +121,11 @@ export function trendOf(
  * Describes how many of the chart's buckets have no sample; undefined if all have one. The current bucket always has a
  * sample.
  */
-export function missingInWords({ bucketMs, all, missing }: Pipes["trend"]): string | undefined {
+export function describeMissingSamples({
+  bucketMs,
+  all,
+  missing,
+}: Pipes["trend"]): string | undefined {
   if (missing === 0) return undefined;
   const of = all.waiting.length - 1;
   const unit =
@@ -133,15 +141,15 @@ const MINUTE_MS = 60_000;
 const HOUR_MS = 3_600_000;
 
 /** The leases' fencing tokens: `#812`, or the range from lowest to highest. */
-export function tokensInWords({ lowestToken, highestToken }: Lease): string {
+export function formatFencingTokens({ lowestToken, highestToken }: Lease): string {
   return lowestToken === highestToken ? `#${lowestToken}` : `#${lowestToken}–${highestToken}`;
 }
 
 /** The page's one-line summary. */
-export function pipesInWords(pipes: Pipes): string {
+export function summarizePipes(pipes: Pipes): string {
   const waiting = pipes.outbox.reduce((sum, line) => sum + line.waiting, 0);
   const feeds = new Set(pipes.feeds.map(({ project, name }) => `${project}/${name}`)).size;
-  const alive = pipes.workers.filter((worker) => standingOfWorker(worker).state === "done").length;
+  const alive = pipes.workers.filter((worker) => workerPipeStatus(worker).state === "done").length;
   const unread = pipes.inputs.filter(isUnread);
   return [
     ...(unread.length === 0 ? [] : [`${countInputs(unread)} not being read`]),
@@ -153,7 +161,7 @@ export function pipesInWords(pipes: Pipes): string {
 }
 
 /** Describes the transaction that blocks a topic, and how long it has been open. */
-export function holderInWords(holder: Holder): string {
+export function describeBlockingTransaction(holder: Holder): string {
   if (holder.pid === null) return "A prepared transaction is open.";
   const who = holder.application || holder.user || "a session";
   const since =

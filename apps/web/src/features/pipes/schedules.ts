@@ -14,35 +14,37 @@ const SKIP_REASONS = {
 } as const;
 
 /** Formats as `2027-01-01 03:00:00`. */
-export function localWords(isoTime: string): string {
+export function formatScheduleLocalTime(isoTime: string): string {
   return isoTime.slice(0, 19).replace("T", " ");
 }
 
-export function targetWords({ target }: Pick<Schedule, "target">): string {
+export function describeScheduleTarget({ target }: Pick<Schedule, "target">): string {
   return "machine" in target ? `starts ${target.machine}` : `publishes ${target.type}`;
 }
 
 /** Describes which occurrences were skipped, and why. */
-export function skipWords(run: Extract<Schedule["runs"][number], { kind: "skipped" }>): string {
-  const until = run.until === run.scheduledFor ? "" : ` to ${localWords(run.until)}`;
-  return `${localWords(run.scheduledFor)}${until} skipped: ${SKIP_REASONS[run.reason]}`;
+export function describeSkippedRuns(
+  run: Extract<Schedule["runs"][number], { kind: "skipped" }>,
+): string {
+  const until = run.until === run.scheduledFor ? "" : ` to ${formatScheduleLocalTime(run.until)}`;
+  return `${formatScheduleLocalTime(run.scheduledFor)}${until} skipped: ${SKIP_REASONS[run.reason]}`;
 }
 
 /** When the next run is, or why it has not started. */
 export function nextRunOf({ isPaused, nextAt, nextLocal, now, overlap, runs }: Schedule): {
-  readonly words: string;
+  readonly text: string;
   readonly detail: string;
   readonly isWarning: boolean;
 } {
-  if (isPaused) return { words: "Paused", detail: "occurrences are skipped", isWarning: true };
-  const words = localWords(nextLocal);
+  if (isPaused) return { text: "Paused", detail: "occurrences are skipped", isWarning: true };
+  const text = formatScheduleLocalTime(nextLocal);
   const lateMs = now.getTime() - nextAt.getTime();
   if (lateMs < LATE_MS) {
     const detail = lateMs < 0 ? `in ${formatDuration(-lateMs)}` : "due";
-    return { words, detail, isWarning: false };
+    return { text, detail, isWarning: false };
   }
   const { phase } = runs.find(({ kind }) => kind !== "skipped") ?? {};
   const isBehindRun = overlap === "wait" && (phase === "running" || phase === "compensating");
   const awaited = isBehindRun ? "the previous run" : "a worker";
-  return { words, detail: `${formatDuration(lateMs)} late: waits for ${awaited}`, isWarning: true };
+  return { text, detail: `${formatDuration(lateMs)} late: waits for ${awaited}`, isWarning: true };
 }

@@ -1,6 +1,6 @@
 import { cleanup, screen } from "@testing-library/react";
 import { afterEach, expect, it, vi } from "vitest";
-import { drawWithAnswers } from "@/trpc/testing/draw-with-answers.tsx";
+import { renderWithMockServer } from "@/trpc/testing/render-with-mock-server.tsx";
 import { JobPage } from "./job-page.tsx";
 
 vi.mock("next/navigation", () => ({
@@ -51,7 +51,7 @@ const ITEM = {
 afterEach(cleanup);
 
 it("shows a dry run on instances with its action, and links each row to its instance", async () => {
-  drawWithAnswers(<JobPage id="j-1" />, {
+  renderWithMockServer(<JobPage id="j-1" />, {
     "session.me": () => ({ permissions: ["operate"], role: "operator" }),
     "replayJobs.get": () => JOB,
     "replayJobs.items": () => [ITEM],
@@ -71,7 +71,7 @@ it("shows a dry run on instances with its action, and links each row to its inst
 });
 
 it("does not offer to apply a dry run in which no instance would succeed", async () => {
-  drawWithAnswers(<JobPage id="j-1" />, {
+  renderWithMockServer(<JobPage id="j-1" />, {
     "session.me": () => ({ permissions: ["operate"], role: "operator" }),
     "replayJobs.get": () => ({ ...JOB, letters: 3, succeeded: 0, failed: 2, skipped: 1 }),
     "replayJobs.items": () => [{ ...ITEM, state: "failed", outcome: "refused" }],
@@ -85,7 +85,7 @@ it.each([
   [1, true],
   [0, false],
 ])("with %i failures left to retry, offers a retry: %s", async (left, isOffered) => {
-  drawWithAnswers(<JobPage id="j-1" />, {
+  renderWithMockServer(<JobPage id="j-1" />, {
     "session.me": () => ({ permissions: ["operate"], role: "operator" }),
     "replayJobs.get": () => ({ ...JOB, dryRun: false, succeeded: 0, failed: 1 }),
     "replayJobs.items": () => [],
@@ -98,7 +98,7 @@ it.each([
 
 it("describes a group of failed sagas by its step and error", async () => {
   const filter = { machine: "pay", failure: "b0d9", failedStep: "ship", failedWith: "timed out" };
-  drawWithAnswers(<JobPage id="j-1" />, {
+  renderWithMockServer(<JobPage id="j-1" />, {
     "session.me": () => ({ permissions: [], role: "viewer" }),
     "replayJobs.get": () => ({ ...JOB, filter }),
     "replayJobs.items": () => [],

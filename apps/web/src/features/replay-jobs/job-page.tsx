@@ -3,12 +3,12 @@
 import { formatDuration } from "@/lib/format-duration.ts";
 import { formatCount } from "@/lib/format-number.ts";
 import { paths } from "@/lib/paths.ts";
-import { isWatched } from "@/lib/send-looks.ts";
+import { isWatched } from "@/lib/send-status-styles.ts";
 import { isNotFound, QueryView } from "@/trpc/query-view.tsx";
 import { useTRPC } from "@/trpc/react.tsx";
 import { ReplaySucceeded } from "@/trpc/replay-succeeded.tsx";
 import { useLiveQuery } from "@/trpc/use-live-query.ts";
-import { useMay, useMe } from "@/trpc/use-me.ts";
+import { useHasPermission, useMe } from "@/trpc/use-me.ts";
 import { ButtonLink } from "@/ui/button.tsx";
 import { Card } from "@/ui/card.tsx";
 import { Chip, ToneChip } from "@/ui/chip.tsx";
@@ -25,8 +25,8 @@ import { JobItems } from "./components/job-items.tsx";
 import { JobProgress } from "./components/job-progress.tsx";
 import { LeftOpenNote } from "./components/left-open-note.tsx";
 import { SendsNote } from "./components/sends-note.tsx";
-import { isNothingToApply, isOfInstances } from "./instance-job-words.ts";
-import { isMoving, type Job, jobTitle, stateLook } from "./job-words.ts";
+import { isInstanceJob, isNothingToApply } from "./instance-job-format.ts";
+import { isJobInProgress, type Job, jobStatusBadge, jobTitle } from "./job-format.ts";
 import { useSpeed } from "./use-speed.ts";
 
 /** One job's progress, item outcomes and controls. */
@@ -60,14 +60,14 @@ export function JobPage({ id }: { readonly id: string }) {
 function JobDetails({ job, seenAtMs }: { readonly job: Job; readonly seenAtMs: number }) {
   const me = useMe();
   const speed = useSpeed(job, seenAtMs);
-  const { tone, glyph, label } = stateLook(job);
-  const mayChange = useMay(isOfInstances(job) ? "operate" : "replay");
+  const { tone, glyph, label } = jobStatusBadge(job);
+  const mayChange = useHasPermission(isInstanceJob(job) ? "operate" : "replay");
   return (
     <>
       <PageTitle
         title={jobTitle(job)}
         actions={
-          isOfInstances(job)
+          isInstanceJob(job)
             ? job.dryRun && mayChange && <ApplyButton job={job} />
             : job.kind === "replay" &&
               job.dryRun &&
@@ -109,9 +109,9 @@ function JobDetails({ job, seenAtMs }: { readonly job: Job; readonly seenAtMs: n
       <div className="grid min-h-0 flex-1 grid-cols-1 gap-3.5 drawer:grid-cols-[340px_minmax(0,1fr)]">
         <div className="flex min-h-0 flex-col gap-3.5 overflow-y-auto">
           <JobProgress job={job} />
-          {isMoving(job) && <SpeedLine job={job} speed={speed} />}
+          {isJobInProgress(job) && <SpeedLine job={job} speed={speed} />}
           <JobControls job={job} mayChange={mayChange} roleName={me.data?.role} />
-          {isOfInstances(job) ? <InstanceJobFacts job={job} /> : <JobFacts job={job} />}
+          {isInstanceJob(job) ? <InstanceJobFacts job={job} /> : <JobFacts job={job} />}
         </div>
         <JobItems job={job} />
       </div>

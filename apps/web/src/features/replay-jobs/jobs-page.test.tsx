@@ -1,6 +1,6 @@
 import { cleanup, screen } from "@testing-library/react";
 import { afterEach, describe, expect, it, vi } from "vitest";
-import { drawWithAnswers } from "@/trpc/testing/draw-with-answers.tsx";
+import { renderWithMockServer } from "@/trpc/testing/render-with-mock-server.tsx";
 import { JobsPage } from "./jobs-page.tsx";
 
 const address = vi.hoisted(() => ({ search: "" }));
@@ -20,13 +20,13 @@ afterEach(cleanup);
 describe("JobsPage", () => {
   it("shows the 'No replay jobs yet' message on an empty first page", async () => {
     address.search = "";
-    drawWithAnswers(<JobsPage />, answers);
+    renderWithMockServer(<JobsPage />, answers);
     expect(await screen.findByText("No replay jobs yet.")).toBeDefined();
   });
 
   it("links back to the first page from an empty later page", async () => {
     address.search = "after=j-50";
-    drawWithAnswers(<JobsPage />, answers);
+    renderWithMockServer(<JobsPage />, answers);
     expect(await screen.findByText(/^No older results/)).toBeDefined();
     expect(screen.queryByText("No replay jobs yet.")).toBeNull();
     expect(screen.getByRole("button", { name: /^Back to the/ })).toBeDefined();

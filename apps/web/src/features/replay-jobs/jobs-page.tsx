@@ -4,7 +4,7 @@ import Link from "next/link";
 import { formatCount } from "@/lib/format-number.ts";
 import { useRowKeys } from "@/lib/keys/use-row-keys.ts";
 import { paths } from "@/lib/paths.ts";
-import { endedOf } from "@/lib/replay-outcomes.ts";
+import { countFinishedItems } from "@/lib/replay-outcomes.ts";
 import { useHeldList } from "@/lib/use-held-list.ts";
 import { useUrlParams } from "@/lib/use-url-params.ts";
 import { QueryView } from "@/trpc/query-view.tsx";
@@ -21,7 +21,7 @@ import { PageTitle } from "@/ui/page-title.tsx";
 import { Table, TableHead, Td, Th, Tr } from "@/ui/table.tsx";
 import { Time } from "@/ui/time.tsx";
 import { ApprovalRequests } from "./components/approval-requests.tsx";
-import { type Job, kindWords, sharesOf, stateLook } from "./job-words.ts";
+import { type Job, jobKindLabel, jobStatusBadge, sharesOf } from "./job-format.ts";
 
 const PAGE_ROWS = 50;
 const REFRESH_MS = 500;
@@ -128,12 +128,12 @@ function JobTable(props: {
 }
 
 function JobCells({ job }: { readonly job: Job }) {
-  const { tone, glyph, label } = stateLook(job);
+  const { tone, glyph, label } = jobStatusBadge(job);
   return (
     <>
       <Td>
         <Link href={paths.replayJob(job.id)} className="font-strong hover:underline">
-          {kindWords(job)}
+          {jobKindLabel(job)}
         </Link>
       </Td>
       <Td>
@@ -153,7 +153,7 @@ function JobCells({ job }: { readonly job: Job }) {
       </Td>
       <Td>
         <span className="block text-11 text-ink-3 max-narrow:whitespace-normal">
-          {formatCount(endedOf(job))} of {formatCount(job.letters)}
+          {formatCount(countFinishedItems(job))} of {formatCount(job.letters)}
           {job.failed > 0 && (
             <b className="font-strong text-red"> {formatCount(job.failed)} failed</b>
           )}

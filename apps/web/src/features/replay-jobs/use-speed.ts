@@ -1,6 +1,6 @@
 import { useEffect, useState } from "react";
-import { endedOf } from "@/lib/replay-outcomes.ts";
-import { isMoving, type Job } from "./job-words.ts";
+import { countFinishedItems } from "@/lib/replay-outcomes.ts";
+import { isJobInProgress, type Job } from "./job-format.ts";
 
 /** How many of a job's items had finished at a given time. */
 export interface Sample {
@@ -21,12 +21,12 @@ export function speedOf(samples: readonly Sample[]): number | undefined {
 /** A job's current speed, measured from the updates that this page has received. */
 export function useSpeed(job: Job, seenAtMs: number): number | undefined {
   const [samples, setSamples] = useState<readonly Sample[]>([]);
-  const ended = endedOf(job);
+  const ended = countFinishedItems(job);
   useEffect(() => {
     setSamples((old) => [
       ...old.filter(({ atMs }) => atMs > seenAtMs - WINDOW_MS && atMs < seenAtMs),
       { atMs: seenAtMs, ended },
     ]);
   }, [seenAtMs, ended]);
-  return isMoving(job) ? speedOf(samples) : undefined;
+  return isJobInProgress(job) ? speedOf(samples) : undefined;
 }

@@ -1,6 +1,6 @@
 import { cleanup, fireEvent, screen } from "@testing-library/react";
 import { afterEach, describe, expect, it, vi } from "vitest";
-import { drawWithAnswers } from "@/trpc/testing/draw-with-answers.tsx";
+import { renderWithMockServer } from "@/trpc/testing/render-with-mock-server.tsx";
 import { ViewsMenu } from "./views-menu.tsx";
 
 vi.mock("next/navigation", () => ({
@@ -19,7 +19,7 @@ const VIEW = {
 };
 
 async function drawMenu(count: number): Promise<void> {
-  drawWithAnswers(<ViewsMenu page="instances" />, {
+  renderWithMockServer(<ViewsMenu page="instances" />, {
     "session.me": () => ({ role: "viewer", permissions: ["view"] }),
     "views.list": () => ({ views: [VIEW], count }),
   });

@@ -1,8 +1,8 @@
 "use client";
 
 import { usePathname, useSearchParams } from "next/navigation";
-import { cutWords } from "@/lib/cut-words.ts";
 import { sentence } from "@/lib/sentence.ts";
+import { truncatedListText } from "@/lib/truncated-list-text.ts";
 import { messageOf } from "@/trpc/query-view.tsx";
 import { Label } from "@/ui/card.tsx";
 import { MenuPanel, MenuSeparator } from "@/ui/menu.tsx";
@@ -59,7 +59,12 @@ export function ViewsMenu({ page }: { readonly page: ViewPage }) {
       {data !== undefined && data.count > data.views.length && (
         <p className="px-[9px] pb-1 text-12 text-ink-3">
           {sentence(
-            cutWords({ which: "first", shown: data.views.length, of: data.count, what: "views" }),
+            truncatedListText({
+              which: "first",
+              shown: data.views.length,
+              of: data.count,
+              what: "views",
+            }),
           )}
           .
         </p>

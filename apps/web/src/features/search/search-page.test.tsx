@@ -1,6 +1,6 @@
 import { cleanup, screen } from "@testing-library/react";
 import { afterEach, describe, expect, it } from "vitest";
-import { drawWithAnswers, SILENCE } from "@/trpc/testing/draw-with-answers.tsx";
+import { NEVER_RESPONDS, renderWithMockServer } from "@/trpc/testing/render-with-mock-server.tsx";
 import { SearchPage } from "./search-page.tsx";
 
 const found = (href: string) => ({
@@ -16,11 +16,11 @@ const SIBLINGS: Record<string, unknown> = {
   eu: found("https://eu.test/subjects/order-42"),
   us: { failed: "it could not be reached" },
   asia: { groups: [] },
-  slow: SILENCE,
+  slow: NEVER_RESPONDS,
 };
 
 function draw(local: unknown, siblings: readonly string[]): void {
-  drawWithAnswers(<SearchPage text="42" />, {
+  renderWithMockServer(<SearchPage text="42" />, {
     "search.all": () => local,
     "search.siblings": () => siblings,
     "search.sibling": ({ name }: { name: string }) => SIBLINGS[name],

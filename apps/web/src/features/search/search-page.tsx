@@ -11,7 +11,7 @@ import { Note } from "@/ui/note.tsx";
 import { PageTitle } from "@/ui/page-title.tsx";
 import type { PaletteGroup, PaletteItem } from "@/ui/palette-types.ts";
 import { TONE_TEXT } from "@/ui/state-table.ts";
-import { toGroups } from "./palette-answer.ts";
+import { toGroups } from "./palette-groups.ts";
 import { useSiblingSearch } from "./use-sibling-search.ts";
 
 /** Shows the same results as the palette, on a page that can be linked to. */

@@ -1,7 +1,7 @@
 import { messageOf } from "@/trpc/query-view.tsx";
 import type { RouterOutputs } from "@/trpc/react.tsx";
 import type { PaletteGroup, PaletteItem } from "@/ui/palette-types.ts";
-import { lookOfHit } from "./palette-answer.ts";
+import { searchHitIcon } from "./palette-groups.ts";
 import type { PlaceKey } from "./place-of-path.ts";
 import { usePlaces } from "./use-places.ts";
 
@@ -52,5 +52,5 @@ function groupOf(title: string, places: readonly Place[]): PaletteGroup {
 
 function toItem(place: Place): PaletteItem {
   const { title, subtitle, href } = place;
-  return { id: idOf(place), title, subtitle, href, ...lookOfHit(place) };
+  return { id: idOf(place), title, subtitle, href, ...searchHitIcon(place) };
 }

@@ -2,7 +2,7 @@ import { useQueryClient } from "@tanstack/react-query";
 import { useCallback } from "react";
 import { useTRPC } from "@/trpc/react.tsx";
 import type { PaletteResults } from "@/ui/palette-types.ts";
-import { toGroups } from "./palette-answer.ts";
+import { toGroups } from "./palette-groups.ts";
 
 const FRESH_MS = 2_000; // deleting the last character reuses the cached results
 

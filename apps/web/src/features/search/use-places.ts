@@ -18,7 +18,7 @@ export function usePlaces(enabled: boolean) {
 }
 
 /** Records each visit to an instance, conversation or dead letter page. Failures are ignored. */
-export function useRememberPlaces(): void {
+export function useRecordVisits(): void {
   const trpc = useTRPC();
   const place = placeOfPath(usePathname());
   const { mutate } = useMutation(trpc.places.visit.mutationOptions({ retry: false }));

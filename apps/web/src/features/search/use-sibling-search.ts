@@ -1,12 +1,12 @@
 import { useQueries, useQuery } from "@tanstack/react-query";
 import { messageOf } from "@/trpc/query-view.tsx";
-import { ASKED_ALONE, type RouterOutputs, useTRPC } from "@/trpc/react.tsx";
+import { type RouterOutputs, UNBATCHED, useTRPC } from "@/trpc/react.tsx";
 import type { PaletteGroup, PaletteSiblings } from "@/ui/palette-types.ts";
-import { toGroups } from "./palette-answer.ts";
+import { toGroups } from "./palette-groups.ts";
 
 const FRESH_MS = 2_000;
 /** Each sibling has its own request, so that a slow one delays neither the local results nor another sibling's. */
-const ALONE = { ...ASKED_ALONE, abortOnUnmount: true } as const;
+const ALONE = { ...UNBATCHED, abortOnUnmount: true } as const;
 
 /** Search every sibling console. Empty text sends no requests. */
 export function useSiblingSearch(text: string): PaletteSiblings {

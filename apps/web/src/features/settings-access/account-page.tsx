@@ -9,13 +9,13 @@ import { PageTitle } from "@/ui/page-title.tsx";
 import { PasswordForm } from "./account/password-form.tsx";
 import { SecondFactor } from "./account/second-factor.tsx";
 import { Sessions } from "./account/sessions.tsx";
-import { useSignInWays } from "./use-sign-in-ways.ts";
+import { useSignInMethods } from "./use-sign-in-methods.ts";
 
 /** The signed-in user's password, second factor and sessions. */
 export function AccountPage() {
   const trpc = useTRPC();
   const query = useQuery(trpc.account.get.queryOptions());
-  const isSsoOnly = useSignInWays()?.isSsoOnly;
+  const isSsoOnly = useSignInMethods()?.isSsoOnly;
   return (
     <>
       <PageTitle title="Account" />

@@ -1,9 +1,9 @@
 import { fireEvent, screen } from "@testing-library/react";
 import { beforeAll, describe, expect, it } from "vitest";
 import type { RouterOutputs } from "@/trpc/react.tsx";
-import { drawWithAnswers } from "@/trpc/testing/draw-with-answers.tsx";
 import { testForAdmins } from "@/trpc/testing/for-admins.tsx";
 import { type ReadPage, testReadStates } from "@/trpc/testing/read-states.tsx";
+import { renderWithMockServer } from "@/trpc/testing/render-with-mock-server.tsx";
 import { RolesPage } from "./roles-page.tsx";
 
 const CLERK: RouterOutputs["roles"]["list"][number] = {
@@ -39,7 +39,7 @@ describe("RolesPage", () => {
     ["says where the list of machines stops before the end", 1_234, 1],
     ["says nothing of the kind where all machines are listed", 1, 0],
   ])("%s", async (_what, count, notes) => {
-    drawWithAnswers(read.page, {
+    renderWithMockServer(read.page, {
       "session.me": () => ({ role: "admin", permissions: ["view", "administer"] }),
       "roles.list": () => [CLERK],
       "instances.machines": () => ({

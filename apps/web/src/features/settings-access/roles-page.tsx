@@ -10,7 +10,7 @@ import { Card } from "@/ui/card.tsx";
 import { PageTitle } from "@/ui/page-title.tsx";
 import { Table, TableHead, Td, Th, Tr } from "@/ui/table.tsx";
 import { ApprovalSetting } from "./roles/approval-setting.tsx";
-import { PERMISSION_WORDS } from "./roles/permission-words.ts";
+import { PERMISSION_LABELS } from "./roles/permission-labels.ts";
 import { RoleDialog } from "./roles/role-dialog.tsx";
 import type { RoleRow } from "./roles/role-row.ts";
 
@@ -71,7 +71,7 @@ function Roles({ onChange }: { readonly onChange: (role: RoleRow) => void }) {
 }
 
 function RoleCells({ role, onChange }: { readonly role: RoleRow; readonly onChange: () => void }) {
-  const may = role.permissions.map((each) => PERMISSION_WORDS[each]).join(", ");
+  const may = role.permissions.map((each) => PERMISSION_LABELS[each]).join(", ");
   return (
     <Tr>
       <Td className="py-1.5 align-top">

@@ -1,8 +1,8 @@
 import { screen, within } from "@testing-library/react";
 import { describe, expect, it } from "vitest";
 import type { RouterOutputs } from "@/trpc/react.tsx";
-import { drawWithAnswers } from "@/trpc/testing/draw-with-answers.tsx";
 import { type ReadPage, testReadStates, testRefusedRead } from "@/trpc/testing/read-states.tsx";
+import { renderWithMockServer } from "@/trpc/testing/render-with-mock-server.tsx";
 import { RetentionPage } from "./retention-page.tsx";
 
 const RETENTION: RouterOutputs["settings"]["retention"] = {
@@ -25,7 +25,7 @@ const read: ReadPage = {
 const DAY_MS = 86_400_000;
 const day = (at: number) => new Date(Date.UTC(2026, 10, at));
 const draw = (answer: typeof RETENTION) =>
-  drawWithAnswers(read.page, {
+  renderWithMockServer(read.page, {
     "session.me": () => ({ role: "admin", permissions: ["view", "administer"] }),
     "settings.retention": () => answer,
   });

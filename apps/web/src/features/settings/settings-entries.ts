@@ -3,7 +3,7 @@ import type { GlyphName } from "@/ui/glyph-shapes.tsx";
 export interface SettingsEntry {
   readonly href: string;
   readonly label: string;
-  readonly says: string;
+  readonly description: string;
   readonly glyph: GlyphName;
   /** The permission required to view the page; absent if every user can open it. */
   readonly needs?: string;
@@ -14,60 +14,60 @@ export const SETTINGS_ENTRIES: readonly SettingsEntry[] = [
   {
     href: "/settings/account",
     label: "Account",
-    says: "Your password, second factor and sessions",
+    description: "Your password, second factor and sessions",
     glyph: "user",
   },
   {
     href: "/settings/users",
     label: "Users",
-    says: "Invite users, change roles, reset passwords, disable accounts",
+    description: "Invite users, change roles, reset passwords, disable accounts",
     glyph: "people",
     needs: "administer",
   },
   {
     href: "/settings/roles",
     label: "Roles",
-    says: "Permissions, optionally limited to machines and sources",
+    description: "Permissions, optionally limited to machines and sources",
     glyph: "shield",
     needs: "administer",
   },
   {
     href: "/settings/tokens",
     label: "API tokens",
-    says: "For the command line, for sending events and for metrics",
+    description: "For the command line, for sending events and for metrics",
     glyph: "link",
     needs: "administer",
   },
   {
     href: "/settings/channels",
     label: "Alert channels",
-    says: "Alert destinations: signed webhook, Slack-compatible webhook or email",
+    description: "Alert destinations: signed webhook, Slack-compatible webhook or email",
     glyph: "send",
     needs: "administer",
   },
   {
     href: "/settings/retention",
     label: "Retention",
-    says: "Retention periods and purge preview",
+    description: "Retention periods and purge preview",
     glyph: "history",
   },
   {
     href: "/settings/erasure",
     label: "Erase a customer",
-    says: "Permanently delete one customer's data, after a dry run",
+    description: "Permanently delete one customer's data, after a dry run",
     glyph: "x",
     needs: "erase",
   },
   {
     href: "/settings/redaction",
     label: "Redaction",
-    says: "Redaction rules and a preview for any payload",
+    description: "Redaction rules and a preview for any payload",
     glyph: "masked",
   },
   {
     href: "/settings/keys",
     label: "Seal keys",
-    says: "Encryption keys in use, by id; key values are never shown",
+    description: "Encryption keys in use, by id; key values are never shown",
     glyph: "key",
     needs: "administer",
   },

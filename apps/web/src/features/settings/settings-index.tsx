@@ -17,7 +17,7 @@ export function SettingsIndex() {
       <PageTitle title="Settings" />
       <Card label="Settings" className="max-w-180">
         <ul>
-          {SETTINGS_ENTRIES.map(({ href, label, says, glyph, needs }) => (
+          {SETTINGS_ENTRIES.map(({ href, label, description, glyph, needs }) => (
             <li key={href} className="border-line not-first:border-t">
               <Link
                 href={href}
@@ -26,7 +26,7 @@ export function SettingsIndex() {
                 <Glyph name={glyph} className="text-ink-2" />
                 <span className="min-w-0 flex-1">
                   <b className="block font-strong">{label}</b>
-                  <span className="text-12 text-ink-3">{says}</span>
+                  <span className="text-12 text-ink-3">{description}</span>
                 </span>
                 {!may(needs) && (
                   <span className="text-12 text-ink-3">not available to your role</span>

@@ -7,7 +7,7 @@ import { register } from "./sign-in.ts";
 /** Self-registration, available only if the console is configured to allow it. */
 export function RegisterForm() {
   return (
-    <NewAccountForm title="Create an account" verb="Create account" make={register}>
+    <NewAccountForm title="Create an account" verb="Create account" create={register}>
       <ButtonLink href="/sign-in">I already have an account</ButtonLink>
     </NewAccountForm>
   );

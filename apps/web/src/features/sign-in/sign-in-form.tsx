@@ -10,7 +10,7 @@ import { TextField } from "@/ui/field.tsx";
 import { Note } from "@/ui/note.tsx";
 import { CodeForm } from "./code-form.tsx";
 import { AccountCard } from "./components/account-card.tsx";
-import { landingOf, leaveForCompany, signIn } from "./sign-in.ts";
+import { redirectToSso, safeRedirectPath, signIn } from "./sign-in.ts";
 
 /** After signing in, opens the page that was originally requested. */
 export function SignInForm(props: {
@@ -19,7 +19,7 @@ export function SignInForm(props: {
   readonly isSsoOnly: boolean;
 }) {
   const [needsCode, setNeedsCode] = useState(false);
-  const redirect = () => window.location.assign(landingOf(props.next));
+  const redirect = () => window.location.assign(safeRedirectPath(props.next));
   const attempt = useMutation({
     mutationFn: ({ email, password }: { email: string; password: string }) =>
       signIn(email, password),
@@ -75,7 +75,7 @@ export function SignInForm(props: {
 function OtherSignInOptions({ next }: { readonly next: string | null }) {
   const trpc = useTRPC();
   const ways = useQuery(trpc.welcome.ways.queryOptions());
-  const startSso = useMutation({ mutationFn: () => leaveForCompany(landingOf(next)) });
+  const startSso = useMutation({ mutationFn: () => redirectToSso(safeRedirectPath(next)) });
   if (ways.isError)
     return <Note kind="bad">Sign-in options could not be loaded. Reload the page.</Note>;
   if (!ways.data) return null;

@@ -1,9 +1,11 @@
 import { describe, expect, it } from "vitest";
-import { landingOf } from "./sign-in.ts";
+import { safeRedirectPath } from "./sign-in.ts";
 
 describe("safeRedirectPath", () => {
   it("returns the requested page", () => {
-    expect(landingOf("/instances/fulfil/order-42?rev=3")).toBe("/instances/fulfil/order-42?rev=3");
+    expect(safeRedirectPath("/instances/fulfil/order-42?rev=3")).toBe(
+      "/instances/fulfil/order-42?rev=3",
+    );
   });
 
   it.each([
@@ -17,6 +19,6 @@ describe("safeRedirectPath", () => {
     "/.//evil.example",
     "javascript:x",
   ])("returns the overview instead of %s", (next) => {
-    expect(landingOf(next)).toBe("/");
+    expect(safeRedirectPath(next)).toBe("/");
   });
 });

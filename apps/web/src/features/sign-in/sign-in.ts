@@ -58,7 +58,7 @@ export async function signInWithCode(code: string): Promise<void> {
  *
  * @throws {SignInError}
  */
-export async function leaveForCompany(landing: string): Promise<void> {
+export async function redirectToSso(landing: string): Promise<void> {
   window.location.assign(await ssoAddress(landing));
 }
 
@@ -112,7 +112,7 @@ const PLACEHOLDER_ORIGIN = "http://nowhere.invalid";
 /**
  * The path to open after signing in: `next` if it is on this origin, otherwise the overview. Prevents open redirects.
  */
-export function landingOf(next: string | null): string {
+export function safeRedirectPath(next: string | null): string {
   if (next === null || !next.startsWith("/") || !URL.canParse(next, PLACEHOLDER_ORIGIN)) return "/";
   // Parse it as a browser would: line breaks and tabs are dropped, and a backslash counts as a slash.
   const { origin, pathname, search, hash } = new URL(next, PLACEHOLDER_ORIGIN);

@@ -43,7 +43,7 @@ export function WelcomeForm({
       lead={`Create the first admin of this console${isSsoOnly ? ", with the address that you use for single sign-on" : ""}.`}
       isPasswordless={isSsoOnly}
       verb="Create admin and sign in"
-      make={make}
+      create={make}
     />
   );
 }

@@ -1,7 +1,12 @@
 import { cleanup, fireEvent, screen } from "@testing-library/react";
 import type { ReactElement } from "react";
 import { afterEach, expect, it } from "vitest";
-import { type Answers, drawWithAnswers, refusal, SILENCE } from "./draw-with-answers.tsx";
+import {
+  type Answers,
+  NEVER_RESPONDS,
+  refusal,
+  renderWithMockServer,
+} from "./render-with-mock-server.tsx";
 
 /** Describes a page that shows one query, as seen by a user with full access. */
 export interface ReadPage {
@@ -31,7 +36,7 @@ const fail = () => {
 export function testReadStates(read: ReadPage): void {
   const { page, path, shown, none } = read;
   const draw = (answer: () => unknown) =>
-    drawWithAnswers(page, { "session.me": () => ADMIN, ...read.others, [path]: answer });
+    renderWithMockServer(page, { "session.me": () => ADMIN, ...read.others, [path]: answer });
   const expectNoList = () => {
     expect(screen.queryByText(shown)).toBeNull();
     if (none) expect(screen.queryByText(none.words)).toBeNull();
@@ -40,7 +45,7 @@ export function testReadStates(read: ReadPage): void {
   afterEach(cleanup);
 
   it("shows a loading state, and no empty state, until the server responds", async () => {
-    draw(() => SILENCE);
+    draw(() => NEVER_RESPONDS);
     const reading = await screen.findByText(/^Loading /);
     expect(reading.closest("[aria-busy=true]")).not.toBeNull();
     expectNoList();
@@ -83,7 +88,7 @@ export function testReadStates(read: ReadPage): void {
 /** Tests that a page shows the reason, not an empty list, if the server forbids its query. */
 export function testRefusedRead({ page, path, none, shown }: ReadPage): void {
   it("shows a permission error instead of an empty list", async () => {
-    drawWithAnswers(page, {
+    renderWithMockServer(page, {
       "session.me": () => ({ role: "viewer", permissions: ["view"] }),
       [path]: () => {
         throw refusal("FORBIDDEN", "the role 'viewer' may not do this");

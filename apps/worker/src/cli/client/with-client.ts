@@ -2,7 +2,7 @@ import { isHttpUrl } from "../../env.ts";
 import { currentActor } from "../actor.ts";
 import type { Invocation } from "../command.ts";
 import { UsageError } from "../errors.ts";
-import { findRing } from "../find-ring.ts";
+import { findSealKeyRing } from "../find-seal-key-ring.ts";
 import { withDatabase } from "../open-database.ts";
 import { text } from "../options.ts";
 import type { OperatorClient } from "./operator-client.ts";
@@ -29,7 +29,7 @@ export async function withClient<Result>(
 
     return refusalsAsUsage(() =>
       withDatabase(invocation, (sql) =>
-        use(databaseClient(sql, currentActor(), () => findRing(invocation))),
+        use(databaseClient(sql, currentActor(), () => findSealKeyRing(invocation))),
       ),
     );
   }

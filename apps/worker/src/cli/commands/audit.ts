@@ -4,7 +4,7 @@ import { pipeline } from "node:stream/promises";
 import type { AuditFilter, AuditRow, AuditView } from "@sagascope/core/internal";
 import type { SqlPool } from "@sagascope/core/postgres";
 import { plural } from "../../services/plural.ts";
-import { instantOf } from "../arguments.ts";
+import { parseInstantOption } from "../arguments.ts";
 import type { OperatorClient } from "../client/operator-client.ts";
 import { CLIENT_OPTIONS, withClient } from "../client/with-client.ts";
 import { defineCommand } from "../command.ts";
@@ -23,8 +23,8 @@ const FILTER_OPTIONS = {
   actor: text("filter by actor"),
   action: text("filter by action, such as replay, resolve, purge, replay-job"),
   text: text("search target, reason and outcome for this text"),
-  from: parsed("at this time or later, such as 2026-11-30T06:00:00Z", instantOf),
-  before: parsed("before this time", instantOf),
+  from: parsed("at this time or later, such as 2026-11-30T06:00:00Z", parseInstantOption),
+  before: parsed("before this time", parseInstantOption),
 };
 const FILTER_USAGE =
   "[--actor WHO] [--action WHAT] [--text PART] [--from T] [--before T] [--limit N]";

@@ -1,5 +1,5 @@
 import { plural } from "../../services/plural.ts";
-import { durationMsOf } from "../arguments.ts";
+import { parseDurationOption } from "../arguments.ts";
 import { NEEDS_YES, REASON, requireReason } from "../ask-worker.ts";
 import { CLIENT_OPTIONS, withClient } from "../client/with-client.ts";
 import { defineCommand } from "../command.ts";
@@ -14,7 +14,7 @@ export const dlqPurge = defineCommand({
     id: text("delete this dead letter"),
     "older-than": parsed(
       "minimum time since resolution; with --unresolved, also since last seen",
-      durationMsOf,
+      parseDurationOption,
     ),
     unresolved: flag("also delete open dead letters; they can no longer be replayed"),
     "dry-run": flag("only print the count"),

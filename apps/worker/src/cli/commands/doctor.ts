@@ -8,7 +8,7 @@ import { findConfig } from "../../services/up/locate-project.ts";
 import { defineCommand, type Invocation } from "../command.ts";
 import { findDatabaseUrl } from "../database-url.ts";
 import { CommandFailedError } from "../errors.ts";
-import { findRing } from "../find-ring.ts";
+import { findSealKeyRing } from "../find-seal-key-ring.ts";
 
 const MARKS = { ok: "ok     ", warning: "warning", problem: "PROBLEM" } as const;
 
@@ -56,7 +56,7 @@ async function reachable(invocation: Invocation): Promise<readonly Finding[]> {
   const { problem } = await import("../../services/doctor/finding.ts");
   const { env, variables } = invocation;
   const databaseUrl = findDatabaseUrl(invocation);
-  const ring = await findRing(invocation).catch(() => undefined); // malformed keys are reported as a separate finding
+  const ring = await findSealKeyRing(invocation).catch(() => undefined); // malformed keys are reported as a separate finding
   const address = env.askedConsole ?? env.consoleUrl;
   const database =
     databaseUrl === undefined

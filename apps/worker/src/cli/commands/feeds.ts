@@ -1,6 +1,6 @@
 import type { FeedHolder, FeedView } from "@sagascope/core/internal";
 import { ageText } from "../age-text.ts";
-import { instantOf } from "../arguments.ts";
+import { parseInstantOption } from "../arguments.ts";
 import { NEEDS_YES, REASON, requireReason } from "../ask-worker.ts";
 import type { FeedTarget, OperatorClient } from "../client/operator-client.ts";
 import { CLIENT_OPTIONS, withClient } from "../client/with-client.ts";
@@ -87,7 +87,7 @@ export function readStart({ to }: { readonly to?: string }): FeedTarget {
   if (to === undefined) throw new UsageError("--to is missing");
   if (to === "earliest" || to === "latest") return to;
   if (POSITION.test(to)) return { position: to };
-  if (DATE.test(to)) return { time: instantOf("--to", to) };
+  if (DATE.test(to)) return { time: parseInstantOption("--to", to) };
   throw new UsageError(`--to must be earliest, latest, a position or a time, got '${to}'`);
 }
 

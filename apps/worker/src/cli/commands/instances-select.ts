@@ -1,5 +1,5 @@
 import type { BulkAction, InstanceSelection, InstanceTargetFilter } from "@sagascope/core/internal";
-import { instantOf, oneOf } from "../arguments.ts";
+import { oneOf, parseInstantOption } from "../arguments.ts";
 import { CLIENT_OPTIONS, withClient } from "../client/with-client.ts";
 import { defineCommand, type Invocation } from "../command.ts";
 import { UsageError } from "../errors.ts";
@@ -117,7 +117,7 @@ function filterOf(options: Options): InstanceTargetFilter {
     subjects: options.subjects?.split(","),
     preview: options.preview,
     failure: options.failure,
-    from: from === undefined ? undefined : instantOf("--from", from).toISOString(),
+    from: from === undefined ? undefined : parseInstantOption("--from", from).toISOString(),
   };
 }
 

@@ -2,7 +2,7 @@ import type { Purged, RetentionPolicy } from "@sagascope/core";
 import type { Backlog, PartitionView } from "@sagascope/core/internal";
 import { currentActor } from "../actor.ts";
 import { ageText } from "../age-text.ts";
-import { durationMsOf } from "../arguments.ts";
+import { parseDurationOption } from "../arguments.ts";
 import { REASON, readConsent } from "../ask-worker.ts";
 import { defineCommand } from "../command.ts";
 import { UsageError } from "../errors.ts";
@@ -30,13 +30,16 @@ export const outboxPurge = defineCommand({
   usage:
     "[--events AGE] [--history AGE] [--instances AGE] [--receipts AGE] [--operations AGE] [--no-dry-run --yes --reason TEXT]",
   options: {
-    events: parsed("envelopes older than this, such as 30d", durationMsOf),
-    history: parsed("history of finished instances", durationMsOf),
-    instances: parsed("finished instances, with their service calls", durationMsOf),
-    receipts: parsed("inbox receipts; a later redelivery is then processed again", durationMsOf),
+    events: parsed("envelopes older than this, such as 30d", parseDurationOption),
+    history: parsed("history of finished instances", parseDurationOption),
+    instances: parsed("finished instances, with their service calls", parseDurationOption),
+    receipts: parsed(
+      "inbox receipts; a later redelivery is then processed again",
+      parseDurationOption,
+    ),
     operations: parsed(
       "finished operator commands and bulk jobs, and frozen selections",
-      durationMsOf,
+      parseDurationOption,
     ),
     "no-dry-run": flag("delete the data (default: dry run)"),
     yes: flag("confirm; required with --no-dry-run"),

@@ -1,6 +1,6 @@
 import { setTimeout as sleep } from "node:timers/promises";
 import type { JobChange, ReplayJobView } from "@sagascope/core/internal";
-import { durationMsOf, instantOf, wholeNumberOf } from "../arguments.ts";
+import { parseDurationOption, parseInstantOption, wholeNumberOf } from "../arguments.ts";
 import { CONSENT_OPTIONS, REASON, readConsent } from "../ask-worker.ts";
 import type { OperatorClient } from "../client/operator-client.ts";
 import { CLIENT_OPTIONS, withClient } from "../client/with-client.ts";
@@ -31,9 +31,9 @@ export const replayJobPreview = defineCommand({
     "succeeded-in": text("select only those that this bulk dry run predicts to succeed"),
     "captured-from": parsed(
       "captured at this time or later, such as 2026-11-30T06:00:00Z",
-      instantOf,
+      parseInstantOption,
     ),
-    "captured-before": parsed("captured before this time", instantOf),
+    "captured-before": parsed("captured before this time", parseInstantOption),
   },
   run: async (invocation) => {
     const { options, output } = invocation;
@@ -74,13 +74,16 @@ export const replayJobStart = defineCommand({
     ),
     "canary-wait": parsed(
       "how long to wait for imported messages to fail again, after the canary and at the end; 0 disables it",
-      (name, age) => (age === "0" ? 0 : Math.round(durationMsOf(name, age))),
+      (name, age) => (age === "0" ? 0 : Math.round(parseDurationOption(name, age))),
     ),
     rate: decimal("rate limit, in dead letters per second", 0.01),
     parallel: parsed("maximum dead letters in flight; at most one per subject", wholeNumberOf),
     "pause-at": decimal("pause automatically when the failure rate exceeds this percentage", 0),
     force: flag("replay even if the chart changed or only the redacted payload is stored"),
-    wait: parsed("how long to wait for the job to finish (default: do not wait)", durationMsOf),
+    wait: parsed(
+      "how long to wait for the job to finish (default: do not wait)",
+      parseDurationOption,
+    ),
   },
   run: async (invocation) => {
     const { options, args } = invocation;

@@ -4,7 +4,7 @@ import { currentActor } from "../actor.ts";
 import { CONSENT_OPTIONS, readConsent } from "../ask-worker.ts";
 import { defineCommand } from "../command.ts";
 import { CommandFailedError, UsageError } from "../errors.ts";
-import { findRing } from "../find-ring.ts";
+import { findSealKeyRing } from "../find-seal-key-ring.ts";
 import { withDatabase } from "../open-database.ts";
 import { text } from "../options.ts";
 import { tableText } from "../table-text.ts";
@@ -20,7 +20,7 @@ export const sealKeysList = defineCommand({
     "List seal keys, how many original payloads and alert channels each encrypted, and whether it is in the key ring.",
   run: async (invocation) => {
     const { surveySealed } = await import("@sagascope/core/internal");
-    const ring = await findRing(invocation);
+    const ring = await findSealKeyRing(invocation);
     const survey = await withDatabase(invocation, (sql) => surveySealed(sql, ring));
     const held = survey.keys.map((key, position) => ({
       ...key,
@@ -104,7 +104,7 @@ export const sealKeysReseal = defineCommand({
     );
 
     const consent = readConsent(invocation.options);
-    const ring = await findRing(invocation);
+    const ring = await findSealKeyRing(invocation);
     if (ring === undefined) throw new UsageError("no keys: set SAGASCOPE_SEAL_KEYS");
     const { result, unusable } = await withDatabase(invocation, async (sql) => {
       const unusable = await listUnusableSealKeys(sql, ring);
@@ -140,7 +140,7 @@ export const sealKeysAcceptLoss = defineCommand({
     const { acceptKeyLoss, surveySealed } = await import("@sagascope/core/internal");
 
     const consent = readConsent(invocation.options);
-    const ring = await findRing(invocation);
+    const ring = await findSealKeyRing(invocation);
     if (ring === undefined)
       throw new UsageError(
         "no keys: set SAGASCOPE_SEAL_KEYS, or SAGASCOPE_DATA to the data folder",

@@ -1,6 +1,6 @@
 import type { ApiTokenView, TokenScope } from "@sagascope/core/internal";
 import { currentActor } from "../actor.ts";
-import { durationMsOf, oneOf } from "../arguments.ts";
+import { oneOf, parseDurationOption } from "../arguments.ts";
 import { defineCommand } from "../command.ts";
 import { NotFoundError, UsageError } from "../errors.ts";
 import { withDatabase } from "../open-database.ts";
@@ -19,7 +19,7 @@ export const tokenCreate = defineCommand({
     name: text("display name"),
     expires: parsed(
       "lifetime, such as 12h or 30d (default: never expires)",
-      (name, age) => new Date(Date.now() + durationMsOf(name, age)),
+      (name, age) => new Date(Date.now() + parseDurationOption(name, age)),
     ),
     machines: text(
       "limit client, read and operate to these machines, and to dead-letter sources as source:NAME",

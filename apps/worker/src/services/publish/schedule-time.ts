@@ -1,5 +1,5 @@
 import type { ScheduleTime } from "@sagascope/core";
-import { durationMsOf, instantOf } from "../../cli/arguments.ts";
+import { parseDurationOption, parseInstantOption } from "../../cli/arguments.ts";
 import { UsageError } from "../../cli/errors.ts";
 
 /** An absolute time must include its zone, because local time differs between machines. */
@@ -20,8 +20,8 @@ export function scheduleTimeOf({
   if (delay !== undefined && at !== undefined) {
     throw new UsageError("--delay and --at cannot be used together");
   }
-  if (delay !== undefined) return { delayMs: durationMsOf("--delay", delay) };
+  if (delay !== undefined) return { delayMs: parseDurationOption("--delay", delay) };
   if (at === undefined) return undefined;
-  if (INSTANT.test(at)) return { deliverAt: instantOf("--at", at) };
+  if (INSTANT.test(at)) return { deliverAt: parseInstantOption("--at", at) };
   throw new UsageError(`--at must be a time with its zone, 2026-03-01T10:00:00Z, got '${at}'`);
 }

@@ -3,7 +3,11 @@
 import { useMemo } from "react";
 import { ChartDrawing, marksOf, NO_MARKS, onlyHere } from "@/features/chart-drawing/charts.ts";
 import { ComparePage } from "@/features/compare/compare-page.tsx";
-import type { ChartSide, InstanceSide, InstanceStory } from "@/features/compare/compare-slots.ts";
+import type {
+  ChartSide,
+  ComparedInstance,
+  InstanceSide,
+} from "@/features/compare/compare-slots.ts";
 import { buildFacts } from "@/features/instance/build-facts.ts";
 import { buildMoment } from "@/features/instance/build-moment.ts";
 
@@ -34,7 +38,7 @@ function InstanceChart({ own, other }: InstanceSide) {
   );
 }
 
-function useFacts({ instance, drawn, steps, earlier, revision }: InstanceStory) {
+function useFacts({ instance, drawn, steps, earlier, revision }: ComparedInstance) {
   return useMemo(
     () => buildFacts(buildMoment(instance, drawn, { steps, earlier }, revision), instance.readAt),
     [instance, drawn, steps, earlier, revision],

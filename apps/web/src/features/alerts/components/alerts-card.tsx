@@ -6,7 +6,13 @@ import { Card, CardHeader } from "@/ui/card.tsx";
 import { EmptyState } from "@/ui/empty-state.tsx";
 import { Glyph } from "@/ui/glyph.tsx";
 import { Time } from "@/ui/time.tsx";
-import { type Alert, isFailing, noticeWords, placeOf, signalLabel } from "../alert-words.ts";
+import {
+  type Alert,
+  alertSubjectPath,
+  formatNoticeStatus,
+  isFailing,
+  signalLabel,
+} from "../alert-format.ts";
 
 export function AlertsCard(props: {
   readonly title: string;
@@ -58,7 +64,7 @@ function AlertRow({ alert }: { readonly alert: Alert }) {
         label={isOver ? "resolved" : "active"}
       />
       <div className="min-w-0 flex-1">
-        <Link href={placeOf(alert)} className="font-strong hover:underline">
+        <Link href={alertSubjectPath(alert)} className="font-strong hover:underline">
           {summary}
         </Link>
         <div className="text-12 text-ink-3">
@@ -70,9 +76,9 @@ function AlertRow({ alert }: { readonly alert: Alert }) {
           <li
             key={notice.id}
             className={cx("truncate", isFailing(notice) ? "text-red" : "text-ink-2")}
-            title={noticeWords(notice)}
+            title={formatNoticeStatus(notice)}
           >
-            {noticeWords(notice)}
+            {formatNoticeStatus(notice)}
           </li>
         ))}
         {notices.length === 0 && (

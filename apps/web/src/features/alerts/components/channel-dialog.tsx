@@ -3,7 +3,7 @@ import { useState } from "react";
 import { type RouterInputs, useTRPC } from "@/trpc/react.tsx";
 import { TextField } from "@/ui/field.tsx";
 import { Segmented } from "@/ui/segmented.tsx";
-import type { Channel } from "../alert-words.ts";
+import type { Channel } from "../alert-format.ts";
 import { EditDialog, EditForm, useAfterChange } from "./edit-dialog.tsx";
 
 type Draft = RouterInputs["alerts"]["saveChannel"]["channel"];

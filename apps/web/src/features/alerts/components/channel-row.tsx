@@ -3,7 +3,7 @@ import { messageOf } from "@/trpc/query-view.tsx";
 import { useTRPC } from "@/trpc/react.tsx";
 import { Button } from "@/ui/button.tsx";
 import { Chip } from "@/ui/chip.tsx";
-import { type Channel, isFailing, noticeWords } from "../alert-words.ts";
+import { type Channel, formatNoticeStatus, isFailing } from "../alert-format.ts";
 
 const POLL_INTERVAL_MS = 1_000;
 
@@ -36,7 +36,7 @@ export function ChannelRow(props: {
         {test.isError && <span className="text-red">{messageOf(test.error)}</span>}
         {notice.data && (
           <span className={isFailing(notice.data) ? "text-red" : undefined}>
-            {noticeWords(notice.data)}
+            {formatNoticeStatus(notice.data)}
           </span>
         )}
       </span>

@@ -3,7 +3,7 @@ import { useState } from "react";
 import { messageOf } from "@/trpc/query-view.tsx";
 import { useTRPC } from "@/trpc/react.tsx";
 import { Checkbox, Select, TextField } from "@/ui/field.tsx";
-import { isSignal, type Rule, SIGNALS, type Signal } from "../alert-words.ts";
+import { isSignal, type Rule, SIGNALS, type Signal } from "../alert-format.ts";
 import { EditDialog, EditForm, useAfterChange } from "./edit-dialog.tsx";
 
 export function RuleDialog(props: {

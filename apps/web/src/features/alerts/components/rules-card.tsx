@@ -3,7 +3,7 @@ import { Card, CardHeader } from "@/ui/card.tsx";
 import { Chip } from "@/ui/chip.tsx";
 import { EmptyState } from "@/ui/empty-state.tsx";
 import { Table, TableHead, Td, Th, Tr } from "@/ui/table.tsx";
-import { type Rule, ruleWords, signalLabel } from "../alert-words.ts";
+import { formatRuleCondition, type Rule, signalLabel } from "../alert-format.ts";
 
 export function RulesCard(props: {
   readonly rules: readonly Rule[];
@@ -55,7 +55,7 @@ function RuleRow(props: {
         {rule.name} {!rule.enabled && <Chip>off</Chip>}
       </Td>
       <Td>{signalLabel(rule.signal)}</Td>
-      <Td className="text-ink-2">{ruleWords(rule)}</Td>
+      <Td className="text-ink-2">{formatRuleCondition(rule)}</Td>
       <Td>
         {rule.channels.length === 0 ? (
           <span className="text-ink-3">none</span>

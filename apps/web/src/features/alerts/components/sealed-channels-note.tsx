@@ -1,5 +1,5 @@
 import { Note } from "@/ui/note.tsx";
-import type { Rule } from "../alert-words.ts";
+import type { Rule } from "../alert-format.ts";
 
 export function SealedChannelsNote({ channels }: { readonly channels: Rule["channels"] }) {
   const problems = new Set(

@@ -1,10 +1,10 @@
 "use client";
 import { useMutation } from "@tanstack/react-query";
-import { NotDone } from "@/trpc/not-done.tsx";
+import { MutationErrorNote } from "@/trpc/mutation-error-note.tsx";
 import { useTRPC } from "@/trpc/react.tsx";
 import { Button } from "@/ui/button.tsx";
 import { Card, CardHeader } from "@/ui/card.tsx";
-import { type Rule, SIGNALS, type Signal } from "../alert-words.ts";
+import { type Rule, SIGNALS, type Signal } from "../alert-format.ts";
 import { useAfterChange } from "./edit-dialog.tsx";
 
 const SUGGESTIONS: readonly (readonly [Signal, string])[] = [
@@ -31,7 +31,7 @@ export function SuggestedRules({ rules }: { readonly rules: readonly Rule[] }) {
     <Card label="Suggestions">
       <CardHeader title="Suggested rules" sub="add a channel to a rule to be notified" />
       {save.error && (
-        <NotDone className="m-3.5" title="The rule was not added." error={save.error} />
+        <MutationErrorNote className="m-3.5" title="The rule was not added." error={save.error} />
       )}
       <ul>
         {missing.map(([signal, when]) => (

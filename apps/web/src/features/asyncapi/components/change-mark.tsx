@@ -4,7 +4,7 @@ import type { GlyphName } from "@/ui/glyph-shapes.tsx";
 import type { Tone } from "@/ui/state-table.ts";
 import type { Change } from "../document.ts";
 
-export const CHANGE_LOOKS = {
+export const CHANGE_CLASS_STYLES = {
   breaking: { glyph: "alert", tone: "red", text: "text-red", label: "breaking change" },
   unclear: { glyph: "info", tone: "amber", text: "text-amber", label: "unclear change" },
   compatible: { glyph: "plus", tone: "green", text: "text-green", label: "compatible change" },
@@ -19,7 +19,7 @@ export function ChangeMark(props: {
   readonly className?: string;
 }) {
   if (props.worst === undefined) return null;
-  const { glyph, text, label } = CHANGE_LOOKS[props.worst];
+  const { glyph, text, label } = CHANGE_CLASS_STYLES[props.worst];
   return (
     <Glyph
       name={glyph}

@@ -4,7 +4,7 @@ import { Glyph } from "@/ui/glyph.tsx";
 import { ScrollArea } from "@/ui/scroll-area.tsx";
 import { type Change, type Changes, type Document, valueText } from "../document.ts";
 import { hashLink } from "../use-hash.ts";
-import { CHANGE_LOOKS } from "./change-mark.tsx";
+import { CHANGE_CLASS_STYLES } from "./change-mark.tsx";
 
 /** Lists the changes since an earlier version, most severe first. */
 export function ChangesCard(props: { readonly changes: Changes; readonly document: Document }) {
@@ -50,7 +50,7 @@ function formatNonBreakingCounts({ counts }: Changes): string {
 
 function ChangeRow({ change, document }: { readonly change: Change; readonly document: Document }) {
   const { about, direction, path, what, before, after } = change;
-  const { glyph, text, label } = CHANGE_LOOKS[change.class];
+  const { glyph, text, label } = CHANGE_CLASS_STYLES[change.class];
   const message = document.messages.find(
     (each) => each.type === about && each.direction === direction,
   );

@@ -3,7 +3,7 @@ import { useState } from "react";
 import { messageOf } from "@/trpc/query-view.tsx";
 import { useTRPC } from "@/trpc/react.tsx";
 import { useReadAgain } from "@/trpc/read-again.ts";
-import { useMay } from "@/trpc/use-me.ts";
+import { useHasPermission } from "@/trpc/use-me.ts";
 import { Button, ButtonLink } from "@/ui/button.tsx";
 import { ImportDialog } from "./import-dialog.tsx";
 
@@ -14,7 +14,7 @@ export function DocumentActions() {
   const trpc = useTRPC();
   const [isImporting, setImporting] = useState(false);
   const isPublic = useQuery(trpc.asyncapi.isPublic.queryOptions());
-  const mayChange = useMay("administer");
+  const mayChange = useHasPermission("administer");
   return (
     <>
       {isPublic.data === true && (

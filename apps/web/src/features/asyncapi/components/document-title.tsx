@@ -4,7 +4,7 @@ import { paths } from "@/lib/paths.ts";
 import { saveFile } from "@/lib/save-file.ts";
 import type { UrlParams } from "@/lib/use-url-params.ts";
 import { messageOf } from "@/trpc/query-view.tsx";
-import { ASKED_ALONE, useTRPC } from "@/trpc/react.tsx";
+import { UNBATCHED, useTRPC } from "@/trpc/react.tsx";
 import { Button, ButtonLink } from "@/ui/button.tsx";
 import { CopyButton } from "@/ui/copy-button.tsx";
 import { Select } from "@/ui/field.tsx";
@@ -12,7 +12,7 @@ import { Glyph } from "@/ui/glyph.tsx";
 import { Note } from "@/ui/note.tsx";
 import { PageTitle } from "@/ui/page-title.tsx";
 import type { Document } from "../document.ts";
-import { ForgetButton } from "./forget-button.tsx";
+import { DeleteImportButton } from "./delete-import-button.tsx";
 
 const HASH_SHOWN = 8; // enough to distinguish two structure hashes at a glance
 
@@ -40,7 +40,9 @@ export function DocumentTitle(props: { readonly document: Document; readonly url
             <ButtonLink glyph="asyncapi" href={paths.asyncapiViewer(kind, name, version)}>
               Full view
             </ButtonLink>
-            {kind === "import" && <ForgetButton name={name} versions={document.versions.length} />}
+            {kind === "import" && (
+              <DeleteImportButton name={name} versions={document.versions.length} />
+            )}
           </>
         }
       >
@@ -120,7 +122,7 @@ function useValidity({ kind, name, shown }: Document) {
   return useQuery(
     trpc.asyncapi.validity.queryOptions(
       { kind, name, documentId: shown.documentId },
-      { staleTime: Number.POSITIVE_INFINITY, trpc: ASKED_ALONE },
+      { staleTime: Number.POSITIVE_INFINITY, trpc: UNBATCHED },
     ),
   );
 }

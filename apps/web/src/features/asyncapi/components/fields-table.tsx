@@ -1,8 +1,14 @@
 import { Chip } from "@/ui/chip.tsx";
 import { SchemaFields } from "@/ui/schema-fields.tsx";
 import { Td } from "@/ui/table.tsx";
-import { type Change, type Changes, changesOf, type Message, worstOf } from "../document.ts";
-import { CHANGE_LOOKS } from "./change-mark.tsx";
+import {
+  type Change,
+  type Changes,
+  changesOf,
+  type Message,
+  mostSevereChangeClass,
+} from "../document.ts";
+import { CHANGE_CLASS_STYLES } from "./change-mark.tsx";
 
 const ORIGINS = {
   declared: "as declared",
@@ -40,7 +46,7 @@ export function FieldsTable(props: {
         <SchemaFields
           fields={fields}
           rowClass={({ path }) =>
-            worstOf(changesOf(message, changes, path)) === "breaking"
+            mostSevereChangeClass(changesOf(message, changes, path)) === "breaking"
               ? "bg-red-tint shadow-[inset_2px_0_0_var(--red)]"
               : undefined
           }
@@ -56,8 +62,8 @@ export function FieldsTable(props: {
 
 function DescriptionCell(props: { readonly meaning: string; readonly changes: readonly Change[] }) {
   const { meaning, changes } = props;
-  const worst = worstOf(changes);
-  const style = worst && CHANGE_LOOKS[worst];
+  const worst = mostSevereChangeClass(changes);
+  const style = worst && CHANGE_CLASS_STYLES[worst];
   return (
     <Td className="w-full max-w-0 whitespace-normal!">
       <span className="flex items-center gap-2">

@@ -4,8 +4,8 @@ import { CopyButton } from "@/ui/copy-button.tsx";
 import {
   type Changes,
   type Document,
+  describePublication,
   type Message,
-  publishedWords,
   type Traffic,
   trafficOf,
 } from "../document.ts";
@@ -82,7 +82,8 @@ function MessageDescription(props: { readonly message: Message; readonly isMachi
 
 function ChartUsage({ message }: { readonly message: Message }) {
   const { direction, event, publishedAt, topic } = message;
-  if (direction === "sends") return <>Published {publishedAt.map(publishedWords).join("; ")}. </>;
+  if (direction === "sends")
+    return <>Published {publishedAt.map(describePublication).join("; ")}. </>;
   if (topic === null) return <>The chart accepts it, but no route delivers it. </>;
   return event === undefined ? null : (
     <>

@@ -11,9 +11,9 @@ import {
   changesOf,
   type Document,
   type Message,
+  mostSevereChangeClass,
   type Traffic,
   trafficOf,
-  worstOf,
 } from "../document.ts";
 import { hashLink } from "../use-hash.ts";
 import { ChangeMark } from "./change-mark.tsx";
@@ -156,7 +156,7 @@ function MessageLink(props: {
       name={message.type}
       href={hashLink(message.key)}
       isCurrent={message.key === current}
-      mark={<ChangeMark worst={worstOf(changesOf(message, changes))} />}
+      mark={<ChangeMark worst={mostSevereChangeClass(changesOf(message, changes))} />}
       aside={message.topic === null ? "no route" : traffic ? formatCount(count) : "…"}
     />
   );

@@ -9,13 +9,18 @@ import { JsonView } from "@/ui/json-view.tsx";
 import { TONE_TEXT } from "@/ui/state-table.ts";
 import { Table, TableHead, Td, Th, Tr } from "@/ui/table.tsx";
 import { Time } from "@/ui/time.tsx";
-import { type AuditRow, actionWords, outcomeOf, targetOf } from "../audit-words.ts";
+import {
+  type AuditRow,
+  auditActionLabel,
+  describeAuditOutcome,
+  describeAuditTarget,
+} from "../audit-format.ts";
 
 const COLUMNS = 7;
 
 export function AuditTable({ rows }: { readonly rows: readonly AuditRow[] }) {
   const { rowProps, current } = useRowKeys(
-    rows.map((row) => ({ id: row.seq, href: targetOf(row).href ?? "#" })),
+    rows.map((row) => ({ id: row.seq, href: describeAuditTarget(row).href ?? "#" })),
   );
   const [expanded, setExpanded] = useState<string>();
   const toggle = (seq: string) => setExpanded(expanded === seq ? undefined : seq);
@@ -66,7 +71,7 @@ function AuditCells(props: {
   readonly onToggle: () => void;
 }) {
   const { row, isUnfolded, onToggle } = props;
-  const { words, tone } = outcomeOf(row.outcome, row);
+  const { words, tone } = describeAuditOutcome(row.outcome, row);
   return (
     <>
       <Td end className="w-0 text-ink-3">
@@ -87,7 +92,7 @@ function AuditCells(props: {
       <Td className="max-w-32 truncate font-strong drawer:max-w-56" title={row.actor}>
         {row.actor}
       </Td>
-      <Td className="max-drawer:whitespace-normal!">{actionWords(row.action)}</Td>
+      <Td className="max-drawer:whitespace-normal!">{auditActionLabel(row.action)}</Td>
       <Td>
         <Target row={row} />
         {row.reason && (
@@ -108,7 +113,7 @@ function AuditCells(props: {
 }
 
 function Target({ row }: { readonly row: AuditRow }) {
-  const { kind, name, href } = targetOf(row);
+  const { kind, name, href } = describeAuditTarget(row);
   return (
     <>
       {kind && <span className="text-ink-2">{kind} </span>}

@@ -1,6 +1,6 @@
 import { cleanup, screen } from "@testing-library/react";
 import { afterEach, describe, expect, it } from "vitest";
-import { drawWithAnswers, refusal } from "@/trpc/testing/draw-with-answers.tsx";
+import { refusal, renderWithMockServer } from "@/trpc/testing/render-with-mock-server.tsx";
 import { ChainState } from "./chain-state.tsx";
 import { LastCheck } from "./last-check.tsx";
 
@@ -14,7 +14,7 @@ afterEach(cleanup);
 describe("ChainState", () => {
   it("keeps the last result and shows the error when a later verification fails", async () => {
     let answer = (): unknown => INTACT;
-    const { readAgain } = drawWithAnswers(<ChainState />, {
+    const { readAgain } = renderWithMockServer(<ChainState />, {
       "audit.verification": () => answer(),
     });
     await screen.findByText(/All 12 rows verified/);
@@ -27,14 +27,14 @@ describe("ChainState", () => {
 
 describe("LastCheck", () => {
   it("shows an error when the last check cannot be loaded", async () => {
-    drawWithAnswers(<LastCheck />, { "audit.lastCheck": failWithDatabaseError });
+    renderWithMockServer(<LastCheck />, { "audit.lastCheck": failWithDatabaseError });
     expect(
       await screen.findByText(/could not be loaded: the database did not answer/),
     ).toBeDefined();
   });
 
   it("does not contradict the automatic verification before any manual check", async () => {
-    drawWithAnswers(
+    renderWithMockServer(
       <>
         <ChainState />
         <LastCheck />

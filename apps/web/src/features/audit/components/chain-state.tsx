@@ -1,10 +1,10 @@
 import { cx } from "@/lib/cx.ts";
 import { messageOf } from "@/trpc/query-view.tsx";
-import { ASKED_ALONE, useTRPC } from "@/trpc/react.tsx";
+import { UNBATCHED, useTRPC } from "@/trpc/react.tsx";
 import { useLiveQuery } from "@/trpc/use-live-query.ts";
 import { Glyph } from "@/ui/glyph.tsx";
 import { Time } from "@/ui/time.tsx";
-import { verificationWords } from "../audit-words.ts";
+import { describeChainVerification } from "../audit-format.ts";
 
 const REFRESH_MS = 5_000; // each verification hashes the rows again
 
@@ -13,7 +13,7 @@ export function ChainState() {
   const trpc = useTRPC();
   const query = useLiveQuery(
     // The server verifies at most once per five seconds. An unbatched request keeps the list from waiting for it.
-    trpc.audit.verification.queryOptions(undefined, { trpc: ASKED_ALONE }),
+    trpc.audit.verification.queryOptions(undefined, { trpc: UNBATCHED }),
     { audit: true },
     { intervalMs: REFRESH_MS },
   );
@@ -26,7 +26,7 @@ export function ChainState() {
       </span>
     );
   }
-  const { isSound, words } = verificationWords(query.data);
+  const { isSound, words } = describeChainVerification(query.data);
   return (
     <span
       role={isSound ? "status" : "alert"}

@@ -1,4 +1,4 @@
-import { cutWords } from "@/lib/cut-words.ts";
+import { truncatedListText } from "@/lib/truncated-list-text.ts";
 import type { UrlParams } from "@/lib/use-url-params.ts";
 import type { RouterOutputs } from "@/trpc/react.tsx";
 import { Button } from "@/ui/button.tsx";
@@ -6,7 +6,7 @@ import { FilterInput } from "@/ui/filter-input.tsx";
 import { FilterSelect } from "@/ui/filter-select.tsx";
 import { TimeFilter } from "@/ui/time-filter.tsx";
 import type { AuditFilter } from "../audit-filter.ts";
-import { actionWords } from "../audit-words.ts";
+import { auditActionLabel } from "../audit-format.ts";
 
 /** A preset becomes an exact start time, so that a link and an export cover the same entries later. */
 const LAST_MINUTES = [
@@ -46,7 +46,7 @@ export function FilterBar(props: {
         any="Any action"
         value={filter.action}
         options={facets?.actions}
-        labelOf={actionWords}
+        labelOf={auditActionLabel}
         onChange={(action) => url.set({ action, after: undefined }, "push")}
       >
         {facets?.moreActions && moreOption(facets.actions, "actions")}
@@ -74,5 +74,7 @@ export function FilterBar(props: {
 }
 
 function moreOption({ length: shown }: readonly string[], what: string) {
-  return <option disabled>{cutWords({ which: "first", shown, of: undefined, what })}</option>;
+  return (
+    <option disabled>{truncatedListText({ which: "first", shown, of: undefined, what })}</option>
+  );
 }

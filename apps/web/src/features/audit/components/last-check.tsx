@@ -6,7 +6,7 @@ import { useReadAgain } from "@/trpc/read-again.ts";
 import { useLiveQuery } from "@/trpc/use-live-query.ts";
 import { Button } from "@/ui/button.tsx";
 import { Time } from "@/ui/time.tsx";
-import { checkWords } from "../audit-words.ts";
+import { describeManualCheck } from "../audit-format.ts";
 
 const REFRESH_MS = 5_000;
 
@@ -30,7 +30,7 @@ export function LastCheck() {
           <>
             Last manual check by {last.by} <Time at={last.at} />,{" "}
             <span className={cx(last.brokenSeq !== undefined && "text-red")}>
-              {checkWords(last)}
+              {describeManualCheck(last)}
             </span>
           </>
         ) : (

@@ -2,7 +2,12 @@ import type { ChartGraph, GraphState, GraphTransition } from "@sagascope/core/in
 import type { Drawing, DrawingEdge, DrawingNode, DrawingStart } from "./drawing.ts";
 import { LABEL_LINE, labelWidth, nodeSize } from "./node-size.ts";
 import { isSaga, SAGA_LANES, sagaCourses, sagaStateName } from "./saga-parts.ts";
-import { joinedWords, serviceWords, transitionWords, wholeWords } from "./transition-label.ts";
+import {
+  arrowLabelLines,
+  invokedServiceLabel,
+  transitionLabelText,
+  untruncatedLabel,
+} from "./transition-label.ts";
 
 /** Reduces a chart to boxes and arrows. Pure: the same chart always gives the same drawing. */
 export function buildDrawing(graph: ChartGraph): Drawing {
@@ -49,7 +54,7 @@ function buildNode(
   const parent = graph.states.find((other) => other.path === state.parent);
   const isContainer = children.length > 0;
   const name = saga ? sagaStateName(state, graph) : state.name;
-  const services = state.invokes.flatMap(({ src }) => serviceWords(src, state.name) ?? []);
+  const services = state.invokes.flatMap(({ src }) => invokedServiceLabel(src, state.name) ?? []);
   return {
     path: state.path,
     name,
@@ -132,9 +137,9 @@ function labelled(
   const inOrder = [...transitions].sort(
     (a, b) => LABEL_ORDER.indexOf(a.kind) - LABEL_ORDER.indexOf(b.kind),
   );
-  const words = inOrder.map((one) => transitionWords(one, siblings));
-  const lines = joinedWords(words);
-  const whole = wholeWords(words, lines);
+  const words = inOrder.map((one) => transitionLabelText(one, siblings));
+  const lines = arrowLabelLines(words);
+  const whole = untruncatedLabel(words, lines);
   return {
     ...edge,
     transitions: transitions.map((transition) => transition.id),

@@ -6,11 +6,11 @@ function eventLabel({ kind, event, publishes }: GraphTransition): string {
   if (kind === "done" || kind === "stateDone") return "done";
   if (kind === "error") return "error";
   if (kind === "always") return publishes?.dataFrom ? `send ${publishes.type}` : "immediately";
-  return kind === "after" ? afterWords(event) : event;
+  return kind === "after" ? delayLabel(event) : event;
 }
 
 /** `after.5000` as `after 5 s`, the saga builder's delays by their purpose, and other named delays as `after gracePeriod`. */
-export function afterWords(label: string): string {
+export function delayLabel(label: string): string {
   const delay = label.replace(/^after\./, "");
   if (/.RetryDelay$/.test(delay)) return "after backoff";
   if (/.Sleep$/.test(delay)) return "after sleeping";
@@ -18,7 +18,7 @@ export function afterWords(label: string): string {
 }
 
 /** The label of an invoked service. `undefined` for an inline function, whose name would repeat its step's. */
-export function serviceWords(src: string, step: string): string | undefined {
+export function invokedServiceLabel(src: string, step: string): string | undefined {
   const service = src.replace(/^forEach_/, "");
   const isInline = service === step || service === `compensate_${step}`;
   if (service === src) return isInline ? undefined : src;
@@ -29,7 +29,7 @@ export function serviceWords(src: string, step: string): string | undefined {
  * A transition's label: its event and guard. An unguarded transition with a guarded sibling is labelled as the
  * fallback.
  */
-export function transitionWords(
+export function transitionLabelText(
   transition: GraphTransition,
   siblings: readonly GraphTransition[],
 ): string {
@@ -59,7 +59,7 @@ function generatedGuardLabels(
 }
 
 /** Joins the labels of one arrow's transitions, as in `error, or after 5 s`, and wraps long results. */
-export function joinedWords(words: readonly string[]): readonly string[] {
+export function arrowLabelLines(words: readonly string[]): readonly string[] {
   const unique = [...new Set(words)];
   if (unique.length <= 1) return unique.flatMap(wrapLabel);
   const one = joinWithOr(unique);
@@ -73,7 +73,10 @@ export function joinedWords(words: readonly string[]): readonly string[] {
 }
 
 /** The full label, or `undefined` if `lines` already shows all of it. */
-export function wholeWords(words: readonly string[], lines: readonly string[]): string | undefined {
+export function untruncatedLabel(
+  words: readonly string[],
+  lines: readonly string[],
+): string | undefined {
   const whole = joinWithOr([...new Set(words)]);
   const letters = (text: string) => text.replaceAll(" ", "");
   return letters(lines.join("")) === letters(whole) ? undefined : whole;

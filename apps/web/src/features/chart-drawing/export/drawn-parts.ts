@@ -10,14 +10,14 @@ export interface Frame {
 }
 
 /** Converts an element and its descendants to plain SVG, with all styles as attributes. */
-export function partsOf(element: Element, frame: Frame): readonly SVGElement[] {
+export function toSvgElements(element: Element, frame: Frame): readonly SVGElement[] {
   if (element.classList.contains("sr-only")) return [];
   if (element instanceof SVGSVGElement) return [svgPart(element, frame)];
   if (!(element instanceof HTMLElement)) return [];
   const style = getComputedStyle(element);
   if (style.display === "none" || style.visibility === "hidden") return [];
   const children = [...element.childNodes].flatMap((child) => {
-    if (child instanceof Element) return partsOf(child, frame);
+    if (child instanceof Element) return toSvgElements(child, frame);
     return child instanceof Text ? textPart(child, element, style, frame) : [];
   });
   return [...boxPart(element, style, frame), ...children];

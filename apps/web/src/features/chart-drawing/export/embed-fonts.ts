@@ -10,14 +10,14 @@ const FONT_BYTES_MAX = 400_000;
 export async function embeddedFonts(families: ReadonlySet<string>): Promise<string> {
   const rules = [...document.styleSheets].flatMap(fontRules);
   const wanted = rules.filter((rule) =>
-    families.has(nameOf(rule.style.getPropertyValue("font-family"))),
+    families.has(firstFontFamily(rule.style.getPropertyValue("font-family"))),
   );
   const texts = await Promise.all(wanted.map(embedded));
   return texts.filter((text) => text !== undefined).join("\n");
 }
 
 /** The first name in a `font-family` list, without quotes. */
-export function nameOf(families: string): string {
+export function firstFontFamily(families: string): string {
   return (families.split(",")[0] ?? "").trim().replace(/^["']|["']$/g, "");
 }
 
@@ -38,7 +38,7 @@ async function embedded(rule: CSSFontFaceRule): Promise<string | undefined> {
     const font = await response.blob();
     if (!response.ok || font.size > FONT_BYTES_MAX) return undefined;
     const weight = style.getPropertyValue("font-weight") || "normal";
-    const family = nameOf(style.getPropertyValue("font-family"));
+    const family = firstFontFamily(style.getPropertyValue("font-family"));
     return `@font-face{font-family:'${family}';font-weight:${weight};src:url(${await dataUrl(font)})}`;
   } catch {
     return undefined;

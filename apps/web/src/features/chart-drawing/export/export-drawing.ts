@@ -1,5 +1,5 @@
-import { partsOf } from "./drawn-parts.ts";
-import { embeddedFonts, nameOf } from "./embed-fonts.ts";
+import { toSvgElements } from "./drawn-parts.ts";
+import { embeddedFonts, firstFontFamily } from "./embed-fonts.ts";
 
 const SVG = "http://www.w3.org/2000/svg";
 /** The scale for high-density screens. Large charts are scaled less, because browsers limit the size of a canvas. */
@@ -34,12 +34,14 @@ export async function drawingAsSvg({ root, title }: DrawnChart): Promise<string>
   const name = document.createElementNS(SVG, "title");
   name.textContent = title;
   const parts = LAYERS.flatMap((layer) =>
-    [...root.querySelectorAll(layer)].flatMap((element) => partsOf(element, { left, top, zoom })),
+    [...root.querySelectorAll(layer)].flatMap((element) =>
+      toSvgElements(element, { left, top, zoom }),
+    ),
   );
   const families = new Set(
     parts.flatMap((part) =>
       [part, ...part.querySelectorAll("text")].map((one) =>
-        nameOf(one.getAttribute("font-family") ?? ""),
+        firstFontFamily(one.getAttribute("font-family") ?? ""),
       ),
     ),
   );

@@ -1,6 +1,6 @@
 import type { ElkExtendedEdge, ElkNode, ElkPort, LayoutOptions } from "elkjs/lib/elk-api.js";
 import type { Drawing, DrawingEdge, DrawingNode, DrawingStart } from "../build/drawing.ts";
-import { TITLE_LEFT, titleWidth } from "./fixed-words.ts";
+import { TITLE_LEFT, titleWidth } from "./reserved-areas.ts";
 import { portOf } from "./saga-ports.ts";
 
 /** The diameter of the start dot. */

@@ -6,7 +6,7 @@ import sagas from "../../../../../../packages/core/golden/sagas.json" with { typ
 import { overlap } from "../../../lib/geometry.ts";
 import type { ChartLayout, PlacedNode } from "./chart-layout.ts";
 import { layoutChart } from "./layout-chart.ts";
-import { faultsOf } from "./testing/layout-faults.ts";
+import { findLayoutFaults } from "./testing/layout-faults.ts";
 
 const TIMEOUT_MS = 120_000; // ELK is slow on a loaded machine
 const layoutOf = (chart: unknown) => layoutChart(chartGraph(parseChart(chart)));
@@ -20,8 +20,8 @@ const node = (layout: ChartLayout, path: string): PlacedNode => {
  * Asserts that nothing overlaps, every state is inside its container, and every arrow connects its source and target.
  */
 function expectClean(layout: ChartLayout) {
-  expect(faultsOf(layout)).toEqual([]);
-  if (layout.vertical) expect(faultsOf(layout.vertical)).toEqual([]);
+  expect(findLayoutFaults(layout)).toEqual([]);
+  if (layout.vertical) expect(findLayoutFaults(layout.vertical)).toEqual([]);
 }
 
 describe("layoutChart", { timeout: TIMEOUT_MS }, () => {

@@ -9,8 +9,8 @@ import { buildDrawing } from "../build/build-drawing.ts";
 import { layoutChart } from "./layout-chart.ts";
 import { layoutInTracks } from "./layout-in-tracks.ts";
 import { largeCharts } from "./testing/large-charts.ts";
-import { faultsOf } from "./testing/layout-faults.ts";
-import { wordyCharts } from "./testing/wordy-charts.ts";
+import { findLayoutFaults } from "./testing/layout-faults.ts";
+import { longNameCharts } from "./testing/long-name-charts.ts";
 
 const TIMEOUT_MS = 300_000; // property tests are slow on a loaded machine
 const graphOf = (chart: unknown) => chartGraph(parseChart(chart));
@@ -21,7 +21,7 @@ describe("layoutInTracks", () => {
     "lays out %s without overlaps, including labels",
     (_name, chart) => {
       const layout = inTracks(chart);
-      expect(faultsOf(layout)).toEqual([]);
+      expect(findLayoutFaults(layout)).toEqual([]);
     },
   );
 
@@ -29,8 +29,8 @@ describe("layoutInTracks", () => {
     timeout: TIMEOUT_MS,
   }, () => {
     fc.assert(
-      fc.property(wordyCharts, (chart) => {
-        expect(faultsOf(inTracks(chart))).toEqual([]);
+      fc.property(longNameCharts, (chart) => {
+        expect(findLayoutFaults(inTracks(chart))).toEqual([]);
       }),
       { numRuns: sized(60, 300) },
     );
@@ -63,7 +63,7 @@ describe("layoutInTracks", () => {
     async (_name, chart) => {
       const layout = await layoutChart(graphOf(chart));
       expect(layout.by).toBe("tracks");
-      expect(faultsOf(layout)).toEqual([]);
+      expect(findLayoutFaults(layout)).toEqual([]);
       expect(layout.edges.filter(({ lines, label }) => lines.length > 0 && !label)).toEqual([]);
       expect(layout.width / layout.height).toBeLessThan(4);
       expect(layout.height / layout.width).toBeLessThan(4);
@@ -88,8 +88,8 @@ describe("layoutChart", () => {
     timeout: TIMEOUT_MS,
   }, async () => {
     await fc.assert(
-      fc.asyncProperty(wordyCharts, async (chart) => {
-        expect(faultsOf(await layoutChart(graphOf(chart)))).toEqual([]);
+      fc.asyncProperty(longNameCharts, async (chart) => {
+        expect(findLayoutFaults(await layoutChart(graphOf(chart)))).toEqual([]);
       }),
       { numRuns: sized(10, 40) },
     );

@@ -4,7 +4,7 @@ import type { ChartLayout, PlacedEdge, PlacedNode, PlacedStart } from "./chart-l
 import { stateTreeOf } from "./state-tree.ts";
 import { labelTop } from "./track-blocks.ts";
 import { planTracks, type TrackPlan } from "./track-plan.ts";
-import { DOT_RADIUS, type PlacedPlan, startWay, wayOf } from "./track-ways.ts";
+import { DOT_RADIUS, type PlacedPlan, routeEdge, routeStart } from "./track-routes.ts";
 
 const LABEL_LEFT = 5;
 
@@ -29,12 +29,12 @@ export function layoutInTracks(drawing: Drawing): ChartLayout {
     height: top.height,
     nodes,
     edges: drawing.edges.map((edge): PlacedEdge => {
-      const points = wayOf(edge, placed);
+      const points = routeEdge(edge, placed);
       const label = placeLabel(edge, placed);
       return { ...edge, points, label, dots: dotsOn(points, edge.enters) };
     }),
     starts: drawing.starts.map((start): PlacedStart => {
-      const points = startWay(start, placed);
+      const points = routeStart(start, placed);
       const [first] = points;
       const at = first ? { x: first.x - DOT_RADIUS, y: first.y } : { x: 0, y: 0 };
       return { at, to: start.to, points, dots: dotsOn(points, start.enters) };

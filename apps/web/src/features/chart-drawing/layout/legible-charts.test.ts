@@ -13,7 +13,7 @@ import { fulfil } from "../../../../../../examples/fulfilment/machines/fulfil.ts
 import { fittingViewport, overflows, READABLE_ZOOM } from "../../../lib/viewport.ts";
 import { CHART_FIT_MAX, canvasStyle } from "../view/canvas-size.ts";
 import { layoutChart } from "./layout-chart.ts";
-import { faultsOf } from "./testing/layout-faults.ts";
+import { findLayoutFaults } from "./testing/layout-faults.ts";
 
 /** The canvas width on the instance, subject and machine pages in a 1440 × 900 window, minus a scrollbar. */
 const CANVAS_WIDTH = 1_187;
@@ -41,7 +41,7 @@ describe("charts of the fulfilment example and the starter template", {
       const { zoom } = fittingViewport(layout, place, READABLE_ZOOM, undefined, CHART_FIT_MAX);
       expect(overflows(layout, place, zoom), `${layout.width} × ${layout.height}`).toBe(false);
       expect((layout.width * zoom) / CANVAS_WIDTH).toBeGreaterThan(0.75);
-      expect(faultsOf(layout)).toEqual([]);
+      expect(findLayoutFaults(layout)).toEqual([]);
       expect(layout.edges.filter(({ whole }) => whole !== undefined)).toEqual([]);
     },
   );
@@ -79,6 +79,6 @@ describe("a saga with every kind of step", { timeout: TIMEOUT_MS }, () => {
     );
     expect(words.filter((word) => /saga|always|after\.|_|\[|[a-z][A-Z]/.test(word))).toEqual([]);
     expect(layout.by).toBe("elk");
-    expect(faultsOf(layout)).toEqual([]);
+    expect(findLayoutFaults(layout)).toEqual([]);
   });
 });

@@ -2,7 +2,7 @@ import { describe, expect, it } from "vitest";
 import type { Point } from "../../../lib/geometry.ts";
 import type { ChartLayout, PlacedEdge, PlacedNode } from "./chart-layout.ts";
 import { placeLabels } from "./place-labels.ts";
-import { faultsOf } from "./testing/layout-faults.ts";
+import { findLayoutFaults } from "./testing/layout-faults.ts";
 
 function state(path: string, x: number, y: number, over: Partial<PlacedNode> = {}): PlacedNode {
   const { width = 100, height = 44 } = over;
@@ -71,9 +71,9 @@ describe("placeLabels", () => {
     ["outside of the drawing", { x: 400, y: 10 }],
   ])("places a label %s beside the start of its arrow", (_what, label) => {
     const layout = layoutOf(label);
-    expect(faultsOf(layout)).not.toEqual([]);
+    expect(findLayoutFaults(layout)).not.toEqual([]);
     const placed = placeLabels(layout);
-    expect(placed && faultsOf(placed)).toEqual([]);
+    expect(placed && findLayoutFaults(placed)).toEqual([]);
     expect(placed?.edges[0]?.label?.box).toMatchObject({ x: 118, y: 53 });
   });
 
@@ -96,7 +96,7 @@ describe("placeLabels", () => {
         nodes: [state("a", 10, 50), state("b", 300, 50), state("c", 112, 54, box)],
       },
     );
-    expect(faultsOf(layout)).toContain("a b through title of c");
+    expect(findLayoutFaults(layout)).toContain("a b through title of c");
     expect(placeLabels(layout)).toBeUndefined();
   });
 });

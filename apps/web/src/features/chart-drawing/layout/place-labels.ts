@@ -1,6 +1,6 @@
 import { type Box, crosses, overlap, type Point, segmentsOf } from "../../../lib/geometry.ts";
 import type { ChartLayout, PlacedEdge } from "./chart-layout.ts";
-import { fixedWords } from "./fixed-words.ts";
+import { reservedAreas } from "./reserved-areas.ts";
 
 /** The gap between a line and its label. */
 const LINE_GAP = 5;
@@ -16,7 +16,7 @@ const CLEARANCE = 2;
  * label fits nowhere or a title is obscured, so that the caller can fall back to another layout.
  */
 export function placeLabels(layout: ChartLayout): ChartLayout | undefined {
-  const { titles, pills } = fixedWords(layout);
+  const { titles, pills } = reservedAreas(layout);
   const lines = [...layout.edges, ...layout.starts].flatMap(({ points }) => segmentsOf(points));
   const leaves = layout.nodes.filter((node) => !node.isContainer).map((node) => node.box);
   const titleBoxes = titles.map(({ box }) => box);

@@ -1,5 +1,5 @@
 import type { Drawing, DrawingEdge, DrawingNode } from "../build/drawing.ts";
-import { TITLE_LEFT, titleWidth } from "./fixed-words.ts";
+import { TITLE_LEFT, titleWidth } from "./reserved-areas.ts";
 import type { StateTree } from "./state-tree.ts";
 import { type Block, exitRows, leafBlock, snap } from "./track-blocks.ts";
 import { columnsOf } from "./track-columns.ts";

@@ -30,7 +30,7 @@ import {
   READABLE_ZOOM,
   showingViewport,
 } from "@/lib/viewport.ts";
-import { MINIMAP_LOOK, READ_ONLY_FLOW } from "@/ui/flow-props.ts";
+import { MINIMAP_STYLE, READ_ONLY_FLOW } from "@/ui/flow-props.ts";
 import { cx } from "../../../lib/cx.ts";
 import { useKeys } from "../../../lib/keys/use-keys.ts";
 import { IconButton } from "../../../ui/button.tsx";
@@ -173,7 +173,7 @@ function ChartMinimap(
         zoomable
         ariaLabel="Map of the chart"
         position={minimapCorner(layout, place, boxes, openingFocus(layout, marks))}
-        {...MINIMAP_LOOK}
+        {...MINIMAP_STYLE}
         style={minimapSize(layout, place)}
         nodeColor={mapColour}
       />

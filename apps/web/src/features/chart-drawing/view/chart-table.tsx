@@ -9,11 +9,11 @@ import { StateGlyph } from "../../../ui/chip.tsx";
 import { STATES } from "../../../ui/state-table.ts";
 import { Table, TableHead, Td, Th, Tr } from "../../../ui/table.tsx";
 import { Countdown, Time } from "../../../ui/time.tsx";
-import { serviceWords, transitionWords } from "../build/transition-label.ts";
+import { invokedServiceLabel, transitionLabelText } from "../build/transition-label.ts";
 import { type ChartMarks, NO_MARKS, type TransitionMark } from "../marks/chart-marks.ts";
 import { DIFFERENCES } from "../marks/difference.ts";
+import { formatFact } from "./describe-state.ts";
 import { DIFFERENCE_TEXT } from "./difference-badge.tsx";
-import { factWords } from "./state-words.ts";
 
 const MARK_LABELS = {
   visited: "taken",
@@ -57,7 +57,7 @@ export function ChartTable(props: { readonly graph: ChartGraph; readonly marks?:
                   )}
                   {state.invokes.map((invoke) => (
                     <span key={invoke.id} className="mono ml-2 text-ink-3">
-                      {serviceWords(invoke.src, state.name)}
+                      {invokedServiceLabel(invoke.src, state.name)}
                     </span>
                   ))}
                 </Td>
@@ -76,7 +76,7 @@ export function ChartTable(props: { readonly graph: ChartGraph; readonly marks?:
                 <Td>
                   {mark?.fact?.kind === "text" && (
                     <span className="block max-w-72 truncate" title={mark.fact.text}>
-                      {factWords(mark.fact, zone)}
+                      {formatFact(mark.fact, zone)}
                     </span>
                   )}
                   {mark?.timer?.running &&
@@ -115,7 +115,7 @@ function Exits(props: {
         : MARK_LABELS[marks.transitions[transition.id] ?? "rest"];
       return (
         <div key={transition.id} title={transition.event} className="leading-5">
-          {transitionWords(transition, graph.transitions)}
+          {transitionLabelText(transition, graph.transitions)}
           <span className="text-ink-3"> → </span>
           {transition.to.join(" and ") || "stays"}
           {markLabel && <span className="text-ink-3">, {markLabel}</span>}

@@ -3,7 +3,7 @@
 import { cx } from "../../../lib/cx.ts";
 import { Glyph } from "../../../ui/glyph.tsx";
 import { StateOutline } from "../../../ui/state-outline.tsx";
-import { lookOf, TONE_TEXT } from "../../../ui/state-table.ts";
+import { stateStyle, TONE_TEXT } from "../../../ui/state-table.ts";
 import type { PlacedNode } from "../layout/chart-layout.ts";
 import type { StateMark } from "../marks/chart-marks.ts";
 import type { Difference } from "../marks/difference.ts";
@@ -17,7 +17,7 @@ const RADIUS = 10;
 /** The colour of an active container; `undefined` for an inactive one. */
 function containerHue(mark: StateMark | undefined): keyof typeof NAMES | undefined {
   if (!mark) return undefined;
-  const look = lookOf(mark.mark);
+  const look = stateStyle(mark.mark);
   return look.token && (look.tone === "blue" || look.tone === "violet" || look.tone === "amber")
     ? look.tone
     : undefined;
@@ -35,7 +35,7 @@ export function ContainerNode(props: {
   const { node, mark, difference } = props;
   const { width, height } = node.box;
   const name = mark?.mark ?? "rest";
-  const look = lookOf(name);
+  const look = stateStyle(name);
   const hue = containerHue(mark);
   return (
     <div className="relative" style={{ width, height }}>

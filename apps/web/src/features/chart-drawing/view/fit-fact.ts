@@ -1,7 +1,7 @@
 import { formatMoment } from "../../../lib/format-time.ts";
 import { textWidth } from "../../../lib/text-width.ts";
 import type { Fact } from "../marks/chart-marks.ts";
-import { factWords } from "./state-words.ts";
+import { formatFact } from "./describe-state.ts";
 
 /** The sum of a node's left and right padding. */
 const PADDING = 17;
@@ -22,7 +22,7 @@ export function fitFact(
   now: Date = new Date(),
 ): string {
   const fits = (text: string): boolean => textWidth(text, "label", FACT_PX) <= nodeWidth - PADDING;
-  const whole = factWords(fact, zone, now);
+  const whole = formatFact(fact, zone, now);
   if (fits(whole)) return whole;
   if (fact.kind !== "text") return formatMoment(fact.at, now, zone);
   return fact.tone === "red" ? (shorterErrors(whole).find(fits) ?? whole) : whole;

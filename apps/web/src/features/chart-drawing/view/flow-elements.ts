@@ -1,6 +1,6 @@
 import { type Edge, type Node, Position } from "@xyflow/react";
 import type { Point } from "../../../lib/geometry.ts";
-import { lookOf } from "../../../ui/state-table.ts";
+import { stateStyle } from "../../../ui/state-table.ts";
 import type { ChartLayout, PlacedEdge, PlacedNode } from "../layout/chart-layout.ts";
 import {
   type ChartMarks,
@@ -9,8 +9,8 @@ import {
   type TransitionMark,
 } from "../marks/chart-marks.ts";
 import { type Difference, differenceOf } from "../marks/difference.ts";
-import { wholeLabels } from "./state-words.ts";
-import { arrowMark, markedLabels, STRENGTH } from "./styled-chart.ts";
+import { fullLabelsByState } from "./describe-state.ts";
+import { arrowMark, markedLabels, TRANSITION_MARK_PRECEDENCE } from "./styled-chart.ts";
 
 export type StateFlowNode = Node<
   {
@@ -51,7 +51,7 @@ export function flowNodes(
   view: { readonly selected?: string; readonly focused?: string; readonly isSelectable: boolean },
 ): StateFlowNode[] {
   const { nodes } = layout;
-  const descriptions = wholeLabels(layout);
+  const descriptions = fullLabelsByState(layout);
   const tabStop =
     [view.focused, ...marks.tokens].find((path) => nodes.some((node) => node.path === path)) ??
     nodes.find(({ isContainer }) => !isContainer)?.path;
@@ -104,7 +104,7 @@ export function flowEdges(layout: ChartLayout, marks: ChartMarks): ArrowFlowEdge
     }),
   );
   const rank = ({ data }: ArrowFlowEdge) =>
-    data?.difference ? 1 : -STRENGTH.indexOf(data?.mark ?? "rest");
+    data?.difference ? 1 : -TRANSITION_MARK_PRECEDENCE.indexOf(data?.mark ?? "rest");
   return [...starts, ...arrows.sort((a, b) => rank(a) - rank(b))];
 }
 
@@ -142,5 +142,5 @@ const DIFFERENCE_COLOURS = {
 export function mapColour({ data: { node, mark, difference } }: StateFlowNode): string {
   if (node.isContainer) return "var(--surface-3)";
   if (difference) return DIFFERENCE_COLOURS[difference];
-  return mark && lookOf(mark.mark).token ? "var(--blue)" : "var(--line-control)";
+  return mark && stateStyle(mark.mark).token ? "var(--blue)" : "var(--line-control)";
 }

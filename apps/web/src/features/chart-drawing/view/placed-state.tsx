@@ -4,9 +4,9 @@ import { Handle, type NodeProps, Position } from "@xyflow/react";
 import { cx } from "../../../lib/cx.ts";
 import { useTimeZone } from "../../../lib/use-now.ts";
 import { ContainerNode } from "./container-node.tsx";
+import { describeState, formatFact } from "./describe-state.ts";
 import type { StateFlowNode } from "./flow-elements.ts";
 import { StateNode } from "./state-node.tsx";
-import { factWords, stateWords } from "./state-words.ts";
 
 /**
  * A state on the canvas. A transparent button covers it (for a container, only its title), and the button's accessible
@@ -37,8 +37,8 @@ export function PlacedState({ data }: NodeProps<StateFlowNode>) {
         data-container={node.isContainer || undefined}
         data-difference={difference}
         tabIndex={data.isTabStop ? 0 : -1}
-        title={mark?.fact && factWords(mark.fact, zone)}
-        aria-label={stateWords(node, mark, zone, difference)}
+        title={mark?.fact && formatFact(mark.fact, zone)}
+        aria-label={describeState(node, mark, zone, difference)}
         aria-description={data.description}
         aria-pressed={isSelectable ? isSelected : undefined}
         className={cx(

@@ -4,9 +4,9 @@ import type { ChartGraph } from "@sagascope/core/internal/charts";
 import { useTimeZone } from "../../../lib/use-now.ts";
 import { IconButton } from "../../../ui/button.tsx";
 import { StateGlyph } from "../../../ui/chip.tsx";
-import { transitionWords } from "../build/transition-label.ts";
+import { transitionLabelText } from "../build/transition-label.ts";
 import type { ChartMarks } from "../marks/chart-marks.ts";
-import { stateWords } from "./state-words.ts";
+import { describeState } from "./describe-state.ts";
 
 /** Describes the selected state: its status for the instance, its actions and its transitions. */
 export function StateDetails(props: {
@@ -29,14 +29,15 @@ export function StateDetails(props: {
       <div className="max-h-20 min-w-0 flex-1 overflow-y-auto">
         {state ? (
           <>
-            <p className="font-strong">{stateWords(state, mark, zone)}</p>
+            <p className="font-strong">{describeState(state, mark, zone)}</p>
             {state.description && <p className="text-ink-2">{state.description}</p>}
             <p className="text-ink-2">
               {[
                 state.entry.length > 0 && `on entry ${state.entry.join(", ")}`,
                 state.exit.length > 0 && `on exit ${state.exit.join(", ")}`,
                 ...exits.map(
-                  (exit) => `${transitionWords(exit, exits)} → ${exit.to.join(" and ") || "stays"}`,
+                  (exit) =>
+                    `${transitionLabelText(exit, exits)} → ${exit.to.join(" and ") || "stays"}`,
                 ),
               ]
                 .filter(Boolean)

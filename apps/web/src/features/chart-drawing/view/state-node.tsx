@@ -4,7 +4,7 @@ import { cx } from "../../../lib/cx.ts";
 import { useTimeZone } from "../../../lib/use-now.ts";
 import { Glyph } from "../../../ui/glyph.tsx";
 import { StateOutline } from "../../../ui/state-outline.tsx";
-import { lookOf, TONE_TEXT } from "../../../ui/state-table.ts";
+import { stateStyle, TONE_TEXT } from "../../../ui/state-table.ts";
 import type { DrawingNode } from "../build/drawing.ts";
 import type { Fact, StateMark } from "../marks/chart-marks.ts";
 import type { Difference } from "../marks/difference.ts";
@@ -25,7 +25,7 @@ export interface StateNodeProps {
 
 export function StateNode({ node, mark, difference }: StateNodeProps) {
   const name = mark?.mark ?? "rest";
-  const look = lookOf(name);
+  const look = stateStyle(name);
   const isFinal = node.kind === "final";
   if (node.kind === "history") {
     return (

@@ -1,11 +1,11 @@
 import { type Box, overlap, type Point, segmentsOf } from "../../../lib/geometry.ts";
 import { labelWidth } from "../build/node-size.ts";
 import type { ChartLayout, PlacedEdge, PlacedLabel, PlacedNode } from "../layout/chart-layout.ts";
-import { fixedWords } from "../layout/fixed-words.ts";
+import { reservedAreas } from "../layout/reserved-areas.ts";
 import type { ChartMarks, TransitionMark } from "../marks/chart-marks.ts";
 
 /** Transition marks in order of precedence. */
-export const STRENGTH: readonly TransitionMark[] = [
+export const TRANSITION_MARK_PRECEDENCE: readonly TransitionMark[] = [
   "broken",
   "failed",
   "compensating",
@@ -21,7 +21,7 @@ export function arrowMark(
   marks: ChartMarks,
 ): TransitionMark {
   const own = edge.transitions.map((id) => marks.transitions[id] ?? "rest");
-  return STRENGTH.find((mark) => own.includes(mark)) ?? "rest";
+  return TRANSITION_MARK_PRECEDENCE.find((mark) => own.includes(mark)) ?? "rest";
 }
 
 /** The dot on an active state. Its `key` stays the same as it moves between states. */
@@ -91,7 +91,7 @@ function longerText(edge: PlacedEdge, marks: ChartMarks): string | undefined {
 const FREE = 8;
 
 function isFree(layout: ChartLayout, box: Box, own: PlacedEdge): boolean {
-  const { titles, pills } = fixedWords(layout);
+  const { titles, pills } = reservedAreas(layout);
   const onWords = [...titles, ...pills].some((words) => overlap(words.box, box));
   const onNode = layout.nodes.some((node) => !node.isContainer && overlap(node.box, box));
   const lines = [...layout.edges, ...layout.starts].flatMap(({ points }) => segmentsOf(points));

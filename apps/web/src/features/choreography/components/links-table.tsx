@@ -5,10 +5,10 @@ import { Table, TableHead, Td, Th, Tr } from "@/ui/table.tsx";
 import { Time } from "@/ui/time.tsx";
 import {
   type ChoreographyView,
+  formatEventRate,
   hoursCounted,
   type MapLink,
-  nameOf,
-  rateWords,
+  mapNodeName,
 } from "../choreography.ts";
 
 /** The accessible form of the map, with one row per link and the same information. */
@@ -20,7 +20,7 @@ export function LinksTable(props: {
   const hours = hoursCounted(data, Date.now());
   const rows = data.links.toSorted(
     (one, other) =>
-      nameOf(data.nodes, one.from).localeCompare(nameOf(data.nodes, other.from)) ||
+      mapNodeName(data.nodes, one.from).localeCompare(mapNodeName(data.nodes, other.from)) ||
       one.type.localeCompare(other.type),
   );
   return (
@@ -43,14 +43,14 @@ export function LinksTable(props: {
               key={`${link.from} ${link.to} ${link.topic} ${link.type}`}
               selected={selected !== undefined && [link.from, link.to].includes(selected)}
             >
-              <Td className="mono font-strong">{nameOf(data.nodes, link.from)}</Td>
+              <Td className="mono font-strong">{mapNodeName(data.nodes, link.from)}</Td>
               <Td className="mono">{link.type}</Td>
               <Td className="text-ink-2">{link.topic}</Td>
-              <Td className="mono font-strong">{nameOf(data.nodes, link.to)}</Td>
+              <Td className="mono font-strong">{mapNodeName(data.nodes, link.to)}</Td>
               <Td className="mono text-ink-2">{link.event}</Td>
               <Td end>{formatCount(link.count)}</Td>
               <Td end className="text-ink-2">
-                {rateWords(link.count, hours)}
+                {formatEventRate(link.count, hours)}
               </Td>
               <Td end className="text-ink-2">
                 {link.lastAt && <Time at={link.lastAt} show="age" />}

@@ -1,5 +1,5 @@
 "use client";
-import { MINIMAP_LOOK, READ_ONLY_FLOW } from "@/ui/flow-props.ts";
+import { MINIMAP_STYLE, READ_ONLY_FLOW } from "@/ui/flow-props.ts";
 import "@xyflow/react/dist/base.css";
 import { MiniMap, Panel, ReactFlow, useReactFlow, useStore } from "@xyflow/react";
 import { useEffect, useMemo, useState } from "react";
@@ -18,9 +18,9 @@ import { IconButton } from "@/ui/button.tsx";
 import { type ChoreographyView, orphansOf } from "../choreography.ts";
 import type { MapLayout } from "../layout/map-layout.ts";
 import { type BundleEdge, MapEdge } from "./map-edge.tsx";
-import { MapPlace, type PlaceNode } from "./map-place.tsx";
+import { type MapFlowNode, MapNodeView } from "./map-node.tsx";
 
-const NODE_TYPES = { place: MapPlace };
+const NODE_TYPES = { place: MapNodeView };
 const EDGE_TYPES = { bundle: MapEdge };
 const ZOOM_MIN = 0.15;
 
@@ -67,7 +67,7 @@ export function MapCanvas(props: MapProps & { readonly layouts: readonly [MapLay
     edges.flatMap((edge) => (edge.data?.isTouched ? [edge.source, edge.target] : [])),
   );
   const orphans = orphansOf(data);
-  const nodes = layout.nodes.map(({ node, box }): PlaceNode => {
+  const nodes = layout.nodes.map(({ node, box }): MapFlowNode => {
     const { x, y, ...size } = box;
     const isSelected = node.id === selected;
     return {
@@ -102,7 +102,7 @@ export function MapCanvas(props: MapProps & { readonly layouts: readonly [MapLay
       >
         {isCut && (
           <div className="contents" onPointerDownCapture={() => setZoomMin(undefined)}>
-            <MiniMap<PlaceNode>
+            <MiniMap<MapFlowNode>
               pannable
               position={minimapCorner(
                 layout,
@@ -111,7 +111,7 @@ export function MapCanvas(props: MapProps & { readonly layouts: readonly [MapLay
                 focus,
               )}
               ariaLabel="Minimap"
-              {...MINIMAP_LOOK}
+              {...MINIMAP_STYLE}
               style={minimapSize(layout, place)}
               nodeColor={(node) =>
                 node.data.node.openLetters > 0 ? "var(--red)" : "var(--line-control)"

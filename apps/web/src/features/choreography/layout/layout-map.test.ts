@@ -4,7 +4,7 @@ import { describe, expect, it } from "vitest";
 import { sized } from "../../../../../../packages/core/src/testing/fixtures/soak.ts";
 import { overlap } from "../../../lib/geometry.ts";
 import { bundlesOf, type MapLink, type MapNode } from "../choreography.ts";
-import { layoutMap, linesOf } from "./layout-map.ts";
+import { bundleLabelLines, layoutMap } from "./layout-map.ts";
 
 const elk = new Elk();
 const node = (name: string): MapNode => ({
@@ -50,13 +50,13 @@ describe("map arrows", () => {
 
   it("show each type's event count and failure count", () => {
     const [bundle] = bundlesOf([link("a", "b", "one", { count: 48, openLetters: 2 })]);
-    expect(bundle && linesOf(bundle)).toEqual([{ text: "one", count: "48, 2 failed" }]);
+    expect(bundle && bundleLabelLines(bundle)).toEqual([{ text: "one", count: "48, 2 failed" }]);
   });
 
   it("list the busiest types and count the rest", () => {
     const types = ["one", "two", "three", "four", "five", "six"];
     const [bundle] = bundlesOf(types.map((type, at) => link("a", "b", type, { count: 6 - at })));
-    expect(bundle && linesOf(bundle)).toEqual([
+    expect(bundle && bundleLabelLines(bundle)).toEqual([
       { text: "one", count: "6" },
       { text: "two", count: "5" },
       { text: "three", count: "4" },

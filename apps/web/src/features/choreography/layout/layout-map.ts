@@ -5,7 +5,7 @@ import { textWidth } from "../../../lib/text-width.ts";
 import { bundlesOf, type LinkBundle, type MapLink, type MapNode } from "../choreography.ts";
 import type { BundleLine, MapLayout, PlacedBundle } from "./map-layout.ts";
 
-export const PLACE = { width: 176, height: 54 } as const;
+export const MAP_NODE_SIZE = { width: 176, height: 54 } as const;
 /** The line height of an arrow's label. */
 export const LINE_HEIGHT = 14;
 const LABEL_PX = 11;
@@ -53,14 +53,14 @@ export async function layoutMap(
       "elk.direction": direction,
       ...(direction === "DOWN" && VERTICAL),
     },
-    children: nodes.map(({ id }) => ({ id, ...PLACE })),
+    children: nodes.map(({ id }) => ({ id, ...MAP_NODE_SIZE })),
     edges: bundles.map(edgeOf),
   });
   return readMap(nodes, bundles, placed);
 }
 
 /** An arrow's label: its busiest types, each with its event and failure counts. */
-export function linesOf({ links }: LinkBundle): readonly BundleLine[] {
+export function bundleLabelLines({ links }: LinkBundle): readonly BundleLine[] {
   const shown = links.length > LINES_MAX ? links.slice(0, LINES_MAX - 1) : links;
   const more = links.length - shown.length;
   const lines = shown.map(({ type, count, openLetters }) => {
@@ -76,7 +76,7 @@ export function linesOf({ links }: LinkBundle): readonly BundleLine[] {
 }
 
 function edgeOf(bundle: LinkBundle): ElkExtendedEdge {
-  const lines = linesOf(bundle);
+  const lines = bundleLabelLines(bundle);
   const width = Math.max(
     ...lines.map(({ text, count }) => textWidth(`${text}  ${count}`, "label", LABEL_PX)),
   );
@@ -106,7 +106,7 @@ function readMap(
     height: placed.height ?? 0,
     nodes: nodes.map((node) => {
       const { x = 0, y = 0 } = boxes.get(node.id) ?? {};
-      return { node, box: { x, y, ...PLACE } };
+      return { node, box: { x, y, ...MAP_NODE_SIZE } };
     }),
     bundles: bundles.map((bundle) => placeBundle(bundle, edges.get(bundle.id))),
   };
@@ -117,7 +117,7 @@ function placeBundle(bundle: LinkBundle, edge: ElkExtendedEdge | undefined): Pla
   const { x = 0, y = 0, width = 0, height = 0 } = label ?? {};
   return {
     bundle,
-    lines: linesOf(bundle),
+    lines: bundleLabelLines(bundle),
     label: label && { x, y, width, height },
     points: (edge?.sections ?? []).flatMap(({ startPoint, bendPoints, endPoint }) => [
       startPoint,

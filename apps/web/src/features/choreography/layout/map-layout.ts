@@ -11,11 +11,11 @@ export interface BundleLine {
 export interface MapLayout {
   readonly width: number;
   readonly height: number;
-  readonly nodes: readonly PlacedPlace[];
+  readonly nodes: readonly PlacedMapNode[];
   readonly bundles: readonly PlacedBundle[];
 }
 
-export interface PlacedPlace {
+export interface PlacedMapNode {
   readonly node: MapNode;
   readonly box: Box;
 }

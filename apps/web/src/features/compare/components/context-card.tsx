@@ -6,9 +6,9 @@ import { Card, CardHeader } from "@/ui/card.tsx";
 import { DiffView } from "@/ui/diff-view.tsx";
 import { EmptyState } from "@/ui/empty-state.tsx";
 import { ScrollArea } from "@/ui/scroll-area.tsx";
-import type { InstanceStory } from "../compare-slots.ts";
+import type { ComparedInstance } from "../compare-slots.ts";
 
-type Side = Pick<InstanceStory, "instance" | "revision">;
+type Side = Pick<ComparedInstance, "instance" | "revision">;
 
 /** A diff of the two contexts, with the first instance's values as removed lines and the second's as added lines. */
 export function ContextCard(props: { readonly first: Side; readonly second: Side }) {

@@ -1,6 +1,6 @@
 import { cleanup, screen } from "@testing-library/react";
 import { afterEach, beforeAll, describe, expect, it, vi } from "vitest";
-import { drawWithAnswers, refusal } from "@/trpc/testing/draw-with-answers.tsx";
+import { refusal, renderWithMockServer } from "@/trpc/testing/render-with-mock-server.tsx";
 import { InstancePair } from "./instance-pair.tsx";
 
 const address = vi.hoisted(() => ({ query: "" }));
@@ -33,7 +33,7 @@ const instance = ({ subject }: { readonly subject: string }) => ({
 describe("InstancePair", () => {
   it("draws an old step with the chart version it ran on, and names that version", async () => {
     address.query = "at=1";
-    drawWithAnswers(
+    renderWithMockServer(
       <InstancePair
         first={{ machineId: "order", subject: "order-41" }}
         second={{ machineId: "order", subject: "order-42" }}
@@ -62,7 +62,7 @@ describe("InstancePair", () => {
 
   it("keeps the last data and shows a warning when reloading one side fails", async () => {
     let isGone = false;
-    const { readAgain } = drawWithAnswers(
+    const { readAgain } = renderWithMockServer(
       <InstancePair
         first={{ machineId: "order", subject: "order-41" }}
         second={{ machineId: "order", subject: "order-42" }}

@@ -7,12 +7,12 @@ import { Button, ButtonLink, IconButton } from "@/ui/button.tsx";
 import { Card, CardHeader } from "@/ui/card.tsx";
 import { EmptyState } from "@/ui/empty-state.tsx";
 import { PageTitle } from "@/ui/page-title.tsx";
-import { type InstanceName, writeName } from "../compare-params.ts";
+import { formatInstanceName, type InstanceName } from "../compare-params.ts";
 import type { InstanceSide } from "../compare-slots.ts";
-import { partingOf } from "../compare-steps.ts";
-import { type Story, useStory } from "../use-story.ts";
+import { findDivergence } from "../compare-steps.ts";
+import { type InstanceWithHistory, useInstanceWithHistory } from "../use-instance-with-history.ts";
 import { ContextCard } from "./context-card.tsx";
-import { InstanceSides, type StoryAt } from "./instance-sides.tsx";
+import { type InstanceHistoryAt, InstanceSides } from "./instance-sides.tsx";
 import { StepTable } from "./step-table.tsx";
 
 interface PairProps {
@@ -25,8 +25,8 @@ interface PairProps {
  * Two instances side by side: where their paths diverge, which states only one visited, and how their contexts differ.
  */
 export function InstancePair({ first, second, renderInstance }: PairProps) {
-  const one = useStory(first);
-  const other = useStory(second);
+  const one = useInstanceWithHistory(first);
+  const other = useInstanceWithHistory(second);
   if (isNotFound(one.instance.error)) return <Missing name={first} />;
   if (isNotFound(other.instance.error)) return <Missing name={second} />;
   const queries = [one.instance, one.history, other.instance, other.history];
@@ -50,8 +50,8 @@ export function InstancePair({ first, second, renderInstance }: PairProps) {
 }
 
 function Pair(props: {
-  readonly one: Story;
-  readonly other: Story;
+  readonly one: InstanceWithHistory;
+  readonly other: InstanceWithHistory;
   readonly renderInstance: PairProps["renderInstance"];
 }) {
   const { one, other, renderInstance } = props;
@@ -59,7 +59,7 @@ function Pair(props: {
   const length = Math.max(one.steps.length, other.steps.length);
   const isCut = one.more || other.more;
   const parting = useMemo(
-    () => (isCut ? undefined : partingOf(one.steps, other.steps)),
+    () => (isCut ? undefined : findDivergence(one.steps, other.steps)),
     [one.steps, other.steps, isCut],
   );
   const at = readRow(url.get("at"), length);
@@ -77,12 +77,13 @@ function Pair(props: {
       run: () => parting !== undefined && select(parting),
     },
   ]);
-  const asOf = (story: Story): StoryAt => ({
+  const asOf = (story: InstanceWithHistory): InstanceHistoryAt => ({
     ...story,
     revision: at === undefined ? undefined : (story.steps[at] ?? story.steps.at(-1))?.revision,
   });
   const [left, right] = [asOf(one), asOf(other)];
-  const swap = () => url.set({ a: writeName(other.instance), b: writeName(one.instance) }, "push");
+  const swap = () =>
+    url.set({ a: formatInstanceName(other.instance), b: formatInstanceName(one.instance) }, "push");
   return (
     <>
       <PageTitle
@@ -101,7 +102,7 @@ function Pair(props: {
               </Button>
             )}
             <Button onClick={swap}>Swap sides</Button>
-            <ButtonLink href={paths.compare({ a: writeName(one.instance) })}>
+            <ButtonLink href={paths.compare({ a: formatInstanceName(one.instance) })}>
               Choose another
             </ButtonLink>
           </>
@@ -120,7 +121,7 @@ function Pair(props: {
             one={one.steps}
             other={other.steps}
             names={[one.instance.subject, other.instance.subject]}
-            parting={parting}
+            divergence={parting}
             at={at ?? length - 1}
             onSelect={select}
           />
@@ -137,7 +138,11 @@ function readRow(text: string | undefined, length: number): number | undefined {
   return Number.isInteger(row) && row >= 1 && row < length ? row - 1 : undefined;
 }
 
-function describeDivergence(parting: number | undefined, isCut: boolean, one: Story): string {
+function describeDivergence(
+  parting: number | undefined,
+  isCut: boolean,
+  one: InstanceWithHistory,
+): string {
   if (isCut) return "too many steps to find the divergence; the newest are shown";
   if (parting === undefined) return "both took the same path";
   const before = one.steps[parting - 1]?.states.join(" and ");

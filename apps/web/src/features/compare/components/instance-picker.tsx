@@ -10,7 +10,7 @@ import { PageTitle } from "@/ui/page-title.tsx";
 import { StatusBadge } from "@/ui/status-badge.tsx";
 import { Table, TableHead, Td, Th, Tr } from "@/ui/table.tsx";
 import { Time } from "@/ui/time.tsx";
-import { type InstanceName, writeName } from "../compare-params.ts";
+import { formatInstanceName, type InstanceName } from "../compare-params.ts";
 
 const SHOWN = 50;
 
@@ -65,7 +65,7 @@ export function InstancePicker({ first }: { readonly first: InstanceName }) {
                           <button
                             type="button"
                             className="mono font-strong underline decoration-line-control underline-offset-2 hover:decoration-ink"
-                            onClick={() => url.set({ b: writeName(row) }, "push")}
+                            onClick={() => url.set({ b: formatInstanceName(row) }, "push")}
                           >
                             {row.subject}
                           </button>

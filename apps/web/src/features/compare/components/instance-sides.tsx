@@ -3,16 +3,16 @@ import { paths } from "@/lib/paths.ts";
 import { ChartView } from "@/trpc/chart-view.tsx";
 import { ButtonLink } from "@/ui/button.tsx";
 import { Card, CardHeader } from "@/ui/card.tsx";
-import type { InstanceSide, InstanceStory } from "../compare-slots.ts";
-import type { Story } from "../use-story.ts";
+import type { ComparedInstance, InstanceSide } from "../compare-slots.ts";
+import type { InstanceWithHistory } from "../use-instance-with-history.ts";
 
 /** An instance's history as of `revision`, or as of the latest step if that is undefined. */
-export type StoryAt = Story & Pick<InstanceStory, "revision">;
+export type InstanceHistoryAt = InstanceWithHistory & Pick<ComparedInstance, "revision">;
 
 /** Draws each instance with the chart version it was on at the selected step. */
 export function InstanceSides(props: {
-  readonly one: StoryAt;
-  readonly other: StoryAt;
+  readonly one: InstanceHistoryAt;
+  readonly other: InstanceHistoryAt;
   readonly renderInstance: (side: InstanceSide) => ReactNode;
 }) {
   const { one, other, renderInstance } = props;

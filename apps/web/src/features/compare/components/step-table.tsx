@@ -4,20 +4,20 @@ import { eventWords } from "@/lib/event-words.ts";
 import { formatDuration } from "@/lib/format-duration.ts";
 import { ScrollArea } from "@/ui/scroll-area.tsx";
 import { Table, TableHead, Td, Th } from "@/ui/table.tsx";
-import type { InstanceStory } from "../compare-slots.ts";
+import type { ComparedInstance } from "../compare-slots.ts";
 
-type Steps = InstanceStory["steps"];
+type Steps = ComparedInstance["steps"];
 
 /** Both instances' steps side by side. Rows are highlighted from the step at which they diverge. */
 export function StepTable(props: {
   readonly one: Steps;
   readonly other: Steps;
   readonly names: readonly [string, string];
-  readonly parting: number | undefined;
+  readonly divergence: number | undefined;
   readonly at: number;
   readonly onSelect: (row: number) => void;
 }) {
-  const { one, other, names, parting, at, onSelect } = props;
+  const { one, other, names, divergence, at, onSelect } = props;
   const current = useRef<HTMLTableRowElement>(null);
   // biome-ignore lint/correctness/useExhaustiveDependencies: the row changes with `at`
   useEffect(() => void current.current?.scrollIntoView({ block: "nearest" }), [at]); // newer browsers return a promise
@@ -32,7 +32,7 @@ export function StepTable(props: {
         </TableHead>
         <tbody>
           {rows.map((row) => {
-            const parts = parting !== undefined && row >= parting;
+            const parts = divergence !== undefined && row >= divergence;
             return (
               <tr
                 key={row}
@@ -41,7 +41,7 @@ export function StepTable(props: {
                 className={cx(
                   "border-t border-line align-top",
                   row === at && "bg-surface-2",
-                  row === parting && "border-t-2 border-t-amber",
+                  row === divergence && "border-t-2 border-t-amber",
                 )}
               >
                 <Td className="py-1.5">
@@ -53,7 +53,9 @@ export function StepTable(props: {
                   >
                     {row + 1}
                   </button>
-                  {row === parting && <span className="ml-1.5 text-11 text-amber">diverges</span>}
+                  {row === divergence && (
+                    <span className="ml-1.5 text-11 text-amber">diverges</span>
+                  )}
                 </Td>
                 <StepCell step={one[row]} before={one[row - 1]} parts={parts} />
                 <StepCell step={other[row]} before={other[row - 1]} parts={parts} />

@@ -1,5 +1,5 @@
 import type { ConversationLayout } from "./conversation-layout.ts";
-import type { Deeds } from "./deeds.ts";
+import type { Deeds } from "./envelope-activity.ts";
 import { type ExpectedEnvelope, laneOf } from "./envelope-facts.ts";
 import { type Folding, foldEnvelopes, type GraphItem } from "./fold-envelopes.ts";
 import { layoutConversation } from "./layout-conversation.ts";
@@ -14,7 +14,7 @@ export interface DrawingOptions {
   readonly view: ConversationViewName;
   readonly folding: Folding;
   /** The activity of the drawn envelopes, as far as it has loaded. */
-  readonly deeds: readonly Deeds[];
+  readonly activity: readonly Deeds[];
   readonly expected?: readonly ExpectedEnvelope[];
 }
 
@@ -58,9 +58,9 @@ export function drawConversation(causation: Causation, options: DrawingOptions):
 function layoutOf(
   causation: Causation,
   items: readonly GraphItem[],
-  { view, deeds }: DrawingOptions,
+  { view, activity }: DrawingOptions,
 ): Drawing["layout"] {
-  const bySeq = new Map(deeds.map((one) => [one.seq, one]));
+  const bySeq = new Map(activity.map((one) => [one.seq, one]));
   if (view === "graph") return { view, ...layoutConversation(items, causation) };
   if (view === "sequence") return { view, ...layoutSequence(items, causation, bySeq) };
   return { view, ...layoutTime(items, causation, bySeq) };
@@ -70,7 +70,7 @@ function countsOf(causation: Causation, items: readonly GraphItem[]): DrawingCou
   const sum = (list: readonly GraphItem[], of: (item: GraphItem) => number) =>
     list.reduce((total, item) => total + of(item), 0);
   const stacks = items.filter(({ kind }) => kind === "stack");
-  const shut = items.filter(({ isShut }) => isShut);
+  const shut = items.filter(({ isCollapsed }) => isCollapsed);
   return {
     envelopes: causation.inOrder.length,
     services: causation.lanes.size,
@@ -91,7 +91,7 @@ function expectedItems(
   const byId = new Map(items.map((item) => [item.id, item]));
   return expected.flatMap((one): GraphItem[] => {
     const cause = byId.get(one.causationId);
-    if (!cause || cause.isShut) return [];
+    if (!cause || cause.isCollapsed) return [];
     const id = `expected ${cause.id} ${one.type}`;
     return [
       {

@@ -3,7 +3,7 @@ import {
   type SkeletonEnvelope,
   type SkeletonPage,
 } from "../../../lib/conversation-skeleton.ts";
-import { namesakeRef } from "../../../lib/event-ref.ts";
+import { disambiguatedEventRef } from "../../../lib/event-ref.ts";
 import { groupBy } from "../../../lib/group-by.ts";
 
 /** An envelope's known status. `recorded` means that it has no pending delivery or dead letter. */
@@ -73,7 +73,8 @@ export function readEnvelopes({ pages, marks }: ConversationSource): EnvelopeFac
     if (sameId.some((one) => one.source === source && one.topic === topic && one.type === type))
       return []; // a duplicate from its sender
     seen.set(id, [...sameId, recorded]);
-    const row = sameId.length === 0 ? recorded : { ...recorded, id: namesakeRef(id, seq) };
+    const row =
+      sameId.length === 0 ? recorded : { ...recorded, id: disambiguatedEventRef(id, seq) };
     const { machineId, machineVersion, service, causationId, ...facts } = row;
     const dead = letters.get(row.id) ?? [];
     const pending = waiting.get(row.id) ?? [];

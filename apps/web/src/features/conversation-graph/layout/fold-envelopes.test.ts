@@ -1,6 +1,6 @@
 import { describe, expect, it } from "vitest";
 import type { EnvelopeFacts } from "./envelope-facts.ts";
-import { type Folding, foldEnvelopes, PAGE, PLAIN_FOLDING } from "./fold-envelopes.ts";
+import { DEFAULT_FOLDING, type Folding, foldEnvelopes, PAGE } from "./fold-envelopes.ts";
 import { readCausation } from "./read-causation.ts";
 import { envelope, many } from "./testing/make-envelopes.ts";
 
@@ -8,7 +8,7 @@ const fold = (
   envelopes: readonly EnvelopeFacts[],
   folding: Partial<Folding> = {},
   boxesMax?: number,
-) => foldEnvelopes(readCausation(envelopes), { ...PLAIN_FOLDING, ...folding }, boxesMax);
+) => foldEnvelopes(readCausation(envelopes), { ...DEFAULT_FOLDING, ...folding }, boxesMax);
 const kinds = (items: ReturnType<typeof fold>) => items.map(({ kind, count }) => [kind, count]);
 
 describe("foldEnvelopes", () => {
@@ -96,7 +96,7 @@ describe("foldEnvelopes", () => {
     const envelopes = [envelope("a"), envelope("b", "a"), envelope("c", "b"), envelope("d", "a")];
     const key = fold(envelopes).find(({ id }) => id === "b")?.key ?? "";
     const items = fold(envelopes, { shut: [key] });
-    expect(items.map(({ id, isShut, after }) => [id, isShut, after])).toEqual([
+    expect(items.map(({ id, isCollapsed, after }) => [id, isCollapsed, after])).toEqual([
       ["a", false, 3],
       ["b", true, 1],
       ["d", false, 0],
@@ -110,7 +110,7 @@ describe("foldEnvelopes", () => {
     const items = fold(chain, {}, 20);
     const last = items.at(-1);
     expect(items).toHaveLength(20);
-    expect(last).toMatchObject({ isShut: true, after: 40 });
+    expect(last).toMatchObject({ isCollapsed: true, after: 40 });
     const opened = { [last?.key ?? ""]: 1 };
     expect(fold(chain, { opened }, 20)).toHaveLength(21);
   });

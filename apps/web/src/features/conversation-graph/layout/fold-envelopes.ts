@@ -27,7 +27,7 @@ export interface Folding {
   readonly reveal?: string;
 }
 
-export const PLAIN_FOLDING: Folding = { by: "type", opened: {}, shut: [] };
+export const DEFAULT_FOLDING: Folding = { by: "type", opened: {}, shut: [] };
 
 /**
  * One box of the drawing: an envelope, a stack of similar envelopes, a gap for unrecorded causes, or an expected
@@ -67,7 +67,7 @@ export interface GraphItem {
   /** The number of direct and indirect descendants, whether drawn or not. */
   readonly after: number;
   /** Whether the box is collapsed, which hides its descendants. */
-  readonly isShut: boolean;
+  readonly isCollapsed: boolean;
 }
 
 type MutableItem = { -readonly [Key in keyof GraphItem]: GraphItem[Key] };
@@ -84,7 +84,7 @@ interface Level {
  */
 export function foldEnvelopes(
   causation: Causation,
-  folding: Folding = PLAIN_FOLDING,
+  folding: Folding = DEFAULT_FOLDING,
   boxesMax = BOXES_MAX,
 ): readonly GraphItem[] {
   const reveal = pathTo(causation, folding.reveal);
@@ -101,7 +101,7 @@ export function foldEnvelopes(
     if (level.cause?.kind === "gap") items.push(level.cause);
     const made = itemsOf(causation, level, folding, reveal);
     if (level.cause && isClosed(level.cause, level.envelopes, items.length + made.length)) {
-      level.cause.isShut = true;
+      level.cause.isCollapsed = true;
       continue;
     }
     for (const { item, members } of made) {
@@ -205,7 +205,7 @@ function makeItem(
     fromMs: -most(({ atMs }) => -atMs, Number.NEGATIVE_INFINITY),
     toMs: most(({ atMs }) => atMs, Number.NEGATIVE_INFINITY),
     after: sum((each) => causation.afterOf.get(each.id) ?? 0),
-    isShut: false,
+    isCollapsed: false,
   };
   return { item, members };
 }

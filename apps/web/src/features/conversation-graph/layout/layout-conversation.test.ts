@@ -3,7 +3,7 @@ import { overlap } from "../../../lib/geometry.ts";
 import type { ConversationLayout } from "./conversation-layout.ts";
 import { type Drawing, drawConversation } from "./draw-conversation.ts";
 import type { EnvelopeFacts, ExpectedEnvelope } from "./envelope-facts.ts";
-import { PLAIN_FOLDING } from "./fold-envelopes.ts";
+import { DEFAULT_FOLDING } from "./fold-envelopes.ts";
 import { readCausation } from "./read-causation.ts";
 import { at, envelope, many } from "./testing/make-envelopes.ts";
 
@@ -11,7 +11,7 @@ function draw(
   envelopes: readonly EnvelopeFacts[],
   expected: readonly ExpectedEnvelope[] = [],
 ): { readonly counts: Drawing["counts"]; readonly layout: ConversationLayout } {
-  const options = { view: "graph", folding: PLAIN_FOLDING, deeds: [], expected } as const;
+  const options = { view: "graph", folding: DEFAULT_FOLDING, activity: [], expected } as const;
   const { counts, layout } = drawConversation(readCausation(envelopes), options);
   if (layout.view !== "graph") throw new Error("not a graph");
   return { counts, layout };

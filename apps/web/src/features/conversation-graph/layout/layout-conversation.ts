@@ -8,10 +8,10 @@ import {
 } from "./conversation-layout.ts";
 import { typeParts } from "./envelope-facts.ts";
 import type { GraphItem } from "./fold-envelopes.ts";
+import { formatTimeOffset } from "./format-time-offset.ts";
 import { linksOf } from "./link-routes.ts";
 import { type PlacedRow, placeRows } from "./place-rows.ts";
 import type { Causation } from "./read-causation.ts";
-import { secondsWords } from "./seconds-words.ts";
 
 const WIDTH_MIN = 110;
 const WIDTH_MAX = 176;
@@ -74,7 +74,7 @@ function describe(item: GraphItem, firstAtMs: number): Omit<PlacedItem, "item" |
   if (item.kind === "expected") return { ...parts, seconds: "", captions: ["expected next"] };
   return {
     ...parts,
-    seconds: secondsWords(item.fromMs - firstAtMs),
+    seconds: formatTimeOffset(item.fromMs - firstAtMs),
     captions: captionsOf(item),
   };
 }

@@ -1,5 +1,5 @@
 import { describe, expect, it } from "vitest";
-import type { Deeds } from "./deeds.ts";
+import type { Deeds } from "./envelope-activity.ts";
 import { foldEnvelopes } from "./fold-envelopes.ts";
 import { layoutSequence } from "./layout-sequence.ts";
 import { readCausation } from "./read-causation.ts";

@@ -1,8 +1,8 @@
 import { textWidth } from "../../../lib/text-width.ts";
-import type { Deeds } from "./deeds.ts";
+import type { Deeds } from "./envelope-activity.ts";
 import type { GraphItem } from "./fold-envelopes.ts";
+import { formatTimeOffset } from "./format-time-offset.ts";
 import type { Causation } from "./read-causation.ts";
-import { secondsWords } from "./seconds-words.ts";
 
 export const MESSAGE_HEIGHT = 34;
 /** The height of the lifeline headers. */
@@ -101,7 +101,7 @@ export function layoutSequence(
         arrivals: to,
         y: LIFELINE_HEAD + TOP + at * MESSAGE_HEIGHT,
         words: messageLabel(item),
-        seconds: item.kind === "gap" ? "" : secondsWords(item.fromMs - firstAtMs),
+        seconds: item.kind === "gap" ? "" : formatTimeOffset(item.fromMs - firstAtMs),
         ...labelPosition(x, to, spacing),
       };
     }),

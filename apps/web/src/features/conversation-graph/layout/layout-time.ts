@@ -1,9 +1,9 @@
 import { formatDuration } from "../../../lib/format-duration.ts";
 import { groupBy } from "../../../lib/group-by.ts";
-import type { Deeds } from "./deeds.ts";
+import type { Deeds } from "./envelope-activity.ts";
 import type { GraphItem } from "./fold-envelopes.ts";
+import { formatTimeOffset } from "./format-time-offset.ts";
 import type { Causation } from "./read-causation.ts";
-import { secondsWords } from "./seconds-words.ts";
 import { timeTicks } from "./time-ticks.ts";
 
 export const ROW_HEIGHT = 30;
@@ -80,7 +80,7 @@ export function layoutTime(
         depth,
         y: at * ROW_HEIGHT,
         at: hasTime ? share(item.fromMs) : undefined,
-        seconds: hasTime ? secondsWords(item.fromMs - firstAtMs) : "",
+        seconds: hasTime ? formatTimeOffset(item.fromMs - firstAtMs) : "",
         bars: hasTime ? barsOf(item, cause, own(item), { share, lastMs }) : [],
         isBeforeCause: cause !== undefined && cause.kind !== "gap" && item.toMs < cause.fromMs,
       };

@@ -33,7 +33,7 @@ export function placeRows(described: readonly Described[]): Rows {
   const lanes = new Map<string, number[]>();
   const extra = (one: Described) =>
     one.captions.length * CAPTION +
-    (one.item.kind === "stack" || one.item.isShut ? STACK_BELOW : 0);
+    (one.item.kind === "stack" || one.item.isCollapsed ? STACK_BELOW : 0);
   for (const one of described) {
     const heights = lanes.get(one.item.lane) ?? [];
     const row = rows.get(one.item.id) ?? 0;

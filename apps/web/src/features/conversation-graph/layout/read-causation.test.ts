@@ -95,7 +95,7 @@ describe("all three views", () => {
           const boxed = items.filter(({ kind }) => kind !== "gap");
           const standing = boxed.reduce((sum, { count }) => sum + count, 0);
           const hidden = items
-            .filter(({ isShut }) => isShut)
+            .filter(({ isCollapsed }) => isCollapsed)
             .reduce((sum, { after }) => sum + after, 0);
           expect(standing + hidden).toBe(envelopes.length);
           if (folding.reveal !== undefined && causation.byId.has(folding.reveal)) {

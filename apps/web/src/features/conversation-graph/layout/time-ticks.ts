@@ -1,4 +1,4 @@
-import { secondsWords } from "./seconds-words.ts";
+import { formatTimeOffset } from "./format-time-offset.ts";
 
 const TICKS_WANTED = 6;
 const STEPS = [1, 2, 5] as const;
@@ -25,5 +25,5 @@ function stepFor(leastMs: number): number {
 }
 
 function tickLabel(ms: number, stepMs: number): string {
-  return stepMs < 10 && ms > 0 ? `${Number(ms.toPrecision(3))} ms` : secondsWords(ms);
+  return stepMs < 10 && ms > 0 ? `${Number(ms.toPrecision(3))} ms` : formatTimeOffset(ms);
 }

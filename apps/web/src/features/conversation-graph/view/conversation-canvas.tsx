@@ -17,8 +17,10 @@ const HOP_WIDTH = 60;
 /** The graph view, with sticky lane and column headers. Only items near the viewport are rendered. */
 export function ConversationCanvas(props: CanvasProps & { readonly layout: ConversationLayout }) {
   const { scroller, drawing, layout, zoom, path } = props;
-  const { view, onKeyDown, isHeld, itemProps } = useCanvas(props, zoom);
-  const shown = layout.items.filter(({ item, box }) => isHeld(item) || isInView(box, view));
+  const { view, onKeyDown, isAlwaysRendered, itemProps } = useCanvas(props, zoom);
+  const shown = layout.items.filter(
+    ({ item, box }) => isAlwaysRendered(item) || isInView(box, view),
+  );
   const isShown = ({ y, height }: Lane) =>
     view === undefined || overlap({ x: view.x, y, width: view.width, height }, view, view.height);
   return (

@@ -6,8 +6,8 @@ import { useKeys } from "../../../lib/keys/use-keys.ts";
 import { useUrlParams } from "../../../lib/use-url-params.ts";
 import { ErrorState } from "../../../ui/error-state.tsx";
 import { LoadingState } from "../../../ui/loading-state.tsx";
-import type { Deeds } from "../layout/deeds.ts";
 import type { ConversationViewName, Drawing, DrawingCounts } from "../layout/draw-conversation.ts";
+import type { Deeds } from "../layout/envelope-activity.ts";
 import type { ConversationSource, ExpectedEnvelope } from "../layout/envelope-facts.ts";
 import type { GraphItem } from "../layout/fold-envelopes.ts";
 import { pathToFirst } from "../layout/path-to-first.ts";
@@ -37,7 +37,7 @@ export interface Drawn {
 export interface ConversationGraphProps {
   readonly source: ConversationSource;
   /** The activity of the drawn envelopes, as far as it has loaded. */
-  readonly deeds?: readonly Deeds[];
+  readonly activity?: readonly Deeds[];
   /** Envelopes that a chart predicts next. */
   readonly expected?: readonly ExpectedEnvelope[];
   /** Id of the envelope whose details are shown elsewhere. */
@@ -52,13 +52,21 @@ export interface ConversationGraphProps {
  * grouping and expanded boxes are stored in the URL. It fills its parent.
  */
 export function ConversationGraph(props: ConversationGraphProps) {
-  const { source, deeds = NO_ACTIVITY, expected, selected, onSelect, onDrawn, className } = props;
+  const {
+    source,
+    activity = NO_ACTIVITY,
+    expected,
+    selected,
+    onSelect,
+    onDrawn,
+    className,
+  } = props;
   const url = useUrlParams();
   const state = useViewState(url.get);
   const { view, folding, showPath } = state;
   const options = useMemo(
-    () => ({ view, folding: { ...folding, reveal: selected }, deeds, expected }),
-    [view, folding, selected, deeds, expected],
+    () => ({ view, folding: { ...folding, reveal: selected }, activity, expected }),
+    [view, folding, selected, activity, expected],
   );
   const { drawing, error } = useDrawing(source, options);
   useEffect(() => {
@@ -74,7 +82,7 @@ export function ConversationGraph(props: ConversationGraphProps) {
   const onToggle = (item: GraphItem) => {
     change(toggle(state, item));
     // If collapsing would hide the selected envelope, select the collapsed box instead.
-    if (!item.isShut && item.first && path.has(item.id)) onSelect(item.first.id);
+    if (!item.isCollapsed && item.first && path.has(item.id)) onSelect(item.first.id);
   };
   const onView = (next: ConversationViewName) =>
     change({ view: next === "graph" ? undefined : next });

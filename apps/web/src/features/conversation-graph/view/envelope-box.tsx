@@ -8,8 +8,8 @@ import { StateOutline } from "../../../ui/state-outline.tsx";
 import type { Outline } from "../../../ui/state-table.ts";
 import type { PlacedItem } from "../layout/conversation-layout.ts";
 import type { GraphItem } from "../layout/fold-envelopes.ts";
+import { itemAccessibleName } from "./item-accessible-name.ts";
 import { ItemButton } from "./item-button.tsx";
-import { itemWords } from "./item-words.ts";
 import type { ItemProps } from "./use-canvas.ts";
 
 interface BoxProps extends ItemProps {
@@ -44,7 +44,7 @@ export const EnvelopeBox = memo(function EnvelopeBox(props: BoxProps) {
       <ItemButton
         {...props}
         item={item}
-        label={itemWords(item, [prefix, word, seconds].filter(Boolean).join(" "))}
+        label={itemAccessibleName(item, [prefix, word, seconds].filter(Boolean).join(" "))}
         className="relative flex h-full w-full flex-col justify-center rounded-2! px-[9px] text-left outline-offset-2"
       >
         {status === "gap" ? (
@@ -166,15 +166,15 @@ const LOWER = "-bottom-[13px] h-5 border-line-control font-strong text-ink hover
  * Shows how many envelopes a collapsed box hides. On an expanded box, it is a collapse button that appears on hover.
  */
 function AfterPill({ item, onToggle }: { readonly item: GraphItem } & Pick<BoxProps, "onToggle">) {
-  const { isShut, after } = item;
+  const { isCollapsed, after } = item;
   return (
     <button
       type="button"
       tabIndex={-1} // keyboard users press "e"
-      aria-label={`${isShut ? "Show" : "Hide"} the ${formatCount(after)} after ${item.type}`}
+      aria-label={`${isCollapsed ? "Show" : "Hide"} the ${formatCount(after)} after ${item.type}`}
       onClick={() => onToggle(item)}
       className={
-        isShut
+        isCollapsed
           ? cx(PILL, LOWER, "left-1.5")
           : cx(
               PILL,
@@ -182,8 +182,8 @@ function AfterPill({ item, onToggle }: { readonly item: GraphItem } & Pick<BoxPr
             )
       }
     >
-      <Glyph name={isShut ? "right" : "minus"} className="size-[11px]!" />
-      {isShut && `${formatCount(after)} after`}
+      <Glyph name={isCollapsed ? "right" : "minus"} className="size-[11px]!" />
+      {isCollapsed && `${formatCount(after)} after`}
     </button>
   );
 }
@@ -203,7 +203,7 @@ function Captions({ placed }: { readonly placed: PlacedItem }) {
       aria-hidden="true"
       className={cx(
         "absolute left-0 w-[calc(100%+20px)] text-10 leading-[14px]",
-        item.kind === "stack" || item.isShut ? "top-[calc(100%+9px)]" : "top-[calc(100%+3px)]",
+        item.kind === "stack" || item.isCollapsed ? "top-[calc(100%+9px)]" : "top-[calc(100%+3px)]",
         tone,
       )}
     >

@@ -17,7 +17,7 @@ export function RowPills(props: {
   readonly className?: string;
 }) {
   const { item, onUnfold, onToggle, className } = props;
-  const { group, isShut, after } = item;
+  const { group, isCollapsed, after } = item;
   return (
     <span className={cx("inline-flex gap-1", className)}>
       {group !== undefined && (
@@ -32,7 +32,7 @@ export function RowPills(props: {
           more
         </button>
       )}
-      {isShut && (
+      {isCollapsed && (
         <button
           type="button"
           tabIndex={-1}

@@ -5,8 +5,8 @@ import { ArrowLine } from "../../../ui/arrow-line.tsx";
 import type { Arrival, Lifeline, MessageRow, SequenceLayout } from "../layout/layout-sequence.ts";
 import { LIFELINE_HEAD, MESSAGE_HEIGHT } from "../layout/layout-sequence.ts";
 import { CanvasSurface } from "./canvas-surface.tsx";
+import { itemAccessibleName } from "./item-accessible-name.ts";
 import { ItemButton } from "./item-button.tsx";
-import { itemWords } from "./item-words.ts";
 import { RowPills, StatusGlyph } from "./row-pills.tsx";
 import { type CanvasProps, type ItemProps, useCanvas } from "./use-canvas.ts";
 import { isInView } from "./use-view.ts";
@@ -30,10 +30,11 @@ const ARRIVAL_STYLES = {
 /** A sequence diagram of services and machines, with messages in causal order. */
 export function SequenceCanvas(props: CanvasProps & { readonly layout: SequenceLayout }) {
   const { scroller, drawing, layout, zoom } = props;
-  const { view, onKeyDown, isHeld, itemProps } = useCanvas(props, zoom);
+  const { view, onKeyDown, isAlwaysRendered, itemProps } = useCanvas(props, zoom);
   const rows = layout.rows.filter(
     ({ item, y }) =>
-      isHeld(item) || isInView({ x: view?.x ?? 0, y, width: 1, height: MESSAGE_HEIGHT }, view),
+      isAlwaysRendered(item) ||
+      isInView({ x: view?.x ?? 0, y, width: 1, height: MESSAGE_HEIGHT }, view),
   );
   const lifelines = layout.lifelines.filter(({ x }) =>
     isInView({ x: x - HEAD_HALF, y: view?.y ?? 0, width: 2 * HEAD_HALF, height: 1 }, view),
@@ -100,7 +101,7 @@ function Message(props: ItemProps & { readonly row: MessageRow }) {
         <ItemButton
           {...props}
           item={item}
-          label={itemWords(item, `${words} ${seconds}`)}
+          label={itemAccessibleName(item, `${words} ${seconds}`)}
           className="flex h-[19px] min-w-0 items-center gap-1 rounded-1! bg-surface px-1 hover:bg-surface-2"
         >
           <StatusGlyph item={item} />

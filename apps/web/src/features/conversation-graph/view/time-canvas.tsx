@@ -6,8 +6,8 @@ import { typeParts } from "../layout/envelope-facts.ts";
 import type { GraphItem } from "../layout/fold-envelopes.ts";
 import { type Bar, ROW_HEIGHT, type TimeLayout, type TimeRow } from "../layout/layout-time.ts";
 import { CanvasSurface } from "./canvas-surface.tsx";
+import { itemAccessibleName } from "./item-accessible-name.ts";
 import { ItemButton } from "./item-button.tsx";
-import { itemWords } from "./item-words.ts";
 import { RowPills, StatusGlyph } from "./row-pills.tsx";
 import { type CanvasProps, type ItemProps, useCanvas } from "./use-canvas.ts";
 
@@ -37,10 +37,12 @@ const BARS = {
 /** A waterfall chart: rows in causal order, with bars on a shared time axis. */
 export function TimeCanvas(props: CanvasProps & { readonly layout: TimeLayout }) {
   const { scroller, drawing, layout, zoom } = props;
-  const { view, onKeyDown, isHeld, itemProps } = useCanvas(props, 1);
+  const { view, onKeyDown, isAlwaysRendered, itemProps } = useCanvas(props, 1);
   const first = Math.floor(((view?.y ?? 0) - AXIS_HEIGHT) / ROW_HEIGHT) - OVERSCAN_ROWS;
   const last = first + Math.ceil((view?.height ?? 900) / ROW_HEIGHT) + 2 * OVERSCAN_ROWS;
-  const rows = layout.rows.filter(({ item }, at) => (at >= first && at <= last) || isHeld(item));
+  const rows = layout.rows.filter(
+    ({ item }, at) => (at >= first && at <= last) || isAlwaysRendered(item),
+  );
   return (
     <CanvasSurface
       scroller={scroller}
@@ -182,7 +184,9 @@ function Name(props: RowProps) {
       <ItemButton
         {...props}
         item={item}
-        label={[itemWords(item, typeLabelText(item), seconds), words].filter(Boolean).join(", ")}
+        label={[itemAccessibleName(item, typeLabelText(item), seconds), words]
+          .filter(Boolean)
+          .join(", ")}
         className="flex h-[22px] min-w-0 items-center gap-1.5 rounded-1! px-1 text-left hover:bg-surface-2"
       >
         <StatusGlyph item={item} />

@@ -33,7 +33,7 @@ interface Canvas {
   readonly view: Box | undefined;
   readonly onKeyDown: (event: KeyboardEvent) => void;
   /** Whether an item stays rendered outside the viewport, because it is selected or is the tab stop. */
-  readonly isHeld: (item: GraphItem) => boolean;
+  readonly isAlwaysRendered: (item: GraphItem) => boolean;
   readonly itemProps: (item: GraphItem) => ItemProps;
 }
 
@@ -45,7 +45,7 @@ export function useCanvas(props: CanvasProps, zoom: number): Canvas {
   return {
     view,
     onKeyDown,
-    isHeld: ({ id }) => id === inTabOrder || id === selected,
+    isAlwaysRendered: ({ id }) => id === inTabOrder || id === selected,
     itemProps: ({ id }) => ({
       onPath: path.has(id),
       isSelected: id === selected,

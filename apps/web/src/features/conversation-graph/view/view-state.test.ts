@@ -7,7 +7,7 @@ import { readViewState, toggle, unfold, type ViewChange } from "./view-state.ts"
 const stateOf = (params: ViewChange) => readViewState((name) => params[name] || undefined);
 const [item] = foldEnvelopes(readCausation([envelope("a"), envelope("b", "a")]));
 if (!item) throw new Error("no item");
-const shut: GraphItem = { ...item, isShut: true };
+const shut: GraphItem = { ...item, isCollapsed: true };
 
 describe("a conversation's view state in the URL", () => {
   it("defaults to the graph view, and reads the parameters that are set", () => {

@@ -41,10 +41,10 @@ export function unfold({ folding }: ViewState, group: string): ViewChange {
 }
 
 /** Expands or collapses a box's descendants. */
-export function toggle({ folding }: ViewState, { key, isShut }: GraphItem): ViewChange {
+export function toggle({ folding }: ViewState, { key, isCollapsed }: GraphItem): ViewChange {
   const { [key]: _pages, ...others } = folding.opened;
   const shut = folding.shut.filter((one) => one !== key);
-  if (!isShut)
+  if (!isCollapsed)
     return { open: formatOpened(others), shut: [...shut, key].slice(-KEYS_MAX).join(".") };
   // A box that the user collapsed only needs removing from `shut`. One collapsed by the box limit must be added to
   // `open`.

@@ -11,17 +11,17 @@ import { EnvelopeLink } from "@/ui/envelope-link.tsx";
 import { IdText } from "@/ui/id-text.tsx";
 import { JsonView } from "@/ui/json-view.tsx";
 import { Time } from "@/ui/time.tsx";
-import type { Deeds, Envelope } from "../conversation.ts";
-import { WhatItDid } from "./what-it-did.tsx";
+import type { ConversationActivity, Envelope } from "../conversation.ts";
+import { EnvelopeEffects } from "./envelope-effects.tsx";
 
 /** The selected envelope's metadata, data and effects. */
 export function EnvelopeDock(props: {
   readonly id: string;
   readonly correlationId: string;
   /** The activity of the drawn envelopes. */
-  readonly deeds: readonly Deeds[];
+  readonly activity: readonly ConversationActivity[];
 }) {
-  const { id, correlationId, deeds } = props;
+  const { id, correlationId, activity } = props;
   const trpc = useTRPC();
   const query = useLiveQuery(
     trpc.envelopes.get.queryOptions({ id, correlationId }, { placeholderData: (old) => old }),
@@ -39,9 +39,9 @@ export function EnvelopeDock(props: {
             <div className="grid min-h-0 flex-1 drawer:grid-cols-[minmax(0,1.1fr)_minmax(0,1fr)_minmax(0,1.1fr)] [&>*]:min-w-0 [&>*]:overflow-y-auto [&>*]:border-line [&>*]:px-3.5 [&>*]:py-3 drawer:[&>*:not(:first-child)]:border-l">
               <Identity envelope={envelope} />
               <Data envelope={envelope} />
-              <WhatItDid
+              <EnvelopeEffects
                 envelope={envelope}
-                calls={deeds.find(({ seq }) => seq === envelope.seq)?.calls ?? []}
+                calls={activity.find(({ seq }) => seq === envelope.seq)?.calls ?? []}
               />
             </div>
           )}

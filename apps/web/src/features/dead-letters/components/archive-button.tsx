@@ -30,7 +30,7 @@ export function ArchiveButton({ letter }: { readonly letter: Letter }) {
       {isOpen && (
         <ReasonDialog
           title={kind === "archive" ? "Archive 1 dead letter" : "Restore 1 dead letter"}
-          says={
+          description={
             kind === "archive"
               ? "It is kept and listed under Archived. It reopens if the work fails again."
               : "It is listed under Resolved again."

@@ -6,7 +6,7 @@ import { Bars } from "@/ui/bars.tsx";
 import { Chip } from "@/ui/chip.tsx";
 import { Glyph } from "@/ui/glyph.tsx";
 import { Time } from "@/ui/time.tsx";
-import { splitTitle } from "../letter-words.ts";
+import { splitTitle } from "../letter-format.ts";
 
 type Cause = RouterOutputs["deadLetters"]["causes"]["causes"][number];
 

@@ -7,7 +7,7 @@ import type { RouterOutputs } from "@/trpc/react.tsx";
 import { Card, CardHeader } from "@/ui/card.tsx";
 import { HeldList } from "@/ui/held-list.tsx";
 import type { LetterFilter } from "../letter-filter.ts";
-import { CauseCare } from "./cause-care.tsx";
+import { CauseAssigneeAndNotes } from "./cause-assignee-and-notes.tsx";
 import { CauseList } from "./cause-list.tsx";
 
 type Causes = RouterOutputs["deadLetters"]["causes"];
@@ -53,7 +53,7 @@ export function CausesCard(props: {
           </>
         )}
       </QueryView>
-      {filter.cause && <CauseCare cause={filter.cause} />}
+      {filter.cause && <CauseAssigneeAndNotes cause={filter.cause} />}
       {facets && filter.state === "open" && (
         <div className="flex flex-none items-center border-t border-line px-3.5 py-2 text-12 text-ink-3">
           {formatKnownCount(

@@ -1,14 +1,14 @@
 import { stringifyTagged } from "@sagascope/core/internal/json-text";
 import { useEffect, useState } from "react";
-import { NotDone } from "@/trpc/not-done.tsx";
+import { MutationErrorNote } from "@/trpc/mutation-error-note.tsx";
 import type { RouterOutputs } from "@/trpc/react.tsx";
-import { hasEnded } from "@/trpc/use-followed.ts";
+import { hasEnded } from "@/trpc/use-command-status.ts";
 import { Button } from "@/ui/button.tsx";
 import { Dialog } from "@/ui/dialog.tsx";
 import { Note } from "@/ui/note.tsx";
 import { ReasonField } from "@/ui/reason-field.tsx";
 import { editableOf, headerRemoval, parseData, patchOf } from "../edit-patch.ts";
-import { verdictOf } from "../report-words.ts";
+import { verdictOf } from "../report-format.ts";
 import { useEditedRun } from "../use-edited-run.ts";
 import { EditedDryRun } from "./edited-dry-run.tsx";
 import { HeaderChoice } from "./header-choice.tsx";
@@ -50,12 +50,12 @@ export function EditDialog(props: {
     return () => clearTimeout(timer);
   }, [patchText, run]);
   const isChecked = patchText !== "" && dry.editText === patchText && !dry.isPending;
-  const obstacle = obstacleOf({
+  const obstacle = editDisabledReason({
     problem: edited.kind === "problem" ? edited.problem : undefined,
     hasChange: patch.length > 0,
     outcome: isChecked ? dry.answer?.report?.outcome : undefined,
     reason,
-    isUnderWay: real.isPending || (real.answer !== undefined && !hasEnded(real.answer)),
+    isInFlight: real.isPending || (real.answer !== undefined && !hasEnded(real.answer)),
   });
   const isDone = real.answer?.status === "done";
   return (
@@ -166,7 +166,7 @@ function JsonField(props: {
 function Outcome({ run }: { readonly run: ReturnType<typeof useEditedRun> }) {
   const { answer, error, isPending } = run;
   if (error !== null && error !== undefined) {
-    return <NotDone className="mb-2.5" title="The request was rejected." error={error} />;
+    return <MutationErrorNote className="mb-2.5" title="The request was rejected." error={error} />;
   }
   if (answer?.report) {
     const { title, detail, tone } = verdictOf(answer.report);
@@ -188,15 +188,15 @@ function Outcome({ run }: { readonly run: ReturnType<typeof useEditedRun> }) {
 }
 
 /** Why the confirm button is disabled, or undefined if it is enabled. */
-export function obstacleOf(form: {
+export function editDisabledReason(form: {
   readonly problem: string | undefined;
   readonly hasChange: boolean;
   readonly outcome: string | undefined;
   readonly reason: string;
-  readonly isUnderWay: boolean;
+  readonly isInFlight: boolean;
 }): string | undefined {
-  const { problem, hasChange, outcome, reason, isUnderWay } = form;
-  if (isUnderWay) return "In progress.";
+  const { problem, hasChange, outcome, reason, isInFlight } = form;
+  if (isInFlight) return "In progress.";
   if (problem !== undefined) return "This is not valid JSON.";
   if (!hasChange) return "Nothing is changed: replay it as it is instead.";
   if (outcome === undefined) return "Waiting for validation.";

@@ -5,7 +5,7 @@ import { JsonInline } from "@/ui/json-view.tsx";
 import { Note } from "@/ui/note.tsx";
 import { VerdictBanner } from "@/ui/verdict-banner.tsx";
 import type { EditStep } from "../edit-patch.ts";
-import { type CommandAnswer, verdictOf } from "../report-words.ts";
+import { type CommandAnswer, verdictOf } from "../report-format.ts";
 import { ReportView } from "./report-view.tsx";
 
 /** The edit's changes and the result of their dry run. */

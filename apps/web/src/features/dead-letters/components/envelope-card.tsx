@@ -6,7 +6,7 @@ import { Button } from "@/ui/button.tsx";
 import { Card, CardHeader } from "@/ui/card.tsx";
 import { CopyButton } from "@/ui/copy-button.tsx";
 import { JsonView } from "@/ui/json-view.tsx";
-import { isBrokerMessage } from "../letter-words.ts";
+import { isBrokerMessage } from "../letter-format.ts";
 import { Redacted } from "./letter-preview.tsx";
 import { UnsealDialog } from "./unseal-dialog.tsx";
 

@@ -13,7 +13,7 @@ import {
   NO_FILTER,
   SINCE,
 } from "../letter-filter.ts";
-import { reasonWords } from "../letter-words.ts";
+import { deadLetterReasonLabel } from "../letter-format.ts";
 
 type Facets = RouterOutputs["deadLetters"]["facets"];
 type Facet = Facets["machines"][number];
@@ -46,7 +46,7 @@ export function FilterBar(props: {
         label="Reason"
         any="Any reason"
         value={filter.reason}
-        {...facetProps(facets?.reasons, reasonWords)}
+        {...facetProps(facets?.reasons, deadLetterReasonLabel)}
         onChange={(reason) => change({ reason })}
       />
       <FilterSelect

@@ -13,7 +13,7 @@ import { Glyph } from "@/ui/glyph.tsx";
 import { IdText } from "@/ui/id-text.tsx";
 import { JsonView } from "@/ui/json-view.tsx";
 import { correlationPath } from "../correlation-path.ts";
-import { isBrokerMessage, machineWords, reasonWords } from "../letter-words.ts";
+import { deadLetterReasonLabel, isBrokerMessage, letterMachineLabel } from "../letter-format.ts";
 import type { LetterRow } from "./letter-table.tsx";
 
 type Letter = RouterOutputs["deadLetters"]["get"];
@@ -51,7 +51,7 @@ function Preview({ letter }: { readonly letter: Letter }) {
     <div className="min-h-0 flex-1 overflow-y-auto">
       <Pane>
         <p className="mono mb-1.5 text-12 font-strong break-words">
-          {error ? errorText(error) : reasonWords(letter.reason)}
+          {error ? errorText(error) : deadLetterReasonLabel(letter.reason)}
         </p>
         <KeyValues entries={factsOf(letter)} />
       </Pane>
@@ -80,13 +80,13 @@ function Preview({ letter }: { readonly letter: Letter }) {
 
 function factsOf(letter: Letter): (readonly [string, ReactNode])[] {
   const { machineVersion, attempts, correlationId, machineId, subject, instance } = letter;
-  const machine = machineWords(letter);
+  const machine = letterMachineLabel(letter);
   return [
     [
       letter.source === "external" ? "source" : "machine",
       machineVersion ? `${machine} v${machineVersion}` : machine,
     ],
-    ["reason", reasonWords(letter.reason)],
+    ["reason", deadLetterReasonLabel(letter.reason)],
     ["attempts", String(attempts)],
     ...(letter.states.length > 0
       ? [

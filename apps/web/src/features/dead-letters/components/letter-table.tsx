@@ -5,7 +5,7 @@ import { Chip } from "@/ui/chip.tsx";
 import { Checkbox } from "@/ui/field.tsx";
 import { Table, TableHead, Td, Th, Tr } from "@/ui/table.tsx";
 import { Time } from "@/ui/time.tsx";
-import { machineWords, resolutionWords, splitTitle } from "../letter-words.ts";
+import { letterMachineLabel, resolutionLabel, splitTitle } from "../letter-format.ts";
 import type { Chosen } from "../use-chosen.ts";
 import { currentSend, SendChip } from "./send-status.tsx";
 
@@ -91,7 +91,7 @@ function LetterCells({ row }: { readonly row: LetterRow }) {
               </Chip>
             )}
             {row.resolvedAt && !send && (
-              <Chip glyph="check">resolved {resolutionWords(row.resolution)}</Chip>
+              <Chip glyph="check">resolved {resolutionLabel(row.resolution)}</Chip>
             )}
           </span>
         </span>
@@ -99,8 +99,11 @@ function LetterCells({ row }: { readonly row: LetterRow }) {
       <Td className="mono max-w-36 truncate text-ink-2 max-narrow:hidden" title={row.eventType}>
         {row.eventType}
       </Td>
-      <Td className={`max-w-28 truncate text-ink-2 ${MACHINE_HIDDEN}`} title={machineWords(row)}>
-        {machineWords(row)}
+      <Td
+        className={`max-w-28 truncate text-ink-2 ${MACHINE_HIDDEN}`}
+        title={letterMachineLabel(row)}
+      >
+        {letterMachineLabel(row)}
       </Td>
       <Td end className="text-ink-3">
         <Time at={row.capturedAt} />

@@ -1,5 +1,5 @@
 import { type ReactNode, useState } from "react";
-import { NotDone } from "@/trpc/not-done.tsx";
+import { MutationErrorNote } from "@/trpc/mutation-error-note.tsx";
 import { Button } from "@/ui/button.tsx";
 import { Dialog, DialogFooter } from "@/ui/dialog.tsx";
 import { ReasonField } from "@/ui/reason-field.tsx";
@@ -8,7 +8,7 @@ import { ReasonField } from "@/ui/reason-field.tsx";
 export function ReasonDialog(props: {
   readonly title: string;
   readonly sub?: string;
-  readonly says: ReactNode;
+  readonly description: ReactNode;
   readonly button: string;
   readonly isPending: boolean;
   readonly error: unknown;
@@ -17,16 +17,16 @@ export function ReasonDialog(props: {
   readonly onConfirm: (reason: string) => void;
   readonly onClose: () => void;
 }) {
-  const { title, sub, says, button, isPending, error, result, onConfirm, onClose } = props;
+  const { title, sub, description, button, isPending, error, result, onConfirm, onClose } = props;
   const [reason, setReason] = useState("");
   return (
     <Dialog open onClose={onClose} label={title} sub={sub}>
       <div className="min-h-0 flex-1 overflow-y-auto px-5 py-4">
         {result ?? (
           <>
-            <p className="mb-3 text-12 text-ink-2">{says}</p>
+            <p className="mb-3 text-12 text-ink-2">{description}</p>
             {error !== null && error !== undefined && (
-              <NotDone className="mb-3" title="The request was rejected." error={error} />
+              <MutationErrorNote className="mb-3" title="The request was rejected." error={error} />
             )}
             <ReasonField value={reason} autoFocus onChange={setReason} />
           </>

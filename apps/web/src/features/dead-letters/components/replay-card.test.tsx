@@ -2,8 +2,8 @@ import { cleanup, fireEvent, screen, waitFor } from "@testing-library/react";
 import { TRPCClientError } from "@trpc/client";
 import { afterEach, describe, expect, it, vi } from "vitest";
 import type { RouterOutputs } from "@/trpc/react.tsx";
-import { drawWithAnswers, refusal } from "@/trpc/testing/draw-with-answers.tsx";
-import type { CommandAnswer, Report } from "../report-words.ts";
+import { refusal, renderWithMockServer } from "@/trpc/testing/render-with-mock-server.tsx";
+import type { CommandAnswer, Report } from "../report-format.ts";
 import { ReplayCard } from "./replay-card.tsx";
 
 const LETTER = {
@@ -46,7 +46,7 @@ const draw = (
   answers: Readonly<Record<string, (input: never) => CommandAnswer>>,
   permissions = RESPONDER,
 ) =>
-  drawWithAnswers(
+  renderWithMockServer(
     <ReplayCard letter={LETTER} permissions={permissions} roleName="responder" />,
     answers,
   );
@@ -64,7 +64,7 @@ describe("ReplayCard", () => {
   it("explains that replaying an unknown outcome compensates instead of retrying", async () => {
     const checks = [{ name: "Compensation", ok: true, detail: "the call succeeded late" }];
     const effects = [{ kind: "action", src: "refund", ref: "compensate_charge" }];
-    drawWithAnswers(
+    renderWithMockServer(
       <ReplayCard
         letter={{ ...LETTER, reason: "unknown_outcome" }}
         permissions={RESPONDER}
@@ -91,7 +91,7 @@ describe("ReplayCard", () => {
       message: { body: { note: "invoice-42" } },
     };
     const putBack = { ...delivery, kind: "put-back" as const, destination: "queue 'billing.dlq'" };
-    const { callsOf } = drawWithAnswers(
+    const { callsOf } = renderWithMockServer(
       <ReplayCard
         letter={{ ...LETTER, source: "external" }}
         permissions={RESPONDER}

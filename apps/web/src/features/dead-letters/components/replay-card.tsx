@@ -11,7 +11,7 @@ import { Note } from "@/ui/note.tsx";
 import { Time } from "@/ui/time.tsx";
 import { VerdictBanner } from "@/ui/verdict-banner.tsx";
 import { WaitingForWorker } from "@/ui/waiting-for-worker.tsx";
-import { type CommandAnswer, verdictOf } from "../report-words.ts";
+import { type CommandAnswer, verdictOf } from "../report-format.ts";
 import { type DryRun, useDryRun } from "../use-dry-run.ts";
 import { EditDialog } from "./edit-dialog.tsx";
 import { ReplayForm } from "./replay-form.tsx";

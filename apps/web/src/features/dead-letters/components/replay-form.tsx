@@ -1,18 +1,18 @@
 import { useMutation } from "@tanstack/react-query";
 import { type Ref, useState } from "react";
 import { sentence } from "@/lib/sentence.ts";
-import { useFocusPlace } from "@/lib/use-focus-place.ts";
-import { NotDone } from "@/trpc/not-done.tsx";
+import { useFocusFallback } from "@/lib/use-focus-fallback.ts";
+import { MutationErrorNote } from "@/trpc/mutation-error-note.tsx";
 import { type RouterOutputs, useTRPC } from "@/trpc/react.tsx";
-import { hasEnded } from "@/trpc/use-followed.ts";
+import { hasEnded } from "@/trpc/use-command-status.ts";
 import { Button } from "@/ui/button.tsx";
 import { Checkbox } from "@/ui/field.tsx";
 import { Note } from "@/ui/note.tsx";
 import { ReasonField } from "@/ui/reason-field.tsx";
 import { Segmented } from "@/ui/segmented.tsx";
 import { Time } from "@/ui/time.tsx";
-import { replayObstacle } from "../replay-obstacle.ts";
-import { type CommandAnswer, isForcible, verdictOf } from "../report-words.ts";
+import { replayDisabledReason } from "../replay-disabled-reason.ts";
+import { type CommandAnswer, isForcible, verdictOf } from "../report-format.ts";
 import { useCommand } from "../use-command.ts";
 import type { DryRun } from "../use-dry-run.ts";
 
@@ -75,7 +75,7 @@ export function ReplayForm(props: {
   const trpc = useTRPC();
   const [way, setWay] = useState<Action>("replay");
   const [reason, setReason] = useState("");
-  const [outcome, focusOutcome] = useFocusPlace();
+  const [outcome, focusOutcome] = useFocusFallback();
   const replay = useMutation(trpc.deadLetters.replay.mutationOptions());
   const resolve = useMutation(trpc.deadLetters.resolve.mutationOptions());
   const putBack = useMutation(trpc.deadLetters.putBack.mutationOptions());
@@ -84,7 +84,7 @@ export function ReplayForm(props: {
   const [submitted, setSubmitted] = useState(way); // the last submitted action, regardless of which is selected now
   const last = { replay, resolve, "put-back": putBack }[submitted];
   const answer = useCommand(letter.id, last.data);
-  const isUnderWay = last.isPending || (answer !== undefined && !hasEnded(answer));
+  const isInFlight = last.isPending || (answer !== undefined && !hasEnded(answer));
   const hasFailedAgain =
     submitted === "replay" &&
     closesLetter(answer) &&
@@ -92,7 +92,7 @@ export function ReplayForm(props: {
     answer !== undefined &&
     letter.replay.sentAt >= answer.requestedAt;
   const isOpen = letter.resolvedAt === null && (hasFailedAgain || !closesLetter(answer));
-  const obstacle = replayObstacle({ way, reason, dryRun, isUnderWay });
+  const obstacle = replayDisabledReason({ way, reason, dryRun, isInFlight });
   const start = () => {
     focusOutcome();
     setSubmitted(way);
@@ -100,7 +100,7 @@ export function ReplayForm(props: {
     else if (way === "put-back") putBack.mutate({ id: letter.id, reason, dryRun: false });
     else resolve.mutate({ id: letter.id, reason });
   };
-  if (!isOpen && !isUnderWay && answer === undefined && last.error === null) return null;
+  if (!isOpen && !isInFlight && answer === undefined && last.error === null) return null;
   return (
     <section
       {...outcome}
@@ -183,7 +183,7 @@ function Result(props: {
 }) {
   const { answer, isPending, error } = props;
   if (error !== null && error !== undefined) {
-    return <NotDone className="mb-2.5" title="The request was rejected." error={error} />;
+    return <MutationErrorNote className="mb-2.5" title="The request was rejected." error={error} />;
   }
   if (answer === undefined)
     return isPending ? <Note kind="info" className="mb-2.5" title="In progress." /> : null;

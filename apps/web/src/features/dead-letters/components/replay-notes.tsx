@@ -1,10 +1,10 @@
-import { SEND_LOOKS } from "@/lib/send-looks.ts";
+import { SEND_STATUS_STYLES } from "@/lib/send-status-styles.ts";
 import type { RouterOutputs } from "@/trpc/react.tsx";
 import { Glyph } from "@/ui/glyph.tsx";
 import { Note } from "@/ui/note.tsx";
 import { Time } from "@/ui/time.tsx";
 import { VerdictBanner } from "@/ui/verdict-banner.tsx";
-import { resolutionWords } from "../letter-words.ts";
+import { resolutionLabel } from "../letter-format.ts";
 import { currentSend } from "./send-status.tsx";
 
 type Letter = RouterOutputs["deadLetters"]["get"];
@@ -16,7 +16,7 @@ export function Resolved({ letter }: { readonly letter: Letter }) {
   if (send)
     return (
       <VerdictBanner
-        verdict={{ ...SEND_LOOKS[send.state], title: send.label, detail: send.detail }}
+        verdict={{ ...SEND_STATUS_STYLES[send.state], title: send.label, detail: send.detail }}
       />
     );
   return (
@@ -25,7 +25,7 @@ export function Resolved({ letter }: { readonly letter: Letter }) {
       <div>
         <b className="block text-[15px] leading-5 font-semibold">Resolved</b>
         <span className="text-12 text-ink-2">
-          <Time at={letter.resolvedAt} />, {resolutionWords(letter.resolution)}.{" "}
+          <Time at={letter.resolvedAt} />, {resolutionLabel(letter.resolution)}.{" "}
           {NEXT_STEPS[letter.resolution ?? ""] ?? "No action needed."}
         </span>
       </div>

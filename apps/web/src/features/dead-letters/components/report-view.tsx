@@ -11,11 +11,11 @@ import { JsonInline } from "@/ui/json-view.tsx";
 import {
   actionsOf,
   branchLines,
-  changeWords,
+  describeContextChanges,
   type Report,
   runsCompensation,
   stateChangeOf,
-} from "../report-words.ts";
+} from "../report-format.ts";
 import { DeliveryView } from "./delivery-view.tsx";
 
 /** A replay's report: state changes, service calls, published events and checks. */
@@ -134,7 +134,7 @@ function factsOf(report: Report): (readonly [string, ReactNode])[] {
           [
             "Context",
             <span key="c" className="text-ink-2">
-              {changeWords(report.contextChanges)}
+              {describeContextChanges(report.contextChanges)}
             </span>,
           ] as const,
         ]

@@ -1,7 +1,7 @@
 import { cleanup, fireEvent, screen, waitFor } from "@testing-library/react";
 import { afterEach, describe, expect, it, vi } from "vitest";
 import type { RouterOutputs } from "@/trpc/react.tsx";
-import { drawWithAnswers } from "@/trpc/testing/draw-with-answers.tsx";
+import { renderWithMockServer } from "@/trpc/testing/render-with-mock-server.tsx";
 import { ResumeCard } from "./resume-card.tsx";
 
 type Letter = RouterOutputs["deadLetters"]["get"];
@@ -61,7 +61,7 @@ vi.setConfig({ testTimeout: 60_000 }); // allow for slow machines
 
 describe("ResumeCard", () => {
   it("resumes only from the revision that the dry run used", async () => {
-    const { callsOf } = drawWithAnswers(<Card />, { "operations.resume": done });
+    const { callsOf } = renderWithMockServer(<Card />, { "operations.resume": done });
     await screen.findByText("Would be processed");
     giveReason();
     expect(resume().disabled).toBe(false);
@@ -80,7 +80,7 @@ describe("ResumeCard", () => {
   });
 
   it("reports a failed command when the worker returns no report", async () => {
-    drawWithAnswers(<Card />, {
+    renderWithMockServer(<Card />, {
       "operations.resume": ({ dryRun }: ResumeInput) =>
         dryRun ? done({ dryRun }) : answer({ dryRun, status: "failed" }),
     });
@@ -91,12 +91,12 @@ describe("ResumeCard", () => {
   });
 
   it("reports a failed dry run when the worker returns no report", async () => {
-    drawWithAnswers(<Card />, { "operations.resume": () => answer({ status: "failed" }) });
+    renderWithMockServer(<Card />, { "operations.resume": () => answer({ status: "failed" }) });
     expect(await screen.findByText("The dry run failed.")).toBeDefined();
   });
 
   it("keeps showing the result after it resolves the dead letter, and hides the dry run", async () => {
-    const { draw } = drawWithAnswers(<Card />, { "operations.resume": done });
+    const { draw } = renderWithMockServer(<Card />, { "operations.resume": done });
     await screen.findByText("Would be processed");
     giveReason();
     fireEvent.click(resume());

@@ -2,12 +2,12 @@ import { useMutation } from "@tanstack/react-query";
 import { useRef, useState } from "react";
 import { useKeys } from "@/lib/keys/use-keys.ts";
 import { sentence } from "@/lib/sentence.ts";
-import { useFocusPlace } from "@/lib/use-focus-place.ts";
+import { useFocusFallback } from "@/lib/use-focus-fallback.ts";
 import { useOnceFor } from "@/lib/use-once-for.ts";
-import { NotDone } from "@/trpc/not-done.tsx";
+import { MutationErrorNote } from "@/trpc/mutation-error-note.tsx";
 import { messageOf } from "@/trpc/query-view.tsx";
 import { type RouterOutputs, useTRPC } from "@/trpc/react.tsx";
-import { hasEnded } from "@/trpc/use-followed.ts";
+import { hasEnded } from "@/trpc/use-command-status.ts";
 import { Button } from "@/ui/button.tsx";
 import { Card, CardHeader } from "@/ui/card.tsx";
 import { TextField } from "@/ui/field.tsx";
@@ -17,7 +17,7 @@ import { ReasonField } from "@/ui/reason-field.tsx";
 import { Segmented } from "@/ui/segmented.tsx";
 import { Time } from "@/ui/time.tsx";
 import { VerdictBanner } from "@/ui/verdict-banner.tsx";
-import { type CommandAnswer, verdictOf } from "../report-words.ts";
+import { type CommandAnswer, verdictOf } from "../report-format.ts";
 import { useCommand } from "../use-command.ts";
 import { type Resume, useResume } from "../use-resume.ts";
 import { NotAllowed, Resolved } from "./replay-notes.tsx";
@@ -150,17 +150,17 @@ function ResumeForm(props: {
   const [way, setWay] = useState<"resume" | "resolve">("resume");
   const [submitted, setSubmitted] = useState(way); // the last submitted action, regardless of which is selected now
   const [reason, setReason] = useState("");
-  const [outcome, focusOutcome] = useFocusPlace();
+  const [outcome, focusOutcome] = useFocusFallback();
   const real = useResume(letter, false);
   const resolve = useMutation(trpc.deadLetters.resolve.mutationOptions());
   const resolution = useCommand(letter.id, resolve.data);
   const isResolving = resolve.isPending || (resolution !== undefined && !hasEnded(resolution));
-  const isUnderWay = real.isRunning || isResolving;
-  const obstacle = disabledReason({ way, reason, dry, from, isUnderWay });
+  const isInFlight = real.isRunning || isResolving;
+  const obstacle = disabledReason({ way, reason, dry, from, isInFlight });
   const error = submitted === "resume" ? real.error : resolve.error;
   const answer = submitted === "resume" ? real.answer : resolution;
   const isOpen = letter.resolvedAt === null;
-  if (!isOpen && !isUnderWay && answer === undefined && !error) return null;
+  if (!isOpen && !isInFlight && answer === undefined && !error) return null;
   const start = () => {
     focusOutcome();
     setSubmitted(way);
@@ -174,7 +174,7 @@ function ResumeForm(props: {
       className="flex-none border-t border-line bg-surface-2 px-3.5 pt-3 pb-3.5"
     >
       {error !== null && error !== undefined && (
-        <NotDone className="mb-2.5" title="The request was rejected." error={error} />
+        <MutationErrorNote className="mb-2.5" title="The request was rejected." error={error} />
       )}
       {answer && <CommandResult way={submitted} answer={answer} report={real.report} />}
       {isOpen && (
@@ -268,10 +268,10 @@ function disabledReason(form: {
   readonly reason: string;
   readonly dry: Resume;
   readonly from: Revision;
-  readonly isUnderWay: boolean;
+  readonly isInFlight: boolean;
 }): string | undefined {
-  const { way, reason, dry, from, isUnderWay } = form;
-  if (isUnderWay) return "In progress.";
+  const { way, reason, dry, from, isInFlight } = form;
+  if (isInFlight) return "In progress.";
   if (way === "resume") {
     if (!from.fits) return "The revision is invalid.";
     if (dry.isRunning || dry.report === undefined) return "Waiting for the dry run.";

@@ -1,4 +1,4 @@
-import { SEND_LOOKS } from "@/lib/send-looks.ts";
+import { SEND_STATUS_STYLES } from "@/lib/send-status-styles.ts";
 import type { RouterOutputs } from "@/trpc/react.tsx";
 import { ToneChip } from "@/ui/chip.tsx";
 
@@ -13,7 +13,7 @@ export function currentSend({ replay, resolution }: Letter): Letter["replay"] {
 export function SendChip({ send }: { readonly send: NonNullable<Letter["replay"]> }) {
   return (
     <span title={send.detail} className="inline-flex">
-      <ToneChip {...SEND_LOOKS[send.state]}>{send.label}</ToneChip>
+      <ToneChip {...SEND_STATUS_STYLES[send.state]}>{send.label}</ToneChip>
     </span>
   );
 }

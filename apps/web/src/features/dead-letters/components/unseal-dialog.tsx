@@ -19,7 +19,7 @@ export function UnsealDialog(props: {
   return (
     <ReasonDialog
       title={`Unseal ${redacted} masked ${redacted === 1 ? "field" : "fields"}`}
-      says="Shows the original values. Your name, reason and the fields are recorded in the audit log first."
+      description="Shows the original values. Your name, reason and the fields are recorded in the audit log first."
       button="Unseal"
       isPending={unseal.isPending}
       error={unseal.error}

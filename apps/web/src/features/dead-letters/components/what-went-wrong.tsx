@@ -10,7 +10,7 @@ import { Card, CardHeader } from "@/ui/card.tsx";
 import { Chip } from "@/ui/chip.tsx";
 import { Glyph } from "@/ui/glyph.tsx";
 import { Time } from "@/ui/time.tsx";
-import { isFailedWork, reasonWords } from "../letter-words.ts";
+import { deadLetterReasonLabel, isFailedWork } from "../letter-format.ts";
 
 type Letter = RouterOutputs["deadLetters"]["get"];
 type LetterError = Letter["errors"][number];
@@ -27,7 +27,7 @@ export function WhatWentWrong({ letter }: { readonly letter: Letter }) {
         title="What went wrong"
         sub={
           <>
-            <span className="mono">{reason}</span>: {reasonWords(reason)}
+            <span className="mono">{reason}</span>: {deadLetterReasonLabel(reason)}
           </>
         }
       >
@@ -51,7 +51,7 @@ export function WhatWentWrong({ letter }: { readonly letter: Letter }) {
       >
         <div className="min-w-0">
           <p className="mono text-13 font-medium break-words">
-            {last ? errorText(last) : reasonWords(reason)}
+            {last ? errorText(last) : deadLetterReasonLabel(reason)}
           </p>
           {last?.causes && (
             <ol aria-label="Caused by" className="mt-1 text-12">

@@ -1,6 +1,6 @@
 import { cleanup, fireEvent, screen } from "@testing-library/react";
 import { afterEach, beforeAll, describe, expect, it, vi } from "vitest";
-import { drawWithAnswers, refusal } from "@/trpc/testing/draw-with-answers.tsx";
+import { refusal, renderWithMockServer } from "@/trpc/testing/render-with-mock-server.tsx";
 import { makeMoment } from "../testing/make-instance.ts";
 import { ActButton } from "./act-button.tsx";
 
@@ -23,7 +23,7 @@ describe("ActButton", () => {
     [1, "?act=rewind"],
     [undefined, "?act=send"],
   ])("with past step %s, opens %s", (pastRevision, search) => {
-    drawWithAnswers(
+    renderWithMockServer(
       <ActButton moment={makeMoment()} pastRevision={pastRevision} renderPreview={() => null} />,
       { "session.me": () => ({ role: "viewer", permissions: [] }) },
     );
@@ -31,7 +31,7 @@ describe("ActButton", () => {
     expect(location.search).toBe(search);
   });
   it("shows an error and a retry button when permissions cannot be loaded", async () => {
-    drawWithAnswers(button, {
+    renderWithMockServer(button, {
       "session.me": () => {
         throw refusal("INTERNAL_SERVER_ERROR", "the database did not answer");
       },
@@ -41,7 +41,7 @@ describe("ActButton", () => {
   });
 
   it("names the user's role and the missing permission, but no built-in role", async () => {
-    drawWithAnswers(button, {
+    renderWithMockServer(button, {
       "session.me": () => ({ role: "night watch", permissions: ["view"] }),
     });
     const words = (await screen.findByText(/Your role, night watch/)).textContent;

@@ -8,7 +8,7 @@ import { Dialog } from "@/ui/dialog.tsx";
 import type { ActionPreview } from "../action-preview.ts";
 import type { Moment } from "../instance.ts";
 import { ActionDialog } from "./action-dialog.tsx";
-import { likelyAction, readActionKind } from "./action-kinds.ts";
+import { defaultActionKind, readActionKind } from "./action-kinds.ts";
 
 const PARAM = "act";
 
@@ -27,7 +27,7 @@ export function ActButton(props: {
   const me = useMe();
   const kind = readActionKind(url.get(PARAM));
   const open = () =>
-    url.set({ [PARAM]: likelyAction({ ...moment, isLive: pastRevision === undefined }) });
+    url.set({ [PARAM]: defaultActionKind({ ...moment, isLive: pastRevision === undefined }) });
   const close = () => url.set({ [PARAM]: undefined, call: undefined });
   useKeys([{ keys: "a", label: "act on the instance", group: "Instance", run: open }]);
   const mayOperate = me.data?.permissions.includes("operate");

@@ -2,7 +2,7 @@ import { parseChart } from "@sagascope/core/charts";
 import { act, cleanup, fireEvent, screen, waitFor, within } from "@testing-library/react";
 import { useState } from "react";
 import { afterEach, beforeAll, describe, expect, it, vi } from "vitest";
-import { drawWithAnswers } from "@/trpc/testing/draw-with-answers.tsx";
+import { renderWithMockServer } from "@/trpc/testing/render-with-mock-server.tsx";
 import { buildMoment } from "../build-moment.ts";
 import type { Moment } from "../instance.ts";
 import { makeDrawnChart, makeInstance, makeStep } from "../testing/make-instance.ts";
@@ -74,7 +74,7 @@ function Acting() {
  */
 function renderDialog(real: "done" | "waiting" = "done") {
   const ask = ({ dryRun }: { readonly dryRun: boolean }) => answer(dryRun, dryRun ? "done" : real);
-  const { callsOf } = drawWithAnswers(<Acting />, {
+  const { callsOf } = renderWithMockServer(<Acting />, {
     "operations.send": ask,
     "operations.cancel": ask,
     "operations.command": () => answer(false, real),

@@ -1,10 +1,10 @@
 import { type ReactNode, useState } from "react";
 import { sentence } from "@/lib/sentence.ts";
-import { useFocusPlace } from "@/lib/use-focus-place.ts";
+import { useFocusFallback } from "@/lib/use-focus-fallback.ts";
 import { useOnceFor } from "@/lib/use-once-for.ts";
-import { NotDone } from "@/trpc/not-done.tsx";
+import { MutationErrorNote } from "@/trpc/mutation-error-note.tsx";
 import { messageOf } from "@/trpc/query-view.tsx";
-import { hasEnded } from "@/trpc/use-followed.ts";
+import { hasEnded } from "@/trpc/use-command-status.ts";
 import { Button } from "@/ui/button.tsx";
 import { Dialog } from "@/ui/dialog.tsx";
 import { ErrorState } from "@/ui/error-state.tsx";
@@ -16,12 +16,12 @@ import { WaitingForWorker } from "@/ui/waiting-for-worker.tsx";
 import type { ActionPreview } from "../action-preview.ts";
 import type { Moment } from "../instance.ts";
 import { ActionFields } from "./action-fields.tsx";
+import { type ActionForm, EMPTY_FORM, readForm } from "./action-form.ts";
 import { ACTION_KINDS, ACTIONS, type ActionKind } from "./action-kinds.ts";
-import { type ActionForm, EMPTY_FORM, readForm } from "./action-order.ts";
 import { ActionOutcome } from "./action-outcome.tsx";
 import { eventChoices } from "./event-choices.ts";
-import { obstacleOf } from "./report-words.ts";
-import { type ActionDoor, useAction } from "./use-action.ts";
+import { actionDisabledReason } from "./report-format.ts";
+import { type ActionRunner, useAction } from "./use-action.ts";
 
 const TITLE = "Act on this instance";
 
@@ -80,39 +80,39 @@ function ActionBody({
   const real = useAction(moment.instance);
   const read = readForm(kind, form);
   const order = read.kind === "order" ? read.order : undefined;
-  const { ask } = dryRun;
-  const isUnderWay = real.isRunning;
+  const { submit } = dryRun;
+  const isInFlight = real.isRunning;
   const run = () => {
-    if (!isUnderWay) real.forget(); // clear the last real result so that the new dry run is shown
-    if (order) ask({ order, dryRun: true });
+    if (!isInFlight) real.reset(); // clear the last real result so that the new dry run is shown
+    if (order) submit({ order, dryRun: true });
   };
   useAutoDryRun(kind, { ...form, event: listedEvent(moment, form) }, run);
-  const isFresh = JSON.stringify(dryRun.asked?.order) === JSON.stringify(order);
+  const isFresh = JSON.stringify(dryRun.lastRequest?.order) === JSON.stringify(order);
   const report = isFresh ? dryRun.answer?.report : undefined;
-  const disabledReason = obstacleOf({
+  const disabledReason = actionDisabledReason({
     missing: read.kind === "incomplete" ? read.why : undefined,
     dryRun: dryRun.answer,
     isFresh: isFresh && real.answer === undefined, // repeating a completed action requires a new dry run
     isRunning: dryRun.isRunning,
-    isUnderWay,
+    isInFlight,
     reason,
   });
-  const [outcome, focusOutcome] = useFocusPlace();
+  const [outcome, focusOutcome] = useFocusFallback();
   const runByButton = () => {
     focusOutcome();
     run();
   };
   const start = () => {
     focusOutcome();
-    if (order) real.ask({ order, dryRun: false, reason, ifRevision: report?.before?.revision });
+    if (order) real.submit({ order, dryRun: false, reason, ifRevision: report?.before?.revision });
   };
   const choose = (next: ActionKind) => {
-    dryRun.forget();
-    if (!isUnderWay) real.forget();
+    dryRun.reset();
+    if (!isInFlight) real.reset();
     onKind(next);
   };
   const change = (part: Partial<ActionForm>) => {
-    if (!isUnderWay) real.forget();
+    if (!isInFlight) real.reset();
     setForm((old) => ({ ...old, ...part }));
   };
   const isTyped = read.kind === "incomplete" && form[read.field] !== "";
@@ -128,7 +128,7 @@ function ActionBody({
       </div>
       <div className="flex min-h-0 flex-1 flex-col overflow-y-auto drawer:flex-row drawer:overflow-hidden">
         <div className="flex flex-none flex-col gap-3 px-4 py-3.5 drawer:w-[392px] drawer:overflow-y-auto">
-          <p className="text-12 text-ink-2">{ACTIONS[kind].means}</p>
+          <p className="text-12 text-ink-2">{ACTIONS[kind].description}</p>
           <ActionFields
             kind={kind}
             moment={moment}
@@ -162,7 +162,7 @@ function ActionBody({
         <Button
           glyph="flask"
           kind={report ? "plain" : "solid"}
-          disabled={order === undefined || dryRun.isRunning || isUnderWay}
+          disabled={order === undefined || dryRun.isRunning || isInFlight}
           onClick={runByButton}
         >
           {report ? "Dry run again" : "Dry run"}
@@ -202,8 +202,8 @@ function useAutoDryRun(kind: ActionKind, form: ActionForm, run: () => void) {
 
 function Outcome(props: {
   readonly moment: Moment;
-  readonly real: ActionDoor;
-  readonly dryRun: ActionDoor;
+  readonly real: ActionRunner;
+  readonly dryRun: ActionRunner;
   readonly isFresh: boolean;
   readonly missing: string | undefined;
   readonly onRun: () => void;
@@ -212,7 +212,7 @@ function Outcome(props: {
   const { moment, real, dryRun, isFresh, missing, onRun, renderPreview } = props;
   if (real.error) {
     return (
-      <NotDone
+      <MutationErrorNote
         className="m-4"
         title="The request was rejected."
         consequence="Nothing was changed."
@@ -221,7 +221,7 @@ function Outcome(props: {
     );
   }
   if (real.answer ?? real.isRunning) {
-    return <ActionResult door={real} moment={moment} what="It" renderPreview={renderPreview} />;
+    return <ActionResult runner={real} moment={moment} what="It" renderPreview={renderPreview} />;
   }
   if (missing !== undefined) return <Quiet>{missing}</Quiet>;
   if (dryRun.error && isFresh) {
@@ -235,7 +235,12 @@ function Outcome(props: {
   }
   if (!isFresh) return <Quiet>Run a dry run of these values.</Quiet>;
   return (
-    <ActionResult door={dryRun} moment={moment} what="The dry run" renderPreview={renderPreview} />
+    <ActionResult
+      runner={dryRun}
+      moment={moment}
+      what="The dry run"
+      renderPreview={renderPreview}
+    />
   );
 }
 
@@ -244,13 +249,13 @@ function Quiet({ children }: { readonly children: ReactNode }) {
 }
 
 function ActionResult(props: {
-  readonly door: ActionDoor;
+  readonly runner: ActionRunner;
   readonly moment: Moment;
   readonly what: string;
   readonly renderPreview: (preview: ActionPreview) => ReactNode;
 }) {
-  const { door, moment, what, renderPreview } = props;
-  const { answer } = door;
+  const { runner, moment, what, renderPreview } = props;
+  const { answer } = runner;
   if (answer === undefined) return <LoadingState label="Waiting for a worker" rows={6} />;
   if (answer.report) {
     return <ActionOutcome moment={moment} report={answer.report} renderPreview={renderPreview} />;

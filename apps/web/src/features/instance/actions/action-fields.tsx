@@ -6,8 +6,8 @@ import { RepeatSteps } from "@/trpc/repeat-steps.tsx";
 import { TextArea, TextField } from "@/ui/field.tsx";
 import { Note } from "@/ui/note.tsx";
 import { callNameOf, hasUnstorableResult, type Moment } from "../instance.ts";
-import { type ActionKind, failuresOf, openCalls } from "./action-kinds.ts";
-import type { ActionForm } from "./action-order.ts";
+import type { ActionForm } from "./action-form.ts";
+import { type ActionKind, openCalls, resumableFailures } from "./action-kinds.ts";
 import { eventChoices } from "./event-choices.ts";
 import { EventHelp } from "./event-help.tsx";
 
@@ -115,7 +115,7 @@ function SendFields({ moment, form, onChange, errors }: FieldsProps) {
 }
 
 function ResumeFields({ moment, form, onChange }: FieldsProps) {
-  const failures = failuresOf(moment.instance);
+  const failures = resumableFailures(moment.instance);
   if (failures.length === 0) {
     return <Note kind="info" title="This instance has no failures." />;
   }

@@ -23,7 +23,7 @@ interface ActionDisplay {
   readonly glyph: GlyphName;
   /** The text of the confirm button. */
   readonly verb: string;
-  readonly means: string;
+  readonly description: string;
 }
 
 /** The texts and icon of each action, in display order. */
@@ -32,52 +32,52 @@ export const ACTIONS = {
     label: "Send event",
     glyph: "send",
     verb: "Send the event",
-    means: "The instance handles the event like any external event.",
+    description: "The instance handles the event like any external event.",
   },
   resume: {
     label: "Resume",
     glyph: "replay",
     verb: "Resume the instance",
-    means: "Retries the failed step with the same idempotency key.",
+    description: "Retries the failed step with the same idempotency key.",
   },
   skip: {
     label: "Skip call",
     glyph: "right",
     verb: "Skip the call",
-    means: "The chart continues as if the service had returned this result.",
+    description: "The chart continues as if the service had returned this result.",
   },
   compensate: {
     label: "Cancel and compensate",
     glyph: "st-compensated",
     verb: "Cancel and compensate",
-    means:
+    description:
       "A saga lets its running calls settle, compensates in reverse and ends as cancelled. Any other machine receives the event sagascope.cancel.",
   },
   cancel: {
     label: "Terminate",
     glyph: "x",
     verb: "Terminate the instance",
-    means:
+    description:
       "Stops the instance at once, in its current state. Nothing is compensated, and it accepts no more events.",
   },
   restart: {
     label: "Restart",
     glyph: "replay",
     verb: "Restart the saga",
-    means:
+    description:
       "Runs a failed saga again from its first step, with its original input and new idempotency keys.",
   },
   rewind: {
     label: "Rewind",
     glyph: "history",
     verb: "Rewind the instance",
-    means: "Restores the instance to an earlier step. Later side effects are not undone.",
+    description: "Restores the instance to an earlier step. Later side effects are not undone.",
   },
   migrate: {
     label: "Migrate",
     glyph: "arrow",
     verb: "Migrate the instance",
-    means: "Moves the instance to another version of its chart.",
+    description: "Moves the instance to another version of its chart.",
   },
 } as const satisfies Record<ActionKind, ActionDisplay>;
 
@@ -103,7 +103,9 @@ export interface Failure {
   readonly words: string;
 }
 
-export function failuresOf(instance: Pick<Instance, "calls" | "letters">): readonly Failure[] {
+export function resumableFailures(
+  instance: Pick<Instance, "calls" | "letters">,
+): readonly Failure[] {
   const calls = instance.calls
     .filter(({ kind, status }) => kind === "invoke" && status === "dead")
     .map((call) => ({
@@ -121,7 +123,7 @@ export function failuresOf(instance: Pick<Instance, "calls" | "letters">): reado
 }
 
 /** The action to preselect: the one that the user most likely wants, given the instance's state and the viewed step. */
-export function likelyAction({
+export function defaultActionKind({
   instance,
   isLive,
 }: Pick<Moment, "instance" | "isLive">): ActionKind {

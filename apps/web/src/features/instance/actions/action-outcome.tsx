@@ -9,7 +9,7 @@ import { JsonInline } from "@/ui/json-view.tsx";
 import { VerdictBanner } from "@/ui/verdict-banner.tsx";
 import { type ActionPreview, buildPreview } from "../action-preview.ts";
 import type { Moment } from "../instance.ts";
-import { type ActionReport, checksOf, factLines, verdictOf } from "./report-words.ts";
+import { type ActionReport, checksOf, factLines, verdictOf } from "./report-format.ts";
 
 /** Shows the report of a dry or real run: a one-line verdict, a chart preview and the details. */
 export function ActionOutcome(props: {

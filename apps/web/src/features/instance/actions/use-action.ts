@@ -1,12 +1,12 @@
 import { useMutation } from "@tanstack/react-query";
 import { useTRPC, useTRPCClient } from "@/trpc/react.tsx";
-import { hasEnded, useFollowed } from "@/trpc/use-followed.ts";
+import { hasEnded, useCommandStatus } from "@/trpc/use-command-status.ts";
 import type { InstanceKey } from "../use-instance.ts";
-import type { ActionOrder } from "./action-order.ts";
-import type { ActionAnswer } from "./report-words.ts";
+import type { ActionParams } from "./action-form.ts";
+import type { ActionAnswer } from "./report-format.ts";
 
 export interface ActionRequest {
-  readonly order: ActionOrder;
+  readonly order: ActionParams;
   readonly dryRun: boolean;
   readonly reason?: string;
   /** The revision that the user saw. The engine refuses the action if the instance has changed since. */
@@ -14,19 +14,19 @@ export interface ActionRequest {
 }
 
 /** Submits actions and tracks the latest request. The dialog has one for dry runs and one for real runs. */
-export interface ActionDoor {
-  readonly ask: (request: ActionRequest) => void;
+export interface ActionRunner {
+  readonly submit: (request: ActionRequest) => void;
   /** The latest request's command, refreshed until it finishes. */
   readonly answer: ActionAnswer | undefined;
   /** The latest request. */
-  readonly asked: ActionRequest | undefined;
+  readonly lastRequest: ActionRequest | undefined;
   readonly isRunning: boolean;
   readonly error: unknown;
-  readonly forget: () => void;
+  readonly reset: () => void;
 }
 
 /** Submits actions on an instance and tracks their commands until they finish. */
-export function useAction({ machineId, subject }: InstanceKey): ActionDoor {
+export function useAction({ machineId, subject }: InstanceKey): ActionRunner {
   const client = useTRPCClient();
   const { mutate, reset, data, variables, isPending, error } = useMutation({
     mutationFn: ({ order, ...how }: ActionRequest): Promise<ActionAnswer> => {
@@ -56,16 +56,16 @@ export function useAction({ machineId, subject }: InstanceKey): ActionDoor {
   const changed = [trpc.instances.get, trpc.instances.history].map((read) =>
     read.queryKey({ machineId, subject }),
   );
-  const answer = useFollowed(
+  const answer = useCommandStatus(
     data,
     (id) => trpc.operations.command.queryOptions({ id }),
     data?.dryRun ? [] : changed,
   );
   const isRunning = isPending || (answer !== undefined && !hasEnded(answer));
-  return { ask: mutate, answer, asked: variables, isRunning, error, forget: reset };
+  return { submit: mutate, answer, lastRequest: variables, isRunning, error, reset: reset };
 }
 
-function withoutKind<Order extends ActionOrder>({
+function withoutKind<Order extends ActionParams>({
   kind: _kind,
   ...rest
 }: Order): Omit<Order, "kind"> {

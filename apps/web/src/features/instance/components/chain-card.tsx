@@ -1,4 +1,4 @@
-import { cutMiddle } from "@/lib/cut-middle.ts";
+import { elideMiddle } from "@/lib/elide-middle.ts";
 import { formatCount, formatKnownCount, formatPlural } from "@/lib/format-number.ts";
 import { paths } from "@/lib/paths.ts";
 import { ButtonLink } from "@/ui/button.tsx";
@@ -16,7 +16,10 @@ export function ChainCard({ moment: { instance, step } }: { readonly moment: Mom
   const count = published.length + (step?.morePublished ?? 0);
   return (
     <Card label="Causation" className="flex min-h-0 flex-col overflow-hidden">
-      <CardHeader title="Causation" sub={<span className="mono">{cutMiddle(correlationId)}</span>}>
+      <CardHeader
+        title="Causation"
+        sub={<span className="mono">{elideMiddle(correlationId)}</span>}
+      >
         <ButtonLink href={paths.conversation(correlationId)} kind="ghost" size="sm" after="arrow">
           Open
         </ButtonLink>
@@ -26,7 +29,7 @@ export function ChainCard({ moment: { instance, step } }: { readonly moment: Mom
         <dd className="truncate">
           {step?.causeKind === "event" ? (
             <EnvelopeLink correlationId={correlationId} id={step.causeRef ?? step.causeId}>
-              {step.causeType ?? cutMiddle(step.causeId)}
+              {step.causeType ?? elideMiddle(step.causeId)}
             </EnvelopeLink>
           ) : (
             <span className="text-ink-2">{causeLabel(step?.causeKind)}</span>

@@ -6,13 +6,13 @@ import { Card, CardHeader } from "@/ui/card.tsx";
 import { StateGlyph } from "@/ui/chip.tsx";
 import { Time } from "@/ui/time.tsx";
 import type { Instance } from "../instance.ts";
-import { useLetters } from "../use-letters.ts";
+import { useInstanceDeadLetters } from "../use-instance-dead-letters.ts";
 
 type Letter = Instance["letters"][number];
 
 /** Dead letters of the instance and of its conversation. */
 export function LettersCard({ instance }: { readonly instance: Instance }) {
-  const { letters, more, isReading, error, read } = useLetters(instance);
+  const { letters, more, isReading, error, read } = useInstanceDeadLetters(instance);
   const open = letters.filter(({ resolvedAt }) => resolvedAt === null);
   const own = open.filter((letter) => letter.own);
   return (

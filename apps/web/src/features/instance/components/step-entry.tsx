@@ -1,5 +1,4 @@
 import Link from "next/link";
-import { cutWords } from "@/lib/cut-words.ts";
 import { cx } from "@/lib/cx.ts";
 import { CANCEL_EVENT, eventWords, TERMINATE_EVENT } from "@/lib/event-words.ts";
 import { formatDuration } from "@/lib/format-duration.ts";
@@ -7,12 +6,13 @@ import { formatPlural } from "@/lib/format-number.ts";
 import { paths } from "@/lib/paths.ts";
 import { relativePath } from "@/lib/relative-path.ts";
 import { sentence } from "@/lib/sentence.ts";
+import { truncatedListText } from "@/lib/truncated-list-text.ts";
 import { DiffView } from "@/ui/diff-view.tsx";
 import { Glyph } from "@/ui/glyph.tsx";
 import { Time } from "@/ui/time.tsx";
 import type { TimelineEntry } from "../build-timeline.ts";
 import type { Moment, Step } from "../instance.ts";
-import { nameOfState, undoWords } from "../step-tone.ts";
+import { compensationStateLabel, nameOfState } from "../step-tone.ts";
 
 type StepOf = Extract<TimelineEntry, { kind: "step" }>;
 
@@ -91,7 +91,7 @@ function StepDetail({
 function describePublished({ published: { length }, morePublished }: Step): string {
   const count = length + morePublished;
   if (length === 0) return `${formatPlural(count, "envelope")}, not listed,`;
-  return cutWords({ which: "newest", shown: length, of: count, what: "envelopes" });
+  return truncatedListText({ which: "newest", shown: length, of: count, what: "envelopes" });
 }
 
 /** Formats a step as `source → active states`, or notes that it took no transition. */
@@ -105,7 +105,7 @@ function describeTransition(step: Step, graph: Moment["graph"]): string {
     return `${first.from} → ${first.to.join(" and ")}`;
   const from = first?.from ?? "";
   const to = step.states
-    .map((path) => undoWords(path, graph) ?? relativePath(path, from))
+    .map((path) => compensationStateLabel(path, graph) ?? relativePath(path, from))
     .join(" and ");
   if (step.withoutEffect === "deferred") return `deferred in ${to}`;
   if (step.withoutEffect === "ignored") return `had no effect in ${to}`;

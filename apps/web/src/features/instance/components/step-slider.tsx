@@ -1,11 +1,11 @@
 import { cx } from "@/lib/cx.ts";
 import { eventWords } from "@/lib/event-words.ts";
-import { useFocusPlace } from "@/lib/use-focus-place.ts";
+import { useFocusFallback } from "@/lib/use-focus-fallback.ts";
 import { useHydrated } from "@/lib/use-hydrated.ts";
 import { IconButton } from "@/ui/button.tsx";
 import type { Moment, Step } from "../instance.ts";
 import { revisionAfter, revisionBefore } from "../neighbour-steps.ts";
-import { nameOfStep, type StepTone, toneOfStep, undoWords } from "../step-tone.ts";
+import { compensationStateLabel, nameOfStep, type StepTone, toneOfStep } from "../step-tone.ts";
 
 const DOTS_MAX = 14; // with more steps, the labels do not fit
 
@@ -20,7 +20,7 @@ interface StepSliderProps {
 export function StepSlider({ moment, moreSteps, onSelect }: StepSliderProps) {
   const { steps, step, isLive, instance, graph } = moment;
   const at = steps.findIndex(({ revision }) => revision === step?.revision);
-  const [count, focusCount] = useFocusPlace<HTMLDivElement>();
+  const [count, focusCount] = useFocusFallback<HTMLDivElement>();
   if (!step) return null;
   const before = revisionBefore(moment, moreSteps);
   const after = revisionAfter(moment);
@@ -161,7 +161,7 @@ function Range(props: {
         className="min-w-0 flex-1 accent-(--ink)"
       />
       <span className="mono w-36 truncate text-12">
-        {step?.states.map((path) => undoWords(path, props.graph) ?? path).join(", ")}
+        {step?.states.map((path) => compensationStateLabel(path, props.graph) ?? path).join(", ")}
       </span>
     </label>
   );

@@ -1,6 +1,6 @@
 import { cleanup, fireEvent, screen, waitFor } from "@testing-library/react";
 import { afterEach, beforeAll, describe, expect, it, vi } from "vitest";
-import { drawWithAnswers } from "@/trpc/testing/draw-with-answers.tsx";
+import { renderWithMockServer } from "@/trpc/testing/render-with-mock-server.tsx";
 import { BulkActionButton } from "./bulk-action-button.tsx";
 
 const push = vi.hoisted(() => vi.fn());
@@ -9,7 +9,7 @@ vi.mock("next/navigation", () => ({ useRouter: () => ({ push }) }));
 const FILTER = { machine: "order", state: "open" };
 
 async function startDryRun(instances: number) {
-  const drawn = drawWithAnswers(
+  const drawn = renderWithMockServer(
     <BulkActionButton filter={FILTER} count="3" chosen={[]} hiddenCount={0} />,
     {
       "session.me": () => ({ permissions: ["operate"] }),

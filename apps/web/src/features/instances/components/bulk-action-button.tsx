@@ -1,14 +1,14 @@
 import { useState } from "react";
 import { formatPlural } from "@/lib/format-number.ts";
-import { NotDone } from "@/trpc/not-done.tsx";
+import { MutationErrorNote } from "@/trpc/mutation-error-note.tsx";
 import { useInstanceDryRun } from "@/trpc/use-instance-dry-run.ts";
-import { useMay } from "@/trpc/use-me.ts";
+import { useHasPermission } from "@/trpc/use-me.ts";
 import { Button } from "@/ui/button.tsx";
 import { Dialog, DialogFooter } from "@/ui/dialog.tsx";
 import { Note } from "@/ui/note.tsx";
 import { actionOf, type BulkForm, targetOf } from "../bulk-form.ts";
 import type { ChosenInstance } from "../compare-choice.ts";
-import { filterWords, type InstanceFilter } from "../instance-filter.ts";
+import { describeInstanceListFilter, type InstanceFilter } from "../instance-filter.ts";
 import { BulkActionFields } from "./bulk-action-fields.tsx";
 
 interface BulkProps {
@@ -31,7 +31,7 @@ const EMPTY: BulkForm = { kind: "resume", event: "", payload: "", version: "", s
  */
 export function BulkActionButton(props: BulkProps) {
   const [open, setOpen] = useState(false);
-  if (!useMay("operate")) return null;
+  if (!useHasPermission("operate")) return null;
   const close = () => setOpen(false);
   return (
     <>
@@ -65,14 +65,16 @@ function Form({ filter, count, chosen, hiddenCount }: BulkProps) {
           </b>
           {target.subjects
             ? ` of ${target.machine}: ${subjectWords(target.subjects)}.`
-            : `, on every page: ${filterWords(filter)}.`}{" "}
+            : `, on every page: ${describeInstanceListFilter(filter)}.`}{" "}
           The dry run leaves out those that the action cannot apply to.
           {hiddenCount > 0 &&
             ` Not included: ${formatPlural(hiddenCount, "ticked instance")} outside this list.`}
         </p>
         <BulkActionFields machineId={target.machine} form={form} onChange={change} />
         {isEmpty && <Note kind="warn" title="This action applies to none of these instances." />}
-        {dryRun.error && <NotDone title="The dry run did not start." error={dryRun.error} />}
+        {dryRun.error && (
+          <MutationErrorNote title="The dry run did not start." error={dryRun.error} />
+        )}
       </div>
       <DialogFooter
         hint={typeof action === "string" ? action : "Nothing changes until you apply the dry run."}

@@ -29,7 +29,7 @@ export function CompareBar(props: {
       }
     >
       <span role="status" className="font-strong">
-        {isAny && choice.says}
+        {isAny && choice.message}
       </span>
       {isAny && (
         <>

@@ -5,7 +5,7 @@ import { Button } from "@/ui/button.tsx";
 import { Select } from "@/ui/field.tsx";
 import { FilterInput } from "@/ui/filter-input.tsx";
 import { FilterSelect } from "@/ui/filter-select.tsx";
-import { STATUS_LOOKS } from "@/ui/status-badge.tsx";
+import { STATUS_STYLES } from "@/ui/status-badge.tsx";
 import { TimeFilter } from "@/ui/time-filter.tsx";
 import {
   AGES,
@@ -177,7 +177,7 @@ function UrgentStatuses(props: {
     <Button
       key={status}
       size="sm"
-      glyph={STATUS_LOOKS[status].glyph}
+      glyph={STATUS_STYLES[status].glyph}
       kind={status === filter.is ? "solid" : undefined}
       aria-pressed={status === filter.is}
       onClick={() => onChange({ is: status === filter.is ? undefined : status })}

@@ -6,13 +6,13 @@ import { formatPlural } from "@/lib/format-number.ts";
 import { useKeys } from "@/lib/keys/use-keys.ts";
 import { useRowKeys } from "@/lib/keys/use-row-keys.ts";
 import { paths } from "@/lib/paths.ts";
-import { useReturnPlace } from "@/lib/use-return-place.ts";
+import { useRestoreListPosition } from "@/lib/use-restore-list-position.ts";
 import type { RouterOutputs } from "@/trpc/react.tsx";
 import { Checkbox } from "@/ui/field.tsx";
 import { StatusBadge } from "@/ui/status-badge.tsx";
 import { Table, TableHead, Td, Th, Tr } from "@/ui/table.tsx";
 import { Countdown, Time } from "@/ui/time.tsx";
-import { COLUMNS, type ColumnId, givesWay } from "../columns.ts";
+import { COLUMNS, type ColumnId, isHiddenWhenNarrow } from "../columns.ts";
 import { type ChosenInstance, nameOf } from "../compare-choice.ts";
 
 const NARROW_HIDDEN = "max-drawer:hidden";
@@ -37,7 +37,7 @@ export function InstanceTable(props: {
       : [],
   );
   const chosenNames = new Set(chosen.map(nameOf));
-  const list = useReturnPlace(current, select);
+  const list = useRestoreListPosition(current, select);
   const shown = COLUMNS.filter(({ id }) => columns.includes(id));
   return (
     <div ref={list} className="min-h-0 flex-1 overflow-auto">
@@ -51,7 +51,7 @@ export function InstanceTable(props: {
             <Th
               key={column.id}
               end={"end" in column}
-              className={givesWay(column.id, columns) ? NARROW_HIDDEN : undefined}
+              className={isHiddenWhenNarrow(column.id, columns) ? NARROW_HIDDEN : undefined}
             >
               {column.label}
             </Th>
@@ -82,7 +82,7 @@ export function InstanceTable(props: {
                   key={id}
                   id={id}
                   row={row}
-                  className={givesWay(id, columns) ? NARROW_HIDDEN : undefined}
+                  className={isHiddenWhenNarrow(id, columns) ? NARROW_HIDDEN : undefined}
                 />
               ))}
             </Tr>

@@ -1,14 +1,14 @@
 import Link from "next/link";
 import { paths } from "@/lib/paths.ts";
 import { Note } from "@/ui/note.tsx";
-import { heldWords } from "../held-words.ts";
+import { heldInstancesPhrase } from "../held-phrase.ts";
 import type { Overview } from "../overview.ts";
 
 /** One alert for all held instances; "Needs attention" lists them by version. */
 export function HeldNote({ held }: Pick<Overview, "held">) {
   const [largest] = held;
   if (largest === undefined) return null;
-  const { what, verb } = heldWords(held);
+  const { what, verb } = heldInstancesPhrase(held);
   return (
     <Note
       kind="bad"

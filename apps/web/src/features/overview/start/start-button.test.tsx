@@ -1,6 +1,6 @@
 import { cleanup, fireEvent, screen, waitFor } from "@testing-library/react";
 import { afterEach, beforeAll, expect, it, vi } from "vitest";
-import { drawWithAnswers } from "@/trpc/testing/draw-with-answers.tsx";
+import { renderWithMockServer } from "@/trpc/testing/render-with-mock-server.tsx";
 import { StartButton } from "./start-button.tsx";
 
 const push = vi.hoisted(() => vi.fn());
@@ -22,7 +22,7 @@ const type = (label: RegExp, value: string) =>
 const submit = () => screen.getByRole<HTMLButtonElement>("button", { name: "Start" });
 
 it("prefills the input, requires a reason, shows a refusal at its field, and opens the new instance", async () => {
-  drawWithAnswers(<StartButton machineIds={["booking"]} />, {
+  renderWithMockServer(<StartButton machineIds={["booking"]} />, {
     "session.me": () => ({ permissions: ["view", "operate"] }),
     "machines.starts": () => [{ takes: "input", example: { value: { amount: 0 } } }],
     "operations.start": ({ data }: { data: string }) =>

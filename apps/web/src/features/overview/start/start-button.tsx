@@ -3,7 +3,7 @@ import { useState } from "react";
 import { useUrlParams } from "@/lib/use-url-params.ts";
 import { QueryView } from "@/trpc/query-view.tsx";
 import { useTRPC } from "@/trpc/react.tsx";
-import { useMay } from "@/trpc/use-me.ts";
+import { useHasPermission } from "@/trpc/use-me.ts";
 import { Button } from "@/ui/button.tsx";
 import { Dialog } from "@/ui/dialog.tsx";
 import { Select } from "@/ui/field.tsx";
@@ -20,7 +20,7 @@ export function StartButton(props: {
 }) {
   const { machineIds, machineId = machineIds[0], kind } = props;
   const url = useUrlParams();
-  const mayOperate = useMay("operate");
+  const mayOperate = useHasPermission("operate");
   if (machineId === undefined || !mayOperate) return null;
   const chosen = machineIds.find((id) => id === url.get("start"));
   const choose = (start: string | undefined) => url.set({ start });

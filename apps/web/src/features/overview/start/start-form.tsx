@@ -2,7 +2,7 @@ import { useMutation } from "@tanstack/react-query";
 import { useRouter } from "next/navigation";
 import { type FormEvent, type ReactNode, useState } from "react";
 import { paths } from "@/lib/paths.ts";
-import { NotDone } from "@/trpc/not-done.tsx";
+import { MutationErrorNote } from "@/trpc/mutation-error-note.tsx";
 import { type RouterOutputs, useTRPC } from "@/trpc/react.tsx";
 import { Button, ButtonLink } from "@/ui/button.tsx";
 import { TextArea, TextField } from "@/ui/field.tsx";
@@ -82,7 +82,7 @@ export function StartForm(props: {
       </div>
       <div className="flex flex-none flex-col gap-3 border-t border-line px-5 py-3">
         {mutation.isError && isAnswered && (
-          <NotDone error={mutation.error} title="The instance was not started." />
+          <MutationErrorNote error={mutation.error} title="The instance was not started." />
         )}
         {answer?.outcome === "dead-letter" && (
           <Note

@@ -13,24 +13,24 @@ export function ActionDialog(props: {
   /** The action's input fields, if any. */
   readonly children?: ReactNode;
   /** The dry run's result; undefined if none has run for the current inputs. */
-  readonly wouldDo: ReactNode | undefined;
+  readonly dryRunResult: ReactNode | undefined;
   readonly error: string | undefined;
   readonly isBusy: boolean;
   /** Absent if the result is known without a dry run. */
   readonly onDryRun?: () => void;
   readonly verb: string;
-  readonly onDo: (reason: string) => void;
+  readonly onConfirm: (reason: string) => void;
   /** The equivalent CLI command. */
   readonly command?: string;
 }) {
-  const { title, onClose, wouldDo, error, isBusy, verb } = props;
+  const { title, onClose, dryRunResult, error, isBusy, verb } = props;
   const [reason, setReason] = useState("");
   return (
     <Dialog open onClose={onClose} label={title}>
       <div className="flex min-h-0 flex-col gap-3 overflow-y-auto px-5 py-4 text-12">
         {props.children}
         <div role="status" className="rounded-2 bg-surface-2 px-3 py-2 leading-[20px]">
-          {wouldDo ?? (
+          {dryRunResult ?? (
             <span className="text-ink-3">
               A dry run shows the result without changing anything.
             </span>
@@ -48,8 +48,8 @@ export function ActionDialog(props: {
         )}
         <Button
           kind="danger"
-          disabled={isBusy || wouldDo === undefined || reason.trim() === ""}
-          onClick={() => props.onDo(reason)}
+          disabled={isBusy || dryRunResult === undefined || reason.trim() === ""}
+          onClick={() => props.onConfirm(reason)}
         >
           {verb}
         </Button>

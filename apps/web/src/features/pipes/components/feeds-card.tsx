@@ -6,8 +6,15 @@ import { Button } from "@/ui/button.tsx";
 import { Card, CardHeader } from "@/ui/card.tsx";
 import { EmptyState } from "@/ui/empty-state.tsx";
 import { Table, TableHead, Td, Th, Tr } from "@/ui/table.tsx";
-import { behindOf, type Feed, type Pipes, standingOfFeed, trendOf, workerName } from "../pipes.ts";
-import { StandingCell } from "./standing-cell.tsx";
+import {
+  type Feed,
+  feedPartitionLag,
+  feedPipeStatus,
+  type Pipes,
+  trendOf,
+  workerName,
+} from "../pipes.ts";
+import { PipeStatusCell } from "./pipe-status-cell.tsx";
 import { TrendCell } from "./trend-cell.tsx";
 
 /** Each feed partition's position, leader, lag and status. */
@@ -61,8 +68,8 @@ function FeedRow(props: {
   readonly onMove: ((feed: Feed) => void) | undefined;
 }) {
   const { feed, pipes, onMove } = props;
-  const behind = behindOf(feed);
-  const standing = standingOfFeed(feed);
+  const behind = feedPartitionLag(feed);
+  const standing = feedPipeStatus(feed);
   const isBad = standing.state === "stuck" || standing.state === "failed";
   return (
     <Tr>
@@ -98,7 +105,7 @@ function FeedRow(props: {
         values={trendOf(pipes, { kind: "feed", project: feed.project, name: feed.name })}
         isBad={isBad}
       />
-      <StandingCell standing={standing} />
+      <PipeStatusCell status={standing} />
       {onMove && (
         <Td end>
           {feed.partition === 0 && (

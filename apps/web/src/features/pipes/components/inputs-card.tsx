@@ -1,10 +1,10 @@
 import { cx } from "@/lib/cx.ts";
 import { Card, CardHeader } from "@/ui/card.tsx";
 import { StateGlyph } from "@/ui/chip.tsx";
-import { lookOf, TONE_TEXT } from "@/ui/state-table.ts";
+import { stateStyle, TONE_TEXT } from "@/ui/state-table.ts";
 import { Table, TableHead, Td, Th, Tr } from "@/ui/table.tsx";
 import { Time } from "@/ui/time.tsx";
-import { depthWords, type Input, standingOfInput, worstFirst } from "../inputs.ts";
+import { formatInputDepth, type Input, inputPipeStatus, worstFirst } from "../inputs.ts";
 
 /** Whether each dead-letter source and intake is being read. */
 export function InputsCard({ inputs }: { readonly inputs: readonly Input[] }) {
@@ -41,7 +41,7 @@ export function InputsCard({ inputs }: { readonly inputs: readonly Input[] }) {
 function InputRow(props: { readonly input: Input; readonly hasProjects: boolean }) {
   const { input } = props;
   const { lastError, lastSuccessAt } = input;
-  const { state, words } = standingOfInput(input);
+  const { state, text } = inputPipeStatus(input);
   const queue = input.queue === null ? "" : `${input.broker} ${input.queue}`;
   return (
     <Tr>
@@ -53,17 +53,17 @@ function InputRow(props: { readonly input: Input; readonly hasProjects: boolean 
       <Td className="mono max-w-64 truncate text-ink-2 max-drawer:hidden" title={queue}>
         {queue}
       </Td>
-      <Td className={TONE_TEXT[lookOf(state).tone]}>
+      <Td className={TONE_TEXT[stateStyle(state).tone]}>
         <StateGlyph
           state={state}
           size="sm"
           decorative
           className="mr-1.5 inline-block align-[-2px]"
         />
-        {words}
+        {text}
       </Td>
       <Td end className={input.depth === null ? "text-ink-3" : undefined}>
-        {depthWords(input)}
+        {formatInputDepth(input)}
       </Td>
       <Td className="text-ink-2">
         {lastSuccessAt === null ? "none" : <Time at={lastSuccessAt} show="age" />}

@@ -1,6 +1,6 @@
 import { formatDuration } from "@/lib/format-duration.ts";
 import { Td } from "@/ui/table.tsx";
-import { type Lease, tokensInWords, workerName } from "../pipes.ts";
+import { formatFencingTokens, type Lease, workerName } from "../pipes.ts";
 
 /** Further lease holders are shown only as a count. */
 const SHOWN = 3;
@@ -23,7 +23,8 @@ export function LeaseCells(props: { readonly leases: readonly Lease[]; readonly 
       <Td className="py-1">
         {shown.map((lease) => (
           <div key={lease.owner} className="mono" title={`${lease.owner}, ${lease.shards} shards`}>
-            {workerName(lease.owner)} <span className="text-ink-3">{tokensInWords(lease)}</span>
+            {workerName(lease.owner)}{" "}
+            <span className="text-ink-3">{formatFencingTokens(lease)}</span>
           </div>
         ))}
         {more > 0 && <div className="text-ink-3">and {more} more</div>}

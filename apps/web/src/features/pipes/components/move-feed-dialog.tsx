@@ -5,7 +5,7 @@ import { type RouterInputs, useTRPC } from "@/trpc/react.tsx";
 import { useReadAgain } from "@/trpc/read-again.ts";
 import { TextField } from "@/ui/field.tsx";
 import { Segmented } from "@/ui/segmented.tsx";
-import { moveLines, nextPositionOf } from "../feed-move.ts";
+import { describeFeedMove, nextPositionOf } from "../feed-move.ts";
 import type { Feed } from "../pipes.ts";
 import { ActionDialog } from "./action-dialog.tsx";
 
@@ -42,9 +42,9 @@ export function MoveFeedDialog(props: { readonly feed: Feed; readonly onClose: (
     <ActionDialog
       title={`Move feed ${feed.name}`}
       onClose={onClose}
-      wouldDo={
+      dryRunResult={
         dryRun.data &&
-        moveLines(dryRun.data).map((line) => (
+        describeFeedMove(dryRun.data).map((line) => (
           <span key={line} className="block">
             {line}
           </span>
@@ -54,7 +54,7 @@ export function MoveFeedDialog(props: { readonly feed: Feed; readonly onClose: (
       isBusy={to === undefined || dryRun.isPending || real.isPending}
       onDryRun={() => to && dryRun.mutate({ ...feedKey, to, dryRun: true })}
       verb="Move feed"
-      onDo={(reason) => to && real.mutate({ ...feedKey, to, dryRun: false, reason })}
+      onConfirm={(reason) => to && real.mutate({ ...feedKey, to, dryRun: false, reason })}
       command={`sagascope feeds move ${feed.name} --project ${feed.project} --to ${cliTarget(kind, text)} --reason … --yes`}
     >
       <Segmented

@@ -6,9 +6,15 @@ import { paths } from "@/lib/paths.ts";
 import { Card, CardHeader } from "@/ui/card.tsx";
 import { EmptyState } from "@/ui/empty-state.tsx";
 import { Table, TableHead, Td, Th, Tr } from "@/ui/table.tsx";
-import { type OutboxLine, type Pipes, standingOfLine, takerWords, trendOf } from "../pipes.ts";
+import {
+  consumerKindLabel,
+  type OutboxLine,
+  outboxPipeStatus,
+  type Pipes,
+  trendOf,
+} from "../pipes.ts";
 import { LeaseCells } from "./lease-cells.tsx";
-import { StandingCell } from "./standing-cell.tsx";
+import { PipeStatusCell } from "./pipe-status-cell.tsx";
 import { TrendCell } from "./trend-cell.tsx";
 
 /** The backlog and its age for each consumer. */
@@ -67,7 +73,7 @@ function Line({ line, pipes }: { readonly line: OutboxLine; readonly pipes: Pipe
   return (
     <Tr>
       <Td>
-        <span className="text-ink-3">{takerWords(line)} </span>
+        <span className="text-ink-3">{consumerKindLabel(line)} </span>
         <span className="mono font-strong">{line.name}</span>
       </Td>
       <Td className="mono">{line.topic}</Td>
@@ -87,7 +93,7 @@ function Line({ line, pipes }: { readonly line: OutboxLine; readonly pipes: Pipe
       </Td>
       <TrendCell values={trendOf(pipes, line)} />
       <LeaseCells leases={leases.filter(({ project }) => project === line.project)} now={now} />
-      <StandingCell standing={standingOfLine(line)} />
+      <PipeStatusCell status={outboxPipeStatus(line)} />
     </Tr>
   );
 }

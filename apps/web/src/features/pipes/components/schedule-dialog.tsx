@@ -2,7 +2,7 @@ import { useMutation } from "@tanstack/react-query";
 import { messageOf } from "@/trpc/query-view.tsx";
 import { type RouterInputs, useTRPC } from "@/trpc/react.tsx";
 import { useReadAgain } from "@/trpc/read-again.ts";
-import { type Schedule, targetWords } from "../schedules.ts";
+import { describeScheduleTarget, type Schedule } from "../schedules.ts";
 import { ActionDialog } from "./action-dialog.tsx";
 
 /** A schedule and the action that the operator selected for it. */
@@ -24,17 +24,17 @@ export function ScheduleDialog(props: ScheduleChoice & { readonly onClose: () =>
   const effects = {
     pause: "Occurrences are skipped until the schedule is resumed. Runs in flight continue.",
     resume: "The schedule continues with its next occurrence. Skipped occurrences are not run.",
-    run: `Adds a run that ${targetWords(schedule)}, with the current time as scheduledFor. It does not replace an occurrence.`,
+    run: `Adds a run that ${describeScheduleTarget(schedule)}, with the current time as scheduledFor. It does not replace an occurrence.`,
   };
   return (
     <ActionDialog
       title={`${VERBS[action]}: ${name}`}
       onClose={onClose}
-      wouldDo={effects[action]}
+      dryRunResult={effects[action]}
       error={act.error ? messageOf(act.error) : undefined}
       isBusy={act.isPending}
       verb={VERBS[action]}
-      onDo={(reason) => act.mutate({ project, name, action, reason })}
+      onConfirm={(reason) => act.mutate({ project, name, action, reason })}
       command={`sagascope schedules ${action} ${project}/${name} --reason …`}
     />
   );

@@ -7,7 +7,13 @@ import { Card, CardHeader } from "@/ui/card.tsx";
 import { StateChip } from "@/ui/chip.tsx";
 import { StatusBadge } from "@/ui/status-badge.tsx";
 import { Table, TableHead, Td, Th, Tr } from "@/ui/table.tsx";
-import { localWords, nextRunOf, type Schedule, skipWords, targetWords } from "../schedules.ts";
+import {
+  describeScheduleTarget,
+  describeSkippedRuns,
+  formatScheduleLocalTime,
+  nextRunOf,
+  type Schedule,
+} from "../schedules.ts";
 import { type ScheduleChoice, ScheduleDialog } from "./schedule-dialog.tsx";
 
 /** The next and last runs of each recurring schedule. */
@@ -38,7 +44,7 @@ export function SchedulesCard(props: {
                     {hasProjects && `${schedule.project}/`}
                     {schedule.name}
                   </div>
-                  <div className="truncate text-ink-3">{targetWords(schedule)}</div>
+                  <div className="truncate text-ink-3">{describeScheduleTarget(schedule)}</div>
                 </Td>
                 <Td className="py-1.5 align-top">
                   <div className="mono">{schedule.cron}</div>
@@ -60,10 +66,10 @@ export function SchedulesCard(props: {
 }
 
 function NextRun({ schedule }: { readonly schedule: Schedule }) {
-  const { words, detail, isWarning } = nextRunOf(schedule);
+  const { text, detail, isWarning } = nextRunOf(schedule);
   return (
     <Td className="py-1.5 align-top">
-      <div className={isWarning ? "text-amber" : undefined}>{words}</div>
+      <div className={isWarning ? "text-amber" : undefined}>{text}</div>
       <div className="whitespace-normal text-ink-3">{detail}</div>
     </Td>
   );
@@ -89,13 +95,13 @@ function LastRuns({ runs }: Pick<Schedule, "runs">) {
 
 function Run({ run }: { readonly run: Schedule["runs"][number] }) {
   if (run.kind === "skipped")
-    return <div className="whitespace-normal py-0.5 text-amber">{skipWords(run)}</div>;
+    return <div className="whitespace-normal py-0.5 text-amber">{describeSkippedRuns(run)}</div>;
   const { kind, machine, subject, scheduledFor } = run;
   const href = machine === undefined ? paths.subject(subject) : paths.instance(machine, subject);
   return (
     <div className="flex flex-wrap items-center gap-x-2 py-0.5">
       <Link href={href} className="underline">
-        {localWords(scheduledFor)}
+        {formatScheduleLocalTime(scheduledFor)}
       </Link>
       <RunStatus run={run} />
       {kind === "manual" && <span className="text-ink-3">manual</span>}

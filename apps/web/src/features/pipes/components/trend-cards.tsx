@@ -4,14 +4,14 @@ import { formatDuration } from "@/lib/format-duration.ts";
 import { formatCount } from "@/lib/format-number.ts";
 import { Card, CardHeader } from "@/ui/card.tsx";
 import { TimeChart } from "@/ui/time-chart.tsx";
-import { missingInWords, type Pipes } from "../pipes.ts";
+import { describeMissingSamples, type Pipes } from "../pipes.ts";
 
 /** Charts of the backlog's size and age, which workers sample once per minute. */
 export function TrendCards(props: { readonly pipes: Pipes; readonly range: ChartRange }) {
   const { trend, isCut } = props.pipes;
   const { all, now, sinceMs, bucketMs } = trend;
   const axis = { sinceMs, bucketMs };
-  const gap = missingInWords(trend);
+  const gap = describeMissingSamples(trend);
   const span = SPANS[props.range];
   return (
     <div className="grid flex-none gap-3.5 narrow:grid-cols-2">

@@ -5,14 +5,14 @@ import { EmptyState } from "@/ui/empty-state.tsx";
 import { Meter } from "@/ui/meter.tsx";
 import { Table, TableHead, Td, Th, Tr } from "@/ui/table.tsx";
 import { Time } from "@/ui/time.tsx";
-import { mayHoldLeases, type Pipes, standingOfWorker, type Worker, workerName } from "../pipes.ts";
-import { StandingCell } from "./standing-cell.tsx";
+import { mayHoldLeases, type Pipes, type Worker, workerName, workerPipeStatus } from "../pipes.ts";
+import { PipeStatusCell } from "./pipe-status-cell.tsx";
 
 /** The workers and the shards that each one leases. */
 export function WorkersCard(props: {
   readonly pipes: Pipes;
   /** Undefined if the user lacks the `operate` permission. */
-  readonly onHandBack: ((worker: Worker) => void) | undefined;
+  readonly onRelease: ((worker: Worker) => void) | undefined;
 }) {
   const { workers, now } = props.pipes;
   const versions = new Set(
@@ -42,11 +42,11 @@ export function WorkersCard(props: {
               <Th>Since</Th>
               <Th>Version</Th>
               <Th>State</Th>
-              {props.onHandBack && <Th />}
+              {props.onRelease && <Th />}
             </TableHead>
             <tbody>
               {workers.map((worker) => (
-                <WorkerRow key={worker.id} worker={worker} onHandBack={props.onHandBack} />
+                <WorkerRow key={worker.id} worker={worker} onRelease={props.onRelease} />
               ))}
             </tbody>
           </Table>
@@ -58,10 +58,10 @@ export function WorkersCard(props: {
 
 function WorkerRow(props: {
   readonly worker: Worker;
-  readonly onHandBack: ((worker: Worker) => void) | undefined;
+  readonly onRelease: ((worker: Worker) => void) | undefined;
 }) {
-  const { worker, onHandBack } = props;
-  const standing = standingOfWorker(worker);
+  const { worker, onRelease } = props;
+  const standing = workerPipeStatus(worker);
   const { shards, shardsInAll } = worker;
   return (
     <Tr>
@@ -90,13 +90,13 @@ function WorkerRow(props: {
         <Time at={worker.startedAt} />
       </Td>
       <Td className="mono text-ink-2">{worker.version}</Td>
-      <StandingCell standing={standing} />
-      {onHandBack && (
+      <PipeStatusCell status={standing} />
+      {onRelease && (
         <Td end>
           {mayHoldLeases(worker) && (
             <Button
               size="sm"
-              onClick={() => onHandBack(worker)}
+              onClick={() => onRelease(worker)}
               aria-label={`Release leases of ${workerName(worker.id)}`}
             >
               Release…

@@ -1,7 +1,7 @@
 import { cleanup, fireEvent, screen, waitFor } from "@testing-library/react";
 import { afterEach, beforeAll, describe, expect, it, vi } from "vitest";
-import { drawWithAnswers } from "@/trpc/testing/draw-with-answers.tsx";
-import type { Job } from "../job-words.ts";
+import { renderWithMockServer } from "@/trpc/testing/render-with-mock-server.tsx";
+import type { Job } from "../job-format.ts";
 import { ApplyButton } from "./apply-button.tsx";
 
 vi.mock("next/navigation", () => ({ useRouter: () => ({ push: () => {} }) }));
@@ -20,7 +20,7 @@ const DRY_RUN = {
 } as unknown as Job;
 
 function open(job: Job) {
-  const drawn = drawWithAnswers(<ApplyButton job={job} />, {
+  const drawn = renderWithMockServer(<ApplyButton job={job} />, {
     "instanceJobs.start": () => ({ id: "j-2" }),
   });
   fireEvent.click(screen.getByText("Apply to 120 instances…"));

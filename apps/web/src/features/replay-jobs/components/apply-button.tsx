@@ -2,10 +2,10 @@ import { useMutation } from "@tanstack/react-query";
 import { useRouter } from "next/navigation";
 import { useState } from "react";
 import { formatCount, formatPlural } from "@/lib/format-number.ts";
-import { numbersOf, REHEARSED_MIN, TYPED_ABOVE } from "@/lib/job-start.ts";
+import { DRY_RUN_ITEMS_MIN, parseJobPacing, TYPED_ABOVE } from "@/lib/job-start.ts";
 import { paths } from "@/lib/paths.ts";
-import { endedOf } from "@/lib/replay-outcomes.ts";
-import { NotDone } from "@/trpc/not-done.tsx";
+import { countFinishedItems } from "@/lib/replay-outcomes.ts";
+import { MutationErrorNote } from "@/trpc/mutation-error-note.tsx";
 import { useTRPC } from "@/trpc/react.tsx";
 import { useApproval } from "@/trpc/use-approval.ts";
 import { Button } from "@/ui/button.tsx";
@@ -13,8 +13,8 @@ import { Dialog, DialogFooter } from "@/ui/dialog.tsx";
 import { TextField } from "@/ui/field.tsx";
 import { DEFAULT_PACE, PaceFields } from "@/ui/pace-fields.tsx";
 import { ReasonField } from "@/ui/reason-field.tsx";
-import { actionWords, isNothingToApply } from "../instance-job-words.ts";
-import type { Job } from "../job-words.ts";
+import { describeJobAction, isNothingToApply } from "../instance-job-format.ts";
+import type { Job } from "../job-format.ts";
 
 /** Starts the real job for a dry run on instances, with a reason, a canary and a rate limit. */
 export function ApplyButton({ job }: { readonly job: Job }) {
@@ -50,10 +50,11 @@ function Form({ job, title }: { readonly job: Job; readonly title: string }) {
     }),
   );
   const { selectionId, hash, letters: count, succeeded, failed, skipped } = job;
-  const numbers = numbersOf(pace);
-  const needed = Math.min(count, REHEARSED_MIN);
+  const numbers = parseJobPacing(pace);
+  const needed = Math.min(count, DRY_RUN_ITEMS_MIN);
   const obstacle = [
-    endedOf(job) < needed && `The dry run must cover ${formatPlural(needed, "instance")} first.`,
+    countFinishedItems(job) < needed &&
+      `The dry run must cover ${formatPlural(needed, "instance")} first.`,
     succeeded === 0 && "No instance would succeed in the dry run so far.",
     numbers === undefined && "A number above is invalid.",
     reason.trim() === "" && "Enter a reason.",
@@ -65,7 +66,7 @@ function Form({ job, title }: { readonly job: Job; readonly title: string }) {
     <>
       <div className="grid min-h-0 gap-3 overflow-y-auto px-5 py-4">
         <p className="wrap-anywhere">
-          <b className="font-strong">{actionWords(job)}.</b> In the dry run,{" "}
+          <b className="font-strong">{describeJobAction(job)}.</b> In the dry run,{" "}
           {formatCount(succeeded)} would succeed, {formatCount(failed)} would fail and{" "}
           {formatCount(skipped)} would be skipped. An instance that has taken a step since it was
           selected is skipped.
@@ -84,7 +85,7 @@ function Form({ job, title }: { readonly job: Job; readonly title: string }) {
           />
         )}
         {approval.failureOf(start.error) && (
-          <NotDone title="The job did not start." error={start.error} />
+          <MutationErrorNote title="The job did not start." error={start.error} />
         )}
       </div>
       <DialogFooter hint={obstacle}>

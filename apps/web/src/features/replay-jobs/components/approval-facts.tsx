@@ -7,8 +7,12 @@ import { paths } from "@/lib/paths.ts";
 import { type RouterOutputs, useTRPC } from "@/trpc/react.tsx";
 import { KeyValues } from "@/ui/card.tsx";
 import { Time } from "@/ui/time.tsx";
-import { actionWords, instanceFilterWords, parameterWords } from "../instance-job-words.ts";
-import { filterWords, type Job, pauseWords } from "../job-words.ts";
+import {
+  describeInstanceJobFilter,
+  describeJobAction,
+  formatJobParameters,
+} from "../instance-job-format.ts";
+import { describeAutoPause, describeReplayJobFilter, type Job } from "../job-format.ts";
 
 export type Approval = RouterOutputs["approvals"]["list"][number];
 type ErasurePlan = NonNullable<RouterOutputs["erasure"]["dryRun"]["plan"]>;
@@ -17,7 +21,7 @@ type ErasurePlan = NonNullable<RouterOutputs["erasure"]["dryRun"]["plan"]>;
 export function approvalTitle({ permission, count, action, machineId }: Approval): string {
   if (permission === "erase") return "Erase a customer";
   if (permission === "operate") {
-    const verb = actionWords({ kind: action?.kind as Job["kind"], action });
+    const verb = describeJobAction({ kind: action?.kind as Job["kind"], action });
     return `${verb}: ${formatPlural(count ?? 0, "instance")} of ${machineId}`;
   }
   return `${permission === "replay" ? "Replay" : "Resolve"} ${formatPlural(count ?? 0, "dead letter")}`;
@@ -30,8 +34,10 @@ export function ApprovalFacts({ request }: { readonly request: Approval }) {
     requester: request.requestedBy,
     reason: request.reason,
     project: request.project,
-    filter: filter && (permission === "operate" ? instanceFilterWords : filterWords)(filter),
-    parameters: parameterWords(request),
+    filter:
+      filter &&
+      (permission === "operate" ? describeInstanceJobFilter : describeReplayJobFilter)(filter),
+    parameters: formatJobParameters(request),
     options: dryRunId && optionWords(request.options),
     "dry run":
       permission === "erase" ? (
@@ -65,7 +71,7 @@ function optionWords(options: Approval["options"]): string {
       `canary wait ${canaryWaitMs ? formatDuration(canaryWaitMs) : "off"}`,
     ratePerSecond ? `${ratePerSecond} per second` : "no rate limit",
     `concurrency ${parallel}`,
-    `pauses ${pauseWords({ pauseShare })}`,
+    `pauses ${describeAutoPause({ pauseShare })}`,
   ]
     .filter(Boolean)
     .join(", ");

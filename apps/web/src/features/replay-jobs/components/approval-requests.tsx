@@ -3,7 +3,7 @@ import { useRouter } from "next/navigation";
 import { formatCount } from "@/lib/format-number.ts";
 import { paths } from "@/lib/paths.ts";
 import { useHeldList } from "@/lib/use-held-list.ts";
-import { NotDone } from "@/trpc/not-done.tsx";
+import { MutationErrorNote } from "@/trpc/mutation-error-note.tsx";
 import { messageOf } from "@/trpc/query-view.tsx";
 import { useTRPC } from "@/trpc/react.tsx";
 import { Button } from "@/ui/button.tsx";
@@ -134,7 +134,7 @@ function Request(props: {
         )}
       </div>
       <ApprovalFacts request={request} />
-      {error && <NotDone title="Nothing was changed." error={error} />}
+      {error && <MutationErrorNote title="Nothing was changed." error={error} />}
     </li>
   );
 }

@@ -3,8 +3,12 @@ import { formatPlural } from "@/lib/format-number.ts";
 import { Card, CardHeader, KeyValues } from "@/ui/card.tsx";
 import { IdText } from "@/ui/id-text.tsx";
 import { Time } from "@/ui/time.tsx";
-import { actionWords, instanceFilterWords, parameterWords } from "../instance-job-words.ts";
-import type { Job } from "../job-words.ts";
+import {
+  describeInstanceJobFilter,
+  describeJobAction,
+  formatJobParameters,
+} from "../instance-job-format.ts";
+import type { Job } from "../job-format.ts";
 
 const wrapped = (text: string | null | undefined): ReactNode =>
   text ? (
@@ -13,10 +17,10 @@ const wrapped = (text: string | null | undefined): ReactNode =>
 
 export function InstanceJobFacts({ job }: { readonly job: Job }) {
   const entries: readonly (readonly [string, ReactNode])[] = [
-    ["action", wrapped(actionWords(job))],
-    ["parameters", wrapped(parameterWords(job))],
+    ["action", wrapped(describeJobAction(job))],
+    ["parameters", wrapped(formatJobParameters(job))],
     ["selected", `${formatPlural(job.letters, "instance")} of ${job.machineId}`],
-    ["filter", wrapped(instanceFilterWords(job.filter))],
+    ["filter", wrapped(describeInstanceJobFilter(job.filter))],
     ["frozen at", <Time key="at" at={job.cutOffAt} />],
     ["hash", <IdText key="hash" id={job.hash} />],
     ["reason", wrapped(job.reason)],

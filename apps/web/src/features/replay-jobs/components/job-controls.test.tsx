@@ -1,7 +1,7 @@
 import { cleanup, fireEvent, screen, waitFor } from "@testing-library/react";
 import { afterEach, describe, expect, it } from "vitest";
-import { drawWithAnswers } from "@/trpc/testing/draw-with-answers.tsx";
-import type { Job } from "../job-words.ts";
+import { renderWithMockServer } from "@/trpc/testing/render-with-mock-server.tsx";
+import type { Job } from "../job-format.ts";
 import { JobControls } from "./job-controls.tsx";
 
 const JOB = {
@@ -24,7 +24,7 @@ afterEach(cleanup);
 
 describe("JobControls", () => {
   it("keeps an edited field when another user changes the limits, and updates the other field", () => {
-    const { draw } = drawWithAnswers(controls(JOB), {});
+    const { draw } = renderWithMockServer(controls(JOB), {});
     rate().focus();
     fireEvent.change(rate(), { target: { value: "50" } });
     draw(controls({ ...JOB, ratePerSecond: 7, parallel: 4 }));
@@ -35,7 +35,7 @@ describe("JobControls", () => {
 
   it("saves the typed limits and keeps the focus", async () => {
     const changed = { ...JOB, ratePerSecond: 50 };
-    const { draw, callsOf } = drawWithAnswers(controls(JOB), {
+    const { draw, callsOf } = renderWithMockServer(controls(JOB), {
       "replayJobs.setPace": () => changed,
     });
     rate().focus();

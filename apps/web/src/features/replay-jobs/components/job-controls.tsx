@@ -9,22 +9,23 @@ import { Card, CardHeader, KeyValues } from "@/ui/card.tsx";
 import { TextField } from "@/ui/field.tsx";
 import { Note } from "@/ui/note.tsx";
 import { ReasonField } from "@/ui/reason-field.tsx";
-import { isOfInstances } from "../instance-job-words.ts";
-import { type Job, pauseWords } from "../job-words.ts";
+import { isInstanceJob } from "../instance-job-format.ts";
+import { describeAutoPause, type Job } from "../job-format.ts";
 
 type Change = "pause" | "resume" | "cancel";
 
-const CHANGES: Readonly<Record<Change, { readonly label: string; readonly says: string }>> = {
-  pause: { label: "Pause", says: "No more work is dispatched. In-flight work finishes." },
-  resume: {
-    label: "Resume",
-    says: "The job continues where it stopped and resets its failure count.",
-  },
-  cancel: {
-    label: "Cancel the job",
-    says: "The job stops permanently. Remaining items are left unchanged.",
-  },
-};
+const CHANGES: Readonly<Record<Change, { readonly label: string; readonly description: string }>> =
+  {
+    pause: { label: "Pause", description: "No more work is dispatched. In-flight work finishes." },
+    resume: {
+      label: "Resume",
+      description: "The job continues where it stopped and resets its failure count.",
+    },
+    cancel: {
+      label: "Cancel the job",
+      description: "The job stops permanently. Remaining items are left unchanged.",
+    },
+  };
 
 /**
  * Controls to change a job's limits, and to pause, resume or cancel it. Pausing, resuming or cancelling a real job
@@ -91,7 +92,7 @@ function LimitsFacts({ job }: { readonly job: Job }) {
         ["rate limit", job.ratePerSecond === null ? "no limit" : `${job.ratePerSecond} per second`],
         ["concurrency", formatCount(job.parallel)],
         ["canary size", job.canary === 0 ? "none" : formatCount(job.canary)],
-        ["auto-pause", pauseWords(job)],
+        ["auto-pause", describeAutoPause(job)],
       ]}
     />
   );
@@ -107,7 +108,7 @@ function LimitsForm({ job }: { readonly job: Job }) {
   const rate = typed.rate ?? (job.ratePerSecond === null ? "" : String(job.ratePerSecond));
   const parallel = typed.parallel ?? String(job.parallel);
   const setPace = useMutation(
-    (isOfInstances(job) ? trpc.instanceJobs : trpc.replayJobs).setPace.mutationOptions({
+    (isInstanceJob(job) ? trpc.instanceJobs : trpc.replayJobs).setPace.mutationOptions({
       onSuccess: (changed) =>
         queryClient.setQueryData(trpc.replayJobs.get.queryKey({ id: job.id }), changed),
     }),
@@ -150,7 +151,7 @@ function LimitsForm({ job }: { readonly job: Job }) {
         <Button size="sm" type="submit" disabled={isSame || !isValid || setPace.isPending}>
           Save limits
         </Button>
-        <span className="text-12 text-ink-3">auto-pause: {pauseWords(job)}</span>
+        <span className="text-12 text-ink-3">auto-pause: {describeAutoPause(job)}</span>
       </div>
       <Failure error={setPace.error} />
     </form>
@@ -167,18 +168,18 @@ function ChangeForm(props: {
   const queryClient = useQueryClient();
   const [reason, setReason] = useState("");
   const act = useMutation(
-    (isOfInstances(job) ? trpc.instanceJobs : trpc.replayJobs).change.mutationOptions({
+    (isInstanceJob(job) ? trpc.instanceJobs : trpc.replayJobs).change.mutationOptions({
       onSuccess: (changed) => {
         queryClient.setQueryData(trpc.replayJobs.get.queryKey({ id: job.id }), changed);
         onDone();
       },
     }),
   );
-  const { label, says } = CHANGES[change];
+  const { label, description } = CHANGES[change];
   const needsReason = !job.dryRun;
   return (
     <section aria-label={label} className="mt-3 border-t border-line pt-2.5">
-      <p className="mb-2 text-12 text-ink-2">{says}</p>
+      <p className="mb-2 text-12 text-ink-2">{description}</p>
       {needsReason && <ReasonField value={reason} autoFocus onChange={setReason} />}
       <div className="mt-2 flex gap-2">
         <Button

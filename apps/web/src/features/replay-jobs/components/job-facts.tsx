@@ -3,7 +3,7 @@ import { formatCount, formatPlural } from "@/lib/format-number.ts";
 import { Card, CardHeader, KeyValues } from "@/ui/card.tsx";
 import { IdText } from "@/ui/id-text.tsx";
 import { Time } from "@/ui/time.tsx";
-import { filterWords, type Job } from "../job-words.ts";
+import { describeReplayJobFilter, type Job } from "../job-format.ts";
 
 /** The job's frozen selection of dead letters, and its settings. */
 export function JobFacts({ job }: { readonly job: Job }) {
@@ -20,8 +20,8 @@ export function JobFacts({ job }: { readonly job: Job }) {
             ],
             [
               "filter",
-              <span key="f" title={filterWords(job.filter)}>
-                {filterWords(job.filter)}
+              <span key="f" title={describeReplayJobFilter(job.filter)}>
+                {describeReplayJobFilter(job.filter)}
               </span>,
             ],
             ["cut-off", <Time key="c" at={job.cutOffAt} />],

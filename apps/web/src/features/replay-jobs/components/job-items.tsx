@@ -2,7 +2,7 @@ import Link from "next/link";
 import { formatCount } from "@/lib/format-number.ts";
 import { useRowKeys } from "@/lib/keys/use-row-keys.ts";
 import { paths } from "@/lib/paths.ts";
-import { isWatched } from "@/lib/send-looks.ts";
+import { isWatched } from "@/lib/send-status-styles.ts";
 import { useHeldList } from "@/lib/use-held-list.ts";
 import { useUrlParams } from "@/lib/use-url-params.ts";
 import { QueryView } from "@/trpc/query-view.tsx";
@@ -15,8 +15,14 @@ import { PageButtons } from "@/ui/page-buttons.tsx";
 import { Segmented } from "@/ui/segmented.tsx";
 import { TONE_TEXT } from "@/ui/state-table.ts";
 import { Table, TableHead, Td, Th, Tr } from "@/ui/table.tsx";
-import { isOfInstances } from "../instance-job-words.ts";
-import { itemDetails, itemLook, type Job, type Which, whichOptions } from "../job-words.ts";
+import { isInstanceJob } from "../instance-job-format.ts";
+import {
+  itemDetails,
+  type Job,
+  type JobItemsTab,
+  jobItemBadge,
+  jobItemFilterOptions,
+} from "../job-format.ts";
 
 type Item = RouterOutputs["replayJobs"]["items"][number];
 
@@ -38,7 +44,7 @@ const WHICH = [
 export function JobItems({ job }: { readonly job: Job }) {
   const trpc = useTRPC();
   const url = useUrlParams();
-  const which = (WHICH.find((value) => value === url.get("which")) ?? "all") as Which;
+  const which = (WHICH.find((value) => value === url.get("which")) ?? "all") as JobItemsTab;
   const after = Math.max(0, Math.trunc(Number(url.get("after") ?? 0)) || 0);
   const query = useLiveQuery(
     trpc.replayJobs.items.queryOptions(
@@ -57,14 +63,14 @@ export function JobItems({ job }: { readonly job: Job }) {
   const last = rows.length === PAGE_ROWS ? rows.at(-1)?.ordinal : undefined;
   return (
     <Card
-      label={isOfInstances(job) ? "Instances" : "Dead letters"}
+      label={isInstanceJob(job) ? "Instances" : "Dead letters"}
       className="flex min-h-96 flex-col overflow-hidden drawer:min-h-0"
     >
       <div className="flex flex-none items-center gap-2 overflow-x-auto border-b border-line px-2.5 py-1.5">
         <Segmented
           label="Filter by status"
           value={which}
-          options={whichOptions(job, which)}
+          options={jobItemFilterOptions(job, which)}
           onChange={(value) =>
             url.set({ which: value === "all" ? undefined : value, after: undefined }, "push")
           }
@@ -81,7 +87,7 @@ export function JobItems({ job }: { readonly job: Job }) {
           ) : (
             <EmptyState
               title={
-                isOfInstances(job)
+                isInstanceJob(job)
                   ? "No matching instances in this job."
                   : "No matching dead letters in this job."
               }
@@ -111,15 +117,15 @@ function ItemTable(props: {
   const { items, job, rowProps, onSelect } = props;
   const hasTypes = items.some(({ eventType }) => eventType);
   return (
-    <Table caption={isOfInstances(job) ? "Instances in the job" : "Dead letters in the job"}>
+    <Table caption={isInstanceJob(job) ? "Instances in the job" : "Dead letters in the job"}>
       <TableHead sticky>
         <Th end className="max-narrow:hidden">
           No.
         </Th>
-        <Th>{isOfInstances(job) ? "Subject" : "Dead letter"}</Th>
+        <Th>{isInstanceJob(job) ? "Subject" : "Dead letter"}</Th>
         {hasTypes && <Th className="max-narrow:hidden">Type</Th>}
         <Th className="max-narrow:hidden">
-          {isOfInstances(job) ? "Machine" : consumerHeading(items)}
+          {isInstanceJob(job) ? "Machine" : consumerHeading(items)}
         </Th>
         <Th>Outcome</Th>
         <Th className="max-narrow:hidden">Details</Th>
@@ -149,7 +155,7 @@ function ItemCells(props: { readonly item: Item; readonly job: Job; readonly has
   const { item, job, hasTypes } = props;
   const { ordinal, letterId, subject, machineId, consumer, eventType } = item;
   const why = itemDetails(item);
-  const { label, tone } = itemLook(item, job);
+  const { label, tone } = jobItemBadge(item, job);
   return (
     <>
       <Td end className="text-ink-3 max-narrow:hidden">

@@ -1,18 +1,18 @@
 import { cx } from "@/lib/cx.ts";
 import { formatCount } from "@/lib/format-number.ts";
-import { endedOf } from "@/lib/replay-outcomes.ts";
+import { countFinishedItems } from "@/lib/replay-outcomes.ts";
 import { Card, CardHeader } from "@/ui/card.tsx";
 import { Glyph } from "@/ui/glyph.tsx";
 import { Distribution } from "@/ui/meter.tsx";
 import { TONE_TEXT } from "@/ui/state-table.ts";
-import { type Job, sharesOf, stateLook } from "../job-words.ts";
+import { type Job, jobStatusBadge, sharesOf } from "../job-format.ts";
 
 /** The job's phase (preview, canary, run, done) and its item counts by status. */
 export function JobProgress({ job }: { readonly job: Job }) {
   return (
     <Card label="Progress" className="flex-none">
       <CardHeader
-        title={`${formatCount(endedOf(job))} of ${formatCount(job.letters)}`}
+        title={`${formatCount(countFinishedItems(job))} of ${formatCount(job.letters)}`}
         sub={`${percentOf(job)} %`}
       />
       <div className="px-3.5 py-3">
@@ -37,12 +37,12 @@ export function JobProgress({ job }: { readonly job: Job }) {
 }
 
 function percentOf(job: Job): number {
-  return job.letters === 0 ? 100 : Math.floor((endedOf(job) * 100) / job.letters);
+  return job.letters === 0 ? 100 : Math.floor((countFinishedItems(job) * 100) / job.letters);
 }
 
 function Phases({ job }: { readonly job: Job }) {
   const ended = job.state === "done" || job.state === "cancelled";
-  const look = stateLook(job);
+  const look = jobStatusBadge(job);
   const hasCanary = job.canary > 0;
   const phases = [
     { name: "Preview", isDone: true, isNow: false },

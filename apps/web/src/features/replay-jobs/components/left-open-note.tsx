@@ -2,13 +2,13 @@ import { useMutation } from "@tanstack/react-query";
 import { useRouter } from "next/navigation";
 import { formatPlural } from "@/lib/format-number.ts";
 import { paths } from "@/lib/paths.ts";
-import { NotDone } from "@/trpc/not-done.tsx";
+import { MutationErrorNote } from "@/trpc/mutation-error-note.tsx";
 import { useTRPC, useTRPCClient } from "@/trpc/react.tsx";
 import { useLiveQuery } from "@/trpc/use-live-query.ts";
 import { Button } from "@/ui/button.tsx";
 import { Note } from "@/ui/note.tsx";
-import { isOfInstances } from "../instance-job-words.ts";
-import type { Job } from "../job-words.ts";
+import { isInstanceJob } from "../instance-job-format.ts";
+import type { Job } from "../job-format.ts";
 
 const REFRESH_MS = 2_000;
 
@@ -19,7 +19,7 @@ export function LeftOpenNote({ job, mayRetry }: { readonly job: Job; readonly ma
   const trpc = useTRPC();
   const client = useTRPCClient();
   const router = useRouter();
-  const isInstances = isOfInstances(job);
+  const isInstances = isInstanceJob(job);
   const retry = useMutation({
     /** @returns the dry run's URL; null if nothing is left to retry */
     mutationFn: async (): Promise<string | null> => {
@@ -73,7 +73,11 @@ export function LeftOpenNote({ job, mayRetry }: { readonly job: Job; readonly ma
       A job does not retry its failures{job.state === "paused" && ", even if you resume it"}. Once
       the cause is fixed, retry in a new job, which starts with a dry run.
       {retry.error && (
-        <NotDone className="mt-2" title="They could not be selected." error={retry.error} />
+        <MutationErrorNote
+          className="mt-2"
+          title="They could not be selected."
+          error={retry.error}
+        />
       )}
     </Note>
   );

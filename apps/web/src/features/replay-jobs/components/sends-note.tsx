@@ -1,7 +1,7 @@
 import { formatPlural } from "@/lib/format-number.ts";
 import { Note } from "@/ui/note.tsx";
 import { Time } from "@/ui/time.tsx";
-import type { Job } from "../job-words.ts";
+import type { Job } from "../job-format.ts";
 
 /** For a job that sent imported messages, shows what it is waiting for, or their known outcome. */
 export function SendsNote({ job }: { readonly job: Job }) {

@@ -1,6 +1,6 @@
 import { cleanup, screen } from "@testing-library/react";
 import { afterEach, describe, expect, it } from "vitest";
-import { drawWithAnswers, refusal } from "@/trpc/testing/draw-with-answers.tsx";
+import { refusal, renderWithMockServer } from "@/trpc/testing/render-with-mock-server.tsx";
 import { InstancePreview } from "./instance-preview.tsx";
 
 const INSTANCE = {
@@ -23,7 +23,7 @@ describe("InstancePreview", () => {
     ["active", "an event"],
     ["done", "nothing"],
   ])("shows what an instance that is %s waits for", async (status, words) => {
-    drawWithAnswers(<InstancePreview machineId="order" subject="order-42" />, {
+    renderWithMockServer(<InstancePreview machineId="order" subject="order-42" />, {
       "instances.get": () => ({ ...INSTANCE, status }),
       "instances.history": () => ({ steps: [], more: false }),
     });
@@ -31,7 +31,7 @@ describe("InstancePreview", () => {
   });
 
   it("shows an error, not an empty list, when the steps cannot be loaded", async () => {
-    drawWithAnswers(<InstancePreview machineId="order" subject="order-42" />, {
+    renderWithMockServer(<InstancePreview machineId="order" subject="order-42" />, {
       "instances.get": () => INSTANCE,
       "instances.history": () => {
         throw refusal("INTERNAL_SERVER_ERROR", "the database did not answer");

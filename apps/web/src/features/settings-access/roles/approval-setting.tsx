@@ -1,5 +1,5 @@
 import { useMutation, useQuery } from "@tanstack/react-query";
-import { NotDone } from "@/trpc/not-done.tsx";
+import { MutationErrorNote } from "@/trpc/mutation-error-note.tsx";
 import { QueryView } from "@/trpc/query-view.tsx";
 import { useTRPC } from "@/trpc/react.tsx";
 import { Card, CardHeader } from "@/ui/card.tsx";
@@ -24,7 +24,9 @@ export function ApprovalSetting() {
               disabled={change.isPending}
               onChange={() => change.mutate({ required: !required })}
             />
-            {change.error && <NotDone title="The setting was not changed." error={change.error} />}
+            {change.error && (
+              <MutationErrorNote title="The setting was not changed." error={change.error} />
+            )}
           </div>
         )}
       </QueryView>

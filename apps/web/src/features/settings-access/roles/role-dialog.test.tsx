@@ -2,7 +2,7 @@ import { useQuery } from "@tanstack/react-query";
 import { act, cleanup, fireEvent, screen, waitFor } from "@testing-library/react";
 import { afterEach, beforeAll, describe, expect, it } from "vitest";
 import { useTRPC } from "@/trpc/react.tsx";
-import { drawWithAnswers } from "@/trpc/testing/draw-with-answers.tsx";
+import { renderWithMockServer } from "@/trpc/testing/render-with-mock-server.tsx";
 import { RoleDialog } from "./role-dialog.tsx";
 
 // jsdom does not implement modal dialogs.
@@ -33,7 +33,7 @@ describe("RoleDialog", () => {
       end = () => resolve([{ name: "viewer" }]);
     });
     let isFirst = true;
-    const { callsOf } = drawWithAnswers(<Page />, {
+    const { callsOf } = renderWithMockServer(<Page />, {
       "roles.list": () => {
         if (!isFirst) return [{ name: "viewer" }, { name: "clerk" }];
         isFirst = false;

@@ -2,8 +2,8 @@
 
 import { useMutation, useQuery } from "@tanstack/react-query";
 import { type FormEvent, useState } from "react";
-import { cutWords } from "@/lib/cut-words.ts";
 import { sourceEntry, sourcesAmong } from "@/lib/role-scope.ts";
+import { truncatedListText } from "@/lib/truncated-list-text.ts";
 import { messageOf } from "@/trpc/query-view.tsx";
 import { type RouterInputs, useTRPC } from "@/trpc/react.tsx";
 import { useReadAgain } from "@/trpc/read-again.ts";
@@ -11,7 +11,7 @@ import { Button } from "@/ui/button.tsx";
 import { Dialog } from "@/ui/dialog.tsx";
 import { Checkbox, TextField } from "@/ui/field.tsx";
 import { Note } from "@/ui/note.tsx";
-import { ALL_PERMISSIONS, PERMISSION_WORDS } from "./permission-words.ts";
+import { ALL_PERMISSIONS, PERMISSION_LABELS } from "./permission-labels.ts";
 import type { RoleRow } from "./role-row.ts";
 
 type Permissions = NonNullable<RouterInputs["roles"]["save"]["permissions"]>;
@@ -81,7 +81,7 @@ function RoleForm(props: { readonly role: RoleRow | undefined; readonly onClose:
       <Boxes
         legend="Permissions"
         name="permission"
-        boxes={ALL_PERMISSIONS.map((each) => ({ value: each, words: PERMISSION_WORDS[each] }))}
+        boxes={ALL_PERMISSIONS.map((each) => ({ value: each, words: PERMISSION_LABELS[each] }))}
         checked={role?.permissions ?? ["view"]}
       />
       <fieldset className="flex flex-col gap-2">
@@ -102,7 +102,7 @@ function RoleForm(props: { readonly role: RoleRow | undefined; readonly onClose:
         {isLimited && known !== undefined && known.count > known.machines.length && (
           <p className="text-12 text-ink-3">
             Only{" "}
-            {cutWords({
+            {truncatedListText({
               which: "first",
               shown: known.machines.length,
               of: known.count,

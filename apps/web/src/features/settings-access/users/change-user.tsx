@@ -9,8 +9,8 @@ import { Button } from "@/ui/button.tsx";
 import { Dialog } from "@/ui/dialog.tsx";
 import { Note } from "@/ui/note.tsx";
 import { LabelledSelect } from "../components/labelled-select.tsx";
-import { useSignInWays } from "../use-sign-in-ways.ts";
-import { disablingWords } from "./disabling-words.ts";
+import { useSignInMethods } from "../use-sign-in-methods.ts";
+import { describeDisablingUser } from "./describe-disabling-user.ts";
 import { OneTimeLink } from "./one-time-link.tsx";
 import type { UserRow } from "./user-row.ts";
 
@@ -34,7 +34,7 @@ function Changes({ user, onClose }: { readonly user: UserRow; readonly onClose: 
   const [token, setToken] = useState<string>();
   const { setRole, change, reset, error, isPending } = useChanges(onClose, setToken);
   const { id } = user;
-  const ways = useSignInWays();
+  const ways = useSignInMethods();
   if (token !== undefined) {
     return <OneTimeLink token={token} days={user.state === "invited" ? 7 : 1} onClose={onClose} />;
   }
@@ -54,7 +54,7 @@ function Changes({ user, onClose }: { readonly user: UserRow; readonly onClose: 
       {!ways?.isSsoOnly && user.state !== "disabled" && (
         <Row
           title="Password"
-          says={
+          description={
             user.hasPassword
               ? "Invalidates the password and ends all sessions now; a one-time link sets a new one"
               : "Ends all sessions now; a one-time link sets a password"
@@ -68,13 +68,13 @@ function Changes({ user, onClose }: { readonly user: UserRow; readonly onClose: 
       {!ways?.isSsoOnly && user.hasSecondFactor && (
         <Row
           title="Second factor"
-          says="If it is lost: the password alone works until the user sets up a new one"
+          description="If it is lost: the password alone works until the user sets up a new one"
         >
           {button("removeSecondFactor", "Remove")}
         </Row>
       )}
       {user.sessions > 0 && (
-        <Row title="Sessions" says="Signs the user out everywhere; they can sign in again">
+        <Row title="Sessions" description="Signs the user out everywhere; they can sign in again">
           {button(
             "endSessions",
             user.sessions === 1 ? "End 1 session" : `End ${user.sessions} sessions`,
@@ -83,7 +83,7 @@ function Changes({ user, onClose }: { readonly user: UserRow; readonly onClose: 
       )}
       <Row
         title="Access"
-        says={user.state === "disabled" ? "Cannot sign in" : disablingWords(user)}
+        description={user.state === "disabled" ? "Cannot sign in" : describeDisablingUser(user)}
       >
         {user.state === "disabled"
           ? button("enable", "Enable")
@@ -108,7 +108,10 @@ function RoleRow(props: {
   const [role, setRole] = useState(props.user.role ?? "");
   const names = roles.data?.map(({ name }) => name) ?? [];
   return (
-    <Row title="Role" says={roles.data?.find(({ name }) => name === role)?.description ?? ""}>
+    <Row
+      title="Role"
+      description={roles.data?.find(({ name }) => name === role)?.description ?? ""}
+    >
       <LabelledSelect hideLabel label="Role of this user" value={role} onChange={setRole}>
         {[...new Set([...names, role])].map((name) => (
           <option key={name} value={name}>
@@ -129,14 +132,14 @@ function RoleRow(props: {
 
 function Row(props: {
   readonly title: string;
-  readonly says: string;
+  readonly description: string;
   readonly children: ReactNode;
 }) {
   return (
     <div className="flex items-center gap-3 border-line py-3 not-first:border-t">
       <div className="min-w-0 flex-1">
         <b className="block text-12 font-strong">{props.title}</b>
-        <span className="text-12 text-ink-3">{props.says}</span>
+        <span className="text-12 text-ink-3">{props.description}</span>
       </div>
       <div className="flex flex-none items-end gap-2">{props.children}</div>
     </div>

@@ -1,6 +1,6 @@
 import { act, cleanup, fireEvent, screen, waitFor } from "@testing-library/react";
 import { afterEach, beforeAll, describe, expect, it } from "vitest";
-import { drawWithAnswers } from "@/trpc/testing/draw-with-answers.tsx";
+import { renderWithMockServer } from "@/trpc/testing/render-with-mock-server.tsx";
 import { InviteUser } from "./invite-user.tsx";
 
 // jsdom does not implement modal dialogs.
@@ -23,7 +23,7 @@ describe("InviteUser", () => {
     const invited = new Promise<{ readonly token: string }>((resolve) => {
       end = () => resolve({ token: "of-somebody-before" });
     });
-    const { draw, callsOf } = drawWithAnswers(invite(true), {
+    const { draw, callsOf } = renderWithMockServer(invite(true), {
       "roles.list": () => [],
       "users.invite": () => invited,
     });

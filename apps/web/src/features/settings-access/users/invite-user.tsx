@@ -10,7 +10,7 @@ import { Dialog } from "@/ui/dialog.tsx";
 import { TextField } from "@/ui/field.tsx";
 import { Note } from "@/ui/note.tsx";
 import { LabelledSelect } from "../components/labelled-select.tsx";
-import { useSignInWays } from "../use-sign-in-ways.ts";
+import { useSignInMethods } from "../use-sign-in-methods.ts";
 import { OneTimeLink } from "./one-time-link.tsx";
 
 /** Adds a user and shows their one-time link. */
@@ -39,7 +39,7 @@ function InviteForm({ onDone }: { readonly onDone: (token: string) => void }) {
   const trpc = useTRPC();
   const refresh = useReadAgain(trpc.users.list.queryFilter());
   const roles = useQuery(trpc.roles.list.queryOptions());
-  const ways = useSignInWays();
+  const ways = useSignInMethods();
   const invite = useMutation(
     trpc.users.invite.mutationOptions({
       onSuccess: ({ token }) => refresh().then(() => onDone(token)),

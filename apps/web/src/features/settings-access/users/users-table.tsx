@@ -2,7 +2,7 @@ import { Button } from "@/ui/button.tsx";
 import { Chip } from "@/ui/chip.tsx";
 import { Table, TableHead, Td, Th, Tr } from "@/ui/table.tsx";
 import { Time } from "@/ui/time.tsx";
-import { useSignInWays } from "../use-sign-in-ways.ts";
+import { useSignInMethods } from "../use-sign-in-methods.ts";
 import type { UserRow } from "./user-row.ts";
 
 const STATES = {
@@ -41,7 +41,7 @@ export function UsersTable(props: {
 
 function UserCells({ user, onChange }: { readonly user: UserRow; readonly onChange: () => void }) {
   const state = STATES[user.state];
-  const isSsoOnly = useSignInWays()?.isSsoOnly === true;
+  const isSsoOnly = useSignInMethods()?.isSsoOnly === true;
   const none = user.state === "active" && !isSsoOnly ? "password reset pending" : "nothing yet";
   const unused = user.hasPassword ? "password (turned off)" : none;
   return (

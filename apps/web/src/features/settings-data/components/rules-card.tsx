@@ -6,7 +6,7 @@ import { EmptyState } from "@/ui/empty-state.tsx";
 import { ScrollArea } from "@/ui/scroll-area.tsx";
 import { Table, TableHead, Td, Th, Tr } from "@/ui/table.tsx";
 import { Time } from "@/ui/time.tsx";
-import { wordsOfRule } from "../redaction-words.ts";
+import { describeRedactionRule } from "../describe-redaction-rule.ts";
 
 type Rules = RouterOutputs["settings"]["redactionRules"];
 
@@ -59,7 +59,7 @@ function RulesTable({ rules }: { readonly rules: Rules }) {
 }
 
 function RuleRow({ rule }: { readonly rule: Rules[number] }) {
-  const { names, leftAlone, values } = wordsOfRule(rule.settings);
+  const { names, exempt, values } = describeRedactionRule(rule.settings);
   return (
     <Tr>
       <Td className="font-strong">{rule.project}</Td>
@@ -67,7 +67,7 @@ function RuleRow({ rule }: { readonly rule: Rules[number] }) {
         {rule.machineId ?? "no machine"}
       </Td>
       <Td>{names}</Td>
-      <Td>{leftAlone || <span className="text-ink-3">none</span>}</Td>
+      <Td>{exempt || <span className="text-ink-3">none</span>}</Td>
       <Td>{values}</Td>
       <Td end className="text-ink-3">
         <Time at={rule.registeredAt} />

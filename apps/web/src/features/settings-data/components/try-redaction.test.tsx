@@ -1,6 +1,10 @@
 import { cleanup, fireEvent, screen } from "@testing-library/react";
 import { afterEach, describe, expect, it } from "vitest";
-import { drawWithAnswers, refusal, SILENCE } from "@/trpc/testing/draw-with-answers.tsx";
+import {
+  NEVER_RESPONDS,
+  refusal,
+  renderWithMockServer,
+} from "@/trpc/testing/render-with-mock-server.tsx";
 import { TryRedaction } from "./try-redaction.tsx";
 
 const PATH = "settings.previewRedaction";
@@ -18,9 +22,9 @@ afterEach(cleanup);
 
 describe("TryRedaction", () => {
   it("sends a request only on click, and only one at a time", async () => {
-    const { callsOf } = drawWithAnswers(<TryRedaction />, {
+    const { callsOf } = renderWithMockServer(<TryRedaction />, {
       ...RULES,
-      [PATH]: () => SILENCE,
+      [PATH]: () => NEVER_RESPONDS,
     });
     expect(screen.getByText("No preview yet.")).toBeDefined();
     expect(callsOf(PATH)).toEqual([]);
@@ -37,7 +41,7 @@ describe("TryRedaction", () => {
   ] as const)(
     "shows the error instead of reporting that nothing is masked: %s",
     async (code, why) => {
-      drawWithAnswers(<TryRedaction />, {
+      renderWithMockServer(<TryRedaction />, {
         ...RULES,
         [PATH]: () => {
           throw refusal(code, why);
@@ -52,7 +56,7 @@ describe("TryRedaction", () => {
 
   it("lists each masked field with its reason, or reports that there are none", async () => {
     const answers = [preview([{ path: "/email", by: "key" }]), preview([])];
-    drawWithAnswers(<TryRedaction />, { ...RULES, [PATH]: () => answers.shift() });
+    renderWithMockServer(<TryRedaction />, { ...RULES, [PATH]: () => answers.shift() });
     fireEvent.click(show());
     await screen.findByText("/email");
     expect(screen.getByText("by its name")).toBeDefined();
@@ -64,7 +68,7 @@ describe("TryRedaction", () => {
   });
 
   it("previews with the selected rules: typed, shared or a machine's", async () => {
-    const { callsOf } = drawWithAnswers(<TryRedaction />, {
+    const { callsOf } = renderWithMockServer(<TryRedaction />, {
       ...RULES,
       [PATH]: () => preview([]),
     });

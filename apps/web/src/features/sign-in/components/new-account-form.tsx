@@ -19,13 +19,13 @@ export function NewAccountForm(props: {
   /** The submit button's label. */
   readonly verb: string;
   /** Creates the account and signs in. May return the URL to open next. */
-  readonly make: (account: NewAccount) => Promise<unknown>;
+  readonly create: (account: NewAccount) => Promise<unknown>;
   readonly isPasswordless?: boolean;
   readonly children?: ReactNode;
 }) {
-  const { title, lead, verb, make, children } = props;
+  const { title, lead, verb, create, children } = props;
   const attempt = useMutation({
-    mutationFn: make,
+    mutationFn: create,
     onSuccess: (next) => window.location.assign(typeof next === "string" ? next : "/"),
   });
   const submit = (event: FormEvent<HTMLFormElement>) => {

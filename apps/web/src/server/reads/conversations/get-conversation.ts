@@ -8,7 +8,7 @@ import { EnvelopeNotFoundError } from "../errors.ts";
 /** A pending delivery to a machine or relay. */
 export interface WaitingDelivery {
   /**
-   * The event's id, or its `namesakeRef` if another event in the conversation shares the id. The same applies to
+   * The event's id, or its `disambiguatedEventRef` if another event in the conversation shares the id. The same applies to
    * `envelopeId` below.
    */
   readonly eventId: string;

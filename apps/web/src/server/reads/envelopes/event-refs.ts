@@ -1,5 +1,5 @@
 import type { PrismaClient } from "@sagascope/database";
-import { namesakeRef } from "../../../lib/event-ref.ts";
+import { disambiguatedEventRef } from "../../../lib/event-ref.ts";
 
 const FIND_NAMESAKES = `
   SELECT e.seq::text, firsts.own::text FROM sagascope.event e
@@ -13,7 +13,7 @@ interface Recorded {
   readonly seq: bigint | string;
 }
 
-/** Returns the reference by which the conversation page selects each of these events; see `namesakeRef`. */
+/** Returns the reference by which the conversation page selects each of these events; see `disambiguatedEventRef`. */
 export async function readEventRefs(
   prisma: PrismaClient,
   events: readonly Recorded[],
@@ -26,6 +26,6 @@ export async function readEventRefs(
   const firsts = new Map(rows.map(({ seq, own }) => [seq, own]));
   return ({ id, seq }) => {
     const first = firsts.get(String(seq));
-    return first === undefined ? id : namesakeRef(id, first);
+    return first === undefined ? id : disambiguatedEventRef(id, first);
   };
 }

@@ -1,7 +1,7 @@
 import { causeSeqOf, isEventOfLetter, isOnlyCandidate } from "@sagascope/core/internal";
 import { stringifyTagged } from "@sagascope/core/internal/json-text";
 import type { Prisma, PrismaClient } from "@sagascope/database";
-import { parseNamesakeRef } from "../../../lib/event-ref.ts";
+import { parseDisambiguatedEventRef } from "../../../lib/event-ref.ts";
 import { type ConsumptionView, listConsumptions } from "../conversations/list-consumptions.ts";
 import { EnvelopeNotFoundError } from "../errors.ts";
 import { nameObserved } from "../observers/name-observed.ts";
@@ -94,7 +94,7 @@ async function findEvent(
       omit: { envelope: true },
       orderBy: { seq: "asc" },
     });
-  const namesake = parseNamesakeRef(ref);
+  const namesake = parseDisambiguatedEventRef(ref);
   return (
     (correlationId === undefined ? null : await first({ id: ref, correlationId })) ??
     (namesake && (await first({ id: namesake.id, seq: BigInt(namesake.seq) }))) ??
@@ -103,7 +103,7 @@ async function findEvent(
 }
 
 /**
- * @param id - an event's id, or a `namesakeRef`
+ * @param id - an event's id, or a `disambiguatedEventRef`
  * @throws {EnvelopeNotFoundError}
  */
 export async function getEnvelope(

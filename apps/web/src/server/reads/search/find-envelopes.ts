@@ -1,5 +1,5 @@
 import type { PrismaClient } from "@sagascope/database";
-import { namesakeRef } from "@/lib/event-ref.ts";
+import { disambiguatedEventRef } from "@/lib/event-ref.ts";
 import { paths } from "@/lib/paths.ts";
 import { readEventRefs } from "../envelopes/event-refs.ts";
 import type { SearchHit } from "./search-hit.ts";
@@ -42,7 +42,7 @@ export async function findEnvelopes(
     id:
       events.findIndex(({ id }) => id === event.id) === at
         ? event.id
-        : namesakeRef(event.id, String(event.seq)),
+        : disambiguatedEventRef(event.id, String(event.seq)),
     title: event.type,
     subtitle: `${event.id}, ${event.subject}`,
     href: hrefOf(event),

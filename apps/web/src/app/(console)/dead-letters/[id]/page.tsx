@@ -1,6 +1,6 @@
 import type { Metadata } from "next";
 import { Page } from "@/features/shell/page.tsx";
-import { cutMiddle } from "@/lib/cut-middle.ts";
+import { elideMiddle } from "@/lib/elide-middle.ts";
 import { decodeSegment, paths } from "@/lib/paths.ts";
 import { LetterView } from "./letter-view.tsx";
 
@@ -11,7 +11,7 @@ export default async function DeadLetter({ params }: PageProps<"/dead-letters/[i
   return (
     <Page
       layout="fit"
-      crumbs={[{ label: "Dead letters", href: paths.deadLetters() }, { label: cutMiddle(id) }]}
+      crumbs={[{ label: "Dead letters", href: paths.deadLetters() }, { label: elideMiddle(id) }]}
     >
       <LetterView id={id} />
     </Page>

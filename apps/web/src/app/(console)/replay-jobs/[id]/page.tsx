@@ -1,7 +1,7 @@
 import type { Metadata } from "next";
 import { JobPage } from "@/features/replay-jobs/job-page.tsx";
 import { Page } from "@/features/shell/page.tsx";
-import { cutMiddle } from "@/lib/cut-middle.ts";
+import { elideMiddle } from "@/lib/elide-middle.ts";
 import { decodeSegment, paths } from "@/lib/paths.ts";
 
 export const metadata: Metadata = { title: "Replay job" };
@@ -11,7 +11,7 @@ export default async function ReplayJob({ params }: PageProps<"/replay-jobs/[id]
   return (
     <Page
       layout="fit"
-      crumbs={[{ label: "Replay jobs", href: paths.replayJobs() }, { label: cutMiddle(id) }]}
+      crumbs={[{ label: "Replay jobs", href: paths.replayJobs() }, { label: elideMiddle(id) }]}
     >
       <JobPage id={id} />
     </Page>

@@ -7,7 +7,7 @@ import {
   segmentsOf,
 } from "../../../../lib/geometry.ts";
 import type { ChartLayout } from "../chart-layout.ts";
-import { fixedWords } from "../fixed-words.ts";
+import { reservedAreas } from "../reserved-areas.ts";
 
 /** Allows boxes to touch without counting as overlapping. */
 const TOLERANCE = 0.5;
@@ -16,7 +16,7 @@ const TOLERANCE = 0.5;
  * Describes every defect in a layout: overlapping states or labels, arrows that cross them or are diagonal, states
  * outside their containers, arrows that miss their source or target, and anything outside the drawing.
  */
-export function faultsOf(layout: ChartLayout): readonly string[] {
+export function findLayoutFaults(layout: ChartLayout): readonly string[] {
   return [
     ...collisions(layout),
     ...reservedAreaOverlaps(layout),
@@ -28,7 +28,7 @@ export function faultsOf(layout: ChartLayout): readonly string[] {
 
 /** Finds labels that overlap titles or timer pills, and titles that are overlapped or crossed by an arrow. */
 function reservedAreaOverlaps(layout: ChartLayout): readonly string[] {
-  const { titles: titleAreas, pills } = fixedWords(layout);
+  const { titles: titleAreas, pills } = reservedAreas(layout);
   const labels = layout.edges.flatMap(({ id, label }) =>
     label ? [{ name: `label ${label.lines.join(" ")} of ${id}`, box: label.box }] : [],
   );

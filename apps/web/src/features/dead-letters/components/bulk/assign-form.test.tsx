@@ -1,7 +1,7 @@
 import { cleanup, fireEvent, screen } from "@testing-library/react";
 import { afterEach, describe, expect, it } from "vitest";
-import { drawWithAnswers } from "@/trpc/testing/draw-with-answers.tsx";
-import type { Selection } from "../../bulk-words.ts";
+import { renderWithMockServer } from "@/trpc/testing/render-with-mock-server.tsx";
+import type { Selection } from "../../bulk-format.ts";
 import { AssignForm } from "./assign-form.tsx";
 
 const SELECTION = {
@@ -24,9 +24,12 @@ afterEach(cleanup);
 
 describe("AssignForm", () => {
   it("confirms the saved assignee rather than the text being typed, and does not submit twice", async () => {
-    const { callsOf } = drawWithAnswers(<AssignForm selection={SELECTION} onClose={() => {}} />, {
-      "deadLetters.assignSelection": () => ["cause-1", "cause-2"],
-    });
+    const { callsOf } = renderWithMockServer(
+      <AssignForm selection={SELECTION} onClose={() => {}} />,
+      {
+        "deadLetters.assignSelection": () => ["cause-1", "cause-2"],
+      },
+    );
     const who = screen.getByRole("textbox", { name: /Assignee/ });
     const button = screen.getByRole<HTMLButtonElement>("button", { name: "Assign causes" });
     fireEvent.change(who, { target: { value: "Mara" } });

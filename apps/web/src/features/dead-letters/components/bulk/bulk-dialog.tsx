@@ -3,7 +3,7 @@ import { isNotFound, QueryView } from "@/trpc/query-view.tsx";
 import { useTRPC } from "@/trpc/react.tsx";
 import { Dialog } from "@/ui/dialog.tsx";
 import { EmptyState } from "@/ui/empty-state.tsx";
-import { type Selection, titleWords } from "../../bulk-words.ts";
+import { bulkDialogTitle, type Selection } from "../../bulk-format.ts";
 import { ArchiveForm } from "./archive-form.tsx";
 import { AssignForm } from "./assign-form.tsx";
 import { ReplayManyForm } from "./replay-many-form.tsx";
@@ -25,7 +25,7 @@ export function BulkDialog(props: {
   const query = useQuery(
     trpc.replayJobs.selection.queryOptions({ id }, { staleTime: Number.POSITIVE_INFINITY }),
   );
-  const title = query.data ? titleWords(query.data) : "Selection";
+  const title = query.data ? bulkDialogTitle(query.data) : "Selection";
   const isWide = query.data?.purpose === "replay";
   return (
     <Dialog

@@ -2,7 +2,7 @@ import { formatPlural } from "@/lib/format-number.ts";
 import { TYPED_ABOVE } from "@/lib/job-start.ts";
 import { TextField } from "@/ui/field.tsx";
 import { ReasonField } from "@/ui/reason-field.tsx";
-import type { Selection } from "../../bulk-words.ts";
+import type { Selection } from "../../bulk-format.ts";
 
 type Consent = Readonly<Record<"reason" | "typed", string>>;
 

@@ -1,5 +1,5 @@
 import type { ReactNode } from "react";
-import { NotDone } from "@/trpc/not-done.tsx";
+import { MutationErrorNote } from "@/trpc/mutation-error-note.tsx";
 import { Button } from "@/ui/button.tsx";
 
 /** The last error, the reason why confirming is disabled, and the cancel and confirm buttons. */
@@ -14,7 +14,7 @@ export function DialogFoot(props: {
   return (
     <footer className="flex-none border-t border-line px-5 py-3">
       {error !== null && error !== undefined && (
-        <NotDone className="mb-2.5" title="The request was rejected." error={error} />
+        <MutationErrorNote className="mb-2.5" title="The request was rejected." error={error} />
       )}
       <div className="flex flex-wrap items-center gap-2.5">
         <span className="min-w-0 flex-1 text-12 leading-4 text-ink-3 max-narrow:basis-full">

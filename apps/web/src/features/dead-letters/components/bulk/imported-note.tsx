@@ -1,5 +1,5 @@
 import { Note } from "@/ui/note.tsx";
-import type { Selection } from "../../bulk-words.ts";
+import type { Selection } from "../../bulk-format.ts";
 
 /** Warns about the limits of a bulk replay if the selection contains imported messages. */
 export function ImportedNote({ kinds }: Pick<Selection, "kinds">) {

@@ -3,20 +3,25 @@ import Link from "next/link";
 import { useRouter } from "next/navigation";
 import { useState } from "react";
 import { formatDuration } from "@/lib/format-duration.ts";
-import { numbersOf } from "@/lib/job-start.ts";
+import { parseJobPacing } from "@/lib/job-start.ts";
 import { paths } from "@/lib/paths.ts";
 import { useTRPC } from "@/trpc/react.tsx";
 import { useApproval } from "@/trpc/use-approval.ts";
-import { useMay } from "@/trpc/use-me.ts";
+import { useHasPermission } from "@/trpc/use-me.ts";
 import { Button } from "@/ui/button.tsx";
 import { Checkbox, TextField } from "@/ui/field.tsx";
 import { Note } from "@/ui/note.tsx";
 import { DEFAULT_PACE, PaceFields } from "@/ui/pace-fields.tsx";
-import { bulkObstacle, buttonWords, commandWords, type Job } from "../../bulk-words.ts";
-import { useRehearsal } from "../../use-rehearsal.ts";
+import {
+  bulkButtonLabel,
+  bulkDisabledReason,
+  bulkReplayCliCommand,
+  type Job,
+} from "../../bulk-format.ts";
+import { useBulkDryRun } from "../../use-bulk-dry-run.ts";
+import { BulkDryRunPane } from "./bulk-dry-run-pane.tsx";
 import { ConsentFields } from "./consent-fields.tsx";
 import { DialogFoot } from "./dialog-foot.tsx";
-import { RehearsalPane } from "./rehearsal-pane.tsx";
 import { SelectionFacts } from "./selection-facts.tsx";
 import type { BulkFormProps } from "./selection-form.tsx";
 
@@ -26,8 +31,8 @@ const SECOND_MS = 1_000;
 export function ReplayManyForm({ selection, onClose }: BulkFormProps) {
   const trpc = useTRPC();
   const router = useRouter();
-  const mayDryRun = useMay("dryRun");
-  const mayReplay = useMay("replay");
+  const mayDryRun = useHasPermission("dryRun");
+  const mayReplay = useHasPermission("replay");
   const [typedPace, setPace] = useState(DEFAULT_PACE);
   const [canaryWait, setCanaryWait] = useState("30");
   // A large or varied selection does not list all of its kinds.
@@ -44,7 +49,7 @@ export function ReplayManyForm({ selection, onClose }: BulkFormProps) {
   const [chosenForce, setForce] = useState<boolean>();
   const force = chosenForce ?? origin.data?.force ?? false;
   const [consent, setConsent] = useState({ reason: "", typed: "" });
-  const { rehearsal, running, error, rehearse } = useRehearsal(selection, {
+  const { dryRunJob, running, error, rehearse } = useBulkDryRun(selection, {
     force,
     isWanted: mayDryRun && !origin.isLoading,
   });
@@ -55,19 +60,19 @@ export function ReplayManyForm({ selection, onClose }: BulkFormProps) {
       onError: approval.onError,
     }),
   );
-  const numbers = numbersOf(pace);
+  const numbers = parseJobPacing(pace);
   const obstacle =
     running !== undefined
       ? "This selection is already being replayed."
-      : bulkObstacle({
+      : bulkDisabledReason({
           selection,
           ...consent,
-          rehearsal,
+          dryRunJob,
           numbersFit: numbers !== undefined,
           isPending: start.isPending || start.isSuccess,
         });
   const { id: selectionId, hash, letters } = selection;
-  const command = commandWords(selection, pace);
+  const command = bulkReplayCliCommand(selection, pace);
   return (
     <>
       <div className="grid min-h-0 flex-1 grid-cols-1 overflow-y-auto narrow:grid-cols-2">
@@ -111,9 +116,9 @@ export function ReplayManyForm({ selection, onClose }: BulkFormProps) {
             </Note>
           )}
         </div>
-        <RehearsalPane
+        <BulkDryRunPane
           selection={selection}
-          rehearsal={rehearsal}
+          dryRunJob={dryRunJob}
           error={error}
           onAgain={() => rehearse(force)}
         />
@@ -146,7 +151,7 @@ export function ReplayManyForm({ selection, onClose }: BulkFormProps) {
               })
             }
           >
-            {approval.label ?? buttonWords(selection)}
+            {approval.label ?? bulkButtonLabel(selection)}
           </Button>
         )}
       </DialogFoot>

@@ -3,13 +3,13 @@ import { KeyValues } from "@/ui/card.tsx";
 import { IdText } from "@/ui/id-text.tsx";
 import { Note } from "@/ui/note.tsx";
 import { Time } from "@/ui/time.tsx";
-import { leftOutWords, type Selection } from "../../bulk-words.ts";
-import { splitTitle } from "../../letter-words.ts";
+import { describeLeftOut, type Selection } from "../../bulk-format.ts";
+import { splitTitle } from "../../letter-format.ts";
 
 /** The selection's size, cut-off time and members. The action applies to exactly these dead letters. */
 export function SelectionFacts({ selection }: { readonly selection: Selection }) {
   const { letters, subjects, cutOffAt, hash, leftOut } = selection;
-  const left = leftOutWords(leftOut);
+  const left = describeLeftOut(leftOut);
   return (
     <>
       <KeyValues

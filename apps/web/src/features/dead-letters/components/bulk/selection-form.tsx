@@ -1,6 +1,6 @@
 import { type ComponentProps, type ReactNode, useState } from "react";
 import { Button } from "@/ui/button.tsx";
-import { bulkObstacle, buttonWords, type Selection } from "../../bulk-words.ts";
+import { bulkButtonLabel, bulkDisabledReason, type Selection } from "../../bulk-format.ts";
 import { ConsentFields } from "./consent-fields.tsx";
 import { DialogFoot } from "./dialog-foot.tsx";
 import { SelectionFacts, SelectionKinds } from "./selection-facts.tsx";
@@ -24,10 +24,10 @@ interface SelectionFormProps extends BulkFormProps {
 export function SelectionForm(props: SelectionFormProps) {
   const { selection, isPending, button } = props;
   const [consent, setConsent] = useState({ reason: "", typed: "" });
-  const obstacle = bulkObstacle({
+  const obstacle = bulkDisabledReason({
     selection,
     ...consent,
-    rehearsal: undefined,
+    dryRunJob: undefined,
     numbersFit: true,
     isPending,
   });
@@ -49,7 +49,7 @@ export function SelectionForm(props: SelectionFormProps) {
           disabled={obstacle !== undefined || button.disabled}
           onClick={() => props.onConfirm(input)}
         >
-          {button.children ?? buttonWords(selection)}
+          {button.children ?? bulkButtonLabel(selection)}
         </Button>
       </DialogFoot>
     </>

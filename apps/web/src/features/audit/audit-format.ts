@@ -1,0 +1,168 @@
+import { formatPlural } from "@/lib/format-number.ts";
+import { paths } from "@/lib/paths.ts";
+import type { RouterOutputs } from "@/trpc/react.tsx";
+
+export type AuditRow = RouterOutputs["audit"]["list"]["rows"][number];
+/** The result of verifying the audit log's hash chain. */
+export type Verification = RouterOutputs["audit"]["verification"];
+
+const ACTIONS: Readonly<Record<string, string>> = {
+  "alerts.channel": "edit an alert channel",
+  "alerts.rule": "edit an alert rule",
+  "alerts.test": "test an alert channel",
+  approval: "second-person approval",
+  "asyncapi.forget": "delete a document",
+  "asyncapi.import": "import a document",
+  "asyncapi.public": "change document visibility",
+  "audit.check": "verify the audit log",
+  cancel: "terminate",
+  "client.cancel": "cancel through the client API",
+  "client.send": "send an event through the client API",
+  "client.start": "start through the client API",
+  compensate: "cancel and compensate",
+  erase: "erase a customer",
+  "feed forget": "delete a feed",
+  "feed move": "move a feed",
+  replay: "replay",
+  "replay-job": "run a bulk job",
+  reseal: "reseal",
+  "accept-key-loss": "accept the loss of a seal key",
+  resolve: "resolve",
+  "role.remove": "remove a role",
+  "role.save": "save a role",
+  "schedule pause": "pause a schedule",
+  "schedule resume": "resume a schedule",
+  "schedule run": "run a schedule now",
+  "scheduled cancel": "cancel a scheduled event",
+  start: "start an instance",
+  "token create": "create a token",
+  "token revoke": "revoke a token",
+  unseal: "see masked fields",
+  "user.accept_invitation": "accept an invitation",
+  "user.add_second_factor": "add a second factor",
+  "user.change_password": "change a password",
+  "user.change_role": "change a user's role",
+  "user.create_first_admin": "create the first admin",
+  "user.disable": "disable a user",
+  "user.enable": "enable a user",
+  "user.end_sessions": "end sessions",
+  "user.flag_unverified_identity": "flag an unverified identity",
+  "user.invite": "invite a user",
+  "user.remove_second_factor": "remove a second factor",
+  "user.remove_unproven_password": "remove an unverified password",
+  "user.remove_unverified_identity": "unlink an unverified identity",
+  "user.renew_recovery_codes": "renew recovery codes",
+  "user.reset_password": "reset a password",
+  "user.review": "review accounts",
+  "user.set_password": "set a password from a link",
+  "user.sign_in": "sign in",
+  "view.unshare": "delete a shared view",
+  "worker hand-back": "release leases",
+};
+
+/** Falls back to the raw name for an action that this version does not know. */
+export function auditActionLabel(action: string): string {
+  return ACTIONS[action] ?? action;
+}
+
+const LETTER_TARGET = /^dead letter (.+)$/;
+const JOB_TARGET = /^replay job (.+)$/;
+const ERASURE_TARGET = /^erasure (.+)$/;
+const NAMED_TARGET = /^([a-z_]+):(.+)$/;
+const CALL_TARGET = /^(service call|approval) (.+)$/;
+
+/** A row's target, with a link if the console has a page for it. */
+export function describeAuditTarget(row: Pick<AuditRow, "target" | "targetEmail" | "detail">): {
+  readonly kind: string;
+  readonly name: string;
+  readonly href: string | undefined;
+} {
+  const jobId = JOB_TARGET.exec(row.target)?.[1];
+  if (jobId !== undefined) return { kind: "replay job", name: jobId, href: paths.replayJob(jobId) };
+  const erasureId = ERASURE_TARGET.exec(row.target)?.[1];
+  if (erasureId !== undefined)
+    return { kind: "erasure", name: erasureId, href: paths.erasure(erasureId) };
+  if (row.targetEmail !== undefined) return { kind: "", name: row.targetEmail, href: undefined };
+  const { name: tokenName } = (row.detail.value ?? {}) as Readonly<Record<string, unknown>>;
+  if (row.target.startsWith("token ") && typeof tokenName === "string")
+    return { kind: "", name: `token ${tokenName}`, href: undefined };
+  const letterId = LETTER_TARGET.exec(row.target)?.[1];
+  if (letterId === undefined) {
+    const [, kind = "", name = row.target] =
+      NAMED_TARGET.exec(row.target) ?? CALL_TARGET.exec(row.target) ?? [];
+    return { kind, name, href: undefined };
+  }
+  const detail = row.detail.value as { readonly subject?: unknown } | null;
+  const subject = typeof detail?.subject === "string" ? ` of ${detail.subject}` : "";
+  return { kind: `dead letter${subject}`, name: letterId, href: paths.deadLetter(letterId) };
+}
+
+/** An outcome's label and colour. */
+export function describeAuditOutcome(
+  outcome: string,
+  row?: Pick<AuditRow, "action" | "detail">,
+): {
+  readonly words: string;
+  readonly tone: "green" | "red" | "amber" | "plain";
+} {
+  // Only an imported message's entry has the digest of what was sent.
+  const isDelivery =
+    (row?.detail.value as { readonly sha256?: unknown } | null)?.sha256 !== undefined;
+  if (outcome === "processed" && isDelivery)
+    return { words: row?.action === "put-back" ? "put back" : "sent", tone: "plain" };
+  switch (outcome) {
+    case "processed":
+    case "resolved":
+      return { words: outcome, tone: "green" };
+    case "whole":
+      return { words: "intact", tone: "green" };
+    case "dead_lettered":
+      return { words: "failed again", tone: "red" };
+    case "broken":
+      return { words: "broken", tone: "red" };
+    case "refused":
+    case "failed":
+      return { words: outcome, tone: "red" };
+    case "limit reached":
+      return { words: outcome, tone: "amber" };
+    case "retrying":
+      return { words: "retrying", tone: "plain" };
+    case "ignored":
+      return { words: "ignored", tone: "amber" };
+    case "duplicate":
+      return { words: "changed nothing", tone: "plain" };
+    default:
+      return { words: outcome, tone: "plain" };
+  }
+}
+
+/** For example, `4,812 records, intact`. */
+export function describeManualCheck({
+  checked,
+  isPartial,
+  brokenSeq,
+}: Pick<Verification, "checked" | "isPartial" | "brokenSeq">): string {
+  const records = `${isPartial ? "the newest " : ""}${formatPlural(checked, "record")}`;
+  return `${records}, ${brokenSeq === undefined ? "intact" : `row ${brokenSeq} fails verification`}`;
+}
+
+export function describeChainVerification({ checked, isPartial, brokenSeq }: Verification): {
+  readonly isSound: boolean;
+  readonly words: string;
+} {
+  if (brokenSeq !== undefined) {
+    return {
+      isSound: false,
+      words: `Row ${brokenSeq} fails verification: it or the previous row was changed or is missing.`,
+    };
+  }
+
+  const count = checked.toLocaleString("en-GB");
+  if (checked === 0) return { isSound: true, words: "No rows yet" };
+  return {
+    isSound: true,
+    words: isPartial
+      ? `The newest ${count} rows verified; older rows were not checked`
+      : `${checked === 1 ? "1 row" : `All ${count} rows`} verified`,
+  };
+}

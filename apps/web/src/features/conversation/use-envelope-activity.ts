@@ -1,0 +1,44 @@
+import { keepPreviousData, useQuery } from "@tanstack/react-query";
+import { useTRPCClient } from "@/trpc/react.tsx";
+import type { ConversationActivity } from "./conversation.ts";
+
+/** The number of sequence numbers that fit in one request URL. */
+const CHUNK = 100;
+/**
+ * A drawing has more boxes than this only when the end of a very long chain is selected. Further envelopes are drawn
+ * without their activity.
+ */
+const SEQS_MAX = 800;
+const NO_ACTIVITY: readonly ConversationActivity[] = [];
+
+/**
+ * Loads the activity of the drawn envelopes. If the request fails, they are drawn without it.
+ *
+ * @param readAt - when the conversation was last fetched; a new value refetches the activity
+ */
+export function useEnvelopeActivity(
+  correlationId: string,
+  seqs: readonly string[],
+  readAt: number,
+): readonly ConversationActivity[] {
+  const client = useTRPCClient();
+  const { data = NO_ACTIVITY } = useQuery({
+    queryKey: ["conversation-deeds", correlationId, seqs.join(" "), readAt],
+    queryFn: async () => {
+      const answers = chunksOf(seqs.slice(0, SEQS_MAX)).map((chunk) =>
+        client.conversations.deeds.query({ correlationId, seqs: chunk }),
+      );
+      return (await Promise.all(answers)).flat();
+    },
+    enabled: seqs.length > 0,
+    placeholderData: keepPreviousData,
+    gcTime: 0, // every fetch has its own key, so cached results are never reused
+  });
+  return data;
+}
+
+function chunksOf(seqs: readonly string[]): string[][] {
+  return Array.from({ length: Math.ceil(seqs.length / CHUNK) }, (_, at) =>
+    seqs.slice(at * CHUNK, (at + 1) * CHUNK),
+  );
+}

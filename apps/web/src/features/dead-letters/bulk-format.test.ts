@@ -1,0 +1,104 @@
+import { describe, expect, it } from "vitest";
+import {
+  bulkDialogTitle,
+  bulkDisabledReason,
+  describeLeftOut,
+  outcomeLines,
+  reasonWarnings,
+  relayDeliveryWarning,
+} from "./bulk-format.ts";
+
+const done = { letters: 209, open: 0, waiting: 0, succeeded: 209, state: "done" } as const;
+const form = (changes: Partial<Parameters<typeof bulkDisabledReason>[0]> = {}) =>
+  bulkDisabledReason({
+    selection: { purpose: "replay", letters: 209 },
+    reason: "the bank is back",
+    typed: "209",
+    dryRunJob: done,
+    isPending: false,
+    numbersFit: true,
+    ...changes,
+  });
+
+describe("bulkDisabledReason", () => {
+  it("allows a replay once it has a reason, the typed count and a dry run", () => {
+    expect(form()).toBeUndefined();
+    expect(form({ typed: " 209 " })).toBeUndefined();
+  });
+
+  it.each([
+    [{ reason: "  " }, "Enter a reason."],
+    [{ typed: "210" }, "Type 209 to confirm."],
+    [{ dryRunJob: undefined }, "Waiting for the dry run."],
+    [
+      { dryRunJob: { ...done, state: "running", waiting: 9 } as const },
+      "Waiting for the dry run to check 209.",
+    ],
+    [{ dryRunJob: { ...done, succeeded: 0 } }, "Nothing to replay: no dead letter would succeed."],
+    [{ numbersFit: false }, "A number above is invalid."],
+    [
+      { selection: { purpose: "replay", letters: 0 } as const },
+      "No dead letters are selected for this action.",
+    ],
+    [
+      { selection: { purpose: "archive", letters: 10_001 } as const },
+      "At most 10,000 at once: narrow the filter.",
+    ],
+  ])("reports what is missing: %j", (changes, words) => {
+    expect(form(changes)).toBe(words);
+  });
+
+  it("needs no typed count for up to 100 dead letters, and accepts a partial dry run of a large selection", () => {
+    const few = { purpose: "resolve", letters: 100 } as const;
+    expect(form({ selection: few, typed: "", dryRunJob: undefined })).toBeUndefined();
+    const many = { purpose: "replay", letters: 50_000 } as const;
+    const dryRunJob = {
+      letters: 50_000,
+      open: 0,
+      waiting: 49_000,
+      succeeded: 1_000,
+      state: "running",
+    } as const;
+    expect(form({ selection: many, typed: "50,000", dryRunJob })).toBeUndefined();
+  });
+});
+
+describe("bulk action texts", () => {
+  it("name the action, the count and the excluded dead letters", () => {
+    expect(bulkDialogTitle({ purpose: "replay", letters: 1 })).toBe("Replay 1 dead letter");
+    expect(bulkDialogTitle({ purpose: "resolve", letters: 2 })).toBe(
+      "Resolve 2 dead letters without a replay",
+    );
+    expect(describeLeftOut({ state: 3 })).toEqual([
+      "3 captured from chart states: resume their instances instead",
+    ]);
+  });
+
+  it("warn about the dry run's limits when relay or feed dead letters may be selected", () => {
+    const kinds = (...sources: string[]) => ({ kinds: sources.map((source) => ({ source })) });
+    expect(relayDeliveryWarning(kinds("envelope", "effect"))).toBeUndefined();
+    for (const selection of [kinds("envelope", "relay"), kinds("feed"), {}]) {
+      expect(relayDeliveryWarning(selection)).toContain("cannot predict whether they are accepted");
+    }
+  });
+
+  it("list dry-run outcomes with successes first, and show unknown outcomes by their raw name", () => {
+    const lines = outcomeLines({ outcomes: { refused: 2, odd: 1, processed: 5 }, skipped: 1 });
+    expect(lines.map(({ label, count }) => [label, count])).toContainEqual(["odd", 1]);
+    expect(lines.map(({ outcome }) => outcome).slice(-1)).toEqual(["skipped"]);
+    expect(lines.findIndex(({ outcome }) => outcome === "processed")).toBeLessThan(
+      lines.findIndex(({ outcome }) => outcome === "refused"),
+    );
+  });
+});
+
+it("warns that replaying unknown outcomes runs compensations", () => {
+  const reasons = { unknown_outcome: 2 };
+  expect(reasonWarnings({ reasons })).toEqual([
+    expect.stringMatching(/^For 2 dead letters .* runs the step’s compensation/),
+  ]);
+  expect(outcomeLines({ outcomes: { retrying: 2 }, skipped: 0 }, reasons)).toMatchObject([
+    { label: "would run a compensation" },
+  ]);
+  expect(reasonWarnings({ reasons: { max_attempts: 2 } })).toEqual([]);
+});

@@ -1,0 +1,183 @@
+import { useMutation } from "@tanstack/react-query";
+import { type FormEvent, useRef, useState } from "react";
+import { flushSync } from "react-dom";
+import { formatCount, formatPlural } from "@/lib/format-number.ts";
+import { sentence } from "@/lib/sentence.ts";
+import { useHydrated } from "@/lib/use-hydrated.ts";
+import { messageOf, QueryView } from "@/trpc/query-view.tsx";
+import { type RouterOutputs, useTRPC } from "@/trpc/react.tsx";
+import { useReadAgain } from "@/trpc/read-again.ts";
+import { useLiveQuery } from "@/trpc/use-live-query.ts";
+import { useHasPermission } from "@/trpc/use-me.ts";
+import { Button } from "@/ui/button.tsx";
+import { Glyph } from "@/ui/glyph.tsx";
+import { Time } from "@/ui/time.tsx";
+
+type CauseDetails = RouterOutputs["deadLetters"]["care"];
+
+const NAME_MAX = 200;
+const NOTE_MAX = 4_000;
+
+/** A cause's assignee and notes, editable in place. */
+export function CauseAssigneeAndNotes({ cause }: { readonly cause: string }) {
+  const trpc = useTRPC();
+  // A live query, so that other operators' changes appear without a reload.
+  const query = useLiveQuery(trpc.deadLetters.care.queryOptions({ cause }), { deadLetters: true });
+  return (
+    <section
+      aria-label="Assignee and notes"
+      className="max-h-72 flex-none overflow-y-auto border-t border-line px-3.5 py-2.5"
+    >
+      <QueryView query={query} what="notes" consequence="They are unaffected." rows={2}>
+        {(care) => <CauseDetails key={cause} cause={cause} care={care} />}
+      </QueryView>
+    </section>
+  );
+}
+
+function CauseDetails({ cause, care }: { readonly cause: string; readonly care: CauseDetails }) {
+  const trpc = useTRPC();
+  const onSuccess = useReadAgain(
+    trpc.deadLetters.care.queryFilter(),
+    trpc.deadLetters.causes.queryFilter(),
+  );
+  const mayEdit = useHasPermission("resolve");
+  const assign = useMutation(trpc.deadLetters.assign.mutationOptions({ onSuccess }));
+  const note = useMutation(trpc.deadLetters.note.mutationOptions({ onSuccess }));
+  const error = assign.error ?? note.error;
+  return (
+    <>
+      <p className="mb-1.5 text-12 text-ink-3">{describeSubjects(care)}</p>
+      <div className="flex items-center gap-2 text-12">
+        <Glyph name="user" size="sm" className="text-ink-3" />
+        <Assignee
+          assignee={care.assignee}
+          mayChange={mayEdit}
+          isPending={assign.isPending}
+          onChange={(assignee) => assign.mutateAsync({ cause, assignee })}
+        />
+      </div>
+      <ol aria-label="Notes" className="mt-1.5 text-12">
+        {care.notes.map(({ id, at, author, note: text }) => (
+          <li key={id} className="flex items-start gap-2 py-0.5">
+            <Glyph name="note" size="sm" className="mt-0.5 text-ink-3" />
+            <span className="min-w-0 flex-1 break-words whitespace-pre-wrap">
+              <b className="font-strong">{author}</b> {text}
+            </span>
+            <Time at={at} className="flex-none text-ink-3" />
+          </li>
+        ))}
+      </ol>
+      {mayEdit && (
+        <NoteForm
+          isPending={note.isPending}
+          onAdd={(text) => note.mutateAsync({ cause, note: text })}
+        />
+      )}
+      {error && (
+        <p role="alert" className="mt-1 text-12 text-red">
+          {sentence(messageOf(error))}.
+        </p>
+      )}
+    </>
+  );
+}
+
+function describeSubjects({ subjects, lettersLookedAt, isPart }: CauseDetails): string {
+  if (lettersLookedAt === 0) return "No open dead letters with this cause.";
+  return isPart
+    ? `${formatPlural(subjects, "subject")} among its newest ${formatCount(lettersLookedAt)} open dead letters`
+    : `${formatPlural(subjects, "subject")} in ${formatPlural(lettersLookedAt, "open dead letter")}`;
+}
+
+function Assignee(props: {
+  readonly assignee: string | null;
+  readonly mayChange: boolean;
+  readonly isPending: boolean;
+  readonly onChange: (assignee: string | undefined) => Promise<unknown>;
+}) {
+  const { assignee, mayChange, isPending, onChange } = props;
+  const [draft, setDraft] = useState<string>();
+  const opener = useRef<HTMLButtonElement>(null);
+  const field = useRef<HTMLInputElement>(null);
+  const close = () => {
+    flushSync(() => setDraft(undefined));
+    opener.current?.focus();
+  };
+  const submit = (event: FormEvent) => {
+    event.preventDefault();
+    void onChange(draft?.trim() || undefined).then(
+      () => field.current && close(), // unless the field was closed in the meantime
+      () => undefined, // the error is rendered below
+    );
+  };
+  if (draft === undefined) {
+    return (
+      <>
+        <span className={assignee ? "truncate" : "text-ink-3"}>{assignee ?? "Unassigned"}</span>
+        {mayChange && (
+          <button
+            ref={opener}
+            type="button"
+            className="link ml-auto"
+            onClick={() => setDraft(assignee ?? "")}
+          >
+            {assignee ? "Change assignee" : "Assign"}
+          </button>
+        )}
+      </>
+    );
+  }
+  return (
+    <form onSubmit={submit} className="flex min-w-0 flex-1 gap-1.5">
+      <input
+        ref={field}
+        // biome-ignore lint/a11y/noAutofocus: the user has just clicked to edit this field
+        autoFocus
+        aria-label="Assignee"
+        value={draft}
+        maxLength={NAME_MAX}
+        placeholder="Unassigned"
+        onChange={(event) => setDraft(event.target.value)}
+        readOnly={isPending}
+        onKeyDown={(event) => event.key === "Escape" && close()}
+        className="h-6.5 min-w-0 flex-1 rounded-2 border border-line-control bg-surface px-2 text-12"
+      />
+      <Button size="sm" type="submit" disabled={isPending}>
+        Save assignee
+      </Button>
+    </form>
+  );
+}
+
+function NoteForm(props: {
+  readonly isPending: boolean;
+  readonly onAdd: (text: string) => Promise<unknown>;
+}) {
+  const [text, setText] = useState("");
+  const hydrated = useHydrated();
+  const submit = (event: FormEvent) => {
+    event.preventDefault();
+    void props.onAdd(text).then(
+      () => setText((now) => (now === text ? "" : now)), // keep any text typed since submitting
+      () => undefined, // the error is rendered below
+    );
+  };
+  return (
+    <form onSubmit={submit} className="mt-1.5 flex gap-1.5">
+      <textarea
+        aria-label="Note about this cause"
+        placeholder="Note about this cause…"
+        rows={1}
+        value={text}
+        maxLength={NOTE_MAX}
+        onChange={(event) => setText(event.target.value)}
+        readOnly={!hydrated}
+        className="min-h-6.5 min-w-0 flex-1 rounded-2 border border-line-control bg-surface px-2 py-[3px] text-12"
+      />
+      <Button size="sm" type="submit" disabled={text.trim() === "" || props.isPending}>
+        Add note
+      </Button>
+    </form>
+  );
+}

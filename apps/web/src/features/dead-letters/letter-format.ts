@@ -1,0 +1,81 @@
+import { sentence } from "@/lib/sentence.ts";
+
+const REASONS: Readonly<Record<string, string>> = {
+  max_attempts: "all attempts failed",
+  unknown_event: "no route for this event type",
+  corrupt: "the message is malformed or does not fit its schema",
+  instance_done: "the instance had already finished",
+  no_instance: "its instance was never started",
+  idempotency_mismatch: "the id was already used for different content",
+  dead_letter_state: "entered a dead-letter state",
+  imported: "another service dead-lettered it",
+  causation_depth: "the causation chain is too long",
+  unstorable_result: "the call succeeded, but its result cannot be stored",
+  paused: "the step failed, and its saga is paused",
+  unknown_outcome: "the step may have taken effect, and was not compensated",
+  unused_event: "the event was deferred and never used",
+  missing_machine: "the machine is not registered",
+};
+
+/** Falls back to the raw code for a reason that this version does not know. */
+export function deadLetterReasonLabel(reason: string): string {
+  return REASONS[reason] ?? reason;
+}
+
+const RESOLUTIONS: Readonly<Record<string, string>> = {
+  replayed: "replayed",
+  covered: "by a related replay",
+  "retried elsewhere": "by a retry elsewhere",
+  "removed elsewhere": "by removal elsewhere",
+  resolved: "without a replay",
+  compensated: "the step was compensated",
+  "failure reply": "a late failure reply confirmed that the step had no effect",
+  superseded: "replaced by the dead letter of its late success",
+  cancelled: "its instance was terminated",
+  skipped: "an operator supplied the result",
+};
+
+export function resolutionLabel(resolution: string | null): string {
+  return RESOLUTIONS[resolution ?? ""] ?? resolution ?? "";
+}
+
+/** A dead letter that no machine consumes is stored with the project as its consumer, and is shown as `none`. */
+export function letterMachineLabel(letter: {
+  readonly reason: string;
+  readonly project: string;
+  readonly consumer: string;
+  readonly subject?: string;
+}): string {
+  const { reason, project, consumer } = letter;
+  return (reason === "unknown_event" || letter.subject === "") && consumer === project
+    ? "none"
+    : consumer;
+}
+
+/** The last error's exact message, or else the cause's title. */
+export function deadLetterTitle(letter: {
+  readonly causeTitle: string;
+  readonly errors: readonly { readonly message: string }[];
+}): string {
+  return letter.errors.at(-1)?.message || splitTitle(letter.causeTitle).text;
+}
+
+/** Splits a cause's title into the error name and its message, capitalised as a heading. */
+export function splitTitle(title: string): {
+  readonly name: string | undefined;
+  readonly text: string;
+} {
+  const match = /^([A-Za-z_][\w.]*): (.+)$/s.exec(title);
+  const text = match?.[2] ?? title;
+  return { name: match?.[1], text: sentence(text) };
+}
+
+/** Whether a dead letter's work failed. Otherwise it reports an outcome, and has no failed attempts to show. */
+export function isFailedWork({ reason }: { readonly reason: string }): boolean {
+  return !["unstorable_result", "unknown_outcome", "unused_event"].includes(reason);
+}
+
+/** Whether a dead letter holds a broker's raw message instead of an envelope. */
+export function isBrokerMessage({ source }: { readonly source: string }): boolean {
+  return source === "intake" || source === "external";
+}

@@ -1,0 +1,39 @@
+import { describe, expect, it } from "vitest";
+import { replayDisabledReason } from "./replay-disabled-reason.ts";
+import type { CommandAnswer, Report } from "./report-format.ts";
+
+const answerOf = (outcome: Report["outcome"]) =>
+  ({ report: { outcome } }) as unknown as CommandAnswer;
+const FORM = {
+  way: "replay",
+  reason: "mail v4 is out",
+  dryRun: { answer: answerOf("processed"), isRunning: false },
+  isInFlight: false,
+} as const;
+
+describe("replayDisabledReason", () => {
+  it("allows a replay that has a reason and a dry run that was not refused", () => {
+    expect(replayDisabledReason(FORM)).toBeUndefined();
+  });
+
+  it.each([
+    [{ reason: "  \n" }, "Enter a reason."],
+    [{ isInFlight: true }, "In progress."],
+    [{ dryRun: { answer: undefined, isRunning: true } }, "Waiting for the dry run."],
+    [{ dryRun: { answer: undefined, isRunning: false } }, "Waiting for the dry run."],
+    [{ dryRun: { answer: answerOf("processed"), isRunning: true } }, "Waiting for the dry run."],
+    [{ dryRun: { answer: answerOf("refused"), isRunning: false } }, "The dry run was refused."],
+  ] as const)("blocks a replay: %j", (part, words) => {
+    expect(replayDisabledReason({ ...FORM, ...part })).toBe(words);
+  });
+
+  it("resolving needs a reason but no dry run", () => {
+    const resolve = {
+      ...FORM,
+      way: "resolve",
+      dryRun: { answer: undefined, isRunning: false },
+    } as const;
+    expect(replayDisabledReason(resolve)).toBeUndefined();
+    expect(replayDisabledReason({ ...resolve, reason: "" })).toBe("Enter a reason.");
+  });
+});

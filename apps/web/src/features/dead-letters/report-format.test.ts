@@ -1,0 +1,151 @@
+import { describe, expect, it } from "vitest";
+import {
+  actionsOf,
+  branchLines,
+  describeContextChanges,
+  isForcible,
+  type Report,
+  stateChangeOf,
+  verdictOf,
+} from "./report-format.ts";
+
+const REPORT: Report = {
+  letterId: "l-1",
+  dryRun: true,
+  at: "2026-08-21T14:47:03.000Z",
+  outcome: "processed",
+  refusals: [],
+  warnings: [],
+  checks: [],
+  subject: "order-42",
+  transitions: [],
+  effects: [],
+  publications: [],
+  timers: [],
+  contextChanges: [],
+  branches: [],
+};
+
+describe("verdictOf", () => {
+  it.each([
+    ["processed", "Would be processed", "Processed", "green"],
+    ["retrying", "Would be retried", "Retrying", "teal"],
+    ["duplicate", "Would change nothing", "Changed nothing", "plain"],
+    ["ignored", "Would be ignored", "Ignored", "amber"],
+    ["dead_lettered", "Would fail again", "Failed again", "red"],
+    ["refused", "Would be refused", "Refused", "red"],
+  ] as const)("gives %s a dry-run title and a real title", (outcome, dry, real, tone) => {
+    expect(verdictOf({ ...REPORT, outcome })).toMatchObject({ title: dry, tone });
+    expect(verdictOf({ ...REPORT, outcome, dryRun: false }).title).toBe(real);
+  });
+
+  it("shows the error of a step that would fail again, and the reasons for a refusal", () => {
+    const error = { name: "TypeError", message: "x is undefined" };
+    expect(verdictOf({ ...REPORT, outcome: "dead_lettered", error }).detail).toBe(
+      "TypeError: x is undefined",
+    );
+    const refusals = ["a reason is required", "the original was not kept"];
+    expect(verdictOf({ ...REPORT, outcome: "refused", refusals }).detail).toBe(
+      "A reason is required; the original was not kept",
+    );
+  });
+});
+
+describe("report details", () => {
+  it("gives the state change, with no source states for a new instance", () => {
+    const after = { states: ["rendering"], status: "active" } as const;
+    expect(stateChangeOf(REPORT)).toBeUndefined();
+    expect(stateChangeOf({ ...REPORT, after })).toEqual({
+      from: [],
+      to: ["rendering"],
+      isDone: false,
+    });
+  });
+
+  it("lists each action once", () => {
+    const transition = { id: "t", event: "GO", from: "a", to: ["b"], actions: ["keep", "count"] };
+    expect(actionsOf({ transitions: [transition, transition] })).toEqual(["keep", "count"]);
+  });
+
+  it.each([
+    [[], "nothing changed"],
+    [["changed"], "1 field changed"],
+    [["changed", "added", "added"], "1 field changed, 2 added"],
+    [["removed", "removed"], "2 fields removed"],
+  ] as const)("counts the context changes %j", (kinds, words) => {
+    expect(describeContextChanges(kinds.map((kind, at) => ({ path: `f${at}`, kind })))).toBe(words);
+  });
+});
+
+describe("isForcible", () => {
+  const check = (detail: string, forcible?: true) => ({
+    name: detail,
+    ok: false,
+    detail,
+    ...(forcible && { forcible }),
+  });
+  const refused = (...checks: ReturnType<typeof check>[]) => ({
+    outcome: "refused" as const,
+    checks,
+    refusals: checks.map(({ detail }) => detail),
+  });
+
+  it("is true only if force overrides every refusal", () => {
+    expect(isForcible(refused(check("structure", true), check("version", true)))).toBe(true);
+    expect(isForcible(refused(check("structure", true), check("route")))).toBe(false);
+    expect(isForcible({ ...refused(check("structure", true)), outcome: "processed" })).toBe(false);
+    expect(isForcible({ ...refused(), refusals: ["the instance kept moving"] })).toBe(false);
+    expect(isForcible(refused())).toBe(false);
+  });
+});
+
+describe("branchLines", () => {
+  const branch = {
+    when: "answers",
+    states: ["captured"],
+    status: "done",
+    transitions: [],
+    publications: [{ type: "payment.captured" }],
+    effects: [],
+  } as const;
+
+  it("describes success and failure, where an unhandled failure reopens the dead letter", () => {
+    expect(branchLines({ outcome: "retrying", branches: [branch] })).toEqual([
+      {
+        when: "if it succeeds",
+        states: ["captured"],
+        steps: ["publishes payment.captured", "the instance is done"],
+      },
+      { when: "if it fails again", states: [], steps: ["the dead letter reopens"] },
+    ]);
+  });
+
+  it("names a branch's guard, and adds no line when the chart handles the failure", () => {
+    const guarded = { id: "t", event: "e", from: "a", to: ["b"], guard: "isApproved", actions: [] };
+    const lines = branchLines({
+      outcome: "retrying",
+      branches: [
+        { ...branch, transitions: [guarded] },
+        { ...branch, when: "fails", states: ["undoing"], status: "active", publications: [] },
+      ],
+    });
+    expect(lines.map(({ when }) => when)).toEqual([
+      "if it succeeds and isApproved",
+      "if it fails again",
+    ]);
+    expect(lines[1]?.steps).toEqual([]);
+  });
+
+  it("does not present the fallback of guarded branches as the result of success", () => {
+    const guarded = { id: "t", event: "e", from: "a", to: ["b"], guard: "isApproved", actions: [] };
+    const lines = branchLines({
+      outcome: "retrying",
+      branches: [{ ...branch, transitions: [guarded] }, branch],
+    });
+    expect(lines[1]?.when).toBe("if it succeeds and no guard passes");
+  });
+
+  it("returns no lines for other outcomes", () => {
+    expect(branchLines({ outcome: "processed", branches: [] })).toEqual([]);
+  });
+});

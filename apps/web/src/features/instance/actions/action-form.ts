@@ -1,0 +1,130 @@
+import { parseExact } from "@sagascope/core/internal/json-text";
+import type { RouterInputs } from "@/trpc/react.tsx";
+import type { ActionKind } from "./action-kinds.ts";
+
+/** The form's raw values. They are all kept when the user switches to another action. */
+export interface ActionForm {
+  readonly event: string;
+  readonly payload: string;
+  /** `call:<ref>` or `letter:<id>`. If empty, the engine picks the instance's only failure. */
+  readonly failure: string;
+  readonly call: string;
+  readonly output: string;
+  readonly revision: string;
+  readonly version: string;
+  /** Maps old state paths to new ones. An empty value keeps the path. */
+  readonly states: Readonly<Record<string, string>>;
+  /** Steps that a restart may run twice. */
+  readonly repeat: readonly string[];
+}
+
+export const EMPTY_FORM: ActionForm = {
+  event: "",
+  payload: "",
+  failure: "",
+  call: "",
+  output: "",
+  revision: "",
+  version: "",
+  states: {},
+  repeat: [],
+};
+
+type Common = "machineId" | "subject" | "dryRun" | "reason" | "ifRevision";
+type Inputs = RouterInputs["operations"];
+
+/** An action's kind and parameters, without the target instance and the other common fields. */
+export type ActionParams = {
+  readonly [Kind in ActionKind]: { readonly kind: Kind } & Omit<Inputs[Kind], Common>;
+}[ActionKind];
+
+/** The parsed form: the action's parameters, or the first missing or invalid field. */
+export type ParsedActionForm =
+  | { readonly kind: "order"; readonly order: ActionParams }
+  | { readonly kind: "incomplete"; readonly field: keyof ActionForm; readonly why: string };
+
+export function readForm(kind: ActionKind, form: ActionForm): ParsedActionForm {
+  switch (kind) {
+    case "send":
+      return readSend(form);
+    case "resume":
+      return order({ kind, ...failureOf(form.failure) });
+    case "skip":
+      return readSkip(form);
+    case "compensate":
+    case "cancel":
+      return order({ kind });
+    case "restart":
+      return order(form.repeat.length === 0 ? { kind } : { kind, repeat: [...form.repeat] });
+    case "rewind":
+      return readRewind(form);
+    case "migrate":
+      return order({ kind, ...optional("version", form.version), ...statesOf(form.states) });
+  }
+}
+
+function order(found: ActionParams): ParsedActionForm {
+  return { kind: "order", order: found };
+}
+
+function incomplete(field: keyof ActionForm, why: string): ParsedActionForm {
+  return { kind: "incomplete", field, why };
+}
+
+function readSend({ event, payload }: ActionForm): ParsedActionForm {
+  if (event.trim() === "") return incomplete("event", "Choose an event.");
+  const json = readJson(payload);
+  if (json.kind === "malformed") return incomplete("payload", json.why);
+  return order({
+    kind: "send",
+    event: event.trim(),
+    ...(json.value === undefined ? {} : { payload: json.value }),
+  });
+}
+
+function readSkip({ call, output }: ActionForm): ParsedActionForm {
+  const json = readJson(output);
+  if (json.kind === "malformed") return incomplete("output", json.why);
+  return order({
+    kind: "skip",
+    ...optional("call", call),
+    ...(json.value === undefined ? {} : { output: json.value }),
+  });
+}
+
+function readRewind({ revision }: ActionForm): ParsedActionForm {
+  const step = Number(revision);
+  if (!Number.isInteger(step) || step < 1) return incomplete("revision", "Choose a step.");
+  return order({ kind: "rewind", revision: step });
+}
+
+function failureOf(value: string): { readonly letterId?: string; readonly call?: string } {
+  const [what, ...rest] = value.split(":");
+  const name = rest.join(":");
+  if (what === "call") return { call: name };
+  return what === "letter" ? { letterId: name } : {};
+}
+
+function statesOf(states: ActionForm["states"]): { readonly states?: Record<string, string> } {
+  const named = Object.entries(states).filter(([, to]) => to.trim() !== "");
+  return named.length === 0 ? {} : { states: Object.fromEntries(named) };
+}
+
+function optional<Key extends string>(key: Key, value: string): { readonly [K in Key]?: string } {
+  return value.trim() === "" ? {} : ({ [key]: value.trim() } as { readonly [K in Key]?: string });
+}
+
+/** Parse typed JSON. Blank text gives `undefined`. */
+export function readJson(
+  text: string,
+):
+  | { readonly kind: "json"; readonly value: unknown }
+  | { readonly kind: "malformed"; readonly why: string } {
+  if (text.trim() === "") return { kind: "json", value: undefined };
+  try {
+    return { kind: "json", value: parseExact(text) };
+  } catch (error) {
+    const what = error instanceof Error ? error.message : String(error);
+    return { kind: "malformed", why: `This is not JSON: ${what}.` };
+  }
+}

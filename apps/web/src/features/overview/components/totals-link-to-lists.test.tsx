@@ -1,0 +1,88 @@
+import { cleanup, render, screen } from "@testing-library/react";
+import { afterEach, describe, expect, it } from "vitest";
+import type { Overview } from "../overview.ts";
+import { ChartsRow } from "./charts-card.tsx";
+import { MachinesCard } from "./machines-card.tsx";
+import { TotalsCard } from "./totals-card.tsx";
+
+const trend = { count: 3, trend: [1, 2] };
+const line = [1, 2];
+const overview = {
+  at: new Date(120_000),
+  inFlight: { ...trend, started: 1 },
+  causeCount: 1,
+  outcomeUnknown: 0,
+  completed: trend,
+  compensated: trend,
+  failed: trend,
+  letters: trend,
+  stuck: { count: 0, oldestAt: undefined },
+  overdue: { count: 0, byMs: 0 },
+  charts: {
+    sinceMs: 0,
+    bucketMs: 60_000,
+    steps: line,
+    published: line,
+    consumed: line,
+    calls: line,
+    completed: line,
+    compensated: line,
+    failed: line,
+    triedAgain: line,
+    deadLettered: line,
+    retriedRuns: 0,
+  },
+  machines: [
+    {
+      machineId: "fulfil",
+      version: "3",
+      inFlight: 4,
+      completed: 5,
+      compensated: 6,
+      failed: 0,
+      where: { calling: 0, waiting: 4, compensating: 0, attention: 0 },
+      letters: 7,
+      medianMs: undefined,
+      p95Ms: undefined,
+    },
+  ],
+} as unknown as Overview;
+
+const hrefOf = (name: RegExp) => screen.getByRole("link", { name }).getAttribute("href");
+
+afterEach(cleanup);
+
+describe("the overview's totals", () => {
+  it.each(["1h", "24h", "7d"] as const)("link to the matching lists for the range %s", (range) => {
+    render(
+      <>
+        <TotalsCard overview={overview} range={range} />
+        <ChartsRow overview={overview} range={range} />
+        <MachinesCard overview={overview} range={range} />
+      </>,
+    );
+    expect(hrefOf(/^Completed/)).toBe(`/instances?is=completed&ended=${range}`);
+    expect(hrefOf(/^Compensated/)).toBe(`/instances?is=compensated&ended=${range}`);
+    expect(hrefOf(/^5$/)).toBe(`/instances?machine=fulfil&is=completed&ended=${range}`);
+    expect(hrefOf(/^6$/)).toBe(`/instances?machine=fulfil&is=compensated&ended=${range}`);
+    expect(hrefOf(/ per second$/)).toBe(`/pipes?range=${range}#dispatchers`);
+    expect(hrefOf(/% completed$/)).toBe(`/instances?status=done&ended=${range}`);
+    expect(hrefOf(/retried$/)).toBe(`/pipes?range=${range}#dispatchers`);
+  });
+
+  it("explain what counts as stuck", () => {
+    render(<TotalsCard overview={overview} range="1h" />);
+    const tile = screen.getByRole("link", { name: /^Stuck/ });
+    expect(tile.title).toContain("no event can move it");
+    expect(tile.textContent).not.toContain("no event can move it");
+  });
+
+  it("agree with the Outcomes chart after failed sagas were restarted", () => {
+    const none = { count: 0, trend: [0, 0] };
+    const charts = { ...overview.charts, completed: [0, 25], compensated: [25, 0], failed: [0, 0] };
+    render(
+      <ChartsRow overview={{ ...overview, compensated: none, failed: none, charts }} range="1h" />,
+    );
+    expect(screen.getByRole("link", { name: /^50\s% completed$/ })).toBeDefined();
+  });
+});

@@ -1,0 +1,88 @@
+import { describe, expect, it } from "vitest";
+import { listAttentionItems } from "./list-attention-items.ts";
+import type { Overview } from "./overview.ts";
+
+const AT = new Date(Date.UTC(2026, 7, 21, 12));
+const overview = (over: Partial<Overview>) =>
+  ({
+    at: AT,
+    workersAlive: 1,
+    queue: { waiting: 0, oldestMs: null },
+    held: [],
+    inputs: [],
+    causes: [],
+    stuckGroups: [],
+    overdueByMachine: [],
+    ...over,
+  }) as unknown as Overview;
+const stuck = (count: number): Overview["stuckGroups"][number] => ({
+  machineId: "payment",
+  chartId: 1,
+  states: ["capturing"],
+  gaveUp: true,
+  count,
+  oldestAt: AT,
+});
+const HELD: Overview["held"][number] = {
+  machineId: "rental",
+  chartId: 1,
+  why: "its logic is missing",
+  example: "r-3",
+  count: 7,
+  isLowerBound: false,
+};
+const read = (over: Partial<Overview>) =>
+  listAttentionItems(overview(over)).map(({ what, detail }) => `${what} ${detail}`);
+
+describe("listAttentionItems", () => {
+  it("is empty when nothing is wrong", () => {
+    expect(read({})).toEqual([]);
+  });
+
+  it("reports a missing worker even with no backlog", () => {
+    expect(read({ workersAlive: 0 })).toEqual([
+      "No live worker: events and timers are not processed",
+    ]);
+  });
+
+  it.each([
+    [1, "1 instance of payment is stuck in capturing: a service call failed permanently"],
+    [2, "2 instances of payment are stuck in capturing: a service call failed permanently"],
+  ])("describes %d stuck instances", (count, words) => {
+    expect(read({ stuckGroups: [stuck(count)] })).toEqual([words]);
+  });
+
+  it("links a backlog to the outbox", () => {
+    const queue = { waiting: 3, oldestMs: 60_000 } as Overview["queue"];
+    expect(listAttentionItems(overview({ queue })).map(({ action }) => action)).toEqual([
+      { label: "Outbox", href: "/pipes#outbox" },
+    ]);
+  });
+
+  it("puts held instances before the backlog that they cause, and links to one", () => {
+    const queue = { waiting: 4, oldestMs: 60_000 } as Overview["queue"];
+    expect(read({ held: [HELD], queue })).toEqual([
+      "7 instances of rental are held because its logic is missing",
+      "4 envelopes are pending: the oldest has not been picked up, possibly because its instance is held",
+    ]);
+    expect(listAttentionItems(overview({ held: [HELD] }))[0]?.action.href).toBe(
+      "/instances/rental/r-3",
+    );
+  });
+
+  it.each([
+    [{ count: 1 }, "1 instance of rental is held"],
+    [{ count: 10_000, isLowerBound: true }, "At least 10,000 instances of rental are held"],
+  ])("describes held instances: %o", (over, words) => {
+    expect(read({ held: [{ ...HELD, ...over }] })).toEqual([
+      `${words} because its logic is missing`,
+    ]);
+  });
+
+  it("describes overdue instances", () => {
+    const late = { machineId: "order", count: 1, byMs: 60_000 };
+    expect(read({ overdueByMachine: [late] })).toEqual([
+      "1 instance of order is past due by up to 1 min",
+    ]);
+  });
+});

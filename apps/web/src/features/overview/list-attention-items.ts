@@ -1,0 +1,124 @@
+import { formatDuration } from "@/lib/format-duration.ts";
+import { formatPlural } from "@/lib/format-number.ts";
+import { paths } from "@/lib/paths.ts";
+import type { AttentionItem } from "./attention-item.ts";
+import { failureAttentionItems } from "./failure-attention.ts";
+import { heldInstancesPhrase } from "./held-phrase.ts";
+import { inputAttentionItems } from "./input-attention.ts";
+import type { Overview } from "./overview.ts";
+
+const CAUSES_MAX = 3;
+const GROWING_MIN = 3; // dead letters in this hour and the previous one; fewer are isolated failures
+const BACKLOG_LATE_MS = 10_000; // a delivery pending this long is no longer explained by a burst
+
+/**
+ * Problems that need an operator, most severe first: no worker, sources and intakes, held instances, backlog, failed
+ * sagas, dead letters, stuck and overdue instances.
+ */
+export function listAttentionItems(overview: Overview): AttentionItem[] {
+  return [
+    ...workerItems(overview),
+    ...inputAttentionItems(overview),
+    ...heldItems(overview),
+    ...backlogItems(overview),
+    ...failureAttentionItems(overview),
+    ...causeItems(overview),
+    ...stuckItems(overview),
+    ...overdueItems(overview),
+  ];
+}
+
+/** Without a worker nothing is processed, even while no backlog has built up yet. */
+function workerItems(overview: Overview): AttentionItem[] {
+  if (overview.workersAlive > 0 || backlogItems(overview).length > 0) return [];
+  const action = { label: "Workers", href: `${paths.pipes()}#workers` };
+  return [
+    {
+      key: "workers",
+      state: "failed",
+      what: "No live worker:",
+      detail: "events and timers are not processed",
+      since: undefined,
+      action,
+    },
+  ];
+}
+
+function heldItems({ held }: Overview): AttentionItem[] {
+  return held.map((group) => {
+    const { what, verb } = heldInstancesPhrase([group]);
+    return {
+      key: `held ${group.chartId} ${group.why}`,
+      state: "failed",
+      what,
+      detail: `${verb} held because ${group.why}`,
+      since: undefined,
+      action: {
+        label: group.count === 1 ? "Open" : "Open one",
+        href: paths.instance(group.machineId, group.example),
+      },
+    };
+  });
+}
+
+function backlogItems({ queue, workersAlive, held, at }: Overview): AttentionItem[] {
+  if (queue.oldestMs === null || queue.oldestMs < BACKLOG_LATE_MS) return [];
+  const cause = held.length > 0 ? ", possibly because its instance is held" : "";
+  const why =
+    workersAlive === 0 ? "no worker is alive" : `the oldest has not been picked up${cause}`;
+  return [
+    {
+      key: "queue",
+      state: "overdue",
+      what: formatPlural(queue.waiting, "envelope"),
+      detail: `${queue.waiting === 1 ? "is" : "are"} pending: ${why}`,
+      since: new Date(at.getTime() - queue.oldestMs),
+      action: { label: "Outbox", href: `${paths.pipes()}#outbox` },
+    },
+  ];
+}
+
+function causeItems({ causes }: Overview): AttentionItem[] {
+  return causes.slice(0, CAUSES_MAX).map((cause) => ({
+    key: cause.fingerprint,
+    state: "dead",
+    what: cause.title,
+    detail: isGrowing(cause)
+      ? `in ${cause.consumer} is growing: ${formatPlural(cause.lately, "dead letter")} in the last two hours`
+      : `in ${cause.consumer}: ${formatPlural(cause.letters, "dead letter")}`,
+    since: cause.lastAt,
+    action: { label: "Open cause", href: paths.deadLetters({ cause: cause.fingerprint }) },
+  }));
+}
+
+/** Whether a significant share of the cause's dead letters is recent. */
+function isGrowing({ letters, lately }: Overview["causes"][number]): boolean {
+  return lately >= GROWING_MIN && lately * 4 > letters;
+}
+
+function stuckItems({ stuckGroups }: Overview): AttentionItem[] {
+  return stuckGroups.slice(0, CAUSES_MAX).map((group) => ({
+    key: `${group.chartId} ${group.states.join()} ${group.gaveUp}`,
+    state: "stuck",
+    what: `${formatPlural(group.count, "instance")} of ${group.machineId}`,
+    detail: `${group.count === 1 ? "is" : "are"} stuck in ${group.states.join(", ")}: ${
+      group.gaveUp ? "a service call failed permanently" : "no timer or event can advance it"
+    }`,
+    since: group.oldestAt,
+    action: {
+      label: "List",
+      href: paths.instances({ is: "stuck", machine: group.machineId }),
+    },
+  }));
+}
+
+function overdueItems({ overdueByMachine, at }: Overview): AttentionItem[] {
+  return overdueByMachine.map(({ machineId, count, byMs }) => ({
+    key: `overdue ${machineId}`,
+    state: "overdue",
+    what: `${formatPlural(count, "instance")} of ${machineId}`,
+    detail: `${count === 1 ? "is" : "are"} past due by up to ${formatDuration(byMs)}`,
+    since: new Date(at.getTime() - byMs),
+    action: { label: "List", href: paths.instances({ is: "overdue", machine: machineId }) },
+  }));
+}

@@ -1,0 +1,123 @@
+import { describe, expect, it } from "vitest";
+import {
+  describeAutoPause,
+  describeReplayJobFilter,
+  itemDetails,
+  type Job,
+  jobItemBadge,
+  jobItemFilterOptions,
+  jobStatusBadge,
+  jobTitle,
+} from "./job-format.ts";
+import { speedOf } from "./use-speed.ts";
+
+describe("job labels", () => {
+  it("describe the job's kind and status", () => {
+    expect(jobTitle({ kind: "replay", dryRun: true, letters: 1 })).toBe("Dry run of 1 dead letter");
+    expect(jobTitle({ kind: "resolve", dryRun: false, letters: 209 })).toBe(
+      "Resolution of 209 dead letters",
+    );
+    const running = {
+      state: "running",
+      dryRun: false,
+      succeeded: 0,
+      failed: 0,
+      held: 0,
+      skipped: 0,
+    } as const;
+    expect(jobStatusBadge({ ...running, canaryPassed: false }).label).toBe("Canary");
+    expect(jobStatusBadge({ ...running, canaryPassed: true }).label).toBe("Running");
+    expect(describeAutoPause({ pauseShare: 0.2 })).toBe("when more than 20 % fail");
+    expect(describeAutoPause({ pauseShare: 1 })).toBe("never");
+  });
+
+  it("describe an item's actual or predicted outcome", () => {
+    const refused = { state: "failed", outcome: "refused" };
+    expect(jobItemBadge(refused, { kind: "replay", dryRun: true }).label).toBe("would be refused");
+    expect(jobItemBadge(refused, { kind: "replay", dryRun: false }).label).toBe("refused");
+    const done = { state: "succeeded", outcome: "processed" };
+    const restart = { kind: "restart", dryRun: false } as const;
+    expect(
+      [
+        { state: "open", outcome: null },
+        { state: "succeeded", outcome: "past_failed_step" },
+        { state: "failed", outcome: "failed_again" },
+      ].map((item) => jobItemBadge(item, restart).label),
+    ).toEqual(["awaiting outcome", "past the failed step", "failed again"]);
+    expect(jobItemBadge(done, { kind: "resolve", dryRun: false }).label).toBe("resolved");
+    expect(
+      jobItemBadge({ state: "held", outcome: null }, { kind: "replay", dryRun: false }).label,
+    ).toBe("held back");
+  });
+
+  it("include the selected filter, even if it is link-only or has no matches", () => {
+    const job = {
+      kind: "replay",
+      dryRun: true,
+      letters: 9,
+      succeeded: 5,
+      failed: 1,
+      held: 2,
+      skipped: 1,
+      open: 0,
+      waiting: 0,
+    } as unknown as Job;
+    const labels = (chosen: Parameters<typeof jobItemFilterOptions>[1]) =>
+      jobItemFilterOptions(job, chosen).map(({ label }) => label);
+    expect(labels("notThrough")).toContain("Unsuccessful 4");
+    expect(labels("all")).not.toContain("Unsuccessful 4");
+    expect(labels("waiting")).toContain("Waiting 0");
+    expect(labels("all")).not.toContain("Waiting 0");
+  });
+
+  it("describe the filter that selected the dead letters", () => {
+    expect(describeReplayJobFilter({})).toBe("all open dead letters");
+    expect(describeReplayJobFilter({ consumer: "mail", ids: 3 })).toBe(
+      "machine mail, selected manually: 3",
+    );
+  });
+});
+
+describe("speedOf", () => {
+  it("requires two samples at least a second apart", () => {
+    expect(speedOf([{ atMs: 0, ended: 5 }])).toBeUndefined();
+    expect(
+      speedOf([
+        { atMs: 0, ended: 5 },
+        { atMs: 500, ended: 9 },
+      ]),
+    ).toBeUndefined();
+    expect(
+      speedOf([
+        { atMs: 0, ended: 5 },
+        { atMs: 2_000, ended: 25 },
+      ]),
+    ).toBe(10);
+  });
+});
+
+describe("a finished job", () => {
+  const job = {
+    state: "done",
+    canaryPassed: true,
+    dryRun: false,
+    succeeded: 0,
+    failed: 0,
+    held: 0,
+    skipped: 0,
+  } as const;
+
+  it.each([
+    [{ succeeded: 78 }, "Done", "green"],
+    [{ failed: 78 }, "Failed", "red"],
+    [{ failed: 78, dryRun: true }, "Would fail", "red"],
+    [{ succeeded: 77, failed: 1 }, "Partly failed", "amber"],
+    [{ skipped: 78 }, "All skipped", "plain"],
+  ])("with %j is %s", (counts, label, tone) => {
+    expect(jobStatusBadge({ ...job, ...counts })).toMatchObject({ label, tone });
+  });
+
+  it.each(["failed", "held", "skipped"])("explains a %s item that has no error", (state) => {
+    expect(itemDetails({ state, outcome: null, why: null })).toMatch(/\.$/);
+  });
+});

@@ -1,0 +1,59 @@
+import { type DisplayStatus, STATUS_TEXTS } from "@sagascope/core/internal/status";
+import type { RouterOutputs } from "@/trpc/react.tsx";
+import type { GlyphName } from "@/ui/glyph-shapes.tsx";
+import type { PaletteGroup, PaletteItem } from "@/ui/palette-types.ts";
+import type { Tone } from "@/ui/state-table.ts";
+import { STATUS_STYLES } from "@/ui/status-badge.tsx";
+
+type Answer = RouterOutputs["search"]["all"];
+type Group = Answer["groups"][number];
+type Hit = Group["hits"][number];
+
+const GROUPS = {
+  subject: { title: "Subjects", glyph: "instances" },
+  instance: { title: "Instances", glyph: "instances" },
+  conversation: { title: "Conversations", glyph: "conversation" },
+  failure: { title: "Failed sagas", glyph: "st-failed" },
+  letter: { title: "Dead letters", glyph: "st-dead" },
+  envelope: { title: "Envelopes", glyph: "send" },
+  type: { title: "Types", glyph: "asyncapi" },
+  machine: { title: "Machines", glyph: "map" },
+} as const satisfies Record<Hit["kind"], { title: string; glyph: GlyphName }>;
+
+/** Convert a search response to palette groups. */
+export function toGroups({ groups }: Answer): PaletteGroup[] {
+  return groups.map((group) => ({
+    title: GROUPS[group.kind].title,
+    note: noteOf(group),
+    items: group.hits.map(toItem),
+  }));
+}
+
+function noteOf({ kind, hits, more }: Group): string | undefined {
+  if (more) return `first ${hits.length}`;
+  return kind === "subject" ? "all machines" : undefined;
+}
+
+function toItem(hit: Hit): PaletteItem {
+  const { title, subtitle, href } = hit;
+  return {
+    id: `${hit.kind} ${hit.id}`,
+    title,
+    subtitle,
+    href,
+    ...searchHitIcon(hit),
+    aside: hit.displayStatus && STATUS_TEXTS[hit.displayStatus].label,
+  };
+}
+
+/** The icon and colour of a result: those of its status if it has one, otherwise those of its kind. */
+export function searchHitIcon(hit: {
+  readonly kind: Hit["kind"];
+  readonly displayStatus?: DisplayStatus;
+}): { readonly glyph: GlyphName; readonly tone?: Tone } {
+  const { kind, displayStatus } = hit;
+  if (displayStatus !== undefined) return STATUS_STYLES[displayStatus];
+  return kind === "letter"
+    ? { glyph: GROUPS.letter.glyph, tone: "red" }
+    : { glyph: GROUPS[kind].glyph };
+}

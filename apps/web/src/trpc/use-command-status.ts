@@ -1,0 +1,40 @@
+import { type QueryKey, type UseQueryOptions, useQueryClient } from "@tanstack/react-query";
+import { useEffect, useEffectEvent } from "react";
+import type { RouterOutputs } from "./react.tsx";
+import { useLiveQuery } from "./use-live-query.ts";
+
+type Command = Pick<RouterOutputs["operations"]["command"], "commandId" | "status">;
+
+/** Whether a command has reached a final status. */
+export function hasEnded({ status }: Pick<Command, "status">): boolean {
+  return status === "done" || status === "refused" || status === "failed";
+}
+
+/**
+ * The latest state of a command: the first response, then live updates until it ends.
+ *
+ * @param queryOf - the query for the command with an id
+ * @param changed - the queries to refetch once it has ended
+ */
+export function useCommandStatus<Answer extends Command, Failure, Key extends QueryKey>(
+  answer: NoInfer<Answer> | undefined,
+  queryOf: (id: string) => UseQueryOptions<Answer, Failure, Answer, Key>,
+  changed: readonly QueryKey[],
+): Answer | undefined {
+  const queryClient = useQueryClient();
+  const id = answer?.commandId ?? "";
+  const isOpen = answer !== undefined && !hasEnded(answer);
+  const followed = useLiveQuery(
+    { ...queryOf(id), enabled: isOpen },
+    isOpen ? { commands: [id] } : {},
+  );
+  const latest = isOpen ? (followed.data ?? answer) : answer;
+  const endedId = latest && hasEnded(latest) ? latest.commandId : undefined;
+  const onEnded = useEffectEvent(() => {
+    for (const queryKey of changed) void queryClient.invalidateQueries({ queryKey });
+  });
+  useEffect(() => {
+    if (endedId !== undefined) onEnded();
+  }, [endedId]);
+  return latest;
+}
