@@ -19,7 +19,7 @@ import { TENANT_ORDERS_FROM } from "../seeding/seed-statements.ts";
 export interface MeasuredRead {
   readonly kind: "search" | "list" | "facets" | "conversation" | "letters" | "overview" | "pipes";
   readonly what: string;
-  run(doors: ReadDatabaseHandles): Promise<unknown>;
+  run(handles: ReadDatabaseHandles): Promise<unknown>;
 }
 
 /** The two database handles that the console's server uses. */
@@ -155,7 +155,7 @@ export function measuredReads(envelope: string): readonly MeasuredRead[] {
     {
       kind: "letters",
       what: "facets",
-      run: (doors) => listLetterFacets(doors, { state: "open" }, new Date()),
+      run: (handles) => listLetterFacets(handles, { state: "open" }, new Date()),
     },
     { kind: "letters", what: "causes", run: ({ pool }) => listCauses(pool, { state: "open" }) },
     ...(["1h", "24h", "7d"] as const).flatMap((range): readonly MeasuredRead[] => [

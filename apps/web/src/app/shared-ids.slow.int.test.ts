@@ -120,12 +120,12 @@ describe("events of three sources with one id and one subject", () => {
       takers,
     );
     expect(shown.map(({ letters }) => letters.length)).toEqual([0, 0, 1]);
-    const deeds = await listEnvelopeActivity(prisma, {
+    const activity = await listEnvelopeActivity(prisma, {
       correlationId,
       seqs: boxes.map(({ seq }) => seq),
     });
-    expect(deeds.map(({ taken }) => taken.map(({ machineId }) => machineId))).toEqual(takers);
-    expect(deeds.map(({ calls }) => calls.map(({ src }) => src))).toEqual([
+    expect(activity.map(({ taken }) => taken.map(({ machineId }) => machineId))).toEqual(takers);
+    expect(activity.map(({ calls }) => calls.map(({ src }) => src))).toEqual([
       ["score"],
       [],
       ["print"],

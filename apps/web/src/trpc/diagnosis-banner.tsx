@@ -12,7 +12,7 @@ const AMBER = "border-amber-line bg-amber-tint";
 const PLAIN = "border-line bg-surface";
 
 /** Styles by urgency. There is no label, because the page shows the status above the banner. */
-const LOOKS = {
+const APPEARANCES = {
   blocked: { tone: "red", glyph: "alert", box: RED },
   retrying: { tone: "amber", glyph: "replay", box: AMBER },
   unknown: { tone: "amber", glyph: "st-stuck", box: AMBER },
@@ -33,7 +33,7 @@ export function DiagnosisBanner(props: {
 }) {
   const { status, isAmbiguous, causes } = props.diagnosis;
   const hasFailed = status === "finished" && causes.some(({ isFailedSaga }) => isFailedSaga);
-  const { tone, glyph, box } = hasFailed ? SAGA_FAILED : LOOKS[status];
+  const { tone, glyph, box } = hasFailed ? SAGA_FAILED : APPEARANCES[status];
   return (
     <section
       aria-label="Diagnosis"

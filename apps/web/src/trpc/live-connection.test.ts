@@ -1,17 +1,17 @@
 import { afterEach, beforeEach, describe, expect, it, vi } from "vitest";
-import type { LiveFilter, LiveHint } from "@/server/live/live-filter.ts";
+import type { LiveFilter, LiveNotification } from "@/server/live/live-filter.ts";
 import { createLiveConnection } from "./live-connection.ts";
 
 interface Stream {
   readonly filter: LiveFilter;
   readonly lastEventId: string | undefined;
-  readonly say: (id: string, hint: Partial<LiveHint>) => void;
+  readonly say: (id: string, notification: Partial<LiveNotification>) => void;
   readonly lose: () => void;
   readonly refuse: () => void;
   open: boolean;
 }
 
-const NOTHING: LiveHint = {
+const NOTHING: LiveNotification = {
   everything: false,
   again: false,
   resync: false,
@@ -31,7 +31,7 @@ function fakeClient() {
   const subscribe = (
     input: { filter: LiveFilter; lastEventId?: string },
     on: {
-      onData: (event: { id: string; data: LiveHint }) => void;
+      onData: (event: { id: string; data: LiveNotification }) => void;
       onConnectionStateChange: (event: { state: string; error: Error | null }) => void;
       onError: (error: Error) => void;
     },
@@ -39,7 +39,7 @@ function fakeClient() {
     const stream: Stream = {
       ...input,
       lastEventId: input.lastEventId,
-      say: (id, hint) => on.onData({ id, data: { ...NOTHING, ...hint } }),
+      say: (id, notification) => on.onData({ id, data: { ...NOTHING, ...notification } }),
       lose: () => on.onConnectionStateChange({ state: "connecting", error: new Error("lost") }),
       refuse: () => on.onError(new Error("refused")),
       open: true,

@@ -1,5 +1,5 @@
 import type { TRPCClient } from "@trpc/client";
-import type { LiveFilter, LiveHint } from "@/server/live/live-filter.ts";
+import type { LiveFilter, LiveNotification } from "@/server/live/live-filter.ts";
 import type { AppRouter } from "@/server/trpc/router.ts";
 import {
   changeLabels,
@@ -40,7 +40,7 @@ export function createLiveConnection(client: TRPCClient<AppRouter>): LiveConnect
   const stateListeners = new Set<() => void>();
   let state: LiveState = "connecting";
   let paused = false;
-  let held: LiveHint | undefined; // notifications received while paused, merged
+  let held: LiveNotification | undefined; // notifications received while paused, merged
   let waiting: readonly string[] = NO_PENDING_CHANGES;
   let lastId: string | undefined;
   let synced: readonly string[] = []; // the instances of the stream that `lastId` came from
@@ -59,20 +59,21 @@ export function createLiveConnection(client: TRPCClient<AppRouter>): LiveConnect
     notifyStateListeners();
   }
 
-  function hold(hint: LiveHint): void {
-    held = held ? mergeLiveNotifications(held, hint) : hint;
+  function hold(notification: LiveNotification): void {
+    held = held ? mergeLiveNotifications(held, notification) : notification;
     const words = changeLabels(held);
     if (words.join() === waiting.join()) return;
     waiting = words;
     notifyStateListeners();
   }
 
-  function dispatch(hint: LiveHint): void {
+  function dispatch(notification: LiveNotification): void {
     if (paused) {
-      hold(hint);
+      hold(notification);
       return;
     }
-    for (const { filter, onChange } of [...watchers]) if (concerns(hint, filter)) onChange();
+    for (const { filter, onChange } of [...watchers])
+      if (concerns(notification, filter)) onChange();
   }
 
   function refilter(): void {

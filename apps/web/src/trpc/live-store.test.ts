@@ -1,8 +1,8 @@
 import { describe, expect, it } from "vitest";
-import type { LiveHint } from "@/server/live/live-filter.ts";
+import type { LiveNotification } from "@/server/live/live-filter.ts";
 import { changeLabels, concerns, mergeLiveNotifications, unionOfFilters } from "./live-store.ts";
 
-const hint: LiveHint = {
+const notification: LiveNotification = {
   everything: false,
   again: false,
   resync: false,
@@ -30,7 +30,7 @@ describe("unionOfFilters", () => {
 
 describe("concerns", () => {
   it("matches only filters that cover the change", () => {
-    const moved = { ...hint, instances: ["fulfil/order-42"] };
+    const moved = { ...notification, instances: ["fulfil/order-42"] };
     expect(concerns(moved, { instances: ["fulfil/order-42"] })).toBe(true);
     expect(concerns(moved, { instances: ["fulfil/order-4"] })).toBe(false);
     expect(concerns(moved, { deadLetters: true })).toBe(false);
@@ -38,33 +38,41 @@ describe("concerns", () => {
 
   it("matches an instance filter only for that instance or a resync", () => {
     const page = { instances: ["a/1"] };
-    const general = { ...hint, again: true, everything: true, deadLetters: true, workers: true };
+    const general = {
+      ...notification,
+      again: true,
+      everything: true,
+      deadLetters: true,
+      workers: true,
+    };
     expect(concerns(general, page)).toBe(false);
-    expect(concerns({ ...hint, resync: true }, page)).toBe(true);
+    expect(concerns({ ...notification, resync: true }, page)).toBe(true);
   });
 
   it("matches every other filter when anything may have changed", () => {
-    expect(concerns({ ...hint, everything: true }, { audit: true })).toBe(true);
+    expect(concerns({ ...notification, everything: true }, { audit: true })).toBe(true);
   });
 });
 
 describe("buffered changes", () => {
   it("have readable labels, and none if nothing is known to have changed", () => {
-    expect(changeLabels({ ...hint, again: true })).toEqual([]);
-    expect(changeLabels({ ...hint, anyInstance: true, deadLetters: true })).toEqual([
+    expect(changeLabels({ ...notification, again: true })).toEqual([]);
+    expect(changeLabels({ ...notification, anyInstance: true, deadLetters: true })).toEqual([
       "instances",
       "dead letters",
     ]);
-    expect(changeLabels({ ...hint, everything: true, audit: true })).toEqual(["everything"]);
+    expect(changeLabels({ ...notification, everything: true, audit: true })).toEqual([
+      "everything",
+    ]);
   });
 
   it("are merged without duplicates", () => {
     const both = mergeLiveNotifications(
-      { ...hint, instances: ["a/1", "a/2"], audit: true },
-      { ...hint, instances: ["a/2", "a/3"], workers: true },
+      { ...notification, instances: ["a/1", "a/2"], audit: true },
+      { ...notification, instances: ["a/2", "a/3"], workers: true },
     );
     expect(both).toEqual({
-      ...hint,
+      ...notification,
       instances: ["a/1", "a/2", "a/3"],
       audit: true,
       workers: true,

@@ -1,4 +1,4 @@
-import type { LiveFilter, LiveHint } from "@/server/live/live-filter.ts";
+import type { LiveFilter, LiveNotification } from "@/server/live/live-filter.ts";
 
 /** `stale` means that the stream is broken, and pages fall back to polling. */
 export type LiveState = "connecting" | "live" | "paused" | "stale";
@@ -25,35 +25,39 @@ export function unionOfFilters(filters: readonly LiveFilter[]): LiveFilter {
  * Whether a notification matches a watcher's filter. The server checks named instances itself, so their watchers ignore
  * the catch-all flags.
  */
-export function concerns(hint: LiveHint, filter: LiveFilter): boolean {
-  if (filter.instances) return hint.resync || shareName(hint.instances, filter.instances);
+export function concerns(notification: LiveNotification, filter: LiveFilter): boolean {
+  if (filter.instances)
+    return notification.resync || shareName(notification.instances, filter.instances);
   return (
-    hint.everything ||
-    hint.again ||
-    (hint.anyInstance && filter.anyInstance === true) ||
-    (hint.anyCorrelation && filter.anyCorrelation === true) ||
-    (hint.deadLetters && filter.deadLetters === true) ||
-    (hint.audit && filter.audit === true) ||
-    (hint.workers && filter.workers === true) ||
-    shareName(hint.correlations, filter.correlations) ||
-    shareName(hint.commands, filter.commands)
+    notification.everything ||
+    notification.again ||
+    (notification.anyInstance && filter.anyInstance === true) ||
+    (notification.anyCorrelation && filter.anyCorrelation === true) ||
+    (notification.deadLetters && filter.deadLetters === true) ||
+    (notification.audit && filter.audit === true) ||
+    (notification.workers && filter.workers === true) ||
+    shareName(notification.correlations, filter.correlations) ||
+    shareName(notification.commands, filter.commands)
   );
 }
 
 /** Merge two notifications, for a paused page. */
-export function mergeLiveNotifications(one: LiveHint, other: LiveHint): LiveHint {
-  const names = (pick: (hint: LiveHint) => readonly string[]) => [
+export function mergeLiveNotifications(
+  one: LiveNotification,
+  other: LiveNotification,
+): LiveNotification {
+  const names = (pick: (notification: LiveNotification) => readonly string[]) => [
     ...new Set([...pick(one), ...pick(other)]),
   ];
   return {
     everything: one.everything || other.everything,
     again: one.again || other.again,
     resync: one.resync || other.resync,
-    instances: names((hint) => hint.instances),
+    instances: names((notification) => notification.instances),
     anyInstance: one.anyInstance || other.anyInstance,
-    correlations: names((hint) => hint.correlations),
+    correlations: names((notification) => notification.correlations),
     anyCorrelation: one.anyCorrelation || other.anyCorrelation,
-    commands: names((hint) => hint.commands),
+    commands: names((notification) => notification.commands),
     deadLetters: one.deadLetters || other.deadLetters,
     audit: one.audit || other.audit,
     workers: one.workers || other.workers,
@@ -61,15 +65,15 @@ export function mergeLiveNotifications(one: LiveHint, other: LiveHint): LiveHint
 }
 
 /** Labels for the changes in a notification. Empty if it only asks for a refetch. */
-export function changeLabels(hint: LiveHint): readonly string[] {
-  if (hint.everything) return ["everything"];
+export function changeLabels(notification: LiveNotification): readonly string[] {
+  if (notification.everything) return ["everything"];
   const kinds = [
-    ["instances", hint.anyInstance || hint.instances.length > 0],
-    ["conversations", hint.anyCorrelation || hint.correlations.length > 0],
-    ["dead letters", hint.deadLetters],
-    ["commands", hint.commands.length > 0],
-    ["audit", hint.audit],
-    ["workers", hint.workers],
+    ["instances", notification.anyInstance || notification.instances.length > 0],
+    ["conversations", notification.anyCorrelation || notification.correlations.length > 0],
+    ["dead letters", notification.deadLetters],
+    ["commands", notification.commands.length > 0],
+    ["audit", notification.audit],
+    ["workers", notification.workers],
   ] as const;
   return kinds.filter(([, changed]) => changed).map(([words]) => words);
 }

@@ -14,7 +14,7 @@ import { createThrottle } from "./throttle.ts";
 const REFETCH_MS = 250; // users cannot read a page that updates faster than this
 const POLL_MS = 15_000; // fallback for lost notifications; a live stream triggers refetches itself
 const POLL_TIMED_MS = 5_000;
-const POLL_WITHOUT_HINTS_MS = 3_000;
+const FALLBACK_POLL_MS = 3_000;
 
 /**
  * `useQuery` that refetches when data matching the filter may have changed, at most once per `intervalMs` (default
@@ -48,5 +48,5 @@ export function useLiveQuery<Data, Failure, Shown, Key extends QueryKey>(
 /** A failed read is retried even while the stream is live, because no change may follow it. */
 function pollMs(state: string, hasFailed: boolean): number | false {
   if (state === "paused" || (state === "live" && !hasFailed)) return false;
-  return state === "stale" ? POLL_WITHOUT_HINTS_MS : POLL_MS;
+  return state === "stale" ? FALLBACK_POLL_MS : POLL_MS;
 }

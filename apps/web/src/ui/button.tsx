@@ -8,7 +8,7 @@ import type { GlyphName } from "./glyph-shapes.tsx";
 /** `solid` is a view's single primary button. `danger` is only for irreversible actions. */
 export type ButtonKind = "plain" | "solid" | "danger" | "ghost";
 
-interface Look {
+interface Appearance {
   readonly kind?: ButtonKind;
   readonly size?: "md" | "sm";
   /** An icon before the label. */
@@ -40,7 +40,7 @@ function buttonClass(kind: ButtonKind, size: "md" | "sm", iconOnly: boolean): st
   );
 }
 
-function Content({ glyph, after, size, children }: Look) {
+function Content({ glyph, after, size, children }: Appearance) {
   return (
     <>
       {glyph && <Glyph name={glyph} size="sm" />}
@@ -64,7 +64,7 @@ export function Button({
   type = "button",
   disabled,
   ...rest
-}: Look & ButtonHTMLAttributes<HTMLButtonElement>) {
+}: Appearance & ButtonHTMLAttributes<HTMLButtonElement>) {
   const waits = !useHydrated() && type === "submit";
   return (
     <button
@@ -88,7 +88,7 @@ export function ButtonLink({
   className,
   children,
   ...rest
-}: Look & ComponentProps<typeof Link>) {
+}: Appearance & ComponentProps<typeof Link>) {
   return (
     <Link className={cx(buttonClass(kind, size, false), className)} {...rest}>
       <Content glyph={glyph} after={after} size={size}>

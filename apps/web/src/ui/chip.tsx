@@ -72,10 +72,10 @@ export function StateChip(props: {
   readonly children?: ReactNode;
   readonly className?: string;
 }) {
-  const look = stateStyle(props.state);
+  const appearance = stateStyle(props.state);
   return (
-    <ToneChip tone={look.tone} glyph={look.glyph} className={props.className}>
-      {props.children ?? look.label}
+    <ToneChip tone={appearance.tone} glyph={appearance.glyph} className={props.className}>
+      {props.children ?? appearance.label}
     </ToneChip>
   );
 }

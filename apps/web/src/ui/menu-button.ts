@@ -1,7 +1,7 @@
-const LOOK =
+const BASE_CLASSES =
   "inline-flex cursor-pointer items-center rounded-2 border border-line-strong bg-surface font-medium shadow-1 hover:bg-surface-2";
 
 /** A menu's button in a page's header, styled like a plain button. */
-export const MENU_BUTTON = `${LOOK} h-7.5 px-[11px]`;
+export const MENU_BUTTON = `${BASE_CLASSES} h-7.5 px-[11px]`;
 /** The same for a card's header. */
-export const SMALL_MENU_BUTTON = `${LOOK} h-6.5 px-[9px] text-12`;
+export const SMALL_MENU_BUTTON = `${BASE_CLASSES} h-6.5 px-[9px] text-12`;

@@ -17,7 +17,7 @@ export type Outline =
   | "waiting"
   | "warning";
 
-interface StateLook {
+interface StateAppearance {
   readonly label: string;
   readonly tone: Tone;
   readonly glyph: GlyphName;
@@ -71,11 +71,11 @@ export const STATES = {
     outline: "warning",
     token: true,
   },
-} as const satisfies Record<string, StateLook>;
+} as const satisfies Record<string, StateAppearance>;
 
 export type StateName = keyof typeof STATES;
 
-export function stateStyle(state: StateName): StateLook {
+export function stateStyle(state: StateName): StateAppearance {
   return STATES[state];
 }
 

@@ -252,17 +252,17 @@ describe("sagascope dlq", () => {
     const group = listed.find(({ title }) => title === "Error: the till is broken");
     expect(group).toMatchObject({ open: expect.any(Number) });
     const cause = group?.fingerprint ?? "";
-    const care = [
+    const triage = [
       ...["dlq", "group", cause, "--assign", "mara"],
       ...["--note", "password=hunter2, see run book", "--json"],
     ];
-    expect(json((await cli(...care)).stdout)).toMatchObject({
+    expect(json((await cli(...triage)).stdout)).toMatchObject({
       dry_run: true,
       assignee: null,
       notes: [],
       would: { assignee: "mara" },
     });
-    expect(json((await cli(...care, ...REAL)).stdout)).toMatchObject({
+    expect(json((await cli(...triage, ...REAL)).stdout)).toMatchObject({
       dry_run: false,
       assignee: "mara",
       notes: [{ note: "password=***, see run book" }],

@@ -175,14 +175,14 @@ const RUNS: Readonly<Record<string, (row: DispatcherCase) => Promise<unknown>>> 
   },
   "40 deliveries, 8 subjects, max_in_flight 3": async () => {
     const clock = simulatedClock();
-    const underWay: string[] = [];
+    const inFlightCount: string[] = [];
     let most = 0;
     const engine = createMemoryEngine(
       jobProject(async ({ subject, signal }) => {
-        expect(underWay).not.toContain(subject);
-        most = Math.max(most, underWay.push(subject));
+        expect(inFlightCount).not.toContain(subject);
+        most = Math.max(most, inFlightCount.push(subject));
         await clock.sleep(10, signal);
-        underWay.splice(underWay.indexOf(subject), 1);
+        inFlightCount.splice(inFlightCount.indexOf(subject), 1);
       }),
       { clock, concurrency: 3 },
     );

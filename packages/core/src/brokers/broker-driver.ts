@@ -92,7 +92,7 @@ export interface Arrival {
    * Return the message to the broker for immediate delivery to another consumer. If it was never dispatched, the
    * delivery is not counted, where the broker allows that.
    */
-  release(wasHandedOut: boolean): Promise<void>;
+  release(wasDispatched: boolean): Promise<void>;
 }
 
 export type Requeued =

@@ -66,9 +66,9 @@ function setup(
     redeliveries: 0,
     ack: async () => void events.push(`ack ${name}`),
     requeue: async () => ({ kind: "kept" }),
-    release: async (wasHandedOut) => {
+    release: async (wasDispatched) => {
       await turnOfTheLoop(); // simulates a round trip
-      events.push(`release ${name}${wasHandedOut ? " out" : ""}`);
+      events.push(`release ${name}${wasDispatched ? " out" : ""}`);
     },
   });
   return {

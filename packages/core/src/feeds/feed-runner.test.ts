@@ -8,7 +8,7 @@ import { registerProject } from "../stores/memory/projects/register-project.ts";
 import { memoryWorkerStore } from "../stores/memory/workers/memory-worker-store.ts";
 import { feedProject, numbered } from "../testing/fixtures/feed-contract-stores.ts";
 import { manualClock } from "../testing/kit/manual-clock.ts";
-import { createFeedRunner, type FeedHints } from "./feed-runner.ts";
+import { createFeedRunner, type FeedNotifications } from "./feed-runner.ts";
 
 const POLL_MS = 1_000;
 const STOP_MS = 10_000;
@@ -31,7 +31,7 @@ function setup(project: ReturnType<typeof feedProject>) {
         "received",
       ),
     leaders: () => db.feedCursors.rows().map(({ owner }) => owner),
-    async worker(workerId: string, hints?: FeedHints) {
+    async worker(workerId: string, hints?: FeedNotifications) {
       const worker = { project: project.name, workerId, leaseMs: 60_000, effectLeaseMs: 1 };
       await memoryWorkerStore(db, worker).register({
         host: "h",

@@ -10,7 +10,7 @@ import type { FeedStores } from "./feed-stores.ts";
 import type { FeedCycleResult } from "./tally.ts";
 
 /** Notifications of new events. They may be lost or spurious; polling is the fallback. */
-export interface FeedHints {
+export interface FeedNotifications {
   /** @param onHint - receives the topic, if it is known */
   listen(onHint: (topic?: string) => void): Promise<{ close(): Promise<void> }>;
 }
@@ -40,7 +40,7 @@ export interface FeedRunnerOptions {
   /** Undefined: originals of dead letters are not kept. */
   readonly keys: SealKeyRing | undefined;
   readonly logger: Logger;
-  readonly hints?: FeedHints;
+  readonly hints?: FeedNotifications;
   readonly clock?: Clock;
   readonly timers?: Timers;
   readonly newId?: () => string;
@@ -75,7 +75,7 @@ export function createFeedRunner(options: FeedRunnerOptions): FeedRunner {
     }
   };
 
-  const hint = (topic?: string): void => {
+  const notification = (topic?: string): void => {
     for (const { feed, worker } of all) {
       if (topic === undefined || feed.topic === topic) worker.hint();
     }
@@ -90,7 +90,7 @@ export function createFeedRunner(options: FeedRunnerOptions): FeedRunner {
         });
       }
       for (const { worker } of all) worker.start();
-      listening = await listen(options, hint);
+      listening = await listen(options, notification);
     },
     async runOnce() {
       const runs: FeedRun[] = [];

@@ -114,7 +114,7 @@ describe("a feed's worker", () => {
       onBatch: async () => {
         inside += 1;
         most = Math.max(most, inside);
-        for (let hints = 0; hints < 1_000; hints += 1) scene.worker.hint();
+        for (let notifications = 0; notifications < 1_000; notifications += 1) scene.worker.hint();
         await settle();
         inside -= 1;
       },
@@ -135,7 +135,7 @@ describe("a feed's worker", () => {
     await leader.cycle.runOnce();
     scene.worker.start();
     await settle();
-    for (let hints = 0; hints < 50; hints += 1) scene.worker.hint();
+    for (let notifications = 0; notifications < 50; notifications += 1) scene.worker.hint();
     await settle();
     expect(scene.traffic.acquires).toBe(1);
 

@@ -91,9 +91,9 @@ describe("a batch that the sink rejects", () => {
 
           const all = Array.from({ length: count }, (_n, index) => index + 1);
           const good = all.filter((n) => !bad.includes(n));
-          const handed = [...taken, ...scene.batches.flat()].sort((one, other) => one - other);
+          const given = [...taken, ...scene.batches.flat()].sort((one, other) => one - other);
           const left = (await scene.inspect.letters()).map(({ envelopeId }) => envelopeId).sort();
-          expect(handed).toEqual(good);
+          expect(given).toEqual(good);
           expect(left).toEqual(
             all
               .filter((n) => bad.includes(n))

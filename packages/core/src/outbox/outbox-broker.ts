@@ -95,10 +95,10 @@ function toArrival(
       redeliveries += 1;
       return { kind: "kept", redeliveries };
     },
-    async release(wasHandedOut) {
+    async release(wasDispatched) {
       claims.delete(arrival);
       const failure = { receipt: row, delayMs: 0, error: "its consumer is gone", counts: true };
-      if (wasHandedOut) await storage.retry([failure]);
+      if (wasDispatched) await storage.retry([failure]);
       else await storage.handBack([row], 0);
     },
   };

@@ -1,4 +1,4 @@
-import { createFeedRunner, type FeedHints } from "../feeds/feed-runner.ts";
+import { createFeedRunner, type FeedNotifications } from "../feeds/feed-runner.ts";
 import type { FeedStores } from "../feeds/feed-stores.ts";
 import type { Clock } from "../kernel/clock.ts";
 import { InvalidConfigError } from "../kernel/errors.ts";
@@ -37,7 +37,7 @@ export function createEngineFeeds(options: {
     );
   }
   const listeners = new Set<(topic?: string) => void>();
-  const hints: FeedHints = {
+  const hints: FeedNotifications = {
     async listen(onHint) {
       listeners.add(onHint);
       return { close: async () => void listeners.delete(onHint) };

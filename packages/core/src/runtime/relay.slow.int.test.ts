@@ -97,10 +97,10 @@ describe("a relay onto another Postgres queue", () => {
       const { rows } = await outboxSide.pool.query(
         "SELECT count(*)::int AS open FROM sagascope.delivery",
       );
-      const { rows: far } = await queueSide.pool.query(
+      const { rows: destination } = await queueSide.pool.query(
         "SELECT count(*)::int AS open FROM sagascope.delivery",
       );
-      return rows[0].open === 0 && far[0].open === 0;
+      return rows[0].open === 0 && destination[0].open === 0;
     });
     for (let index = 0; index < SUBJECTS; index += 1) {
       const found = await findInstance(fromPg(queueSide.pool), "ledger", `s-${index}`);

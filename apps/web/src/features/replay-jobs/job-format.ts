@@ -219,28 +219,28 @@ export function jobItemBadge(
   }: Pick<Item, "state" | "outcome" | "reason" | "sentAt" | "replay">,
   { kind, dryRun }: Pick<Job, "kind" | "dryRun">,
 ): { readonly label: string; readonly tone: Tone } {
-  const look = ITEM_STATES[state] ?? { label: state, tone: "plain" as const };
-  if (state === "open") return { ...look, label: inFlightLabel({ kind, dryRun }) };
-  if (outcome === null) return look;
+  const appearance = ITEM_STATES[state] ?? { label: state, tone: "plain" as const };
+  if (state === "open") return { ...appearance, label: inFlightLabel({ kind, dryRun }) };
+  if (outcome === null) return appearance;
   if (replay)
     return { label: replay.label.toLowerCase(), tone: SEND_STATUS_STYLES[replay.state].tone };
   if (sentAt) return { label: "would be sent", tone: "teal" };
   if (kind === "compensate" && outcome === "processed")
-    return { ...look, label: dryRun ? "would be cancelled" : "cancellation accepted" };
+    return { ...appearance, label: dryRun ? "would be cancelled" : "cancellation accepted" };
   if (kind === "restart" && outcome === "processed")
-    return { ...look, label: dryRun ? "would be restarted" : "restarted" };
+    return { ...appearance, label: dryRun ? "would be restarted" : "restarted" };
   if (
     kind === "replay" &&
     reason === "unknown_outcome" &&
     state === "succeeded" &&
     outcome !== "requested"
   )
-    return { ...look, label: dryRun ? "would run the compensation" : "compensated" };
+    return { ...appearance, label: dryRun ? "would run the compensation" : "compensated" };
   if (isInstanceJob({ kind }) && outcome === "processed")
-    return { ...look, label: dryRun ? "would be applied" : "applied" };
-  if (kind === "resolve" && outcome === "processed") return { ...look, label: "resolved" };
+    return { ...appearance, label: dryRun ? "would be applied" : "applied" };
+  if (kind === "resolve" && outcome === "processed") return { ...appearance, label: "resolved" };
   const words = OUTCOMES[outcome];
-  return { ...look, label: words ? words[dryRun ? "dry" : "real"] : outcome };
+  return { ...appearance, label: words ? words[dryRun ? "dry" : "real"] : outcome };
 }
 
 /** Describes the filter that selected the job's dead letters. */

@@ -20,7 +20,7 @@ export const liveFilterSchema = z.object({
 export type LiveFilter = z.infer<typeof liveFilterSchema>;
 
 /** The part of a change that matches a filter. For the `any…` flags the names are omitted to save bandwidth. */
-export function narrowChange(change: Change, filter: LiveFilter): LiveHint {
+export function narrowChange(change: Change, filter: LiveFilter): LiveNotification {
   return {
     everything: change.everything,
     again: change.again,
@@ -37,7 +37,7 @@ export function narrowChange(change: Change, filter: LiveFilter): LiveHint {
 }
 
 /** A notification to a browser of the data to refetch. */
-export interface LiveHint {
+export interface LiveNotification {
   readonly everything: boolean;
   readonly again: boolean;
   /** Changes to the watched instances may have been missed. Their pages ignore `everything` and `again`. */
@@ -53,8 +53,8 @@ export interface LiveHint {
 }
 
 /** Whether a notification requires no refetch. */
-export function isEmptyHint(hint: LiveHint): boolean {
-  return Object.values(hint).every((each) =>
+export function isEmptyNotification(notification: LiveNotification): boolean {
+  return Object.values(notification).every((each) =>
     Array.isArray(each) ? each.length === 0 : each === false,
   );
 }

@@ -1,13 +1,18 @@
 import { setTimeout as pause } from "node:timers/promises";
 import { AGAIN, type Change, EVERYTHING, mergeChanges, NO_CHANGE } from "./change.ts";
 import type { InstanceWatch } from "./instance-watch.ts";
-import { isEmptyHint, type LiveFilter, type LiveHint, narrowChange } from "./live-filter.ts";
+import {
+  isEmptyNotification,
+  type LiveFilter,
+  type LiveNotification,
+  narrowChange,
+} from "./live-filter.ts";
 import type { LiveHub } from "./live-hub.ts";
 
 /** A notification and the id from which a browser can resume after it. */
 export interface IdentifiedHint {
   readonly id: string;
-  readonly hint: LiveHint;
+  readonly hint: LiveNotification;
 }
 
 const GATHER_MS = 100; // merges a burst into one notification, without a noticeable delay
@@ -38,7 +43,7 @@ export async function* watchChanges(hub: LiveHub, watch: Watch): AsyncGenerator<
     while (await gathered.arrival()) {
       await pause(gatherMs, undefined, { signal }).catch(() => {});
       const hint = narrowChange(gathered.take(), filter);
-      if (!isEmptyHint(hint)) yield { id: idOf(hub), hint };
+      if (!isEmptyNotification(hint)) yield { id: idOf(hub), hint };
     }
   } finally {
     watched.end();

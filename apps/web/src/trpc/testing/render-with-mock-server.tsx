@@ -4,7 +4,7 @@ import { createTRPCClient, TRPCClientError, type TRPCLink } from "@trpc/client";
 import { observable } from "@trpc/server/observable";
 import type { ReactNode } from "react";
 import { expect } from "vitest";
-import type { LiveHint } from "@/server/live/live-filter.ts";
+import type { LiveNotification } from "@/server/live/live-filter.ts";
 import type { AppRouter } from "@/server/trpc/router.ts";
 import { LiveProvider } from "../live-provider.tsx";
 import { TRPCProvider } from "../react.tsx";
@@ -20,7 +20,7 @@ export interface Call {
   readonly input: unknown;
 }
 
-const NO_HINT: LiveHint = {
+const NO_NOTIFICATION: LiveNotification = {
   everything: false,
   again: false,
   anyInstance: false,
@@ -83,9 +83,9 @@ export function renderWithMockServer(children: ReactNode, answers: Answers, stal
     calls,
     callsOf: (path: string) => calls.filter((call) => call.path === path),
     /** Send a change notification, once the page has subscribed. */
-    hint: async (hint: Partial<LiveHint>) => {
+    hint: async (notification: Partial<LiveNotification>) => {
       await waitFor(() => expect(streams.size).toBeGreaterThan(0));
-      for (const emit of streams) emit({ id: "1", data: { ...NO_HINT, ...hint } });
+      for (const emit of streams) emit({ id: "1", data: { ...NO_NOTIFICATION, ...notification } });
     },
     readAgain: () => queryClient.invalidateQueries(),
   };

@@ -53,7 +53,7 @@ export function consoleClient(api: ConsoleApi): OperatorClient {
     unseal: (request) => deadLetters.unseal.mutate(writable(request)),
     listGroups: ({ consumer: machine, ...filter }) =>
       deadLetters.groups.query({ ...filter, machine }),
-    findCare: (cause) => deadLetters.care.query({ cause }),
+    findTriage: (cause) => deadLetters.care.query({ cause }),
     assign: (cause, assignee, reason) => deadLetters.assign.mutate({ cause, assignee, reason }),
     note: (cause, note, reason) => deadLetters.note.mutate({ cause, note, reason }),
     preview: (project, { consumer: machine, eventType: type, subject: q, ...filter }) =>

@@ -102,7 +102,7 @@ export function databaseClient(
     unseal: async (request) => unsealLetter(sql, await findKeys(), { ...request, actor }),
     listGroups: ({ all, consumer, limit }) =>
       listLetterGroups(sql, { state: all ? "all" : "open", consumer }, limit),
-    findCare: (fingerprint) => findCauseTriage(sql, fingerprint),
+    findTriage: (fingerprint) => findCauseTriage(sql, fingerprint),
     assign: (fingerprint, assignee, reason) =>
       assignLetterGroup(sql, { fingerprint, assignee, reason, actor }),
     note: (fingerprint, note, reason) => noteLetterGroup(sql, { fingerprint, note, reason, actor }),

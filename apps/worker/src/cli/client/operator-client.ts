@@ -149,7 +149,7 @@ export interface OperatorClient {
     readonly consumer?: string;
     readonly limit: number;
   }): Promise<readonly LetterGroup[]>;
-  findCare(fingerprint: string): Promise<CauseTriage>;
+  findTriage(fingerprint: string): Promise<CauseTriage>;
   assign(fingerprint: string, assignee: string | undefined, reason?: string): Promise<void>;
   note(fingerprint: string, note: string, reason?: string): Promise<void>;
   preview(project: string | undefined, filter: LetterFilter): Promise<LetterSelection>;

@@ -46,10 +46,10 @@ export const dlqGroup = defineCommand({
     }
     const assigns = assignee !== undefined || options.unassign;
     const { dryRun, reason } = readConsent(options);
-    const care = await withClient(invocation, async (client) => {
+    const triage = await withClient(invocation, async (client) => {
       if (!dryRun && assigns) await client.assign(cause, assignee, reason);
       if (!dryRun && note !== undefined) await client.note(cause, note, reason);
-      return client.findCare(cause);
+      return client.findTriage(cause);
     });
     const would = dryRun
       ? {
@@ -58,8 +58,12 @@ export const dlqGroup = defineCommand({
         }
       : {};
     output.result(
-      { fingerprint: cause, ...care, ...(dryRun ? { dry_run: true, would } : { dry_run: false }) },
-      [triageText(care), ...wouldLines(would)].join("\n"),
+      {
+        fingerprint: cause,
+        ...triage,
+        ...(dryRun ? { dry_run: true, would } : { dry_run: false }),
+      },
+      [triageText(triage), ...wouldLines(would)].join("\n"),
     );
   },
 });

@@ -106,8 +106,8 @@ function toArrival(lanes: Lanes<MemoryMessage>, message: MemoryMessage): Arrival
       lanes.putBack(subject, message, performance.now() + delayMs);
       return { kind: "returned" };
     },
-    async release(wasHandedOut) {
-      if (wasHandedOut) message.deliveries += 1;
+    async release(wasDispatched) {
+      if (wasDispatched) message.deliveries += 1;
       lanes.putBack(subject, message, 0);
     },
   };

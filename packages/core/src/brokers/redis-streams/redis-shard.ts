@@ -75,8 +75,8 @@ export function createRedisShard(parts: RedisShardParts): RedisShard {
         claims += 1;
         return { kind: "kept", redeliveries: claims };
       },
-      async release(wasHandedOut) {
-        const times = String(wasHandedOut ? claims + 1 : claims);
+      async release(wasDispatched) {
+        const times = String(wasDispatched ? claims + 1 : claims);
         await run(RELEASE, name, times).finally(() => held.delete(name));
       },
     };

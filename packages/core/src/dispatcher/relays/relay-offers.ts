@@ -27,12 +27,12 @@ export function createRelayOffers(deps: {
 }): RelayOffers {
   const { claim } = deps;
   const outcomeWaiters = new Map<string, () => void>();
-  let underWay = 0;
+  let inFlightCount = 0;
 
   const runner = createRelayRunner(
     deps.relays,
     (delivery, outcome) => {
-      underWay -= 1;
+      inFlightCount -= 1;
       claim.end([delivery.id]);
       deps.onResult({ kind: "relay-result", delivery, outcome });
       outcomeWaiters.get(delivery.id)?.();
@@ -49,15 +49,15 @@ export function createRelayOffers(deps: {
         claim.end(ids);
         throw error;
       }
-      underWay += deliveries.length;
+      inFlightCount += deliveries.length;
       runner.offer(deliveries);
     },
     offerAlone(delivery) {
       const known = new Promise<void>((resolve) => outcomeWaiters.set(delivery.id, resolve));
-      underWay += 1;
+      inFlightCount += 1;
       runner.offer([delivery]);
       return known.finally(() => outcomeWaiters.delete(delivery.id));
     },
-    inFlight: () => underWay,
+    inFlight: () => inFlightCount,
   };
 }

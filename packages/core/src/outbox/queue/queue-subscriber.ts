@@ -59,14 +59,14 @@ export function createQueueSubscriber<Body>(
   const { owner, topics, settings, storage, timers, nowMs } = options;
   const { concurrency, fetchBatchSize, order, leaseMs, flushSize } = settings;
   const logger = options.logger;
-  const teller = createHookCaller(options.hooks, logger);
+  const hookCaller = createHookCaller(options.hooks, logger);
   const watch = createLeaseWatch({
     storage,
     leaseMs,
     timers,
     nowMs,
     logger,
-    onLost: teller.leaseLost,
+    onLost: hookCaller.leaseLost,
   });
   const poll = createAdaptivePoll(settings.poll);
   const idle = createPause(timers);
@@ -83,13 +83,13 @@ export function createQueueSubscriber<Body>(
   let toComeBack = 0;
 
   const line = createSettlementBatcher({
-    settle: createSettler(storage, logger, teller.leaseLost),
+    settle: createSettler(storage, logger, hookCaller.leaseLost),
     flushSize,
     onSettled: watch.remove,
   });
   const note = (outcome: Outcome): void => {
     logFailure(outcome, logger);
-    teller.outcome(outcome);
+    hookCaller.outcome(outcome);
     if (outcome.kind === "untried") abandoned += 1;
     line.add(outcome);
   };
@@ -101,7 +101,7 @@ export function createQueueSubscriber<Body>(
     onOutcome: note,
     isStopping: () => giveUp.signal.aborted,
     offer: (message, body) => {
-      teller.tell("onOffered", message);
+      hookCaller.call("onOffered", message);
       return handleMessage(message, body, { ...options, signal: giveUp.signal });
     },
   };
@@ -133,7 +133,7 @@ export function createQueueSubscriber<Body>(
     const rows = await storage.claim({ owner, limit, leaseMs, order, topics, visibilityDelayMs });
     failures = 0;
     watch.add(rows, askedAtMs);
-    if (rows.length > 0) teller.tell("onClaimed", rows);
+    if (rows.length > 0) hookCaller.call("onClaimed", rows);
     return rows;
   };
 
@@ -225,7 +225,7 @@ export function createQueueSubscriber<Body>(
       for (const pause of [idle, errorBackoff, bufferSpace]) pause.wake();
       const reason = new DOMException("the queue stops", "AbortError");
       const cancel = timers.after(deadlineMs, () => {
-        teller.tell("onDrainTimeout");
+        hookCaller.call("onDrainTimeout");
         giveUp.abort(reason);
       });
       await running;

@@ -123,7 +123,7 @@ export function createOutboxRelay<Body = unknown>(options: OutboxRelayOptions<Bo
       idle.wake();
       errorBackoff.wake();
       const end = () => {
-        teller.tell("onDrainTimeout");
+        teller.call("onDrainTimeout");
         giveUp.abort(new DOMException("the relay stops", "AbortError"));
       };
       const cancel = deadlineMs === undefined ? undefined : timers.after(deadlineMs, end);

@@ -42,7 +42,7 @@ export interface RelayLetter {
 
 /** Calls the hooks, logging their errors instead of throwing them. */
 export function createHookCaller(hooks: RelayHooks, logger: Logger) {
-  const tell = <Name extends keyof RelayHooks>(
+  const call = <Name extends keyof RelayHooks>(
     name: Name,
     ...facts: Parameters<NonNullable<RelayHooks[Name]>>
   ): void => {
@@ -56,22 +56,22 @@ export function createHookCaller(hooks: RelayHooks, logger: Logger) {
     }
   };
   return {
-    tell,
+    call,
     leaseLost(phase: LeasePhase, count: number): void {
       logger.warn("lease lost", { phase, lost: count });
-      tell("onLeaseLost", { phase, count });
+      call("onLeaseLost", { phase, count });
     },
     outcome(outcome: Outcome): void {
       const { row } = outcome;
-      if (outcome.kind === "delivered") tell("onPublished", outcome.message);
-      if (outcome.kind === "blocked") tell("onBlocked", row, outcome.head);
+      if (outcome.kind === "delivered") call("onPublished", outcome.message);
+      if (outcome.kind === "blocked") call("onBlocked", row, outcome.head);
       if (outcome.kind === "retry") {
         const { error, delayMs } = outcome;
-        tell("onRetry", row, { error, delayMs });
+        call("onRetry", row, { error, delayMs });
       }
       if (outcome.kind === "dead") {
         const { error, reason } = outcome;
-        tell("onDeadLetter", row, { error, reason });
+        call("onDeadLetter", row, { error, reason });
       }
     },
   };

@@ -89,7 +89,7 @@ export function createRelayRounds<Body>(options: RelayRoundOptions<Body>): Relay
       ...(topics === undefined ? {} : { topics }),
     });
     watch.add(rows, askedAtMs);
-    if (rows.length > 0) teller.tell("onClaimed", rows);
+    if (rows.length > 0) teller.call("onClaimed", rows);
     return rows;
   };
 
@@ -125,7 +125,7 @@ export function createRelayRounds<Body>(options: RelayRoundOptions<Body>): Relay
         isHeld: watch.isHeld,
         isStopping: () => signal.aborted || roundOutcomes.stoppedBy() !== undefined,
         offer: (message, body) => {
-          teller.tell("onOffered", message);
+          teller.call("onOffered", message);
           return offer(options, { ...message, body }, signal, roundOutcomes.fail);
         },
         onOutcome: (outcome) => {
@@ -235,7 +235,7 @@ function report<Body>(
   if (round.failed > 0) logger.warn("a round had failures", { owner, ...round });
   if (durationMs > leaseMs)
     logger.warn("a round outlived its lease", { owner, durationMs, leaseMs });
-  teller.tell("onRound", round, durationMs);
+  teller.call("onRound", round, durationMs);
 }
 
 function policyOf({ retry, attemptsMax, deliveriesMax, onPoison, leaseMs }: RelaySettings) {

@@ -17,9 +17,10 @@ const RADIUS = 10;
 /** The colour of an active container; `undefined` for an inactive one. */
 function containerHue(mark: StateMark | undefined): keyof typeof NAMES | undefined {
   if (!mark) return undefined;
-  const look = stateStyle(mark.mark);
-  return look.token && (look.tone === "blue" || look.tone === "violet" || look.tone === "amber")
-    ? look.tone
+  const appearance = stateStyle(mark.mark);
+  return appearance.token &&
+    (appearance.tone === "blue" || appearance.tone === "violet" || appearance.tone === "amber")
+    ? appearance.tone
     : undefined;
 }
 
@@ -35,17 +36,17 @@ export function ContainerNode(props: {
   const { node, mark, difference } = props;
   const { width, height } = node.box;
   const name = mark?.mark ?? "rest";
-  const look = stateStyle(name);
+  const appearance = stateStyle(name);
   const hue = containerHue(mark);
   return (
     <div className="relative" style={{ width, height }}>
       {!node.isRegion && (
         <StateOutline
-          outline={look.outline}
+          outline={appearance.outline}
           width={width}
           height={height}
           radius={RADIUS}
-          double={look.double === true}
+          double={appearance.double === true}
           className={cx("container-outline", difference && `cd-${difference}`)}
         />
       )}
@@ -58,7 +59,11 @@ export function ContainerNode(props: {
         )}
       >
         {name !== "rest" && (
-          <Glyph name={look.glyph} size="xs" className={cx("flex-none", TONE_TEXT[look.tone])} />
+          <Glyph
+            name={appearance.glyph}
+            size="xs"
+            className={cx("flex-none", TONE_TEXT[appearance.tone])}
+          />
         )}
         {node.name}
         {!node.isRegion && <ContainerFact node={node} mark={mark} />}

@@ -25,7 +25,7 @@ export interface StateNodeProps {
 
 export function StateNode({ node, mark, difference }: StateNodeProps) {
   const name = mark?.mark ?? "rest";
-  const look = stateStyle(name);
+  const appearance = stateStyle(name);
   const isFinal = node.kind === "final";
   if (node.kind === "history") {
     return (
@@ -39,10 +39,10 @@ export function StateNode({ node, mark, difference }: StateNodeProps) {
   return (
     <div className={cx("relative rounded-2", faint && "hatched")} style={sizeOf(node)}>
       <StateOutline
-        outline={look.outline}
+        outline={appearance.outline}
         width={node.width}
         height={node.height}
-        double={isFinal || look.double === true}
+        double={isFinal || appearance.double === true}
         className={difference && `d-${difference}`}
       />
       {mark?.heat && <HeatOverlay heat={mark.heat} />}
@@ -55,7 +55,7 @@ export function StateNode({ node, mark, difference }: StateNodeProps) {
         )}
       >
         <div className="flex h-[18px] items-center gap-1.5">
-          <Glyph name={look.glyph} size="sm" className={TONE_TEXT[look.tone]} />
+          <Glyph name={appearance.glyph} size="sm" className={TONE_TEXT[appearance.tone]} />
           <span className="min-w-0 flex-1 truncate text-12 leading-[18px] font-semibold tracking-[-.01em]">
             {node.name}
           </span>

@@ -15,10 +15,10 @@ export function MapEdge({ data }: EdgeProps<BundleEdge>) {
   if (data === undefined) return null;
   const { placed, isTouched, isFaint } = data;
   const { bundle, label, lines, points } = placed;
-  const look = isTouched && bundle.look === "rest" ? "visited" : bundle.look;
+  const appearance = isTouched && bundle.look === "rest" ? "visited" : bundle.look;
   return (
     <>
-      <g data-arrow={bundle.id} className={cx("arrow", `a-${look}`, isFaint && "opacity-35")}>
+      <g data-arrow={bundle.id} className={cx("arrow", `a-${appearance}`, isFaint && "opacity-35")}>
         <ArrowLine points={points} />
       </g>
       {label &&

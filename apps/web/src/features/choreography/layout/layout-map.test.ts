@@ -44,8 +44,8 @@ describe("map arrows", () => {
     ["warning", [link("a", "b", "x", { isEndless: true, count: 3 })]],
     ["rest", [link("a", "b", "x", { count: 3 })]],
     ["untaken", [link("a", "b", "x")]],
-  ] as const)("are styled as %s according to their most severe link", (look, links) => {
-    expect(bundlesOf(links)[0]?.look).toBe(look);
+  ] as const)("are styled as %s according to their most severe link", (appearance, links) => {
+    expect(bundlesOf(links)[0]?.look).toBe(appearance);
   });
 
   it("show each type's event count and failure count", () => {

@@ -1,5 +1,5 @@
 import type { ConversationLayout } from "./conversation-layout.ts";
-import type { Deeds } from "./envelope-activity.ts";
+import type { DrawnActivity } from "./envelope-activity.ts";
 import { type ExpectedEnvelope, laneOf } from "./envelope-facts.ts";
 import { type Folding, foldEnvelopes, type GraphItem } from "./fold-envelopes.ts";
 import { layoutConversation } from "./layout-conversation.ts";
@@ -14,7 +14,7 @@ export interface DrawingOptions {
   readonly view: ConversationViewName;
   readonly folding: Folding;
   /** The activity of the drawn envelopes, as far as it has loaded. */
-  readonly activity: readonly Deeds[];
+  readonly activity: readonly DrawnActivity[];
   readonly expected?: readonly ExpectedEnvelope[];
 }
 

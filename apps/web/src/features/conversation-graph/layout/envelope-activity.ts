@@ -1,5 +1,5 @@
 /** How one envelope was published and processed. Times are epoch milliseconds. */
-export interface Deeds {
+export interface DrawnActivity {
   readonly seq: string;
   /**
    * The step that published it: its revision, the chart event, and whether an event, call result or timer triggered it.

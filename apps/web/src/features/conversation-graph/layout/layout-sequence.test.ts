@@ -1,11 +1,16 @@
 import { describe, expect, it } from "vitest";
-import type { Deeds } from "./envelope-activity.ts";
+import type { DrawnActivity } from "./envelope-activity.ts";
 import { foldEnvelopes } from "./fold-envelopes.ts";
 import { layoutSequence } from "./layout-sequence.ts";
 import { readCausation } from "./read-causation.ts";
 import { at, envelope, many } from "./testing/make-envelopes.ts";
 
-const NO_ACTIVITY: Omit<Deeds, "seq"> = { publishedBy: null, taken: [], calls: [], timers: [] };
+const NO_ACTIVITY: Omit<DrawnActivity, "seq"> = {
+  publishedBy: null,
+  taken: [],
+  calls: [],
+  timers: [],
+};
 
 describe("layoutSequence", () => {
   const causation = readCausation([

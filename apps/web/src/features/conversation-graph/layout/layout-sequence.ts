@@ -1,5 +1,5 @@
 import { textWidth } from "../../../lib/text-width.ts";
-import type { Deeds } from "./envelope-activity.ts";
+import type { DrawnActivity } from "./envelope-activity.ts";
 import type { GraphItem } from "./fold-envelopes.ts";
 import { formatTimeOffset } from "./format-time-offset.ts";
 import type { Causation } from "./read-causation.ts";
@@ -63,7 +63,7 @@ const GLYPH = 24;
 export function layoutSequence(
   items: readonly GraphItem[],
   { lanes, firstAtMs }: Pick<Causation, "lanes" | "firstAtMs">,
-  activity: ReadonlyMap<string, Deeds>,
+  activity: ReadonlyMap<string, DrawnActivity>,
 ): SequenceLayout {
   const inOrder = items.toSorted((a, b) => a.rank - b.rank);
   const effects = lanesOfEffects(inOrder);
@@ -136,7 +136,7 @@ function lanesOfEffects(items: readonly GraphItem[]): ReadonlyMap<string, Readon
 
 function arrivalsOf(
   item: GraphItem,
-  activity: ReadonlyMap<string, Deeds>,
+  activity: ReadonlyMap<string, DrawnActivity>,
   effects: ReadonlyMap<string, ReadonlySet<string>>,
 ): readonly { readonly lane: string; readonly how: Arrival }[] {
   const known = new Map<string, Arrival>();

@@ -1,5 +1,5 @@
 import { describe, expect, it } from "vitest";
-import type { Deeds } from "./envelope-activity.ts";
+import type { DrawnActivity } from "./envelope-activity.ts";
 import { foldEnvelopes } from "./fold-envelopes.ts";
 import { layoutTime } from "./layout-time.ts";
 import { readCausation } from "./read-causation.ts";
@@ -14,7 +14,7 @@ describe("layoutTime", () => {
     envelope("held", "charged", { status: "waiting", consumers: ["ship"], ...at(7) }),
     ...many(9, "charged", at(8)).map((one, index) => ({ ...one, ...at(8 + index / 4) })),
   ]);
-  const activity: Deeds[] = [
+  const activity: DrawnActivity[] = [
     {
       seq: "placed",
       publishedBy: null,

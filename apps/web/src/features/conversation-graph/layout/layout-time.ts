@@ -1,6 +1,6 @@
 import { formatDuration } from "../../../lib/format-duration.ts";
 import { groupBy } from "../../../lib/group-by.ts";
-import type { Deeds } from "./envelope-activity.ts";
+import type { DrawnActivity } from "./envelope-activity.ts";
 import type { GraphItem } from "./fold-envelopes.ts";
 import { formatTimeOffset } from "./format-time-offset.ts";
 import type { Causation } from "./read-causation.ts";
@@ -54,7 +54,7 @@ const SPAN_MIN_MS = 1;
 export function layoutTime(
   items: readonly GraphItem[],
   causation: Pick<Causation, "firstAtMs" | "lastAtMs">,
-  activity: ReadonlyMap<string, Deeds>,
+  activity: ReadonlyMap<string, DrawnActivity>,
 ): TimeLayout {
   const tree = treeOf(items);
   if (tree.length === 0) return { height: 0, rows: [], ticks: [], spanMs: 0 };
@@ -108,7 +108,7 @@ function treeOf(
   return rows;
 }
 
-function endsOf(activity: Deeds | undefined): readonly number[] {
+function endsOf(activity: DrawnActivity | undefined): readonly number[] {
   if (!activity) return [];
   return [
     ...activity.taken.map(({ atMs }) => atMs),
@@ -124,7 +124,7 @@ interface Scale {
 function barsOf(
   item: GraphItem,
   cause: GraphItem | undefined,
-  activity: Deeds | undefined,
+  activity: DrawnActivity | undefined,
   { share, lastMs }: Scale,
 ): readonly Bar[] {
   const bar = (
@@ -184,7 +184,7 @@ function nameEnd(bar: Bar, bars: readonly Bar[]): number {
 
 /** One bar for the whole call, and a marker at the time of each failed attempt. */
 function callBars(
-  call: Deeds["calls"][number],
+  call: DrawnActivity["calls"][number],
   lastMs: number,
   bar: (kind: Bar["kind"], fromMs: number, toMs: number, words: string, hasFailed?: boolean) => Bar,
 ): readonly Bar[] {
@@ -208,7 +208,7 @@ function callBars(
   ];
 }
 
-function describeTrigger(activity: Deeds | undefined): string {
+function describeTrigger(activity: DrawnActivity | undefined): string {
   const by = activity?.publishedBy;
   if (!by) return "";
   if (by.kind === "timer") return `after the timer ${by.event} fired, `;

@@ -7,7 +7,7 @@ import { useUrlParams } from "../../../lib/use-url-params.ts";
 import { ErrorState } from "../../../ui/error-state.tsx";
 import { LoadingState } from "../../../ui/loading-state.tsx";
 import type { ConversationViewName, Drawing, DrawingCounts } from "../layout/draw-conversation.ts";
-import type { Deeds } from "../layout/envelope-activity.ts";
+import type { DrawnActivity } from "../layout/envelope-activity.ts";
 import type { ConversationSource, ExpectedEnvelope } from "../layout/envelope-facts.ts";
 import type { GraphItem } from "../layout/fold-envelopes.ts";
 import { pathToFirst } from "../layout/path-to-first.ts";
@@ -24,7 +24,7 @@ const DEFAULT_ZOOM_INDEX = 5;
 const AUTO_FIT_ZOOM_MIN = 0.9;
 /** Zoom levels of the time axis, as multiples of the page width. */
 const STRETCHES = [1, 2, 4, 8, 16, 32] as const;
-const NO_ACTIVITY: readonly Deeds[] = [];
+const NO_ACTIVITY: readonly DrawnActivity[] = [];
 const NO_PATH: ReadonlySet<string> = new Set();
 
 /** Reported through `onDrawn`, so that the parent can load details of the drawn envelopes. */
@@ -37,7 +37,7 @@ export interface Drawn {
 export interface ConversationGraphProps {
   readonly source: ConversationSource;
   /** The activity of the drawn envelopes, as far as it has loaded. */
-  readonly activity?: readonly Deeds[];
+  readonly activity?: readonly DrawnActivity[];
   /** Envelopes that a chart predicts next. */
   readonly expected?: readonly ExpectedEnvelope[];
   /** Id of the envelope whose details are shown elsewhere. */

@@ -42,7 +42,7 @@ function percentOf(job: Job): number {
 
 function Phases({ job }: { readonly job: Job }) {
   const ended = job.state === "done" || job.state === "cancelled";
-  const look = jobStatusBadge(job);
+  const appearance = jobStatusBadge(job);
   const hasCanary = job.canary > 0;
   const phases = [
     { name: "Preview", isDone: true, isNow: false },
@@ -60,7 +60,7 @@ function Phases({ job }: { readonly job: Job }) {
       isDone: job.state === "done" && job.canaryPassed,
       isNow: job.canaryPassed && !ended,
     },
-    { name: ended ? look.label : "Done", isDone: ended, isNow: false },
+    { name: ended ? appearance.label : "Done", isDone: ended, isNow: false },
   ];
   return (
     <ol aria-label="Phases" className="flex flex-wrap items-center gap-x-1.5 text-12">
@@ -73,7 +73,7 @@ function Phases({ job }: { readonly job: Job }) {
           {at > 0 && <Glyph name="right" size="xs" className="text-ink-3" />}
           {isDone &&
             (at === phases.length - 1 ? (
-              <Glyph name={look.glyph} size="xs" className={TONE_TEXT[look.tone]} />
+              <Glyph name={appearance.glyph} size="xs" className={TONE_TEXT[appearance.tone]} />
             ) : (
               <Glyph name="check" size="xs" />
             ))}

@@ -38,8 +38,8 @@ function Changes({ user, onClose }: { readonly user: UserRow; readonly onClose: 
   if (token !== undefined) {
     return <OneTimeLink token={token} days={user.state === "invited" ? 7 : 1} onClose={onClose} />;
   }
-  const button = (kind: Kind, words: string, look?: "danger") => (
-    <Button size="sm" kind={look} disabled={isPending} onClick={() => change({ id, kind })}>
+  const button = (kind: Kind, words: string, appearance?: "danger") => (
+    <Button size="sm" kind={appearance} disabled={isPending} onClick={() => change({ id, kind })}>
       {words}
     </Button>
   );

@@ -13,7 +13,7 @@ import { Time } from "@/ui/time.tsx";
 
 type Entry = RouterOutputs["subjects"]["timeline"]["entries"][number];
 
-const LOOKS = {
+const APPEARANCES = {
   step: { glyph: "st-visited", tone: "blue" },
   event: { glyph: "send", tone: "plain" },
   failure: { glyph: "st-failed", tone: "amber" },
@@ -58,7 +58,7 @@ export function TimelineCard({ subject }: { readonly subject: string }) {
 }
 
 function EntryRow({ entry: { kind, at, actor, title, detail, href } }: { readonly entry: Entry }) {
-  const { glyph, tone } = LOOKS[kind];
+  const { glyph, tone } = APPEARANCES[kind];
   return (
     <li className="border-line not-last:border-b">
       <Link

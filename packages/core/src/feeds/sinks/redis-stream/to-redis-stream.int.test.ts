@@ -172,8 +172,8 @@ describe.skipIf(missing)(`a Redis stream${skipReason(missing, "a Redis server")}
 
   it("keeps every digit of a position beyond 2^53 [ENV-47]", async () => {
     const { deliver } = await openSink();
-    const far = { ...record(1), position: "638000000000000001" };
-    await deliver(far);
+    const destination = { ...record(1), position: "638000000000000001" };
+    await deliver(destination);
     expect(await ids()).toEqual(["638000000000000001-0"]);
   });
 

@@ -156,8 +156,10 @@ export function postgresEffectStore(sql: SqlPool, owner: EffectOwner): EffectSto
         [delayMs, JSON.stringify(errors), effect.id, effect.token],
       );
       if (row === undefined) return;
-      const hint = JSON.stringify({ i: [`${row.machine_id}/${row.subject}`] });
-      await sql.query("notify of changes", "SELECT pg_notify('sagascope_change', $1)", [hint]);
+      const notification = JSON.stringify({ i: [`${row.machine_id}/${row.subject}`] });
+      await sql.query("notify of changes", "SELECT pg_notify('sagascope_change', $1)", [
+        notification,
+      ]);
     },
 
     recordLateResult: async (effectId, result) => {

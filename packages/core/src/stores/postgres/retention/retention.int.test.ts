@@ -154,7 +154,7 @@ describe("retention of events", () => {
       workerId: "w",
       workerLeaseMs: 10_000,
     });
-    const far = { feed: "far", topic: "fed", partition: 0, partitions: 1 };
+    const destination = { feed: "far", topic: "fed", partition: 0, partitions: 1 };
     while ((await stores.source?.advance("fed"))?.state !== "open");
     for (const id of ["e-1", "e-2"]) await publish("fed", "t", id, id);
     await eventually("both to be numbered", async () => {
@@ -163,10 +163,10 @@ describe("retention of events", () => {
     });
     await age();
     await age(AGE_DAYS, "feed_position", "event_at");
-    await stores.cursors.advance(far, { position: 1n, fence: undefined });
+    await stores.cursors.advance(destination, { position: 1n, fence: undefined });
     const gone = async () => {
       const page = await stores.source?.readPage({
-        ...far,
+        ...destination,
         after: 1n,
         limit: 10,
         types: undefined,
@@ -178,7 +178,7 @@ describe("retention of events", () => {
     expect(purged).toMatchObject([{ name: "event_old40", rows: 0, heldBy: "feed kept/far" }]);
     expect(await gone()).toBe(0);
 
-    await stores.cursors.advance(far, { position: 2n, fence: undefined });
+    await stores.cursors.advance(destination, { position: 2n, fence: undefined });
     await run("UPDATE sagascope.feed_cursor SET position = 1");
     await run("DELETE FROM sagascope.event WHERE recorded_at < now() - interval '30 days'"); // a naive delete by age
     expect(await gone()).toBe(1);
@@ -206,8 +206,8 @@ describe("retention of events", () => {
     });
     await age();
     await age(AGE_DAYS, "feed_position", "event_at");
-    const far = { feed: "far", topic: "fed", partition: 0, partitions: 1 };
-    await cursors.advance(far, { position: 1n, fence: undefined });
+    const destination = { feed: "far", topic: "fed", partition: 0, partitions: 1 };
+    await cursors.advance(destination, { position: 1n, fence: undefined });
     await putLetter("open", "s-1");
     await run(
       "UPDATE sagascope.dead_letter SET source = 'feed', consumer = 'far', envelope_id = 'e-1'",
