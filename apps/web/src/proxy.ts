@@ -18,13 +18,16 @@ export function proxy(request: NextRequest): NextResponse {
   const policy = contentSecurityPolicy(nonce);
   const headers = new Headers(request.headers);
   headers.set("content-security-policy", policy); // Next reads the nonce for its own scripts from this header
-  headers.set("x-nonce", nonce); // the layout reads this one for our scripts
+  headers.set("x-nonce", nonce); // the layout reads the nonce for our own scripts from this header
   const response = NextResponse.next({ request: { headers } });
   response.headers.set("content-security-policy", policy);
   return response;
 }
 
-/** Matches pages only. Assets need no policy, and the API, the public pages and the viewer's frame set their own. */
+/**
+ * Run the proxy for pages only. Assets need no content security policy, and the API, the public pages and the AsyncAPI
+ * viewer's frame set their own.
+ */
 export const config = {
   matcher: ["/((?!api/|_next/static|_next/image|icon.svg|public/asyncapi/|asyncapi-viewer/).*)"],
 };
@@ -46,8 +49,8 @@ function contentSecurityPolicy(nonce: string): string {
 }
 
 /**
- * Allows only our own style sheets. Style attributes are allowed, because React Flow and the charts use them to
- * position nodes, and they load nothing.
+ * The policy's style directives, which allow only our own style sheets. Style attributes are allowed too, because React
+ * Flow and the charts use them to position nodes, and they load nothing.
  */
 function styles(dev: boolean): readonly string[] {
   if (dev) return ["style-src 'self' 'unsafe-inline'"]; // hot reloading injects changed style sheets inline

@@ -3,10 +3,10 @@ const MINUTE_MS = 60 * SECOND_MS;
 const HOUR_MS = 60 * MINUTE_MS;
 const DAY_MS = 24 * HOUR_MS;
 
-/** Shorter durations are shown with tenths of a second. */
+/** Durations below this limit are shown with tenths of a second. */
 const TENTHS_UNTIL_MS = 30 * SECOND_MS;
 
-/** `8 ms`, `17.9 s`, `42 s`, `4 h 12 min`, `2 d 3 h`. */
+/** Format a duration, such as `8 ms`, `17.9 s`, `42 s`, `4 h 12 min` or `2 d 3 h`. */
 export function formatDuration(durationMs: number): string {
   const ms = Math.max(0, durationMs);
   if (ms < SECOND_MS) return `${Math.round(ms)} ms`;
@@ -17,7 +17,7 @@ export function formatDuration(durationMs: number): string {
   return pair(ms, DAY_MS, "d", HOUR_MS, "h");
 }
 
-/** Coarser than `formatDuration`: `now`, `19 s`, `12 min`, `4 h 12 min`, `3 d`. */
+/** Format an age, more coarsely than `formatDuration`: `now`, `19 s`, `12 min`, `4 h 12 min`, `3 d`. */
 export function formatAge(ageMs: number): string {
   if (ageMs < SECOND_MS) return "now";
   if (ageMs < MINUTE_MS) return `${Math.floor(ageMs / SECOND_MS)} s`;

@@ -1,11 +1,11 @@
 const GROUPED = new Intl.NumberFormat("en-GB");
 
-/** With thousands separators: `12,118`. */
+/** Format a count with thousands separators: `12,118`. */
 export function formatCount(count: number): string {
   return GROUPED.format(count);
 }
 
-/** `…` if the count is unknown, and `≥ 10,000` if counting stopped at a limit. */
+/** Format a count. Returns `…` if the count is unknown, and `≥ 10,000` if counting stopped at a limit. */
 export function formatKnownCount(count: number | undefined, isLowerBound = false): string {
   if (count === undefined) return "…";
   return isLowerBound ? `≥ ${formatCount(count)}` : formatCount(count);

@@ -2,7 +2,7 @@ const DAY_MS = 24 * 60 * 60 * 1000;
 
 const formats = new Map<string, Intl.DateTimeFormat>();
 
-/** Cached, because creating a formatter is about 100 times slower than using one. */
+/** Get a cached formatter. Creating a formatter is about 100 times slower than using one. */
 function formatFor(zone: string, key: string, options: Intl.DateTimeFormatOptions) {
   const id = `${key} ${zone}`;
   const known = formats.get(id);
@@ -21,10 +21,10 @@ export function formatClock(at: Date, zone: string, withMs = false): string {
     : formatFor(zone, "s", CLOCK).format(at);
 }
 
-/** `12 Aug`, with the year unless it is the current year. */
+/** Format a date as `12 Aug`, adding the year unless it is the current year. */
 export function formatDay(at: Date, now: Date, zone: string): string {
   const yearOf = (date: Date) => formatFor(zone, "only year", { year: "numeric" }).format(date);
-  const sameYear = yearOf(at) === yearOf(now); // in the viewer's time zone
+  const sameYear = yearOf(at) === yearOf(now); // years are compared in the viewer's time zone
   const day = { day: "numeric", month: "short" } as const;
   return sameYear
     ? formatFor(zone, "day", day).format(at)

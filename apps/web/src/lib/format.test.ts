@@ -40,7 +40,7 @@ describe("formatCountdown", () => {
 });
 
 describe("formatAge", () => {
-  it("is coarser than a duration", () => {
+  it("uses coarser units than formatDuration", () => {
     expect(formatAge(300)).toBe("now");
     expect(formatAge(725_000)).toBe("12 min");
     expect(formatAge(15_120_000)).toBe("4 h 12 min");
@@ -71,8 +71,8 @@ describe("formatMoment", () => {
   });
 });
 
-describe("numbers and ids", () => {
-  it("are formatted, including unknown counts and lower bounds", () => {
+describe("formatting of numbers and ids", () => {
+  it("formats counts, rates, percentages and sizes, including unknown counts and lower bounds", () => {
     expect(formatKnownCount(undefined)).toBe("…");
     expect(formatKnownCount(10_000, true)).toBe("≥ 10,000");
     expect(formatPlural(1, "dead letter")).toBe("1 dead letter");
@@ -83,7 +83,7 @@ describe("numbers and ids", () => {
     expect(formatBytes(4_300)).toBe("4.2 kB");
   });
 
-  it("are elided in the middle only if long", () => {
+  it("elides the middle of an id only if the id is long", () => {
     expect(elideMiddle("0198c6f1-2a5c-7d40-9f0e-44c1d1a0b6e3")).toBe("0198c6f1…b6e3");
     expect(elideMiddle("c-7f31e0")).toBe("c-7f31e0");
   });

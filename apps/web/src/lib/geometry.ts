@@ -1,10 +1,10 @@
-/** In pixels. */
+/** A position in pixels. */
 export interface Point {
   readonly x: number;
   readonly y: number;
 }
 
-/** `x` and `y` are the top left corner. */
+/** A rectangle whose top left corner is at `x` and `y`. */
 export interface Box extends Point {
   readonly width: number;
   readonly height: number;

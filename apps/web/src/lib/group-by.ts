@@ -1,4 +1,4 @@
-/** `Map.groupBy`, which Node 20 lacks. Keys and items keep the order of the list. */
+/** A replacement for `Map.groupBy`, which Node 20 lacks. Keys and items keep their input order. */
 export function groupBy<Key, Item>(
   items: Iterable<Item>,
   keyOf: (item: Item) => Key,

@@ -11,7 +11,7 @@ export function isUnread({ state, failingMs }: Input): boolean {
   return failingMs !== null || state === "no-worker";
 }
 
-/** `2 sources and 1 intake` */
+/** Count the inputs by kind, as text: `2 sources and 1 intake`. */
 export function countInputs(inputs: readonly Input[]): string {
   return (["source", "intake"] as const)
     .map((kind) => [kind, inputs.filter((input) => input.kind === kind).length] as const)

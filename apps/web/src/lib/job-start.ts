@@ -1,4 +1,4 @@
-/** Above this many items, starting a job requires typing their count. */
+/** To start a job with more items than this, the user must confirm by typing the item count. */
 export const TYPED_ABOVE = 100;
 /** A dry run must cover this many items, or all if there are fewer, before the job can start. */
 export const DRY_RUN_ITEMS_MIN = 1_000;
@@ -15,7 +15,7 @@ export function parseJobPacing(pace: {
   readonly canary: string;
   readonly rate: string;
   readonly pauseAt: string;
-  /** In seconds. */
+  /** How long to wait after the canary, in seconds. */
   readonly canaryWait?: string;
 }): Numbers | undefined {
   const canary = Number(pace.canary);

@@ -2,7 +2,7 @@ import { describe, expect, it } from "vitest";
 import { decodeSegment, paths } from "./paths.ts";
 
 describe("paths", () => {
-  it("encodes any subject as one segment that decodes unchanged", () => {
+  it("encodes any subject as one path segment that decodes to the original subject", () => {
     const subject = "a/b c?d#e%20ü";
     const path = paths.instance("fulfil", subject);
     expect(path.split("/")).toHaveLength(4);

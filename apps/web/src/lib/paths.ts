@@ -10,10 +10,10 @@ export const paths = {
   machines: (query: Query = {}) => withQuery("/machines", query),
   machine: (machineId: string, query: Query = {}) =>
     withQuery(`/machines/${segment(machineId)}`, query),
-  /** A download, not a page. */
+  /** The URL of a file download, not of a page. */
   exportDeadLetters: (query: Query) => withQuery("/api/export/dead-letters", query),
   exportInstances: (query: Query) => withQuery("/api/export/instances", query),
-  /** Two instances side by side, each `machine/subject`; or two versions of a machine's chart. */
+  /** The page that compares two instances (each given as `machine/subject`) or two versions of a machine's chart. */
   compare: (query: Query = {}) => withQuery("/compare", query),
   conversations: () => "/conversations",
   conversation: (correlationId: string, query: Query = {}) =>
@@ -27,7 +27,10 @@ export const paths = {
   asyncapi: () => "/asyncapi",
   asyncapiOf: (machineId: string) => `/asyncapi/${segment(machineId)}`,
   pipes: (query: Query = {}) => withQuery("/pipes", query),
-  /** Systems and imported services are under `-`, which is not a valid machine name. */
+  /**
+   * The page of an AsyncAPI document. Documents of systems and imported services are under `/asyncapi/-/`, which cannot
+   * collide with a machine because `-` is not a valid machine name.
+   */
   asyncapiDocument: (kind: "machine" | "system" | "import", name: string, query: Query = {}) =>
     withQuery(
       kind === "machine" ? `/asyncapi/${segment(name)}` : `/asyncapi/-/${kind}/${segment(name)}`,
@@ -39,7 +42,7 @@ export const paths = {
   /** The content of the viewer's iframe. */
   asyncapiFrame: (kind: "machine" | "system" | "import", name: string, query: Query = {}) =>
     withQuery(`/asyncapi-viewer/${kind}/${segment(name)}`, query),
-  /** A file of `docs/`, without its extension. */
+  /** A documentation page. `page` is the path of a file in `docs/`, without its extension. */
   docs: (page = "README") => `/docs/${page}`,
   audit: (query: Query = {}) => withQuery("/audit", query),
   alerts: () => "/alerts",
@@ -65,7 +68,10 @@ export function decodeSegment(encoded: string): string {
   }
 }
 
-/** The browser would normalise `.` and `..` away, so their dots are encoded too. */
+/**
+ * Encode text as one path segment. The dots of `.` and `..` are encoded too, because the browser would treat them as
+ * relative segments.
+ */
 function segment(text: string): string {
   return /^\.{1,2}$/.test(text) ? text.replaceAll(".", "%2E") : encodeURIComponent(text);
 }

@@ -9,7 +9,7 @@ describe("relativePath", () => {
     ["stepsBeyond.x", "steps.x", "stepsBeyond.x"],
     ["completed", "steps.ship", "completed"],
     ["steps.reserve", "idle", "steps.reserve"],
-  ])("shows %s from %s as %s", (path, from, shown) => {
+  ])("shows the state %s, relative to %s, as %s", (path, from, shown) => {
     expect(relativePath(path, from)).toBe(shown);
   });
 });

@@ -1,7 +1,9 @@
 /**
- * A role's `machines` list names a dead-letter source as `source:<name>`. Machine names have no colon, so a role for a
- * machine never covers another project's source of the same name. A 0.2.0 console reads the entry as an unknown machine
- * and keeps the role limited; with a separate column, it would treat the role as unlimited.
+ * The prefix that marks a dead-letter source in a role's `machines` list: `source:<name>`. Machine names have no colon,
+ * so a role limited to a machine never covers another project's source of the same name.
+ *
+ * Sources share the `machines` list for compatibility: a 0.2.0 console reads the entry as an unknown machine and keeps
+ * the role limited. If sources had their own column, that console would treat the role as unlimited.
  */
 const SOURCE_PREFIX = "source:";
 

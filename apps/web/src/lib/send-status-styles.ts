@@ -8,7 +8,7 @@ export const SEND_STATUS_STYLES = {
   "failed-again": { tone: "red", glyph: "st-failed" },
 } as const;
 
-/** Whether a replay's status can change with time alone, which no notification announces. */
+/** Whether a replay's status can change just because time passes. No notification is sent for such a change. */
 export function isWatched({ replay }: { readonly replay?: { readonly state: string } }): boolean {
   return replay !== undefined && replay.state !== "failed-again";
 }

@@ -1,4 +1,4 @@
-/** Why the console refuses a user whom the issuer authenticated, by the code in `/sign-in?error=`. */
+/** The reasons for refusing a user whom the OIDC provider authenticated, keyed by the code in `/sign-in?error=`. */
 export const SSO_REFUSALS = {
   email_not_verified: "the provider has not verified the email address",
   signup_disabled: "the user has not been invited",

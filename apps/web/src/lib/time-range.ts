@@ -15,7 +15,11 @@ function isoOf(text: string | undefined): string | undefined {
   return year >= 1 && year <= 9999 ? at.toISOString() : undefined;
 }
 
-/** An instant as the value of a `datetime-local` field. @param zone - `UTC` or the browser's own */
+/**
+ * Convert an ISO timestamp to the value of a `datetime-local` field.
+ *
+ * @param zone - `UTC` or the browser's time zone
+ */
 export function fieldValueOf(instant: string | undefined, zone: string): string {
   if (instant === undefined) return "";
   const at = new Date(instant);
@@ -23,7 +27,11 @@ export function fieldValueOf(instant: string | undefined, zone: string): string 
   return new Date(at.getTime() - offsetMs).toISOString().slice(0, "2026-11-30T08:14".length);
 }
 
-/** The instant that a `datetime-local` value means. @param zone - `UTC` or the browser's own */
+/**
+ * Convert the value of a `datetime-local` field to an ISO timestamp.
+ *
+ * @param zone - `UTC` or the browser's time zone
+ */
 export function instantOfField(value: string, zone: string): string | undefined {
   return value === "" ? undefined : isoOf(zone === "UTC" ? `${value}Z` : value);
 }

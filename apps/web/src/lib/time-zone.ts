@@ -31,7 +31,10 @@ function subscribe(listener: () => void): () => void {
   };
 }
 
-/** Shows times in UTC or in the browser's zone, in every tab and on later visits. */
+/**
+ * Choose whether times are shown in UTC or in the browser's time zone. The choice applies to every tab and to later
+ * visits.
+ */
 export function chooseUtc(isUtc: boolean): void {
   if (isUtc) localStorage.setItem(STORAGE_KEY, "UTC");
   else localStorage.removeItem(STORAGE_KEY);

@@ -8,7 +8,7 @@ export function truncatedListText(cut: {
   readonly which: "first" | "newest";
   readonly shown: number;
   readonly of: number | undefined;
-  /** A plural noun. */
+  /** The plural noun for the items, such as `machines`. */
   readonly what: string;
 }): string {
   const { which, shown, of, what } = cut;

@@ -35,7 +35,7 @@ function copyBySelection(text: string): boolean {
   const field = document.createElement("textarea");
   field.value = text;
   field.style.cssText = "position: fixed; opacity: 0";
-  // While a modal dialog is open, text outside it cannot be selected.
+  // Put the field inside any open modal dialog, because text outside the dialog cannot be selected.
   const dialog = [...document.querySelectorAll("dialog[open]")].at(-1);
   (dialog ?? document.body).append(field);
   field.select();

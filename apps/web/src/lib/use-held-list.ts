@@ -1,15 +1,15 @@
 import type { UseQueryResult } from "@tanstack/react-query";
 import { useState } from "react";
 
-/** The state that `<HeldList>` needs to freeze a list's rows and offer its pending changes. */
+/** The state that `<HeldList>` needs to freeze a list's rows and offer a refresh when there are changes. */
 export interface Hold {
   /** The number of rows in the latest result that are not shown yet. */
   readonly newCount: number;
-  /** Whether a whole page is new, so that `newCount` is a lower bound. */
+  /** Whether every row of the latest page is new and more pages follow, so that `newCount` is a lower bound. */
   readonly hasMoreNew: boolean;
-  /** Shown rows that no longer belong to the list. */
+  /** The ids of rows that are still shown but no longer belong to the list. */
   readonly removedIds: ReadonlySet<string>;
-  /** Show the latest result. Selected rows that it pushed off the page stay, at the end. */
+  /** Show the latest result. Selected rows that new rows pushed off the page are kept at the end of the list. */
   readonly refresh: () => void;
   /** Report whether the pointer or the focus is in the list. */
   readonly setInUse: (isInUse: boolean) => void;
@@ -17,7 +17,7 @@ export interface Hold {
 
 export interface HeldListOptions<Data, Row> {
   readonly rowsOf: (data: Data) => readonly Row[];
-  /** The same id as the row's `data-row` attribute. */
+  /** Returns a row's id, which must match its `data-row` attribute. */
   readonly idOf: (row: Row) => string;
   /** Whether more rows follow this page. */
   readonly hasMore: (data: Data) => boolean;
@@ -67,7 +67,10 @@ export function useHeldList<Data, Row>(
   return { rows, hold: { newCount, hasMoreNew, removedIds, refresh, setInUse } };
 }
 
-/** The shown rows that left the list, as opposed to those that new rows may have pushed to the next page. */
+/**
+ * The ids of shown rows that certainly left the list. Excludes rows that may only have been pushed to the next page by
+ * new rows.
+ */
 function findRemoved(
   shown: readonly string[],
   latest: readonly string[],
@@ -75,8 +78,8 @@ function findRemoved(
 ): ReadonlySet<string> {
   const present = new Set(latest);
   const covered = isCut ? shown.indexOf(latest.at(-1) ?? "") : shown.length;
-  // If the page ends in a row that is not shown, rows were either pulled up from the next page or pushed off by new
-  // ones. Only missing rows before the last surviving row are certainly removed.
+  // If the last row of the latest page is not shown yet, rows were either pulled up from the next page or pushed off by
+  // new rows. In that case, a missing row is certainly removed only if a later shown row is still present.
   const end = covered >= 0 ? covered : shown.findLastIndex((id) => present.has(id)) + 1;
   return new Set(shown.slice(0, end).filter((id) => !present.has(id)));
 }

@@ -7,7 +7,7 @@ interface Ticker {
   readonly now: () => Date;
 }
 
-/** One shared timer per interval, so that all subscribers update in the same frame. */
+/** Create a timer that all subscribers of one interval share, so that they update in the same frame. */
 function createTicker(everyMs: number): Ticker {
   const listeners = new Set<() => void>();
   let current = new Date();
@@ -41,7 +41,7 @@ const absent = () => undefined;
 
 /**
  * The current time, updated once per second, or ten times per second for countdowns under 30 s. `undefined` on the
- * server and while hydrating, because the two clocks would differ.
+ * server and while hydrating, because the server's and the browser's clocks would differ.
  */
 export function useNow(pace: "seconds" | "tenths" | "still" = "seconds"): Date | undefined {
   const ticker = pace === "tenths" ? TENTHS : SECONDS;

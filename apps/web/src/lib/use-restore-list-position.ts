@@ -7,10 +7,12 @@ interface ListPosition {
   readonly row: string | undefined;
 }
 
-/** The scroll position and row of each list that the user left, by page URL. Kept in memory only. */
+/**
+ * The scroll position and current row of each list that the user navigated away from, by page URL. Kept in memory only.
+ */
 const savedPositions = new Map<string, ListPosition>();
 
-/** The URL of the latest Back or Forward navigation, until a list has restored its position. */
+/** The URL of the latest Back or Forward navigation. Cleared once a list has restored its position. */
 let cameBackTo: string | undefined;
 if (typeof window !== "undefined") {
   window.addEventListener("popstate", () => {

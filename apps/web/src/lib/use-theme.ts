@@ -3,11 +3,11 @@
 import { useTheme as useStoredTheme } from "next-themes";
 import { useHydrated } from "./use-hydrated.ts";
 
-/** The key `t` cycles through the choices in this order. */
+/** Maps each theme to the next one when the user presses `t`. */
 const NEXT = { light: "dark", dark: "system", system: "light" } as const;
 
 interface Theme {
-  /** `undefined` on the server and while hydrating, where the choice is not known. */
+  /** The user's theme choice. `undefined` on the server and while hydrating, where the choice is not known. */
   readonly choice: keyof typeof NEXT | undefined;
   readonly setTheme: (choice: keyof typeof NEXT) => void;
   readonly nextTheme: () => void;

@@ -5,7 +5,7 @@ const WIDE = { width: 1_450, height: 240 };
 const TALL = { width: 480, height: 730 };
 
 describe("bestFitting", () => {
-  it("picks the orientation with the larger visible share, and the first if both fit", () => {
+  it("picks the layout with the larger visible fraction, or the first layout if both fit", () => {
     expect(bestFitting([WIDE, TALL], { clientWidth: 800, clientHeight: 560 })).toBe(TALL);
     expect(bestFitting([WIDE, TALL], { clientWidth: 800, clientHeight: 240 })).toBe(WIDE);
     expect(bestFitting([WIDE, TALL], { clientWidth: 2_000, clientHeight: 900 })).toBe(WIDE);
@@ -20,7 +20,7 @@ describe("the minimap", () => {
     expect(overflows(TALL, place, 400 / 730)).toBe(false);
   });
 
-  it("moves to another corner rather than cover the state that the drawing opens on", () => {
+  it("moves to another corner to avoid covering the initially focused state", () => {
     const last = { x: 1_300, y: 660, width: 120, height: 44 };
     const layout = { width: 1_450, height: 730 };
     expect(minimapCorner(layout, place, [last], last)).toBe("top-right");

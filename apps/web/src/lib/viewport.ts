@@ -13,7 +13,7 @@ export interface Place {
   readonly clientHeight: number;
 }
 
-/** The smallest text of a drawing is 11 px, so a drawing never opens smaller than this. */
+/** The minimum initial zoom. A drawing's smallest text is 11 px, which would be hard to read if scaled down. */
 export const READABLE_ZOOM = 1;
 
 interface Size {
@@ -21,7 +21,7 @@ interface Size {
   readonly height: number;
 }
 
-/** The layout with the largest visible share at a readable zoom. The first wins a tie. */
+/** The layout with the largest visible fraction at `READABLE_ZOOM`. On a tie, returns the first. */
 export function bestFitting<Layout extends Size>(
   layouts: readonly [Layout, ...Layout[]],
   place: Place,
@@ -50,7 +50,10 @@ const CORNERS = ["bottom-right", "top-right", "top-left"] as const;
 /** The margin and padding around a minimap. */
 const MINIMAP_MARGIN = 20;
 
-/** The corner for a minimap that keeps `focus` in view and covers the fewest `boxes`. The fourth corner holds the zoom buttons. */
+/**
+ * Choose the minimap's corner so that it does not cover `focus` and covers the fewest `boxes`. The bottom left corner
+ * is reserved for the zoom buttons.
+ */
 export function minimapCorner(
   layout: Size,
   place: Place,

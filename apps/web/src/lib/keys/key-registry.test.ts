@@ -15,7 +15,7 @@ afterEach(() => {
 });
 
 describe("registerKeys", () => {
-  it("runs a binding until it is released", () => {
+  it("runs a binding until it is unregistered", () => {
     const theme = binding("t");
     release = registerKeys([theme]);
     press("t");

@@ -51,17 +51,20 @@ function onKeyDown(event: KeyboardEvent) {
   step.run.run(event);
 }
 
-/** Enter, with or without a modifier, never triggers a shortcut while a control or dialog may handle it. */
+/**
+ * Whether the key is Enter, with or without a modifier. Enter never triggers a shortcut while a control or dialog may
+ * handle it.
+ */
 function isEnter(key: string): boolean {
   return key === "Enter" || key.endsWith("+Enter");
 }
 
-/** A focused button or link handles Enter itself. */
+/** Whether the target is in a link, button or summary, which handle Enter themselves. */
 function handlesEnter(target: EventTarget | null): boolean {
   return target instanceof Element && target.closest("a[href], button, summary") !== null;
 }
 
-/** An open dialog or menu disables the page's shortcuts. */
+/** Whether a dialog or menu is open, which disables the page's shortcuts. */
 function dialogIsOpen(): boolean {
   return document.querySelector("dialog[open], [role=menu]") !== null;
 }

@@ -21,7 +21,7 @@ describe("advance", () => {
     expect(press(["g", "o"])).toEqual(["g o"]);
   });
 
-  it("starts over with a key that breaks a sequence", () => {
+  it("starts a new sequence when a key does not continue the pending one", () => {
     expect(press(["g", "t", "g", "g", "d"])).toEqual(["t", "g d"]);
   });
 

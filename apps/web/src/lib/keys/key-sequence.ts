@@ -4,7 +4,7 @@
 export interface KeyBinding {
   readonly keys: string;
   readonly label: string;
-  /** Its heading in the list of shortcuts. */
+  /** The heading under which the binding appears in the list of shortcuts. */
   readonly group: string;
   readonly run: (event: KeyboardEvent) => void;
 }

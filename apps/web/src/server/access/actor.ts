@@ -14,7 +14,10 @@ export interface Actor {
   readonly sessionId?: string;
   /** The request's API token; absent for a user. `findTokenOwners` returns the user behind it. */
   readonly tokenId?: string;
-  /** Set when a second factor is required but not set up. Until then the user may only enrol one. */
+  /**
+   * Whether a second factor is required but not set up yet. While true, the user may do nothing but enrol a second
+   * factor.
+   */
   readonly mustEnrol?: boolean;
 }
 
@@ -22,7 +25,10 @@ export function actorInRole(who: Pick<Actor, "id" | "name" | "email">, role: Rol
   return { ...who, role, permissions: permissionsOf(role) };
 }
 
-/** False for an anonymous caller, and for a user who must first enrol a second factor. */
+/**
+ * Whether the actor has the permission. Always false for an anonymous caller, and for a user who must first enrol a
+ * second factor.
+ */
 export function mayDo(actor: Actor | undefined, permission: Permission): boolean {
   return actor !== undefined && actor.mustEnrol !== true && actor.permissions.includes(permission);
 }
