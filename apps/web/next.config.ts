@@ -11,14 +11,15 @@ const config = (phase: string): NextConfig => ({
   transpilePackages: ["@sagascope/core", "@sagascope/database"],
   serverExternalPackages: [
     ...["pg", "@prisma/client", "@prisma/adapter-pg", "@asyncapi/parser", "nodemailer"],
-    // Broker clients: only workers use them, and they need not be installed.
+    // Broker clients are not bundled, because only workers use them and they may not be installed.
     ...["redis", "ioredis", "amqplib", "@nats-io/jetstream", "@nats-io/transport-node"],
     "@aws-sdk/client-sqs",
   ],
   // The npm package ships this output, so its users install neither Next.js nor its compiler.
   output: "standalone",
   images: { unoptimized: true },
-  // Every fresh clone pays for one build, so skip the work that a running console does not need.
+  // Every fresh clone has to run a build, so skip the caches, source maps and server minification that a running
+  // console does not need.
   experimental:
     phase === PHASE_DEVELOPMENT_SERVER
       ? {}
@@ -29,7 +30,7 @@ const config = (phase: string): NextConfig => ({
           turbopackMinify: { server: false, client: true },
         },
   turbopack: { root: path.resolve(import.meta.dirname, "../..") },
-  // `npm run check` checks the types, so the build at the first `npm start` skips that.
+  // Skip type checking in the build, which runs at the first `npm start`. `npm run check` checks the types.
   typescript: { ignoreBuildErrors: true },
   headers: async () => [
     { source: "/:path*", headers: HEADERS.filter(({ key }) => key !== FRAMES) },
@@ -47,7 +48,10 @@ const HEADERS = Object.entries<string>(
   ),
 ).map(([key, value]) => ({ key, value }));
 
-/** Not sent with the AsyncAPI viewer, whose own policy allows only the console to frame it. */
+/**
+ * The one header that is not sent with the AsyncAPI viewer. The viewer's own policy allows only the console to frame
+ * it.
+ */
 const FRAMES = "x-frame-options";
 
 export default config;

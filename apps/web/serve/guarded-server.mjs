@@ -23,7 +23,7 @@ export const LIMITS = {
   connectionsMax: 5_000,
 };
 
-const STOP_GRACE_MS = 2_000; // shorter than the supervisor's stop timeout
+const STOP_GRACE_MS = 2_000; // time for in-flight requests to finish; shorter than the supervisor's stop timeout
 
 /**
  * An HTTP server that slow clients cannot block: a request that is not received in time gets a 408 and is disconnected.
@@ -45,7 +45,7 @@ export function createGuardedServer(handle, { proxies = 0, limits = {} } = {}) {
     },
     (request, response) => {
       if (proxies === 0) {
-        delete request.headers["x-forwarded-for"]; // Next then sets it from the socket's address
+        delete request.headers["x-forwarded-for"]; // Next.js then sets this header from the socket's address
         delete request.headers["x-forwarded-host"];
         delete request.headers["x-forwarded-proto"];
       }

@@ -18,8 +18,8 @@ installOwnKeys(path.join(dir, ".next"));
 
 const app = next({ dev: false, dir, hostname, port: Number(port) });
 await app.prepare();
-// Next runs src/instrumentation.ts in the background and only logs its failure, which would leave a console with unusable settings listening.
-// The module can only be loaded after `prepare`.
+// Wait for src/instrumentation.ts and exit if it fails. Next.js runs it in the background and only logs a failure, so a
+// console with invalid settings would keep listening. This Next.js module can only be loaded after `prepare`.
 const { default: instrumentation } = await import(
   "next/dist/server/lib/router-utils/instrumentation-globals.external.js"
 );
@@ -34,7 +34,8 @@ const handle = app.getRequestHandler();
 // Next's router.
 const server = createGuardedServer(
   (request, response) => {
-    // /api/health also fails when no worker is alive, which is no reason to restart a console.
+    // Liveness has its own route because /api/health also fails when no worker is alive, and that is no reason to
+    // restart the console.
     if (request.url === "/livez") response.end("ok\n");
     else if (!globalThis.sagascopeServeDirectly?.(request, response))
       void handle(request, response);

@@ -16,7 +16,7 @@ export function refuseInvalidUrl({ url = "" }, response) {
     "content-type": isApi ? "application/json" : "text/plain; charset=utf-8",
     "x-content-type-options": "nosniff",
   });
-  // The client API's refusals have `code` and `message`; those of the other endpoints have `error`.
+  // The body suits both error formats: the client API uses `code` and `message`, and the other endpoints use `error`.
   const body = { code: "INVALID_REQUEST", message, error: message };
   response.end(isApi ? JSON.stringify(body) : `Bad request: ${message}\n`);
   return true;

@@ -27,7 +27,7 @@ const ADMIN = {
 };
 const MESSAGE_CHARS_MAX = 2_000; // an error must not echo a huge request body
 
-/** The allowed statuses for each kind of request. Each must occur at least once. */
+/** The allowed HTTP statuses for each kind of request. Every listed status must occur at least once. */
 const STATUSES: Readonly<Record<HostileKind, readonly number[]>> = {
   structured: [202, 400],
   binary: [202, 400],
@@ -44,7 +44,7 @@ const ALLOWED_OUTCOMES =
   /^(processed|duplicate|dead_lettered:(corrupt|max_attempts|unknown_event|idempotency_mismatch))$/;
 
 describe("thousands of hostile requests", () => {
-  it("are each refused with a status, a message and the field at fault, or processed and shown as text [SEC-01]", {
+  it("each is either refused with a status, a message and the invalid field, or processed and shown as plain text [SEC-01]", {
     timeout: 7_200_000,
   }, async () => {
     const statuses = new Map<HostileKind, Set<number>>();
@@ -81,7 +81,7 @@ describe("thousands of hostile requests", () => {
     expect(ends.get("processed")).toBeGreaterThan(HOSTILE_COUNT / 50);
     expect(ends.get("dead_lettered:max_attempts")).toBeGreaterThan(HOSTILE_COUNT / 200);
     expect(letterPages.counts.shown).toBeGreaterThan(HOSTILE_COUNT / 20);
-    // The markup is shown as text, not left out.
+    // Injected markup must appear on the pages as text, not be left out.
     for (const { shown, withMarkup } of [envelopePages.counts, letterPages.counts]) {
       expect(withMarkup).toBeGreaterThan(shown / 10);
     }

@@ -20,7 +20,10 @@ export const viewport: Viewport = {
 
 const THEME_STORAGE = "sagascope.theme";
 
-/** The script of next-themes is in the body, and Chromium often paints a frame before it runs. This one is in the head. */
+/**
+ * Sets the theme from the document head, before the first paint. next-themes puts its own script in the body, and
+ * Chromium often paints a frame before that script runs.
+ */
 const THEME_SCRIPT = `{let c;try{c=localStorage.getItem("${THEME_STORAGE}")}catch{}document.documentElement.dataset.theme=c==="light"||c==="dark"?c:matchMedia("(prefers-color-scheme: dark)").matches?"dark":"light"}`;
 
 /** A script sets the theme before the first paint, hence `suppressHydrationWarning`. */

@@ -25,7 +25,7 @@ vi.mock("next/navigation", () => ({
   useSearchParams: () => new URLSearchParams(),
 }));
 
-/** Each entry: the data that the page loads, the page, and its empty-state text. */
+/** Each entry holds the name of the data that the page loads, the page itself, and its empty-state text. */
 const PAGES: readonly (readonly [string, ReactNode, RegExp])[] = [
   ["the overview", <OverviewPage key="page" />, /^No machine is registered/],
   ["queues and workers", <PipesPage key="page" />, /^Nothing was dispatched/],

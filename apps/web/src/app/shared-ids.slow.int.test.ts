@@ -91,8 +91,8 @@ afterAll(() => database.drop());
 
 const seenBy = (machine: string) => narrowDatabase(database.pool, [machine]).prisma;
 
-describe("events of three sources with one id and one subject", () => {
-  it("show a limited role only its machine's event", async () => {
+describe("events from three sources that share an id and a subject", () => {
+  it("a role limited to one machine sees only that machine's event", async () => {
     expect(await getEnvelope(seenBy("parcel"), "1042")).toMatchObject({ source: "/warehouse" });
     expect(await getEnvelope(seenBy("label"), "1042")).toMatchObject({ source: "/printer" });
     const timeline = JSON.stringify(await listTimeline(seenBy("parcel"), SUBJECT));
@@ -100,12 +100,12 @@ describe("events of three sources with one id and one subject", () => {
     expect(timeline).not.toMatch(/credit|label/);
   });
 
-  it("put the right event into a failed call's dead letter", async () => {
+  it("a failed call's dead letter holds the event from the right source", async () => {
     const { envelope } = await database.prisma.deadLetter.findFirstOrThrow();
     expect(envelope).toMatchObject({ source: "/printer" });
   });
 
-  it("each have their own box, steps and dead letters in the conversation", async () => {
+  it("each event has its own box, steps and dead letters in the conversation", async () => {
     const { prisma } = database;
     const correlationId = "1042";
     const marks = await getConversation(prisma, correlationId);
@@ -134,7 +134,7 @@ describe("events of three sources with one id and one subject", () => {
     expect(steps[0]).toMatchObject({ causeType: "parcel.packed", causeRef: boxes[1]?.id });
   });
 
-  it("are hidden from a limited role where an earlier release recorded only the id", async () => {
+  it("a limited role sees none of them if the history, written by an earlier release, records only the id", async () => {
     await database.pool.query(
       "UPDATE sagascope.history SET cause_seq = NULL, at = clock_timestamp()",
     );

@@ -22,7 +22,7 @@ const REFRESH_MS = 1_000; // the sidebar's counts need not update faster
 /** Supplies the app shell with its data: counts, live status and search. */
 export function ConsoleFrame(props: {
   readonly user: ShellUser;
-  /** The user is an admin, and accounts need their review. */
+  /** Whether the user is an admin and some accounts are waiting for an admin's review. */
   readonly needsReview?: boolean;
   readonly children: ReactNode;
 }) {

@@ -7,7 +7,7 @@ import { DataProvider } from "@/trpc/react.tsx";
 export const metadata: Metadata = { title: "Create an account" };
 export const dynamic = "force-dynamic";
 
-/** Exists only if self-registration is enabled. */
+/** The registration page. Responds 404 unless self-registration is enabled. */
 export default function RegisterPage() {
   if (env().SAGASCOPE_SIGN_UP_ROLE === undefined) notFound();
   return (

@@ -39,7 +39,7 @@ describe("formatRuleCondition", () => {
     [{ signal: "no-worker" }, "no worker is alive"],
     [{ signal: "compensation-ratio", threshold: 0.1 }, "at least 10 % compensated in an hour"],
     [{ signal: "of another version" }, "at least 3"],
-  ])("%j", (over, words) => {
+  ])("describes the condition of the rule %j", (over, words) => {
     expect(formatRuleCondition(rule(over))).toBe(words);
   });
 });
@@ -52,7 +52,7 @@ describe("formatNoticeStatus", () => {
     [{ attempts: 2, lastError: "503" }, "retrying on call after 2 attempts: 503", true],
     [{ outcome: "gave up", lastError: "503" }, "failed to notify on call: 503", true],
     [{ outcome: "needless" }, "did not notify on call: resolved during quiet hours", false],
-  ])("%j", (over, words, failing) => {
+  ])("describes the status of the notification %j", (over, words, failing) => {
     expect(formatNoticeStatus(notice(over))).toBe(words);
     expect(isFailing(notice(over))).toBe(failing);
   });

@@ -84,7 +84,10 @@ export function AlertsPage() {
   );
 }
 
-/** What an empty list of active alerts means. It is good news only while enabled rules are being evaluated. */
+/**
+ * Chooses the text for an empty list of active alerts. An empty list is good news only while enabled rules are being
+ * evaluated.
+ */
 function describeEmptyAlerts(
   rules: readonly Rule[] | undefined,
   isWatched: boolean,

@@ -120,7 +120,7 @@ function DocumentView({ document, changes, traffic, trafficError }: ShownProps) 
   );
 }
 
-/** The card for the schema, channel or server that the URL hash names, if any. */
+/** The card for the schema, channel or server named in the URL hash, if any. */
 function renderPartForHash(document: Document, hash: string): ReactNode {
   const dot = hash.indexOf(".");
   const name = hash.slice(dot + 1);

@@ -112,7 +112,7 @@ describe("changesOf", () => {
     expect(changesOf(MESSAGE, undefined)).toEqual([]);
   });
 
-  it("provides changes from which the most severe class is picked", () => {
+  it("mostSevereChangeClass picks the most severe class among the returned changes", () => {
     expect(mostSevereChangeClass(changesOf(MESSAGE, changes))).toBe("breaking");
     expect(mostSevereChangeClass(changesOf(MESSAGE, changes, "data.note"))).toBe("compatible");
     expect(mostSevereChangeClass([])).toBeUndefined();

@@ -12,7 +12,7 @@ export type TypeTraffic = Traffic["types"][number];
 export type Changes = RouterOutputs["asyncapi"]["changes"];
 export type Change = Changes["changes"][number];
 
-/** The traffic of the message's type on its topic. Undefined for a message that no route delivers. */
+/** The traffic of the message's type on its topic. Undefined if no route delivers the message. */
 export function trafficOf(message: Message, traffic: Traffic | undefined): TypeTraffic | undefined {
   return traffic?.types.find(
     ({ type, direction, topic }) =>
@@ -29,7 +29,7 @@ export function defaultMessage(
   return moved ?? messages[0];
 }
 
-/** Undefined if there are no changes. */
+/** The class of the most severe change, or undefined if there are no changes. */
 export function mostSevereChangeClass(changes: readonly Change[]): Change["class"] | undefined {
   const order = ["breaking", "unclear", "compatible"] as const;
   return order.find((found) => changes.some((change) => change.class === found));

@@ -15,7 +15,7 @@ import { DocumentActions } from "./components/document-actions.tsx";
 
 type List = RouterOutputs["asyncapi"]["list"];
 
-const REFRESH_MS = 2_000; // machines change when a worker starts
+const REFRESH_MS = 2_000; // the list of machines changes only when a worker starts
 
 const GROUPS = [
   { kind: "machine", title: "Machines", none: "No machine is registered." },

@@ -22,7 +22,7 @@ describe("audit filter", () => {
     expect(hasAuditFilter(parseAuditFilter(urlOf("from=yesterday&before=")))).toBe(false);
   });
 
-  it("is formatted as readable text", () => {
+  it("formats a filter as readable text", () => {
     const from = new Date("2026-11-30T08:00:00Z");
     expect(describeAuditFilter({ action: "replay", from })).toBe(
       "action replay, from 2026-11-30 08:00 UTC",

@@ -14,7 +14,7 @@ export const NO_FILTER = {
   after: undefined,
 } as const;
 
-/** Invalid timestamps in the URL are ignored. */
+/** Reads the filter from the URL, ignoring invalid timestamps. */
 export function parseAuditFilter(url: Pick<UrlParams, "get">): AuditFilter {
   return {
     actor: url.get("actor"),
@@ -29,7 +29,7 @@ export function hasAuditFilter(filter: AuditFilter): boolean {
   return Object.values(filter).some((value) => value !== undefined);
 }
 
-/** Describes the filter for the empty state. */
+/** Describes the filter in words, for the message shown when no rows match. */
 export function describeAuditFilter({ actor, action, q, from, before }: AuditFilter): string {
   const parts = [
     actor && `actor ${actor}`,

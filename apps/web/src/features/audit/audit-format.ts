@@ -105,7 +105,7 @@ export function describeAuditOutcome(
   readonly words: string;
   readonly tone: "green" | "red" | "amber" | "plain";
 } {
-  // Only an imported message's entry has the digest of what was sent.
+  // Whether the entry records sending an imported message. Only such entries hold a digest of the sent message.
   const isDelivery =
     (row?.detail.value as { readonly sha256?: unknown } | null)?.sha256 !== undefined;
   if (outcome === "processed" && isDelivery)

@@ -20,7 +20,7 @@ export function AlertsCard(props: {
   readonly leftOut: number;
   readonly empty: string;
   readonly checkedAt?: Date;
-  /** Whether an empty list is good news. It is not while nothing is monitored. */
+  /** Whether enabled rules are being evaluated. If not, an empty list is not shown as good news. */
   readonly isMonitored: boolean;
 }) {
   const { title, alerts, leftOut, empty, checkedAt } = props;

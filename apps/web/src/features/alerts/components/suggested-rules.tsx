@@ -16,7 +16,7 @@ const SUGGESTIONS: readonly (readonly [Signal, string])[] = [
   ["stuck-compensation", "A saga cannot finish compensating."],
 ];
 
-/** The basic signals that have no rule yet, each added with one click at its default threshold. */
+/** Lists the basic signals that have no rule yet. One click adds a rule with the signal's default threshold. */
 export function SuggestedRules({ rules }: { readonly rules: readonly Rule[] }) {
   const trpc = useTRPC();
   const onSuccess = useAfterChange(() => {});

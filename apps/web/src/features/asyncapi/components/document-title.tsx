@@ -114,8 +114,8 @@ function countWithVersion(versions: Document["versions"], version: string): numb
 }
 
 /**
- * Requested after the document has loaded, and outside any batch, so that nothing else on the page waits for the
- * validator.
+ * Fetches the document's validation result. The request is sent after the document has loaded and is not batched, so
+ * that nothing else on the page waits for the validator.
  */
 function useValidity({ kind, name, shown }: Document) {
   const trpc = useTRPC();
@@ -153,7 +153,7 @@ function ValidityStatus(props: {
   );
 }
 
-/** Patch versions of the specification only change its wording. */
+/** Drops a trailing `.0`, since patch versions of the AsyncAPI specification only change its wording. */
 function shortVersion(asyncapi: string): string {
   return asyncapi.replace(/\.0$/, "");
 }

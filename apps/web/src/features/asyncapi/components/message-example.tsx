@@ -16,7 +16,10 @@ type Example = RouterOutputs["asyncapi"]["example"];
 
 const SECTION = "mt-1 border-t border-line px-3.5 py-2.5";
 
-/** The newest envelope or a validated example, and for a received event the command that sends one. */
+/**
+ * Shows the newest recorded envelope of a message, or else a validated example. For a received event, also shows a curl
+ * command that sends one.
+ */
 export function MessageExample(props: {
   readonly message: Message;
   readonly document: Document;

@@ -6,7 +6,7 @@ import { Glyph } from "@/ui/glyph.tsx";
 import { Time } from "@/ui/time.tsx";
 import { describeChainVerification } from "../audit-format.ts";
 
-const REFRESH_MS = 5_000; // each verification hashes the rows again
+const REFRESH_MS = 5_000; // long, because each verification rehashes the rows
 
 /** Shows whether the audit log's rows still match their stored hashes. */
 export function ChainState() {

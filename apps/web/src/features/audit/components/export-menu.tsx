@@ -8,7 +8,7 @@ import type { AuditFilter } from "../audit-filter.ts";
 
 type Format = "csv" | "json";
 
-/** The browser builds the file in memory. Use `sagascope audit export` for more rows. */
+/** Maximum rows per export, because the browser builds the file in memory. Use `sagascope audit export` for more. */
 const ROWS_MAX = 100_000;
 
 /** Downloads the rows that match the filter, then shows the row count and whether the export was truncated. */

@@ -8,14 +8,17 @@ import { TimeFilter } from "@/ui/time-filter.tsx";
 import type { AuditFilter } from "../audit-filter.ts";
 import { auditActionLabel } from "../audit-format.ts";
 
-/** A preset becomes an exact start time, so that a link and an export cover the same entries later. */
+/**
+ * Time range presets. Choosing one stores an exact start time, so that a link or an export covers the same entries
+ * later.
+ */
 const LAST_MINUTES = [
   { value: "15", label: "Last 15 minutes" },
   { value: "60", label: "Last hour" },
   { value: "1440", label: "Last 24 hours" },
 ] as const;
 
-/** Every filter change returns to the first page. */
+/** The audit log's filters. Changing any filter returns to the first page. */
 export function FilterBar(props: {
   readonly filter: AuditFilter;
   readonly url: UrlParams;

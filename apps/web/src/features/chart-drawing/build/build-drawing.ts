@@ -150,7 +150,10 @@ function labelled(
   };
 }
 
-/** Start dots: one for the chart, and one for each region that no arrow enters through its initial state. */
+/**
+ * Builds the start dots: one for the chart, and one for each region, unless an arrow already enters that region through
+ * its initial state.
+ */
 function buildStarts(
   graph: ChartGraph,
   byPath: ReadonlyMap<string, GraphState>,

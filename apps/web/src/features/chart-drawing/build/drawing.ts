@@ -11,10 +11,16 @@ export interface DrawingNode {
   readonly parent: string | undefined;
   readonly children: readonly string[];
   readonly isContainer: boolean;
-  /** A child of a parallel state. It has no outline, only a dashed line that separates it from the next region. */
+  /**
+   * Whether the state is a child of a parallel state. A region has no outline, only a dashed line that separates it
+   * from the next region.
+   */
   readonly isRegion: boolean;
   readonly invokes: readonly GraphInvoke[];
-  /** The names of invoked services, shown under the state's name. Those that only repeat that name are omitted. */
+  /**
+   * The names of invoked services, shown under the state's name. A service name that only repeats the state's name is
+   * omitted.
+   */
   readonly services: readonly string[];
   readonly hasTimer: boolean;
   readonly width: number;
@@ -29,7 +35,7 @@ export interface DrawingEdge {
   readonly to: string;
   /** Containers that the arrow enters through their initial state. A dot marks where it crosses each outline. */
   readonly enters: readonly string[];
-  /** Its role in a saga, which decides where it attaches. */
+  /** The arrow's role in a saga, which decides where the arrow attaches to its states. */
   readonly course?:
     | "step"
     | "skip"
@@ -59,7 +65,7 @@ export interface DrawingStart {
 /** A chart reduced to boxes and arrows, before layout. */
 export interface Drawing {
   readonly id: string;
-  /** Containers before their children. */
+  /** Ordered so that containers come before their children. */
   readonly nodes: readonly DrawingNode[];
   readonly edges: readonly DrawingEdge[];
   readonly starts: readonly DrawingStart[];

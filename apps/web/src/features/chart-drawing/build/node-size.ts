@@ -8,13 +8,13 @@ export const LABEL_LINE = 14;
 const TEXT_LEFT = 29;
 
 const NAME_PX = 12;
-/** Drawn at 11 px, but font hinting can round each glyph up. */
+/** The font size used to measure monospace text. It is drawn at 11 px, but font hinting can round each glyph up. */
 const MONO_PX = 11.5;
 const LABEL_PX = 11;
 const RIGHT = 9;
 /** Wide enough for `since 12:31:05`. */
 const WIDTH_MIN = 92;
-/** Wide enough for `attempt 2 of 3` or the start of an error message. */
+/** The minimum width of a state that calls a service: enough for `attempt 2 of 3` or the start of an error message. */
 const CALLING_WIDTH_MIN = 104;
 const WIDTH_MAX = 260;
 const FINAL_WIDTH_MIN = 80;

@@ -1,7 +1,10 @@
 import type { ChartGraph, GraphState } from "@sagascope/core/internal/charts";
 import type { DrawingEdge } from "./drawing.ts";
 
-/** The containers that the saga builder puts around steps and compensations. A drawing shows them as two lines instead. */
+/**
+ * The containers that the saga builder puts around steps and compensations. They are not drawn; their children form two
+ * rows instead.
+ */
 export const SAGA_LANES: readonly string[] = ["steps", "compensating"];
 
 /** Whether a chart has the shape that the saga builder generates. */
@@ -39,7 +42,10 @@ export function sagaStateName(state: GraphState, graph: ChartGraph): string {
   return optional === undefined ? state.name : `run ${optional}?`;
 }
 
-/** Classifies the arrows of a saga, so that steps form one line and compensations run back beside it. */
+/**
+ * Classifies the arrows of a saga, so that the layout puts the steps in one row and the compensations in a parallel row
+ * that runs backwards.
+ */
 export function sagaCourses(
   graph: ChartGraph,
 ): (edge: Pick<DrawingEdge, "from" | "to">) => DrawingEdge["course"] {

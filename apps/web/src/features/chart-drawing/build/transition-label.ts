@@ -9,7 +9,10 @@ function eventLabel({ kind, event, publishes }: GraphTransition): string {
   return kind === "after" ? delayLabel(event) : event;
 }
 
-/** `after.5000` as `after 5 s`, the saga builder's delays by their purpose, and other named delays as `after gracePeriod`. */
+/**
+ * Labels a delay: `after.5000` becomes `after 5 s`, the saga builder's delays are named by their purpose, and other
+ * named delays keep their name, as in `after gracePeriod`.
+ */
 export function delayLabel(label: string): string {
   const delay = label.replace(/^after\./, "");
   if (/.RetryDelay$/.test(delay)) return "after backoff";
@@ -17,7 +20,9 @@ export function delayLabel(label: string): string {
   return `after ${/^\d+$/.test(delay) ? formatDuration(Number(delay)) : delay}`;
 }
 
-/** The label of an invoked service. `undefined` for an inline function, whose name would repeat its step's. */
+/**
+ * The label of an invoked service. `undefined` for an inline function, whose name would only repeat the step's name.
+ */
 export function invokedServiceLabel(src: string, step: string): string | undefined {
   const service = src.replace(/^forEach_/, "");
   const isInline = service === step || service === `compensate_${step}`;
@@ -89,14 +94,15 @@ function joinWithOr(words: readonly string[]): string {
 const LINES_MAX = 3;
 
 /**
- * Longer lines are truncated in the middle. The full name remains available on the arrow, in the table and in search.
+ * Maximum characters per label line; longer lines are truncated in the middle. The full name remains available on the
+ * arrow, in the table and in search.
  */
 const LINE_MAX = 26;
 
-/** Longer labels are wrapped, since labels make up much of a chart's width. */
+/** Labels with more characters than this are wrapped, since labels make up much of a chart's width. */
 const ONE_LINE_MAX = 11;
 
-/** Breaks before a condition, and otherwise at the dot or space nearest to the middle. */
+/** Wraps a long label before its guard condition, or else at the dot or space nearest to the middle. */
 function wrapLabel(words: string): readonly string[] {
   if (words.length <= ONE_LINE_MAX) return [words];
   const [, event, condition] = /^(.+?) (if .+|otherwise)$/.exec(words) ?? [];

@@ -89,7 +89,7 @@ function boxPart(element: HTMLElement, style: CSSStyleDeclaration, frame: Frame)
   return [...halo, rect, ...hatch];
 }
 
-/** Matches the width of the token's shadow in `chart.css`. */
+/** The width of the halo around a token. Matches the token's shadow in `chart.css`. */
 const HALO = 5;
 
 function dashes(style: string): Record<string, string> {

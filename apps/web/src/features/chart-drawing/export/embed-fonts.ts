@@ -1,4 +1,4 @@
-/** Larger fonts are not embedded, so viewers use a fallback font. */
+/** Fonts larger than this are not embedded; their text is shown in a fallback font. */
 const FONT_BYTES_MAX = 400_000;
 
 /**

@@ -5,7 +5,7 @@ const SVG = "http://www.w3.org/2000/svg";
 /** The scale for high-density screens. Large charts are scaled less, because browsers limit the size of a canvas. */
 const PNG_SCALE = 2;
 const PNG_SIDE_MAX = 8_192;
-/** In paint order, bottom first. */
+/** Selectors of the drawing's layers in paint order, bottom first. */
 const LAYERS = [".placed-container", ".react-flow__edges > svg", ".placed-leaf", ".token"];
 
 export interface DrawnChart {
@@ -83,7 +83,7 @@ function hatchPattern(): SVGElement {
   return pattern;
 }
 
-/** @throws {Error} if the browser cannot draw it */
+/** @throws {Error} if the browser cannot render the image */
 export async function drawingAsPng(drawn: DrawnChart): Promise<Blob> {
   const svg = await drawingAsSvg(drawn);
   const image = new Image();

@@ -32,11 +32,11 @@ export interface ChartLayout {
   readonly id: string;
   readonly width: number;
   readonly height: number;
-  /** Containers before their children. */
+  /** Ordered so that containers come before their children. */
   readonly nodes: readonly PlacedNode[];
   readonly edges: readonly PlacedEdge[];
   readonly starts: readonly PlacedStart[];
-  /** The layout engine that produced it. */
+  /** The layout engine that produced this layout. */
   readonly by: "elk" | "tracks";
   /** An alternative top-to-bottom layout, used on canvases where it fits better. */
   readonly vertical?: ChartLayout;

@@ -47,7 +47,10 @@ const SPACING: LayoutOptions = {
 /** Placing each state as early as possible gives the narrowest chart. */
 const NARROWEST: LayoutOptions = { "elk.layered.layering.strategy": "LONGEST_PATH_SOURCE" };
 
-/** A saga's compensations stay near their steps, and its short labels leave room for wider gaps. */
+/**
+ * Layout options for sagas. The layering keeps compensations near their steps, and the gaps are wider because saga
+ * labels are short.
+ */
 const SAGA: LayoutOptions = {
   "elk.layered.layering.strategy": "NETWORK_SIMPLEX",
   "elk.layered.spacing.nodeNodeBetweenLayers": "14",
@@ -55,7 +58,10 @@ const SAGA: LayoutOptions = {
 
 export type Direction = "RIGHT" | "DOWN";
 
-/** Labels are placed beside vertical arrows, where their height spaces the layers. */
+/**
+ * Spacing for each direction. A vertical layout needs its own gaps, because its labels sit beside the arrows and their
+ * height separates the layers.
+ */
 const BY_DIRECTION: Readonly<Record<Direction, LayoutOptions>> = {
   RIGHT: {},
   DOWN: {
@@ -64,7 +70,7 @@ const BY_DIRECTION: Readonly<Record<Direction, LayoutOptions>> = {
   },
 };
 
-/** Prefixed because the root's path is empty, and ELK rejects empty ids. */
+/** The ELK id of a state. It has a prefix because the root's path is empty, and ELK rejects empty ids. */
 export function nodeId(path: string): string {
   return `state:${path}`;
 }
@@ -130,7 +136,8 @@ function container(drawing: Drawing, node: DrawingNode, direction: Direction): E
   const top = isDown ? CONTAINER_SIDE : node.isRegion ? REGION_TOP : CONTAINER_TOP;
   const bottom = node.hasTimer ? CONTAINER_SIDE + 8 : CONTAINER_SIDE;
   const nameWidth = titleWidth(node) + 2 * TITLE_LEFT;
-  // Arrows enter a vertical chart's containers from above, so the title gets a margin at the left instead.
+  // In a vertical chart, arrows enter containers from above, so the title's space is reserved at the left instead of
+  // the top.
   const left = isDown ? Math.ceil(nameWidth) - TITLE_LEFT + 4 : CONTAINER_SIDE;
   const padding = `[top=${top},left=${left},bottom=${bottom},right=${CONTAINER_SIDE}]`;
   return {
@@ -151,7 +158,10 @@ function container(drawing: Drawing, node: DrawingNode, direction: Direction): E
 /** Regions extend to their container's outline, so only the title needs padding. */
 const REGIONS_PADDING = "[top=30,left=0,bottom=6,right=0]";
 
-/** ELK is given the arrows that run against a saga's steps reversed, which puts each compensation beside its step. */
+/**
+ * Whether the arrow is passed to ELK reversed. Reversing the arrows that run against the order of a saga's steps makes
+ * ELK put each compensation beside its step.
+ */
 export function isReversed({ course }: DrawingEdge): boolean {
   return course === "undo" || course === "fail" || course === "retry" || course === "exhausted";
 }

@@ -65,7 +65,7 @@ describe("layoutChart", { timeout: TIMEOUT_MS }, () => {
     expect(node(layout, "completed").box.x).toBeGreaterThan(step.box.x + step.box.width);
   });
 
-  it("enters a container at its first child and marks where the arrow crosses its outline", async () => {
+  it("ends an arrow to a container at its initial child, and marks where the arrow crosses the outline", async () => {
     const open = { initial: "b", states: { b: {} } };
     const layout = await layoutOf({
       id: "m",

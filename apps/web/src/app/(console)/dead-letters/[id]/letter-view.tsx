@@ -16,7 +16,10 @@ function FailedChart({ chart }: { readonly chart: LetterChart }) {
 
 type Marks = ReturnType<typeof marksOf>;
 
-/** A dead-lettered service call leaves its state active. Only the dead letter records that it failed there. */
+/**
+ * Marks the state whose service call was dead-lettered as failed. The instance still has that state active, so only the
+ * dead letter records the failure.
+ */
 function withFailure(marks: Marks, failed: LetterChart["failedState"]): Marks {
   const mark = failed && marks.states[failed.path];
   if (!failed || !mark) return marks;

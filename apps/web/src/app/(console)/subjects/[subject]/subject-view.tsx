@@ -36,7 +36,7 @@ function Chart({ facts, attention, structureHash }: CurrentChartSlot) {
     () => withAttention(facts.graph, marksOf(facts), attention?.kind),
     [facts, attention],
   );
-  // The zoom keys control the causation chain, not this chart.
+  // Keyboard shortcuts are off for this chart, because on this page the zoom keys control the causation chain.
   return (
     <ChartDrawing
       graph={facts.graph}
