@@ -28,8 +28,8 @@ export function requireKeySources({ topics, routes }: ProjectDefinition): void {
 }
 
 /**
- * The key that `keyFrom` selects in an encoded envelope: a string that is valid as a subject, or a number as it was written.
- * `sagascope.event_key` is the same function in SQL.
+ * Extract the instance key that `keyFrom` selects in an encoded envelope. The key is a string that is valid as a
+ * subject, or a number in its original text form. `sagascope.event_key` is the same function in SQL.
  */
 export function instanceKeyOf(
   envelope: string,

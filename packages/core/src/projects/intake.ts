@@ -26,7 +26,7 @@ export interface IntakeDefinition {
 export interface BrokerPublish extends RelayPublish {
   readonly broker: Broker;
   readonly to: string | undefined;
-  /** Set instead of `to` for an existing address. */
+  /** The destination, when it is an existing broker address. Set instead of `to`. */
   readonly existing?: {
     readonly address: BrokerAddress;
     readonly output: BrokerOutput;
@@ -106,8 +106,8 @@ export interface BrokerUse {
 }
 
 /**
- * Like {@link brokersOf}, plus the intakes and relays that use each broker, since brokers of the same kind share a
- * name.
+ * Like {@link brokersOf}, but also lists the intakes and relays that use each broker. Brokers of the same kind share a
+ * name, so the name alone cannot identify one.
  */
 export function brokerUsesOf(project: Parameters<typeof brokersOf>[0]): readonly BrokerUse[] {
   const { intakes = [], relays = [] } = project;

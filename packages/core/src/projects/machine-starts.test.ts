@@ -27,17 +27,17 @@ function startsOf(machine: MachineDefinition, ...routes: readonly Omit<Route, "m
   return machineStartsOf(project, machine);
 }
 
-it("gives a saga's input the schema and route of its start event", () => {
+it("a saga's start option takes input, with the schema and route of its start event", () => {
   expect(startsOf(saga("ASK"), { ...route, event: "ASK" })).toEqual([
     { takes: "input", event: "ASK", schema, route },
   ]);
 });
 
-it("offers any input to a saga that only clients start", () => {
+it("a saga without a start event has one start option, which takes input with no schema", () => {
   expect(startsOf(saga())).toEqual([{ takes: "input" }]);
 });
 
-it("starts a chart without input by the routed events of its initial state", () => {
+it("a chart that takes no input can be started by a routed event of its initial state, or with no data", () => {
   const others = ["CLOSE", "ABORT"].map((type) => ({ topic: "in", type }));
   expect(startsOf({ chart, logic: {} }, ...others, { ...route, event: "ASK" })).toEqual([
     { takes: "event", event: "ASK", schema, route },
@@ -45,7 +45,7 @@ it("starts a chart without input by the routed events of its initial state", () 
   ]);
 });
 
-it("leaves out a route that may not start an instance", () => {
+it("a machine's start options omit routes with starts: false", () => {
   expect(startsOf({ chart, logic: {} }, { ...route, event: "ASK", starts: false })).toEqual([
     { takes: "nothing" },
   ]);

@@ -8,7 +8,10 @@ import type { JsonObject } from "../kernel/json.ts";
 import type { Project } from "./define-project.ts";
 import type { MachineDefinition } from "./project.ts";
 
-/** One way to create an instance of a machine. Workers store these, since the console does not load the project. */
+/**
+ * One way to create an instance of a machine. Workers store these in the database for the console, which does not load
+ * the project.
+ */
 export interface MachineStart {
   /** What the caller supplies: the `input` of `client.start`, the data of a first `event`, or `nothing`. */
   readonly takes: "input" | "event" | "nothing";

@@ -1,10 +1,10 @@
 import type { JsonObject, JsonValue } from "../kernel/json.ts";
 import type { MachineDefinition } from "./project.ts";
 
-/** The machine types that a client uses. */
+/** The TypeScript types of a machine that the client API uses. */
 export interface MachineTypes {
   readonly input: unknown;
-  /** With its fields beside `type`. */
+  /** An event that the machine accepts, with its payload fields next to `type`. */
   readonly event: { readonly type: string };
   readonly context: unknown;
   readonly value: unknown;
@@ -37,7 +37,10 @@ type SnapshotOf<Machine extends XStateMachine> = ReturnType<Machine["getInitialS
 type FieldOf<Snapshot, Key extends string> =
   Snapshot extends Record<Key, infer Field> ? Field : never;
 
-/** The types of an XState machine. Without a declared input, XState's type is anything, null included. */
+/**
+ * The types of an XState machine. If the machine declares no input, XState's input type accepts anything, including
+ * null; the input is then optional.
+ */
 export interface XStateTypes<Machine extends XStateMachine> extends MachineTypes {
   readonly input: Machine["getInitialSnapshot"] extends (
     scope: never,

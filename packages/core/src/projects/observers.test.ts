@@ -24,7 +24,7 @@ const shop = (
   });
 
 describe("a project with observers", () => {
-  it("includes their topics, and does not dead-letter unknown types on them", () => {
+  it("includes the observers' topics, and does not dead-letter unknown event types on them", () => {
     const { topics } = shop([carrier, { name: "mail", topic: "events" }]);
     expect(topics).toEqual([
       { name: "commands", onUnknown: "dead_letter" },
@@ -35,7 +35,7 @@ describe("a project with observers", () => {
     expect(catchAlls.map(({ topic }) => topic)).toEqual(["commands", "events"]);
   });
 
-  it("may route and relay what it observes", () => {
+  it("can route and relay the events of an observed topic", () => {
     const route = { topic: "parcels", type: "parcel.lost", machine: "order", event: "GO" };
     const relay = { name: "copy", topic: "parcels", publish: async () => undefined };
     const sinks = subscriptionsOf(shop([carrier], { routes: [route], relays: [relay] }))

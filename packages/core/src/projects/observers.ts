@@ -6,7 +6,7 @@ import { requireName } from "./require-name.ts";
 export interface ObservedEnvelope {
   readonly topic: string;
   readonly source: string;
-  /** The machine that published it. */
+  /** The machine that published the envelope, if any. */
   readonly machineId?: string | null | undefined;
 }
 

@@ -36,7 +36,10 @@ export function withDefaults(options: ProjectOptions): ProjectDefinition {
   return { ...options, machines, routes, topics: lacksInbound ? [...topics, inbound] : topics };
 }
 
-/** One type for each event, `xsm.<machine>.<EVENT>`; a reply keeps its own type. Only the start creates an instance, as in XState. */
+/**
+ * Create one route per chart event, with the type `xsm.<machine>.<EVENT>`; a reply keeps its own type. Only the start
+ * event creates an instance, as in XState.
+ */
 function defaultRoutes({ chart: source, logic }: MachineDefinition, topic: string): Route[] {
   const chart = parseChart(source);
   const { startEvent = START_EVENT } = logic;

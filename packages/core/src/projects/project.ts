@@ -41,7 +41,7 @@ export interface ProjectDefinition {
   readonly documents?: DocumentSettings;
   /** Maximum length of a causation chain; an envelope beyond it is dead-lettered. Default 100. */
   readonly causationDepthMax?: number;
-  /** What is masked in displayed data; default credentials, payment data and personal identifiers. */
+  /** Which values are masked in displayed data. Default: credentials, payment data and personal identifiers. */
   readonly redaction?: RedactionSettings;
   /** How long dead letters are kept; default forever. */
   readonly letterRetention?: LetterRetention;
@@ -59,8 +59,8 @@ export interface DocumentSettings {
   /** Version of the system's document; default `1.0.0`. */
   readonly apiVersion?: string;
   /**
-   * The brokers by name, with `host` and `protocol` at least: kafka, amqp, nats, redis and sqs have bindings. Default: the
-   * database's own queue.
+   * The AsyncAPI servers (brokers) by name, each with at least `host` and `protocol`. Bindings are generated for kafka,
+   * amqp, nats, redis and sqs. Default: the database's own queue.
    */
   readonly servers?: Readonly<Record<string, AsyncapiServer>>;
 }
@@ -92,8 +92,8 @@ export interface TopicDefinition {
    */
   readonly onUnknown?: "dead_letter" | "ignore";
   /**
-   * Where events get the key that orders them and names their instance: a JSON Pointer such as `/data/orderId`, or an attribute
-   * such as `partitionkey`. An event without that field uses its subject.
+   * The field that holds an event's key, which orders events and identifies their instance: a JSON Pointer such as
+   * `/data/orderId`, or an attribute such as `partitionkey`. An event without that field uses its subject.
    */
   readonly keyFrom?: string;
 }
@@ -111,7 +111,10 @@ export interface Route {
   readonly validate?: boolean;
   /** Like a topic's `keyFrom`, for this route only. The field is required: there is no fallback to the subject. */
   readonly keyFrom?: string;
-  /** False: an event for a subject without an instance becomes a dead letter instead of starting one. Default true. */
+  /**
+   * Whether this route may start an instance; default true. If false, an event whose subject has no instance becomes a
+   * dead letter.
+   */
   readonly starts?: boolean;
 }
 
@@ -125,7 +128,8 @@ export interface MachineDefinition {
    */
   readonly previous?: readonly Pick<MachineDefinition, "chart" | "logic" | "compatibleWith">[];
   /**
-   * Other versions whose instances may run on this code, each with its own chart. A chart without a version is `0.0.0`.
+   * Other chart versions whose instances may run on this code. Each instance keeps its own chart. A chart without a
+   * version counts as `0.0.0`.
    */
   readonly compatibleWith?: readonly string[];
   /** Topic that the chart publishes to; default `events`. */
@@ -134,7 +138,10 @@ export interface MachineDefinition {
   readonly services?: Readonly<Record<string, ServicePolicy>>;
   /** The key that identifies duplicate envelopes; default the envelope's id. */
   readonly dedupKey?: DedupKey;
-  /** The deduplication window; null never expires. Default `SAGASCOPE_KEEP_RECEIPTS`, or 7 days. */
+  /**
+   * How long receipts are kept to detect duplicates; null keeps them forever. Default `SAGASCOPE_KEEP_RECEIPTS`, or 7
+   * days.
+   */
   readonly receiptTtlMs?: number | null;
   /** Attempts before an envelope, or a timer that crashes workers, is dead-lettered; default 5. */
   readonly attemptsMax?: number;
@@ -154,7 +161,10 @@ export interface MachineDefinition {
   readonly verify?: VerifySettings;
 }
 
-/** Timeout, retry and concurrency settings of one service. A call whose error the chart handles is attempted once by default. */
+/**
+ * Timeout, retry and concurrency settings of one service. If the chart handles the service's errors, a call is
+ * attempted only once by default.
+ */
 export interface ServicePolicy {
   /** Call timeout; default 30,000, or for a saga step 30,000 more than the step's own timeout. */
   readonly timeoutMs?: number;
@@ -180,7 +190,10 @@ export interface CallRate {
 
 /** Limits that apply separately to each key of a service. */
 export interface KeyLimits {
-  /** A synchronous, pure function. If it throws or returns no key, the call fails without being made. */
+  /**
+   * Returns the key that a call is limited by. Must be synchronous and pure. If it throws or returns no key, the call
+   * fails without being made.
+   */
   key(
     call: LogicArgs & {
       readonly subject: string;
@@ -216,10 +229,15 @@ export interface RelayDefinition {
 export interface ObserverDefinition {
   /** The service's name in the console. */
   readonly name: string;
-  /** Where its envelopes arrive; need not be among the topics. */
+  /** The topic on which the service's envelopes arrive. It need not be listed in the project's `topics`. */
   readonly topic: string;
-  /** The `source` of its envelopes. Default: any source except those of machines and of the topic's other observers. */
+  /**
+   * The `source` attribute of the service's envelopes. Default: any source except those of machines and of the topic's
+   * other observers.
+   */
   readonly source?: string;
-  /** Exact types it publishes, shown as declared in the choreography map. Default any. */
+  /**
+   * The exact event types that the service publishes, which the choreography map shows as declared. Default: any type.
+   */
   readonly types?: readonly string[];
 }

@@ -47,7 +47,7 @@ describe("createDisplayRedaction", () => {
     expect(of("open")).toEqual(DATA);
   });
 
-  it("applies every rule to data of no machine or an unregistered machine", () => {
+  it("applies every rule to data that belongs to no machine or to an unregistered machine", () => {
     const { value, paths } = redaction.shared.redact(DATA);
     expect(value).toEqual({ pin: "***", lot: "***", note: "ask ***", box: "***" });
     expect([...paths].sort()).toEqual(["/box", "/lot", "/note", "/pin"]);

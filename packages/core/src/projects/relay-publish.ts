@@ -4,7 +4,7 @@ export interface RelayDelivery {
   /** The envelope as it was sent; `messageOf` converts it to a broker message. */
   readonly envelope: string;
   readonly subject: string;
-  /** 1 on the first attempt. */
+  /** The attempt number, starting at 1. */
   readonly attempt: number;
   /** Aborted when the publish times out. */
   readonly signal: AbortSignal;

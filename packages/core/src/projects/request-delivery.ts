@@ -29,8 +29,8 @@ export function requestWarningsOf(
 }
 
 /**
- * @throws {InvalidProjectError} if a compensation without a reply has no consumer, since its saga would falsely report
- *   it as compensated
+ * @throws {InvalidProjectError} if a compensation expects no reply and its command has no consumer, since the saga
+ *   would falsely report the step as compensated
  */
 export function requireCommandDelivery(project: ProjectDefinition): void {
   for (const [index, machine] of project.machines.entries()) {
@@ -45,12 +45,18 @@ export function requireCommandDelivery(project: ProjectDefinition): void {
   }
 }
 
-/** Only the charts of `sagaBuilder` are parsed here: the problems of others are reported when they are compiled. */
+/**
+ * The requests of a machine built by `sagaBuilder`. Other charts are not parsed here, so their errors are reported when
+ * they are compiled.
+ */
 function requestsOfMachine({ chart, logic }: MachineDefinition): readonly ChartRequest[] {
   return logic?.actions?.sagaFailRequest === undefined ? [] : requestsOf(parseChart(chart));
 }
 
-/** A direct sink does not count, because it may miss events. */
+/**
+ * Whether a relay, feed or route delivers the request's command. A direct sink does not count, because it may miss
+ * events.
+ */
 function isDelivered(
   { relays = [], feeds = [], routes }: ProjectDefinition,
   machine: MachineDefinition,

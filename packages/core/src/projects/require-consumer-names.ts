@@ -6,14 +6,14 @@ import { requireName } from "./require-name.ts";
 interface Consumer {
   readonly field: string;
   readonly name: string;
-  /** Its description in error messages. */
+  /** How error messages describe the consumer. */
   readonly what: string;
 }
 
 /**
- * Deliveries, dead letters and cursors are keyed by consumer name. The project is a consumer too, of events that match
- * no route. Consumers with the same name would receive each other's work, and a machine named like its project would
- * never receive an event.
+ * Check that consumer names are unique, because deliveries, dead letters and cursors are keyed by them. The project
+ * itself is the consumer of events that match no route. Consumers with the same name would receive each other's work,
+ * and a machine with its project's name would never receive an event.
  *
  * @throws {InvalidProjectError} naming the second of two consumers that share a name
  */

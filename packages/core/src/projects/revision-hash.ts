@@ -23,7 +23,7 @@ export function revisionHashOf(project: Project): string {
     (one.searchable ?? []).map((field) => [machineIdOf(one), field]),
   );
   const sources = (project.deadLetterSources ?? []).map(({ name }) => name);
-  // Left out when empty, so that projects without them keep their hash.
+  // These lists are left out of the hash when empty, so that projects that do not use them keep their existing hash.
   const optional = [searchable, sources, (project.schedules ?? []).map(scheduleOf)].filter(
     (list) => list.length > 0,
   );

@@ -77,7 +77,7 @@ export function requireSchedules(
     };
     const schedule = scheduleOf(definition);
     const { name, target, input, missed, missedAfterMs, overlap } = schedule;
-    // A misspelt `timezone` would silently mean UTC.
+    // Reject unknown options: a misspelling such as `timezone` would otherwise silently mean UTC.
     const known = [...OPTIONS, ...Object.keys(target)];
     const unknown = Object.keys(definition).find((key) => !known.includes(key));
     if (unknown !== undefined) refuse(unknown, `is not an option; use ${known.join(", ")}`);
@@ -115,7 +115,7 @@ function requireTimes(schedule: Schedule, refuse: (field: string, problem: strin
   } catch {
     refuse("timeZone", `must be an IANA name such as 'Europe/Berlin', got '${timeZone}'`);
   }
-  // croner would parse a string with a colon as a single date.
+  // Reject colons, because croner would parse such a string as a single date.
   if (typeof cron !== "string" || cron.includes(":")) refuse("cron", "must be a cron expression");
   let next: Date | null = null;
   try {

@@ -25,7 +25,7 @@ describe("searchable fields", () => {
     [{ searchable: ["/customer"] }, "must be a dotted path"],
     [{ searchable: ["a", "a"] }, "'a' appears twice"],
     [{ searchable: "customer" as never }, "must be a list"],
-  ])("reject %j", (machine, problem) => {
+  ])("reject the invalid declaration %j", (machine, problem) => {
     expect(() => projectWith(machine)).toThrow(problem);
   });
 

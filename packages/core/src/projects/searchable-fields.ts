@@ -9,7 +9,7 @@ const FIELDS_MAX = 16;
 const PATH = /^(?=.{1,200}$)[^.\p{Cc}]+(?:\.[^.\p{Cc}]+)*$/u;
 /** Maximum number of values indexed per field and instance. */
 const VALUES_MAX = 100;
-/** A key and a subject must fit in one index entry together. */
+/** Maximum size of an index key; it must fit in one index entry together with the subject. */
 const KEY_BYTES_MAX = 500;
 const VALUE_CHARACTERS_MAX = 500;
 /** Up to this many word suffixes of a value are indexed, so that `Lindqvist` finds `Mara Lindqvist`. */

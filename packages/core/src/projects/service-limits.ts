@@ -9,7 +9,7 @@ import type { CallRate, KeyLimits, MachineDefinition, ServicePolicy } from "./pr
 export interface ServiceLimit {
   readonly machineId: string;
   readonly src: string;
-  /** Infinity if only other limits are declared. */
+  /** The maximum number of concurrent calls; Infinity if the service declares only `rate` or `perKey`. */
   readonly concurrency: number;
   readonly rate?: CallRate | undefined;
   readonly perKey?: KeyLimits | undefined;
@@ -27,7 +27,7 @@ export function serviceLimitsOf(machines: readonly MachineDefinition[]): readonl
   );
 }
 
-/** Undefined if the service has no limit. */
+/** The limits of one service, or undefined if it has none. */
 export function serviceLimitOf(machine: MachineDefinition, src: string): ServiceLimit | undefined {
   const { concurrency, rate, perKey } = machine.services?.[src] ?? {};
   if ((concurrency ?? rate ?? perKey) === undefined) return undefined;
@@ -41,8 +41,9 @@ export function serviceLimitOf(machine: MachineDefinition, src: string): Service
 }
 
 /**
- * The sort range of a service's queue names, from `first` (inclusive) to `end`. The range changes when `perKey` is
- * added or removed, which identifies calls stored before that change. `first` is the queue for calls without a key.
+ * The range in which all of a service's queue names sort, from `first` (inclusive) to `end`. Adding or removing
+ * `perKey` changes the range, so calls stored before that change can be recognized. `first` is also the queue for calls
+ * without a key.
  */
 export function queueRangeOf({ machineId, src, perKey }: ServiceLimit): {
   readonly first: string;
@@ -59,7 +60,7 @@ export function queueOf(limit: ServiceLimit, subject: string, call: KeyArguments
   try {
     return first + digestOf([first, limitKeyOf(limit, subject, call)]);
   } catch {
-    return first; // The step still commits; its call fails with this error when it is admitted.
+    return first; // The key function failed. Let the step commit anyway; the call fails with the same error when it is admitted.
   }
 }
 

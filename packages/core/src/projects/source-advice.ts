@@ -7,7 +7,9 @@ import {
 } from "./dead-letter-source.ts";
 import type { ProjectDefinition } from "./project.ts";
 
-/** Checking each origin costs round trips, and messages can name any number of origins. */
+/**
+ * Maximum number of origin queues to check. Each check costs round trips, and messages can name any number of origins.
+ */
 const ORIGINS_MAX = 20;
 
 /** A problem that does not stop a worker now, but will cause failures later. */
@@ -18,14 +20,14 @@ export interface SourceAdvice {
 
 /** The database's information about a source. */
 export interface SourceFacts {
-  /** Where its open dead letters failed, most frequent first. */
+  /** The queues in which the source's open dead letters originally failed, most frequent first. */
   readonly origins: readonly string[];
-  /** The number of workers that are importing from it; undefined if unknown. */
+  /** The number of workers that are importing from the source; undefined if unknown. */
   readonly importers: number | undefined;
 }
 
 /**
- * Look for competing consumers and missing permissions. Reads and sends no message.
+ * Check a dead-letter source for competing consumers and missing permissions, without reading or sending any message.
  *
  * @throws a broker error
  */

@@ -1,8 +1,8 @@
 import type { Project } from "./define-project.ts";
 
 /**
- * The wildcard type. A relay's subscription matches every type with it, and the project's matches those without a
- * route.
+ * The wildcard event type. In a relay's subscription it matches every type; in the project's own subscription it
+ * matches the types that have no route.
  */
 export const ANY_TYPE = "*";
 
@@ -11,10 +11,10 @@ export interface Subscription {
   readonly topic: string;
   /** An exact envelope type, or {@link ANY_TYPE}. */
   readonly type: string;
-  /** A machine, a relay, or the project itself. */
+  /** The name of the consumer: a machine, a relay, or the project itself. */
   readonly sink: string;
   readonly kind: "queue" | "relay";
-  /** The chart's event; null means the type's default name. */
+  /** The chart event to send; null means the default event name for the envelope type. */
   readonly event: string | null;
   /** The route's `keyFrom`, if it sets one. */
   readonly keyFrom?: string;

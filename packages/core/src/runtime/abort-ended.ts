@@ -1,7 +1,10 @@
 import type { EffectCalls } from "../dispatcher/planning/effect-calls.ts";
 import type { CommandOutcome } from "../operations/run-command.ts";
 
-/** Abort the calls that a command's commit ended. This runs before the calls that it created are started. */
+/**
+ * Abort the running service calls that an operator command's commit cancelled or cut short. This runs before any new
+ * calls from that commit are started.
+ */
 export function abortEnded(
   effects: Pick<EffectCalls, "cancel" | "abort">,
   outcome: CommandOutcome,

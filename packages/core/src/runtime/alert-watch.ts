@@ -12,8 +12,9 @@ export interface AlertWatch {
 }
 
 /**
- * Evaluate alerts every few seconds. Of all the processes that do so, one leads at a time. Failures are logged and
- * retried at the next evaluation, which does not wait for notification channels.
+ * Evaluate alerts every few seconds. When several processes run this loop, only the holder of the alerts lease
+ * evaluates. Failures are logged and retried at the next evaluation. An evaluation does not wait for earlier
+ * notifications to be sent.
  */
 export function startAlertWatch(options: AlertWatchOptions): AlertWatch {
   const { logger, store, owner } = options;

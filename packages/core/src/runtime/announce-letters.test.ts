@@ -67,7 +67,7 @@ describe("a relay to a broker", () => {
   it("counts no attempt against an envelope while the broker is down [RLY-05][BRK-10]", async () => {
     const broker = createFakeBroker();
     const engine = createMemoryEngine(projectOf(broker));
-    const outages = 20; // more than an envelope's attempts
+    const outages = 20; // more failures than an envelope's maximum number of attempts
     broker.failNextPublish(undefined, outages);
     await engine.publish("events", createEnvelope({ type: "t", subject: "o-1" }));
     for (let tries = 0; tries <= outages; tries += 1) {

@@ -53,7 +53,7 @@ function startService(context: TestContext, before: (job: Job) => Promise<void> 
       await untilFailed(failed + 1);
       return job;
     },
-    /** `notify` needs `ship`, which needs `charge`. All three end up failed. */
+    /** Create a failed flow of three jobs, in which `notify` depends on `ship`, which depends on `charge`. */
     async failFlow() {
       const flows = new FlowProducer({ connection });
       const child = { queueName: queue.name, opts: { failParentOnFailure: true } };
@@ -68,7 +68,7 @@ function startService(context: TestContext, before: (job: Job) => Promise<void> 
 
 describe.skipIf(await isServerMissing(url))("a BullMQ source", () => {
   it.for(["notify ship charge", "charge ship notify", "ship charge notify", "in bulk"])(
-    "completes a failed flow children first when it is replayed: %s",
+    "runs a failed flow's children before their parents, given the replay order: %s",
     async (order, context) => {
       const { ops, source, state, failFlow } = startService(context);
       await failFlow();
@@ -94,7 +94,7 @@ describe.skipIf(await isServerMissing(url))("a BullMQ source", () => {
     },
   );
 
-  it("reopens the parents if their child fails again, without running them", async (context) => {
+  it("reopens the dead letters of parent jobs, without running the jobs, if their child fails again", async (context) => {
     const { ops, source, state, failFlow } = startService(context);
     await failFlow();
     await ops.start(source);
@@ -105,7 +105,7 @@ describe.skipIf(await isServerMissing(url))("a BullMQ source", () => {
     expect(state.runs).toBe(2);
   });
 
-  it("refuses a parent whose failed child was removed", async (context) => {
+  it("refuses to replay a parent job whose failed child was removed", async (context) => {
     const { ops, source, queue, failFlow } = startService(context);
     const flow = await failFlow();
     await queue.remove(flow.children?.[0]?.children?.[0]?.job.id ?? "");
@@ -116,7 +116,7 @@ describe.skipIf(await isServerMissing(url))("a BullMQ source", () => {
     expect((await ops.act(ship.id)).refusals).toEqual([expect.stringContaining("were removed")]);
   });
 
-  it("resolves, once, only the jobs that another tool retried or removed while no worker ran", async (context) => {
+  it("resolves only the dead letters of jobs that another tool retried or removed while no worker ran, and each only once", async (context) => {
     const { ops, source, queue, state, fail } = startService(context);
     const retried = [await fail("kept"), await fail("deleted", { removeOnComplete: true })];
     const removed = [await fail("removed"), await fail("replaced", { jobId: "order-1" })];
@@ -192,7 +192,7 @@ describe.skipIf(await isServerMissing(url))("a BullMQ source", () => {
     expect(await ops.rows()).toMatchObject([{ resolution: "replayed" }]);
   });
 
-  it("keeps one dead letter with the current data across updateData, including one from release 0.2.0", async (context) => {
+  it("keeps a single dead letter with the job's current data after updateData, even if release 0.2.0 imported it", async (context) => {
     const { ops, source, state, fail } = startService(context, (job) =>
       job.updateData({ ...job.data, page: job.data.page + 1 }),
     );
@@ -213,7 +213,7 @@ describe.skipIf(await isServerMissing(url))("a BullMQ source", () => {
     expect((await ops.act(id, true)).warnings.join()).not.toContain("has changed");
   });
 
-  it("replaces the data of an edited job only when it is sent", async (context) => {
+  it("replaces the data of an edited job only when the replay is sent", async (context) => {
     const { source, queue, state, fail } = startService(context);
     const { id = "" } = await fail("export");
     const failedSet = bullMqDeadLetters(source)("test");

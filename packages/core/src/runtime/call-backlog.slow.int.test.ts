@@ -52,10 +52,10 @@ afterAll(() => database.drop());
 const count = async (rows: string): Promise<number> =>
   (await database.pool.query(`SELECT count(*)::int AS n FROM sagascope.${rows}`)).rows[0].n;
 
-it("leaves a backlog of calls in the store, and makes each once as slots become free", async () => {
+it("a worker leaves excess service calls in the store, and runs each once as slots become free", async () => {
   const subjects = Array.from({ length: CALLS }, (_, n) => `o-${n}`);
   const envelopes = subjects.map((subject) => createEnvelope({ type: "go", subject }));
-  // Polling alone would never claim the backlog.
+  // `claimMs` is longer than the test, so polling alone would never claim the backlog.
   const engine = await startTestEngine(database, project, {
     effectConcurrency: CONCURRENCY,
     leaseMs: PATIENCE_MS,

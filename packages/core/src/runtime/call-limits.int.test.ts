@@ -37,7 +37,7 @@ const waitsFor = (subject: string, limit: string) =>
     );
   });
 
-it("enforces limits across workers, retries and a restart, and reports what each call is waiting for", async () => {
+it("service call limits hold across workers, retries and a restart, and the diagnosis names the limit that a call is waiting for", async () => {
   const requests: string[] = [];
   let answer = (): void => undefined;
   const answered = new Promise<void>((resolve) => {

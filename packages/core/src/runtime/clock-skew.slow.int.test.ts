@@ -11,12 +11,12 @@ import { eventually, publish, startTestEngine } from "../testing/fixtures/test-e
 import type { Engine } from "./engine.ts";
 
 const HOUR_MS = 3_600_000;
-/** Longer than any stall on a busy machine, and far shorter than the clock skew. */
+/** The lease duration: longer than any stall on a busy machine, and far shorter than the clock skew. */
 const LEASE_MS = 60_000;
 const SAGAS = 24;
 const SHARDS = 64;
 const RETRY_MS = 400;
-/** Well above the time that a worker takes to start. */
+/** The timer delay, well above the time that a worker takes to start. */
 const WAIT_MS = 3_000;
 
 const calls: string[] = [];
@@ -171,7 +171,7 @@ describe("workers whose clocks are an hour fast and an hour slow", () => {
       createEnvelope({ type: "remind", source: "/test", subject: `reminder-${at}` }),
     );
     const publication = { topic: "commands", envelopes, direction: "received" as const };
-    await publishEvents(fromPg(database.pool), publication); // set together, long before they are due
+    await publishEvents(fromPg(database.pool), publication); // published as one batch, so all timers are set long before any is due
     await eventually("every timer to be set", async () => (await rows(DUE)).length === SAGAS);
     const due = await rows<{ subject: string; due_at: Date }>(DUE);
     await setter.stop();

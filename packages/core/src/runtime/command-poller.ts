@@ -64,14 +64,17 @@ export function createCommandPoller(deps: CommandPollerDependencies): CommandPol
   };
 }
 
-/** In order, except that a job's commands run concurrently and so share statements: a job issues one at a time per subject. */
+/**
+ * Run commands in order, except that a replay job's commands run concurrently, so that they can share SQL statements.
+ * This is safe because a job issues only one command at a time per subject.
+ */
 async function performAll(
   deps: CommandPollerDependencies,
   commands: readonly CommandRecord[],
 ): Promise<void> {
   const ofJobs: Promise<void>[] = [];
   for (const command of commands) {
-    // It may take seconds, and an operator's command must not wait for it.
+    // Do not await a verify command: it may take seconds, and would delay operators' commands.
     if (command.kind === VERIFY_COMMAND) void perform(deps, command);
     else if (command.parameters.jobId !== undefined) ofJobs.push(perform(deps, command));
     else {

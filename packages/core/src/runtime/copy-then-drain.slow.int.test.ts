@@ -59,7 +59,9 @@ async function scene(context: TestContext, dlqType = "classic") {
       }
       return received.toSorted();
     },
-    /** The queues are ordered, so everything before this message has been imported. */
+    /**
+     * Wait until this message is imported. The queues are ordered, so all earlier messages have then been imported too.
+     */
     imported: (id: string) =>
       eventually(`'${id}'`, async () => (await ops.rows()).some((row) => row.subject === id)),
   };
@@ -67,7 +69,7 @@ async function scene(context: TestContext, dlqType = "classic") {
 
 describe.skipIf(await isServerMissing(url))("a RabbitMQ source that changes its mode", () => {
   it.for(["classic", "quorum"])(
-    "delivers each failure once after draining a %s queue",
+    "delivers each failed message once when it switches from copying to draining a %s queue",
     async (type, context) => {
       const { expect } = context;
       const { ops, fail, park, reject, originals, copy, drain, replayOpen, imported } = await scene(
@@ -79,7 +81,7 @@ describe.skipIf(await isServerMissing(url))("a RabbitMQ source that changes its 
       const copying = await copy();
       await fail("with id", { messageId: "m-1" });
       await fail("again");
-      // Byte-identical, regardless of the second in which they fail.
+      // Fix the failure time, so that the messages are byte-identical regardless of when they are published.
       const time = { "!": "timestamp", value: 1_700_000_000 };
       const headers = { "x-death": [{ queue: "gone", reason: "expired", count: 1, time }] };
       for (let count = 0; count < 3; count += 1) await park("equal", { headers });
@@ -109,7 +111,7 @@ describe.skipIf(await isServerMissing(url))("a RabbitMQ source that changes its 
     },
   );
 
-  it("keeps an original without an id or a failure time, and warns before its replay", async (context) => {
+  it("imports a drained original separately from its copy if it has no id or failure time, and warns before replaying it", async (context) => {
     const { ops, park, copy, drain, replayOpen } = await scene(context);
     const copying = await copy();
     await park("bare");

@@ -23,16 +23,16 @@ afterAll(() => database.drop());
 
 const sha256 = (bytes: Buffer) => createHash("sha256").update(bytes).digest("hex");
 
-// One at a time: each engine has its own connection pools.
+// The services are tested one at a time, because each engine opens its own connection pools.
 for (const [name, isMissing, start] of await failingServices(() => database)) {
   it.skipIf(isMissing)(
-    `${name}: imports, groups, masks, dry-runs and replays; a second failure joins its dead letter`,
+    `${name}: failed messages are imported, grouped, masked, dry-run and replayed, and a second failure is added to the same dead letter`,
     async (context) => {
       const { expect } = context;
       const service = await closing(context, start());
       const ops = opsProject(database, context);
       const [body] = service.bodies;
-      // The second failure on NATS has another cause.
+      // On NATS, the second of these messages fails with a different cause.
       for (const one of [body, Buffer.from("{}"), Buffer.from('{"orderId":7}')]) {
         await service.publish(one);
         await service.consume("fail");
@@ -81,7 +81,7 @@ it.for([
   ["an outbox", () => startOutboxService(database, "uuid", true)],
   ...(isRabbitMissing ? [] : [["RabbitMQ", startRabbitService] as const]),
 ] as const)(
-  "%s: a paused source puts a message back, audited, and importing it reopens its dead letter",
+  "%s: a paused source puts a message back on its dead-letter queue with an audit entry, and importing the message again reopens its dead letter",
   async ([, start], context) => {
     const { expect } = context;
     const service = await closing(context, start());
@@ -111,7 +111,7 @@ it.for([
   },
 );
 
-describe.skipIf(isRabbitMissing)("on RabbitMQ", () => {
+describe.skipIf(isRabbitMissing)("a dead-letter source on RabbitMQ", () => {
   it("refuses to start without a seal key or without the queue, and consumes nothing", async (context) => {
     const { channel, dlq } = await closing(context, startRabbitService());
     const ops = opsProject(database, context);
@@ -218,7 +218,7 @@ describe.skipIf(isRabbitMissing)("on RabbitMQ", () => {
     });
     await engine.stop();
 
-    // amqplib would round the headers, so the adapter's reader inspects the message.
+    // Read the message with the adapter's reader, because amqplib would round the 64-bit header values.
     const queue = rabbitMqDeadLetters({ url: TEST_RABBITMQ_URL, queue: origin })("test");
     context.onTestFinished(() => queue.close());
     const reader = await queue.open();
@@ -234,7 +234,7 @@ describe.skipIf(isRabbitMissing)("on RabbitMQ", () => {
     expect((await channel.checkQueue(bystander)).messageCount).toBe(1);
   });
 
-  it("refuses a destination that is not allowed, missing or unknown, and a bulk replay continues past them", async (context) => {
+  it("refuses to replay to a forbidden, missing or unknown destination, and a bulk replay continues past those dead letters", async (context) => {
     const { expect } = context;
     const service = await closing(context, startRabbitService());
     const { channel, origin, dlq, adapter } = service;
@@ -261,7 +261,7 @@ describe.skipIf(isRabbitMissing)("on RabbitMQ", () => {
     expect((await channel.checkQueue(forbidden)).messageCount).toBe(0);
   });
 
-  it("ignores a redelivery, and stays open if the message fails again before its replay commits", async (context) => {
+  it("ignores a redelivery, and keeps the dead letter open if the message fails again before its replay commits", async (context) => {
     const { expect } = context;
     const service = await closing(context, startRabbitService());
     const ops = opsProject(database, context);

@@ -8,7 +8,7 @@ import type { DirectEvent, DirectSinkDefinition } from "../projects/direct-sink.
 export interface DirectSink {
   /** Pass this as the `onResult` hook of an engine or runner. */
   readonly onResult: (result: BatchResult) => void;
-  /** Resolves when the function has finished with all events queued so far. */
+  /** Resolves when `publish` has finished with all events queued so far. */
   settled(): Promise<void>;
 }
 
@@ -80,7 +80,7 @@ export function createDirectSink(options: DirectSinkOptions): DirectSink {
   };
 }
 
-/** The error may quote the event's secrets. */
+/** Mask an error before it is logged, because it may quote secrets from the event. */
 function maskedError(error: unknown, known: unknown): object {
   const { name, message, stack } = describeThrown(error);
   return {

@@ -16,7 +16,7 @@ import type { Project } from "../projects/define-project.ts";
 import { reportInputs } from "./input-reporter.ts";
 import type { ProjectSources } from "./project-sources.ts";
 
-/** By then the first read of an empty queue has usually ended. */
+/** Delay before the first status report; by then the first read of an empty queue has usually ended. */
 const FIRST_REPORT_MS = 1_500;
 
 /** The intakes and dead-letter imports of an engine. */
@@ -24,7 +24,7 @@ export interface EngineIntakes {
   start(): void;
   /** Stop consuming. Messages that are being stored are still acknowledged. Idempotent. */
   stop(): Promise<void>;
-  /** The status of each, as this worker sees it. */
+  /** The status of each intake and dead-letter import, as this worker sees it. */
   reports(): readonly InputReport[];
 }
 
@@ -36,7 +36,7 @@ export function createEngineIntakes(options: {
   readonly keys: SealKeyRing | undefined;
   readonly logger: Logger;
   readonly clock?: Clock;
-  /** How often their status is stored. */
+  /** How often the status reports are stored. */
   readonly reportMs: number;
 }): EngineIntakes {
   const { project, stores, capture, keys, logger, clock = systemClock } = options;
@@ -99,13 +99,13 @@ function watchSource({ source, queue }: OpenSource, capture: LetterCapture): Inp
   });
 }
 
-/** Both the raw and the URL-decoded password, since a client's error may quote either. */
+/** The password in a URL, both raw and URL-decoded, since a client's error may quote either form. */
 function passwordsOf(url: string | undefined): readonly string[] {
   const [, written] = /^[^/]*\/\/[^:/]*:([^/]*)@/.exec(url ?? "") ?? [];
   return written === undefined ? [] : [written, querystring.unescape(written)];
 }
 
-/** Two brokers of one kind may have queues of the same name. */
+/** Add a number to repeated report names, because two brokers of the same kind may have queues with the same name. */
 function withDistinctNames(reports: readonly InputReport[]): readonly InputReport[] {
   const counts = new Map<string, number>();
   return reports.map((report) => {

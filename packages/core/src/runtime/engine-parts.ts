@@ -26,7 +26,7 @@ export interface EnginePartsOptions {
   readonly feeds?: FeedStores;
   /** Used for the timeouts of calls to replay destinations. */
   readonly timers?: Timers;
-  /** If undefined, the originals of dead letters are not kept. */
+  /** The keys that seal the originals of dead letters. If undefined, originals are not kept. */
   readonly keys: SealKeyRing | undefined;
   /** Receives warnings about the charts, such as machines that trigger each other in an endless cycle. */
   readonly logger: Logger;
@@ -34,7 +34,7 @@ export interface EnginePartsOptions {
   readonly retention?: { readonly policy: RetentionPolicy };
   readonly clock?: Clock;
   readonly newId?: () => string;
-  /** Called once for each stored version that has work and that this project has no code for. */
+  /** Called once for each stored chart version that has pending work but no code in this project. */
   readonly onMissingVersion?: (chartId: number, why: string) => void;
   /** Returns a number in [0, 1), for backoff jitter. */
   readonly random?: () => number;
@@ -46,7 +46,7 @@ export interface EngineParts {
   readonly prepareCharts: (chartIds: readonly number[]) => Promise<void>;
   readonly operations: OperationDependencies;
   readonly relays: ReadonlyMap<string, RelayDefinition>;
-  /** The caller must close them. */
+  /** The project's dead-letter sources, which the caller must close. */
   readonly sources: ProjectSources;
   /** Start the due occurrences of recurring schedules. @returns how long until the next one, if that is known */
   readonly runSchedules: () => Promise<number | undefined>;
@@ -98,7 +98,10 @@ export function createEngineParts(options: EnginePartsOptions): EngineParts {
   };
 }
 
-/** Only a warning: guards may break a cycle in the charts, and the causation depth limit stops any other. */
+/**
+ * Log endless cycles between machines. A cycle is not an error, because guards may break it, and otherwise the
+ * causation depth limit stops it.
+ */
 function warnOfCycles(project: Project, logger: Logger): void {
   for (const { links } of choreographyOfProject(project).cycles.filter(
     (cycle) => cycle.isEndless,

@@ -115,7 +115,7 @@ describe("the worker's loop over in-memory stores", () => {
     expect(db.shards.rows().filter(({ owner }) => owner !== undefined)).toEqual([]);
   });
 
-  it("does not read again after a step whose events have no consumer", async () => {
+  it("does not poll for deliveries again after a step whose published events have no consumer", async () => {
     const db = createMemoryDatabase();
     const charts = registerProject(db, project);
     const worker = { project: "shop", workerId: "w", leaseMs: 10_000, effectLeaseMs: 15_000 };

@@ -52,17 +52,20 @@ export const DEFAULT_TIMINGS: EngineTimings = {
   upkeepMs: 600_000,
 };
 
-/** Longer than it takes to detect and replace a dead connection. */
+/** Default for `stallMs`; longer than it takes to detect and replace a dead connection. */
 const DEFAULT_STALL_MS = 30_000;
-/** Time for releasing leases, even after the stop deadline. */
+/** Extra time allowed for releasing leases, even after the stop deadline has passed. */
 const RELEASE_MS = 3_000;
 
 export const DEFAULT_EFFECT_CONCURRENCY = 256;
-/** Polling interval of a running job, needed for its rate limit and to notice that retried service calls have ended. */
+/**
+ * Polling interval while a replay job is running. Polling paces the job's rate limit and detects that retried service
+ * calls have ended.
+ */
 const JOB_POLL_MS = 50;
 /**
  * After a connection breaks during a commit, wait this long for the server to commit or roll back before searching for
- * the calls that it leased.
+ * the service calls that the commit leased.
  */
 const LOST_CALL_SEARCH_DELAY_MS = 500;
 
@@ -75,7 +78,7 @@ export interface EngineOptions {
   readonly feeds?: FeedStores;
   /** How long finished data is kept. If undefined, nothing is deleted. */
   readonly retention?: EngineRetention;
-  /** If undefined, the originals of dead letters are not kept. */
+  /** The keys that seal the originals of dead letters. If undefined, originals are not kept. */
   readonly keys: SealKeyRing | undefined;
   readonly logger: Logger;
   readonly host: string;
@@ -92,7 +95,7 @@ export interface EngineOptions {
 
 /** One worker's engine, which runs a project's dispatcher, effects, timers, feeds and operator commands. */
 export interface Engine {
-  /** @throws any error that prevents it from running. The engine is then stopped and cannot be restarted. */
+  /** @throws any error that prevents the engine from running. The engine is then stopped and cannot be restarted. */
   start(): Promise<void>;
   /** Finish in-flight work within the deadline, and release the rest. Idempotent. */
   stop(deadlineMs?: number): Promise<void>;
@@ -102,7 +105,7 @@ export interface Engine {
 /** An engine that reports whether it can work. */
 export interface MonitoredEngine extends Engine {
   status(): "ok" | "database-unavailable" | "stalled";
-  /** Its dead-letter sources and intakes. A broken one does not affect `status`. */
+  /** Status reports for the engine's dead-letter sources and intakes. A broken input does not affect `status`. */
   inputs?(): readonly InputReport[];
 }
 
@@ -132,7 +135,7 @@ export function createEngine(options: EngineOptions): MonitoredEngine {
     onMissingVersion: registration.reportMissing,
   });
   const operations = { ...parts.operations, lanes: groupLoads(groupCommits(stores.lanes)) };
-  /** A job issues its next commands as soon as earlier ones end. */
+  /** Wake the job runner when a replay job's command ends, so that the job issues its next commands immediately. */
   const wakeJob = ({ parameters }: CommandRecord): void => {
     if (parameters.jobId !== undefined) jobs.runIn(0);
   };
@@ -273,7 +276,7 @@ export function createEngine(options: EngineOptions): MonitoredEngine {
     const intakesStopped = intakes.stop(); // events stored meanwhile are left to another worker
     const feedsStopped = feeds.stop(deadline.leftMs());
     await Promise.race([dispatcher.drain(), deadline.reached]);
-    await Promise.race([balanced, deadline.reached]); // a rebalance in flight could acquire shards again
+    await Promise.race([balanced, deadline.reached]); // wait, because a rebalance in flight could acquire shards again
     // From here on, other workers may take over. Calls that are still running finish under their own leases.
     await bounded(leave(stores, logger));
     await bounded(effects.stop(deadline.leftMs()));

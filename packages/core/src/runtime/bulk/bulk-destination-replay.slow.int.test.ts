@@ -100,7 +100,7 @@ const everyOne = (ids: readonly string[]) =>
   ids.flatMap((id) => [`feed ${id}`, `relay ${id}`]).sort();
 
 describe("a bulk replay of relay and feed dead letters", () => {
-  it("delivers each once across two workers, after a dry run that delivers nothing", async () => {
+  it("delivers each event once across two workers, after a dry run that delivers nothing", async () => {
     const ids = await deadLetterEvents("both-");
     isRefusing = false;
     const dry = await ended(await start("both-", { dryRun: true }));
@@ -118,7 +118,7 @@ describe("a bulk replay of relay and feed dead letters", () => {
     expect(audit).toHaveLength(LETTERS);
   });
 
-  it("pauses automatically while the destination rejects them, and leaves the dead letters open", async () => {
+  it("pauses automatically while the destination rejects the events, and leaves the dead letters open", async () => {
     await deadLetterEvents("still-");
     const paused = await ended(await start("still-"));
     expect(paused).toMatchObject({ state: "paused", succeeded: 0, failed: 5 });

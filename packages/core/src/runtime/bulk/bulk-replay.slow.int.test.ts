@@ -148,8 +148,8 @@ describe("a bulk replay", () => {
     const [receipt] = await rows<{ fingerprint: string }>(
       "SELECT fingerprint FROM sagascope.inbox WHERE scope LIKE '%bytes-0%'",
     );
-    // The replay wrote the same receipt as normal processing would, so the same envelope is a duplicate rather than a
-    // mismatch.
+    // The replay wrote the same receipt as normal processing would, so publishing the envelope again counts as a
+    // duplicate, not as an idempotency mismatch.
     await publish(
       database.pool,
       "commands",
@@ -198,7 +198,7 @@ describe("a bulk replay", () => {
   });
 });
 
-/** Sized for the slowest machine: requests append to the audit chain serially. */
+/** Test timeout, sized for the slowest machine, because the requests append to the audit chain one at a time. */
 const MANY_REQUESTS_TIMEOUT_MS = 900_000;
 const REQUESTS = sized(100, 1_000);
 

@@ -44,7 +44,10 @@ const openSubjects = (prefix: string) =>
     prefix,
   );
 
-/** Two dead letters for each subject. The first of `counterfeit` fails again when it is replayed. */
+/**
+ * Create two dead letters for each subject. The first dead letter of the subject `counterfeit` fails again when it is
+ * replayed.
+ */
 async function deadLetter(prefix: string, counterfeit?: string): Promise<void> {
   till.isBroken = true;
   const subjects = Array.from({ length: SUBJECTS }, (_subject, at) => `${prefix}${at}`);
@@ -93,19 +96,19 @@ async function expectAudited(jobId: string, outcomes: Record<string, number>): P
   expect(found).toEqual(outcomes);
 }
 
-it("replays in flight share their reads and their commit, and each has its own audit entry", async () => {
+it("concurrent replays share their reads and their commit, and each has its own audit entry", async () => {
   await deadLetter("shared-");
   const { job, sent } = await replay("shared-");
   expect(job).toMatchObject({ state: "done", succeeded: 100 });
   const shared = ["find dead letters", "load instances", "finish commands", "resolve dead letters"];
   expect(shared.map(sent)).toEqual([2, 2, 2, 2]);
-  expect(sent("append audit")).toBe(3); // the third records the end of the job
+  expect(sent("append audit")).toBe(3); // the third append records the end of the job
   await expectAudited(job.id, { processed: 100 });
   const checks = "SELECT DISTINCT result ->> 'checks' FROM sagascope.operator_command";
   expect(await column(`${checks} WHERE parameters ->> 'jobId' = $1`, job.id)).toEqual(["[]"]);
 });
 
-it("a bulk dry run shares its reads", async () => {
+it("a bulk dry run loads instances in batches", async () => {
   await deadLetter("dry-");
   const { job, sent } = await replay("dry-", true);
   expect(job).toMatchObject({ state: "done", succeeded: 100 });
