@@ -6,7 +6,7 @@ import { startTraffic } from "../fixtures/traffic.ts";
 import { bulkDialog } from "../pages/bulk-dialog.ts";
 import { settingsPages } from "../pages/settings-pages.ts";
 
-/** Unique to this spec and this run. */
+/** Makes subjects unique to this spec and this test run. */
 const SUBJECT_PREFIX = `bulk-${Date.now()}-`;
 const LIVE = `${SUBJECT_PREFIX}live-`;
 /** The number of orders that fail while the card service is down. This is the group to replay. */
@@ -23,10 +23,10 @@ const UNTIL_RECOVERED = { timeout: 90_000 };
 const UNTIL_DEAD_LETTERED = { timeout: 90_000 };
 
 test.describe("bulk replay of one cause among many dead letters", () => {
-  test.describe.configure({ timeout: 300_000 }); // allows for a busy machine
-  test.afterEach(async ({ database }) => database.closeLetters(SUBJECT_PREFIX)); // resolving them one by one would take longer than the test itself
+  test.describe.configure({ timeout: 300_000 }); // long enough for a busy machine
+  test.afterEach(async ({ database }) => database.closeLetters(SUBJECT_PREFIX)); // in the database, because resolving the dead letters one by one would take longer than the test
 
-  test("finds the cause, runs a dry run and a canary, and replays each dead letter once, under traffic and with two operators racing to start it", async ({
+  test("an operator finds the cause, does a dry run and a canary, and replays each dead letter once, despite live traffic and a second operator starting the same job", async ({
     page,
     browser,
     baseURL,
@@ -64,7 +64,7 @@ test.describe("bulk replay of one cause among many dead letters", () => {
 
     await test.step("the console, the CLI and the database agree on the causes", causesAgree);
 
-    await test.step("they also agree on the cause's dead letters", async () => {
+    await test.step("the console, the CLI and the database agree on which dead letters belong to the cause", async () => {
       await letters.open(`?q=${SUBJECT_PREFIX}`);
       await letters.cause("card answered").click();
       await expect(page).toHaveURL(/cause=/);
@@ -77,7 +77,7 @@ test.describe("bulk replay of one cause among many dead letters", () => {
       );
     });
 
-    await test.step("a dry run predicts the outcome of all of them and changes none", async () => {
+    await test.step("a dry run predicts the outcome of every selected dead letter and changes none", async () => {
       await letters.chooseEverything();
       await letters.act("Replay…");
       await expect(bulk.dialog).toHaveAccessibleName(`Replay ${GROUP} dead letters`);
@@ -95,7 +95,7 @@ test.describe("bulk replay of one cause among many dead letters", () => {
 
     await world.hold("card"); // keeps the canaries in flight long enough to observe
     const id =
-      await test.step("two operators start it at once: one job is created, and the other operator sees who started it", async () => {
+      await test.step("when two operators start the replay at once, one job is created and the slower operator sees who started it", async () => {
         const other = await secondOperator(browser, baseURL, page);
         await other.goto(page.url());
         const forms = [bulk, bulkDialog(other)];
@@ -107,7 +107,7 @@ test.describe("bulk replay of one cause among many dead letters", () => {
           await form.typed.fill(String(GROUP));
           await expect(form.confirm(START)).toBeEnabled();
         }
-        // The slower operator's button may disappear, because the page updates live.
+        // Ignore a failed click: the page updates live, so the slower operator's button may disappear.
         await Promise.all(
           forms.map((form) =>
             form
@@ -140,7 +140,7 @@ test.describe("bulk replay of one cause among many dead letters", () => {
       expect(stored.resolved).toBe(expected.succeeded);
     };
 
-    await test.step("the canaries run while all others wait", async () => {
+    await test.step("the canary replays run while the remaining dead letters wait", async () => {
       await expect(job.title).toHaveText(`Replay of ${GROUP} dead letters`);
       await expect(job.state("Canary")).toBeVisible();
       await expect
@@ -174,7 +174,7 @@ test.describe("bulk replay of one cause among many dead letters", () => {
       await agree({ ...NONE, succeeded: GROUP });
     });
 
-    await test.step("the job lists the whole group in the same order everywhere, and replayed each dead letter once", async () => {
+    await test.step("the job replayed each dead letter once, and the console, the CLI and the database list its items in the same order", async () => {
       const stored = await database.jobSubjects(id);
       expect(new Set(stored).size).toBe(GROUP);
       await expect.poll(job.subjects).toEqual(stored.slice(0, PAGE_ITEMS));
@@ -262,7 +262,7 @@ async function postLetters(till: Till): Promise<void> {
   }
 }
 
-/** A second user who may replay, in a separate browser context. */
+/** Create a second user with the replay permission, signed in from a separate browser context. */
 async function secondOperator(browser: Browser, baseURL: string | undefined, page: Page) {
   const own = await page.context().newPage();
   const settings = settingsPages(own);

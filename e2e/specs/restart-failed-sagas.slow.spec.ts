@@ -1,10 +1,10 @@
 import { expect, test } from "../fixtures/test.ts";
 import { instanceJobDialogs } from "../pages/instance-job-dialogs.ts";
 
-/** Enough to show up as a spike next to other specs' sagas. */
+/** Enough orders for their failures to show as a spike among the sagas of other specs. */
 const ORDERS = Array.from({ length: 20 }, (_, n) => `outage-${n + 1}`);
 
-test("finds the sagas of an outage from the Overview, reads why they failed, and restarts them", async ({
+test("an operator finds the sagas that failed in an outage from the Overview page, reads why they failed, and restarts them", async ({
   page,
   instance,
   instances,

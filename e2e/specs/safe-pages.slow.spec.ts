@@ -76,7 +76,7 @@ test("no script or style sheet sent to browsers contains a secret or server-only
   );
   expect(files.length).toBeGreaterThan(10);
   expect(keys.length).toBeGreaterThanOrEqual(3);
-  const maps = files.filter((file) => file.endsWith(".map")); // the bundler may leave an empty one
+  const maps = files.filter((file) => file.endsWith(".map")); // the bundler may leave an empty source map
   for (const file of maps) {
     const { sources, sections } = JSON.parse(readFileSync(path.join(STATIC, file), "utf8"));
     expect({ sources, sections }, file).toEqual({ sources: [], sections: [] });

@@ -13,8 +13,8 @@ const INVALID = "hero-invalid";
 
 const leaks = (text: string) => leaksIn(text, BUILT_IN_SECRETS);
 
-test.describe("sixty secrets of different kinds and in different places", () => {
-  test("never appear in a page or in any response to the browser [RED-06]", async ({
+test.describe("events that contain sixty secrets of different kinds in different places", () => {
+  test("leak no secret into a page or any other response to the browser [RED-06]", async ({
     page,
     letters,
     letter,

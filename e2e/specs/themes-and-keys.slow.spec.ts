@@ -6,7 +6,7 @@ import type { Shell } from "../pages/shell.ts";
 const ORDER = "order-460";
 test.describe("themes and keyboard shortcuts", () => {
   test.beforeEach(async ({ till }) => {
-    await till.placeOrder(ORDER, ORDER); // a fixed event id, so that repeats create only one order
+    await till.placeOrder(ORDER, ORDER); // a fixed event id, so that running this before each test creates only one order
   });
 
   test("lists the available shortcuts, and navigates the console by keyboard", async ({
@@ -40,10 +40,10 @@ test.describe("themes and keyboard shortcuts", () => {
     await expect(page.getByRole("row").nth(1)).toBeVisible();
     await page.keyboard.press("j");
     await page.keyboard.press("Enter");
-    await expect(page).toHaveURL(/\/instances\/[\w-]+\/[\w-]+$/); // the newest subject depends on the other specs
+    await expect(page).toHaveURL(/\/instances\/[\w-]+\/[\w-]+$/); // any subject matches, because the newest one depends on the other specs
   });
 
-  test("applies a stored theme from the first frame, without the page's bundles", async ({
+  test("applies a stored theme from the first frame, even if the page's scripts do not load", async ({
     page,
   }) => {
     await page.addInitScript(`
@@ -53,7 +53,8 @@ test.describe("themes and keyboard shortcuts", () => {
           document.body ? resolve(document.documentElement.dataset.theme) : onFrame(resolve));
       })`);
     await page.route("**/*.js", (route) => route.abort());
-    // With slow style sheets, a script in the body loses the race with the first frame about twice in three loads.
+    // Delay the style sheets and load five times to expose a race: if the theme script were in the body, it would run
+    // after the first frame in about two of three loads.
     await page.route("**/*.css", (route) => setTimeout(300).then(() => route.continue()));
     for (let load = 0; load < 5; load++) {
       await page.goto("/settings");

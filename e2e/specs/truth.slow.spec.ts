@@ -1,6 +1,6 @@
 import { expect, test } from "../fixtures/test.ts";
 
-/** Long enough for a silent worker to be considered dead, and for the page's next poll. */
+/** Long enough for a worker without heartbeats to be considered dead, and for the page to poll again. */
 const SILENCE = { timeout: 45_000 };
 
 test.describe("the console reports failures accurately", () => {

@@ -18,7 +18,7 @@ test.describe("unknown URLs", () => {
     await expect(shell.notFound).toBeVisible();
   });
 
-  test("reports an unknown instance, dead letter or conversation", async ({
+  test("shows a not-found message for an unknown instance, dead letter or conversation", async ({
     page,
     instance,
     shell,
@@ -32,7 +32,7 @@ test.describe("unknown URLs", () => {
     await expect(shell.errors).toHaveCount(0);
   });
 
-  test("accepts any name in a URL, and fits a very long one on a narrow page", async ({
+  test("accepts special characters in a name in the URL, and fits a very long name on a narrow page", async ({
     page,
     instance,
     shell,

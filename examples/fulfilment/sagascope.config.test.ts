@@ -7,12 +7,12 @@ import { MACHINES } from "./testing/shop-in-memory.ts";
 const eventOf = ({ type, event }: (typeof project.routes)[number]) =>
   event ?? type.replace(/^xsm\.[^.]+\./, "");
 
-describe("the project", () => {
+describe("the shop project", () => {
   it("compiles every chart with its logic", () => {
     expect([...MACHINES.keys()]).toEqual(["fulfil", "order", "payment", "warehouse"]);
   });
 
-  it("has no silent defect on any failure path", () => {
+  it("passes verification of all failure paths, with only the two known warnings", () => {
     const findings = assertVerified(project).flatMap((machine) => machine.findings);
     const warnings = findings.filter(({ severity }) => severity === "warning");
 
@@ -35,7 +35,7 @@ describe("the project", () => {
     }
   });
 
-  it("consumes only types from the topic 'events' that one of its machines publishes", () => {
+  it("has a publishing machine for every event type that it consumes from the topic 'events'", () => {
     const { unsaid } = choreographyOfProject(project);
     expect(new Set(unsaid.map(({ topic }) => topic))).toEqual(new Set(["commands"]));
   });

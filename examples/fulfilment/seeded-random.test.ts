@@ -7,11 +7,11 @@ const draws = (...parts: readonly (string | number)[]) => {
 };
 
 describe("seededRandom", () => {
-  it("returns the same numbers for the same parts", () => {
+  it("returns the same numbers for the same arguments", () => {
     expect(draws("order", 42)).toEqual(draws("order", 42));
   });
 
-  it("returns different numbers for different parts", () => {
+  it("returns different numbers for different arguments", () => {
     expect(draws("order", 42)).not.toEqual(draws("order", 43));
     expect(draws(1, "order", 42)).not.toEqual(draws(2, "order", 42));
   });
@@ -24,7 +24,7 @@ describe("seededRandom", () => {
     expect(all.filter((draw) => draw < 0.25).length).toBeLessThan(300);
   });
 
-  it("picks every choice, and nothing else", () => {
+  it("makes pickFrom and intBetween return every possible value, and no others", () => {
     const random = seededRandom("picks");
     const picked = Array.from({ length: 100 }, () => pickFrom(random, ["a", "b", "c"]));
     expect(new Set(picked)).toEqual(new Set(["a", "b", "c"]));

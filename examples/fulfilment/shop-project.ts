@@ -36,8 +36,8 @@ export function shopOn(broker: Broker | undefined): Project {
   return defineProject({
     name: "shop",
     topics: ["commands", "events"],
-    // Other services may publish to `events` too, and events without a route are only recorded. The carrier publishes
-    // parcel tracking there, so it appears in the order's conversation.
+    // Declaring an observer lets another service publish to `events`; its events need no route and are only recorded.
+    // The carrier publishes parcel tracking there, so that tracking appears in the order's conversation.
     observers: [
       {
         name: "carrier",
@@ -46,7 +46,8 @@ export function shopOn(broker: Broker | undefined): Project {
         types: ["parcel.scanned", "parcel.delivered"],
       },
     ],
-    // Declared schemas are the contract for consumers. The AsyncAPI pages infer the other schemas from recorded events.
+    // Declared schemas are the contract for consumers. For event types without one, the AsyncAPI pages infer a schema
+    // from recorded events.
     schemas: {
       "payment.captured": {
         type: "object",

@@ -20,7 +20,8 @@ import { createWorld } from "./world/world.ts";
 const SENT_FIRST = 4;
 const CAPTURES = "card/captures";
 
-// The brokers' tests run concurrently and share the simulated services, so each has its own order numbers.
+// The tests for all brokers run concurrently and share these simulated services, so each broker uses its own order
+// numbers.
 const world = createWorld(1, true, () => performance.now());
 const KINDS = (await testBrokers()).map((kind, index) => ({
   ...kind,
@@ -96,7 +97,7 @@ async function sendUntilAccepted(sender: Broker, orders: readonly string[]): Pro
 /**
  * Start a consumer that takes some orders without acknowledging them.
  *
- * @returns a function that kills its process, or closes it if the broker is in memory
+ * @returns a function that kills the consumer's process, or closes the consumer if the broker is in memory
  */
 async function holdSomeOrders(server: TestBrokerServer): Promise<() => void> {
   if (server.elsewhere !== undefined) {

@@ -24,7 +24,7 @@ beforeEach(() => {
 });
 afterEach(() => vi.unstubAllGlobals());
 
-describe("order, payment and warehouse", () => {
+describe("the order, payment and warehouse machines", () => {
   it("complete an order that is paid and packed", async () => {
     const shop = openShop("order-42");
     await shop.send("commands", "shop.order.place", ORDER);
@@ -65,7 +65,7 @@ describe("order, payment and warehouse", () => {
     expect(shop.states("warehouse")).toEqual(["released"]);
   });
 
-  it("dead-letter the call while the card provider is down, and complete after a replay", async () => {
+  it("dead-letter the capture call while the card provider is down, and complete the order after a replay", async () => {
     world.change({ card: { down: true } });
     const shop = openShop("order-42");
     await shop.send("commands", "shop.order.place", ORDER);
@@ -111,8 +111,8 @@ describe("order, payment and warehouse", () => {
   });
 });
 
-describe("fulfil", () => {
-  it("reserves, charges and ships", async () => {
+describe("the fulfil saga", () => {
+  it("reserves the stock, charges the card and ships the order", async () => {
     const shop = openShop("order-43");
     await shop.send("commands", "xsm.fulfil.START", ORDER);
     expect(shop.states("fulfil")).toEqual(["completed"]);
@@ -152,7 +152,7 @@ describe("fulfil", () => {
     expect(shop.states("fulfil")).toEqual(["compensationFailed"]);
   });
 
-  it("fails after three attempts to reserve", async () => {
+  it("fails after three failed attempts to reserve stock", async () => {
     world.change({ warehouse: { down: true } });
     const shop = openShop("order-43");
     await shop.send("commands", "xsm.fulfil.START", ORDER);

@@ -1,11 +1,11 @@
-// DATABASE_URL=postgresql://… npx tsx main.ts
+// Usage: DATABASE_URL=postgresql://… npx tsx main.ts
 import { jsonLogger, stopOnSignals } from "@sagascope/core";
 import pg from "pg";
 import { sendNotifications } from "./send-notifications.ts";
 
 const pool = new pg.Pool({ connectionString: process.env.DATABASE_URL });
-// Without these listeners, a dropped connection, idle or checked out, would crash the process. The next query reports
-// the error instead.
+// Without these listeners, losing an idle or checked-out connection would crash the process. With them, the next query
+// reports the error.
 pool.on("error", () => undefined);
 pool.on("connect", (client) => client.on("error", () => undefined));
 const logger = jsonLogger((line) => process.stderr.write(`${line}\n`), { level: "info" });

@@ -3,8 +3,8 @@ import type { ClaimedRow, ClaimRequest, OutboxStorage, Receipt } from "@sagascop
 import type pg from "pg";
 
 /**
- * Serialises all operations, which keeps the SQL simple. The lock is taken in its own statement, so that the next
- * statement sees earlier commits.
+ * An advisory lock that serialises all storage operations, which keeps the SQL simple. It is taken in its own
+ * statement, so that the next statement sees earlier commits.
  */
 const ONE_AT_A_TIME = "SELECT pg_advisory_xact_lock(hashtext('notification'))";
 
@@ -34,8 +34,8 @@ const CLAIM = `
     coalesce(extract(epoch FROM clock_timestamp() - n.failing_since) * 1000, 0)::float8 AS "failingForMs"`;
 
 /**
- * Build a statement that settles claims that are still held. `$1` are the row numbers and `$2` the claim tokens; `x`
- * also carries any further per-row values.
+ * Build a statement that applies `change` to the rows whose claims are still held. `$1` holds the row numbers and `$2`
+ * the claim tokens. `more` adds further arrays of per-row values, which become columns of `x`.
  */
 const settle = (change: string, more = "") => `
   UPDATE notification n SET claim = NULL, claimed_by = NULL, ${change}

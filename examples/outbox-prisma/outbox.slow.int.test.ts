@@ -63,8 +63,8 @@ describe("a Prisma model as an outbox table [EXA-13]", () => {
   outboxStorageContract({ holds: "json", makeStorage: async () => underTest });
 });
 
-describe("orders", () => {
-  it("publish their messages only if they commit [OBX-29] [EXA-09] [EXA-13]", async () => {
+describe("placeOrder", () => {
+  it("publishes an order's messages only if the order commits [OBX-29] [EXA-09] [EXA-13]", async () => {
     await placeOrder(prisma, { id: 1, customer: "ada" });
     await expect(placeOrder(prisma, { id: 1, customer: "eve" })).rejects.toThrow();
     const news: OrderNews[] = [];
@@ -76,7 +76,7 @@ describe("orders", () => {
     ]);
   });
 
-  it("publish their messages with one statement in the order's transaction [OBX-29] [OBX-30]", async () => {
+  it("publishes all of an order's messages with one statement in the order's transaction [OBX-29] [OBX-30]", async () => {
     const statements: string[] = [];
     const noting = new PrismaClient({
       adapter: new PrismaPg({ connectionString: database.url }),

@@ -1,4 +1,4 @@
-// DATABASE_URL=postgresql://… KAFKA_BROKERS=host:9092 npx tsx main.ts
+// Usage: DATABASE_URL=postgresql://… KAFKA_BROKERS=host:9092 npx tsx main.ts
 import { jsonLogger, stopOnSignals } from "@sagascope/core";
 import { outboxTableSql } from "@sagascope/core/postgres";
 import pg from "pg";
@@ -23,12 +23,12 @@ interface KafkaClient {
 }
 
 const { DATABASE_URL = "", KAFKA_BROKERS = "127.0.0.1:9092" } = process.env;
-const CLIENT: string = "@confluentinc/kafka-javascript"; // a variable, so that this compiles without the package
+const CLIENT: string = "@confluentinc/kafka-javascript"; // in a variable, so that this file compiles without the package
 const { default: client } = (await import(CLIENT)) as { default: KafkaClient };
 
 const pool = new pg.Pool({ connectionString: DATABASE_URL });
-// Without these listeners, a dropped connection, idle or checked out, would crash the process. The next query reports
-// the error instead.
+// Without these listeners, losing an idle or checked-out connection would crash the process. With them, the next query
+// reports the error.
 pool.on("error", () => undefined);
 pool.on("connect", (connection) => connection.on("error", () => undefined));
 const { rows } = await pool.query("SELECT to_regclass('message') IS NULL AS missing");

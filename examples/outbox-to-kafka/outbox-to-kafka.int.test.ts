@@ -63,7 +63,7 @@ describe.skipIf(isMissing)(
       await database?.drop();
     });
 
-    it("delivers each committed message with its topic, key, bytes and headers, keeping each key in order in one partition [EXA-12]", async () => {
+    it("delivers each committed message with its topic, key, bytes and headers, and keeps each key's messages in order in one partition [EXA-12]", async () => {
       const producer = kafka.producer({ kafkaJS: { acks: -1, idempotent: true } });
       await producer.connect();
       const relay = relayToKafka(database.pool, database.url, producer);

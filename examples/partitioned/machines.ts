@@ -44,7 +44,7 @@ export const account = defineMachine({
   },
 });
 
-/** Represents work that must run once per day, regardless of the number of databases. */
+/** An example of work that must run once per day, regardless of the number of databases. */
 export const closing = defineMachine({
   types: {} as { context: Record<string, never>; events: { type: "CLOSE" } },
   chart: {

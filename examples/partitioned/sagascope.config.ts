@@ -2,7 +2,10 @@ import { defineProject, encodeEnvelope, readEnvelope } from "sagascope";
 import { natsBroker, toBroker } from "sagascope/brokers";
 import { account, closing } from "./machines.ts";
 
-/** Must match nats.conf. An intake has one message in flight at a time, so each database reads several partitions. */
+/**
+ * The number of partitions; must match nats.conf. An intake has one message in flight at a time, so each database reads
+ * several partitions.
+ */
 const PARTITIONS = 16;
 
 const { NATS_URL = "nats://127.0.0.1:4222", CLOSING_CRON = "0 0 * * *" } = process.env;
@@ -24,15 +27,16 @@ export default defineProject({
     from: { stream: "accounts", subject: `accounts.${partition}.*` },
     topic: "commands",
   })),
-  // Machines consume only what came through the broker. A route on "events" would start an instance in the wrong database.
+  // All routes are on "commands", so machines consume only events that came through the broker. A route on "events"
+  // would start an instance in the wrong database.
   routes: [
     { topic: "commands", type: "account.deposit", machine: "account", event: "DEPOSIT" },
     { topic: "commands", type: "account.credit", machine: "account", event: "DEPOSIT" },
     { topic: "commands", type: "account.transfer", machine: "account", event: "TRANSFER" },
     { topic: "commands", type: "day.ended", machine: "closing", event: "CLOSE" },
   ],
-  // Every database publishes each occurrence, with the same id and subject. The database that owns the subject runs the
-  // first and ignores the duplicates.
+  // Every database publishes each occurrence of the schedule, with the same id and subject. The database that owns the
+  // subject handles the first copy and ignores the duplicates.
   schedules: [
     { name: "closing", cron: CLOSING_CRON, topic: "events", type: "day.ended", missed: "all" },
   ],

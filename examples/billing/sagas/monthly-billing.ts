@@ -11,7 +11,7 @@ export const monthlyBilling = sagaBuilder<{ scheduledFor: string }>("monthlyBill
       const due = await db
         .select({ id, email, cents })
         .from(subscriptions)
-        .where(and(eq(isActive, true), lt(createdAt, new Date(month)))); // the month of sign-up was already paid at sign-up
+        .where(and(eq(isActive, true), lt(createdAt, new Date(month)))); // skip customers who signed up this month, because they paid at sign-up
       return { month, due };
     },
     retry,
@@ -19,8 +19,8 @@ export const monthlyBilling = sagaBuilder<{ scheduledFor: string }>("monthlyBill
   .forEach("charge", {
     items: ({ context }) => context.results.load.due,
     concurrency: 20,
-    // The idempotency key includes the month, so an extra run charges no customer twice. A declined card is returned as
-    // a result, because an error would fail the whole run.
+    // The idempotency key includes the month, so running the saga again charges no customer twice. A declined card is
+    // returned as a result, because throwing would fail the saga for all customers.
     invoke: ({ item: { id, email, cents }, context, signal }) =>
       callBank("charges", { email, cents, key: `${id}/${context.results.load.month}` }, signal),
     retry,

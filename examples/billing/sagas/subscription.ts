@@ -36,6 +36,6 @@ export const subscription = sagaBuilder<{ email: string; cents: number }>("subsc
     retry,
     compensateRetry: retry,
   })
-  // Until the saga completes, a cancellation compensates the steps above.
+  // Keep the saga running for the refund period: until it completes, a cancellation compensates the steps above.
   .sleep("refundPeriod", { durationMs: REFUND_PERIOD_MS })
   .machine();

@@ -10,7 +10,7 @@ const CALL = {
 afterEach(() => vi.unstubAllGlobals());
 
 describe("callWorld", () => {
-  it("passes on the order, the idempotency key and the signal", async () => {
+  it("passes the order id, the idempotency key and the abort signal to fetch", async () => {
     const fetched = vi.fn<typeof fetch>(async () => Response.json({ captureId: "C-1" }));
     vi.stubGlobal("fetch", fetched);
     const reply = await callWorld("card/captures", CALL, { total: 100 });
@@ -22,7 +22,7 @@ describe("callWorld", () => {
     expect(init?.signal).toBe(CALL.signal);
   });
 
-  it("names the service that is unreachable", async () => {
+  it("throws an error that names the unreachable service", async () => {
     vi.stubGlobal("fetch", async () => {
       throw new TypeError("fetch failed");
     });

@@ -43,7 +43,7 @@ interface Work {
   readonly run: () => Promise<void>;
 }
 
-/** Longer timers are business deadlines, and do not fire here. */
+/** The longest timer that fires in this in-memory shop. Longer timers are business deadlines, and never fire here. */
 const PATIENCE_MS = 15_000;
 
 /** Create an in-memory shop for the order `subject`. */

@@ -1,6 +1,6 @@
 import type { World } from "../world/world.ts";
 
-/** A `fetch` that calls an in-process world directly, without its simulated latency. */
+/** A `fetch` that calls the simulated external services in this process, skipping their simulated latency. */
 export function worldFetch(world: World): typeof fetch {
   return async (input, init) => {
     const path = new URL(String(input)).pathname.slice(1);

@@ -12,7 +12,9 @@ import { createTraffic, type TrafficCounts } from "./traffic.ts";
 
 const TICK_MS = 50;
 const REPORT_MS = 1_000;
-/** These statuses mean that the token or URL is wrong, so every later request would fail too. */
+/**
+ * Statuses that stop the generator: they mean that the token or URL is wrong, so every later request would fail too.
+ */
 const FATAL_STATUSES = new Set([401, 403, 404]);
 
 const flags = readFlags(process.argv.slice(2));
@@ -59,8 +61,8 @@ function run({ rate, orders, seed, concurrency, first }: NonNullable<typeof flag
 }
 
 /**
- * The file in which runs against this folder's local stack record the used order numbers; undefined if there is no
- * stack.
+ * The file in which generator runs against this folder's local stack record the order numbers already used. Undefined
+ * if the folder has no local stack.
  */
 function numbersFile(): string | undefined {
   const folder = process.env.SAGASCOPE_DATA ?? ".sagascope";

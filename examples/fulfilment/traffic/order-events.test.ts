@@ -13,7 +13,7 @@ describe("the events of an order", () => {
     expect(orderEvents(2, 40)).not.toEqual(orderEvents(1, 40));
   });
 
-  it("carry the order's number as their subject and one correlation id", () => {
+  it("have `order-<number>` as their subject, and share one correlation id", () => {
     for (const number of NUMBERS.slice(0, 200)) {
       for (const { event } of orderEvents(1, number)) {
         expect(event.subject).toBe(`order-${number}`);
@@ -54,7 +54,7 @@ describe("scenarios", () => {
     }
   });
 
-  it("start the same way for every seed, with order 42 stuck", () => {
+  it("are the same for the first three orders under every seed, with order 42 stuck", () => {
     for (const seed of [1, 2, 3]) {
       expect([40, 41, 42].map((number) => scenarioOf(seed, number))).toEqual([
         "order-happy",

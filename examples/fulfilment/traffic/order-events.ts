@@ -32,12 +32,12 @@ const PLACE = "shop.order.place";
 const CANCEL = "shop.order.cancel";
 const START = "xsm.fulfil.START";
 
-/** Long enough for an order to finish when no faults are injected. */
+/** The delay before a late cancellation: long enough for the order to finish when no faults are injected. */
 const LATE_MS = 15_000;
 
 /**
- * All events that the till sends for order `number`. The same seed and number produce the same events and ids, so
- * resending them is safe.
+ * All events that the shop's checkout sends for order `number`. The same seed and number produce the same events and
+ * ids, so resending them is safe.
  */
 export function orderEvents(seed: number, number: number): readonly TimedEvent[] {
   const order = drawOrder(seededRandom(seed, "order", number));

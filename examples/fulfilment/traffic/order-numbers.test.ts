@@ -21,7 +21,7 @@ describe("order numbers", () => {
     expect(draw(numberSource({ orders: 3, first: 900 }), 3)).toEqual([900, 901, 902]);
   });
 
-  it("are never given to two runs that share a file", () => {
+  it("are unique across generator runs that share a file", () => {
     const endless = numberSource({ orders: Number.POSITIVE_INFINITY, file });
     const limited = numberSource({ orders: 50, file });
     const numbers = [
@@ -34,7 +34,7 @@ describe("order numbers", () => {
     expect(new Set(numbers).size).toBe(90);
   });
 
-  it("are unavailable while another run holds the lock", () => {
+  it("are unavailable while another generator run holds the lock file", () => {
     writeFileSync(`${file}.lock`, "");
     expect(takeNumbers(file, 1)).toBeUndefined();
     rmSync(`${file}.lock`);

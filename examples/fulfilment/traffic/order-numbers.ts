@@ -5,12 +5,13 @@ export const FIRST_NUMBER = 40;
 
 const LOCK_STALE_MS = 5_000;
 
-/** An endless run reserves numbers in small blocks, because unused numbers are never released. */
+/** Order numbers that an endless run reserves at a time; few, because unused numbers are never released. */
 const BLOCK_SIZE = 20;
 
 /**
- * Create a generator of order numbers. It counts from `first` if given, otherwise reserves unused numbers in `file`, or
- * counts from 40 without a file. It returns undefined while another run holds the lock.
+ * Create a function that returns the next order number. Numbers count up from `first` if it is given. Otherwise they
+ * are reserved in `file`, or count up from 40 if there is no file. The function returns undefined while another process
+ * holds the file's lock.
  */
 export function numberSource(source: {
   readonly first?: number;
@@ -63,7 +64,7 @@ function acquire(lock: string): boolean {
   }
 }
 
-/** A run that was killed while holding the lock leaves the lock file behind. */
+/** Whether the lock file is old enough to have been left behind by a process that was killed while holding it. */
 function isStale(lock: string): boolean {
   const held = statSync(lock, { throwIfNoEntry: false });
   return held !== undefined && Date.now() - held.mtimeMs > LOCK_STALE_MS;

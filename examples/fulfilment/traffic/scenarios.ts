@@ -5,17 +5,17 @@ import { seededRandom } from "../seeded-random.ts";
  * `warehouse`), and the others use the saga `fulfil`.
  */
 export const SCENARIO_PERCENT = {
-  // order, payment, warehouse
+  // Scenarios for the choreography of `order`, `payment` and `warehouse`.
   "order-happy": 40,
   "order-declined": 5, // the card is declined: cancelled
   "order-sold-out": 4, // paid, then sold out: cancelled and refunded
   "order-cancelled": 3, // the customer cancels shortly after ordering
   "order-stuck": 2, // the card issuer is unavailable for a minute: a dead letter that can be replayed
-  // fulfil
+  // Scenarios for the saga `fulfil`.
   "saga-happy": 34,
   "saga-compensated": 7, // the carrier refuses the address: refunded, stock released
-  "saga-stuck": 1, // the same, but the refund fails too: needs an operator
-  // poison: envelopes that cannot be handled
+  "saga-stuck": 1, // the carrier refuses and the refund fails too: needs an operator
+  // Scenarios with envelopes that cannot be handled.
   "unknown-type": 1, // a type without a route
   "unknown-currency": 1, // data that the machine's own code rejects
   "reused-id": 1, // a reused id with different data
@@ -26,7 +26,7 @@ export type Scenario = keyof typeof SCENARIO_PERCENT;
 
 const SCENARIOS = Object.entries(SCENARIO_PERCENT) as readonly (readonly [Scenario, number])[];
 
-/** A demo's first orders are fixed. Order 42 gets stuck, so that the user can replay it. */
+/** Fixed scenarios for the demo's first orders. Order 42 gets stuck, so that the user can replay it. */
 const OPENING: Readonly<Record<number, Scenario>> = {
   40: "order-happy",
   41: "saga-happy",

@@ -41,8 +41,8 @@ function trafficWith(setup: Partial<TrafficSetup>, answers: PostOutcome[] = []) 
   return { traffic, posts, tickAfter };
 }
 
-describe("traffic", () => {
-  it("starts with orders 40 to 42, then keeps its rate", async () => {
+describe("the traffic generator", () => {
+  it("places orders 40 to 42 immediately, then continues at the configured rate", async () => {
     const { traffic, posts, tickAfter } = trafficWith({ rate: 1 });
     await tickAfter(0);
     expect(posts).toEqual([["place-40", "place-41", "place-42"]]);
@@ -67,7 +67,7 @@ describe("traffic", () => {
     expect(traffic.counts().orders).toBe(5);
   });
 
-  it("resends the same event with exponential backoff", async () => {
+  it("resends the same event with exponential backoff while the endpoint is unavailable", async () => {
     const down: PostOutcome = { outcome: "unavailable", retryAfterMs: undefined };
     const { traffic, posts, tickAfter } = trafficWith({ orders: 1 }, [down, down]);
     await tickAfter(0);

@@ -25,7 +25,7 @@ export interface TrafficCounts {
   readonly accepted: number;
   readonly retried: number;
   readonly refused: number;
-  /** Events that are not yet due, or are waiting for a retry. */
+  /** The number of events that are not yet due, or are waiting for a retry. */
   readonly waiting: number;
   readonly inFlight: number;
 }
@@ -48,7 +48,10 @@ interface PendingOrder {
 /** Orders placed immediately at the start, so that the console has something to show. */
 const OPENING_ORDERS = 3;
 const BATCH_MAX = 100;
-/** Backpressure: a backlog this large means that the endpoint is down or slow, so new orders wait until it shrinks. */
+/**
+ * The backlog size at which new orders wait (backpressure). A backlog this large means that the endpoint is down or
+ * slow.
+ */
 const WAITING_MAX = 2_000;
 const RETRY_FIRST_MS = 250;
 const RETRY_MAX_MS = 5_000;

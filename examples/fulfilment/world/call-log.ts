@@ -8,11 +8,14 @@ export interface Call {
   readonly firstMs: number;
   requests: number;
   lastStatus: number;
-  /** Set once the work has been done, and returned for every repeated request. */
+  /** The response, set once the work has been done. Every repeated request gets the same response. */
   answer?: Answer;
 }
 
-/** The reported view of a call. `carriedOut` is at most 1, whereas `requests` includes repeats. */
+/**
+ * A call as `GET /calls` reports it. `carriedOut` counts how often the work was done (at most once); `requests` also
+ * counts repeats.
+ */
 export interface CallRecord {
   readonly operation: string;
   readonly key: string;
@@ -30,7 +33,7 @@ export interface CallLog {
   list(order?: string): readonly CallRecord[];
 }
 
-/** A demo may run for weeks, so the oldest calls are evicted beyond this limit. */
+/** The maximum number of calls kept. The oldest are evicted, because a demo may run for weeks. */
 const CALLS_MAX = 100_000;
 
 export function createCallLog(): CallLog {

@@ -1,4 +1,4 @@
-/** The external companies that the world simulates. */
+/** The simulated external companies. */
 export const COMPANIES = ["card", "warehouse", "carrier", "mail"] as const;
 export type Company = (typeof COMPANIES)[number];
 
@@ -6,12 +6,12 @@ export type Company = (typeof COMPANIES)[number];
 export interface Conditions {
   /** While true, every request gets a 503. */
   readonly down: boolean;
-  /** Calls that get a 503 and have no effect. */
+  /** The fraction of calls that get a 503 and have no effect. */
   readonly failRate: number;
-  /** Calls that take effect, but whose response is delayed by `hangMs`. */
+  /** The fraction of calls that take effect, but whose response is delayed by `hangMs`. */
   readonly hangRate: number;
   readonly hangMs: number;
-  /** Valid cards that are declined at random (card company only). */
+  /** The fraction of valid cards that are declined at random (card company only). */
   readonly declineRate: number;
   /** Frequency of random outages, each lasting 5 to 15 seconds. */
   readonly outagesPerHour: number;

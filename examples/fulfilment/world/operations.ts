@@ -29,7 +29,7 @@ export interface Operation {
   readonly carryOut: (request: Request) => Answer;
 }
 
-/** The world's operations, by URL path. */
+/** The simulated companies' operations, by URL path. */
 export const OPERATIONS: ReadonlyMap<string, Operation> = new Map<string, Operation>([
   ["card/captures", { company: "card", carryOut: capture }],
   ["card/refunds", { company: "card", carryOut: refund }],

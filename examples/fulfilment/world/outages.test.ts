@@ -10,7 +10,7 @@ const outageSeconds = (hours: number, perHour: number) =>
   );
 
 describe("outages", () => {
-  it("occur at about the configured rate, and end", () => {
+  it("occur at about the configured rate, and last 5 to 15 seconds on average", () => {
     const seconds = outageSeconds(50, 6).length;
     expect(seconds).toBeGreaterThan(50 * 6 * 5 * 0.7);
     expect(seconds).toBeLessThan(50 * 6 * 15 * 1.3);

@@ -5,8 +5,8 @@ const SHORTEST_MS = 5_000;
 const LONGEST_MS = 15_000;
 
 /**
- * Whether a company is in an outage `elapsedMs` after the world started. Each minute is drawn independently, so no
- * state is needed. The first minute has no outages, so that the demo of order 42 is undisturbed.
+ * Whether a company is in an outage `elapsedMs` after the simulation started. Each minute's outage is drawn
+ * independently, so no state is needed. The first minute has no outages, so that the demo of order 42 is undisturbed.
  */
 export function isInOutage(
   seed: number,

@@ -20,8 +20,8 @@ afterAll(() => {
 const post = (path: string, body: string, key = "key") =>
   fetch(`${url}/${path}`, { method: "POST", headers: { "idempotency-key": key }, body });
 
-describe("the world over HTTP", () => {
-  it("responds to a call, and lists it", async () => {
+describe("the HTTP server of the simulated companies", () => {
+  it("responds to a call, and lists the call at /calls", async () => {
     const response = await post("card/captures", JSON.stringify({ order: "order-42" }));
     expect(response.status).toBe(200);
     expect(await response.json()).toEqual({ captureId: expect.stringMatching(/^C-/) });
@@ -29,7 +29,7 @@ describe("the world over HTTP", () => {
     expect(listed).toMatchObject({ calls: [{ key: "key", requests: 1, carriedOut: 1 }] });
   });
 
-  it("accepts changes to its conditions, and rejects invalid ones with a reason", async () => {
+  it("accepts changes to the simulated conditions, and rejects invalid changes with a reason", async () => {
     const put = (body: string) => fetch(`${url}/control`, { method: "PUT", body });
     expect(await (await put('{"mail": {"down": true}}')).json()).toMatchObject({
       mail: { down: true },

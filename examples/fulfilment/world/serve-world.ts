@@ -10,8 +10,8 @@ class BadRequestError extends Error {
 }
 
 /**
- * Serve a world over HTTP. `POST /<company>/<operation>` calls an operation, `GET` and `PUT /control` read and change
- * the conditions, and `GET /calls?order=order-42` lists what was actually done.
+ * Serve the simulated companies over HTTP. `POST /<company>/<operation>` calls an operation, `GET` and `PUT /control`
+ * read and change the conditions, and `GET /calls?order=order-42` lists what was actually done.
  */
 export function serveWorld(world: World): Server {
   const waiting = createWaitingAnswers();

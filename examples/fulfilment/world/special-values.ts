@@ -4,17 +4,17 @@
 /** Cards that are approved, except for random faults. */
 export const GOOD_CARDS = ["4242424242424242", "5555555555554444", "378282246310005"] as const;
 
-/** Always declined. */
+/** A card that is always declined. */
 export const DECLINED_CARD = "4000000000000002";
 
-/** Its issuer is unavailable for one minute after an order's first attempt, and then recovers. */
+/** A card whose issuer is unavailable for one minute after an order's first attempt, and then recovers. */
 export const ISSUER_DOWN_CARD = "4000000000000119";
 export const ISSUER_DOWN_MS = 60_000;
 
-/** Approved, but can never be refunded. */
+/** A card that is approved, but can never be refunded. */
 export const NO_REFUND_CARD = "4000000000005126";
 
-/** Can be ordered, but is never in stock. */
+/** A product that can be ordered, but is never in stock. */
 export const SOLD_OUT_SKU = "lamp-aurora";
 
 /** The carrier does not deliver to this postcode. */

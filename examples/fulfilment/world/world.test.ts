@@ -5,13 +5,13 @@ import { createWorld, type World } from "./world.ts";
 const paidWith = (number: string) => ({ order: "order-42", card: { number } });
 const GOOD = paidWith(GOOD_CARDS[0]);
 
-/** A world's responses to 100 captures. */
+/** The simulation's responses to 100 card captures. */
 const captureResponses = (world: World) =>
   Array.from({ length: 100 }, (_, index) => world.call("card/captures", `key-${index}`, GOOD));
 
 const stillWorld = (seed = 1, calm = true) => createWorld(seed, calm, () => 0);
 
-describe("a world", () => {
+describe("the simulation of external companies", () => {
   it("responds identically to the same calls for the same seed, in any order", () => {
     const one = stillWorld(7, false);
     const other = stillWorld(7, false);
@@ -43,7 +43,7 @@ describe("a world", () => {
     expect(world.calls("order-43").map(({ key }) => key)).toEqual(["b"]);
   });
 
-  it("does no work while a company is down, and does it after recovery", () => {
+  it("responds with 503 and does no work while a company is down, and succeeds after it recovers", () => {
     const world = stillWorld();
     world.change({ card: { down: true } });
     expect(world.call("card/captures", "key", GOOD).status).toBe(503);
@@ -73,7 +73,7 @@ describe("a world", () => {
     expect(world.call("card/captures", "c", GOOD).status).toBe(402);
   });
 
-  it("recovers an unavailable issuer after a minute", () => {
+  it("responds with 503 for the issuer-down test card, until a minute has passed", () => {
     let nowMs = 0;
     const world = createWorld(1, true, () => nowMs);
     expect(world.call("card/captures", "key", paidWith(ISSUER_DOWN_CARD)).status).toBe(503);
@@ -83,7 +83,7 @@ describe("a world", () => {
     expect(world.call("card/captures", "key", paidWith(ISSUER_DOWN_CARD)).status).toBe(200);
   });
 
-  it("rejects calls without a key, and unknown operations", () => {
+  it("rejects calls without an idempotency key, and unknown operations", () => {
     expect(stillWorld().call("card/captures", "", GOOD).status).toBe(400);
     expect(stillWorld().call("card/toString", "key", GOOD).status).toBe(404);
     expect(stillWorld().call("constructor", "key", GOOD).status).toBe(404);

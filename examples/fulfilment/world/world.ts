@@ -27,8 +27,8 @@ export interface World {
 }
 
 /**
- * Create a world whose random faults are determined by `seed`, so that a given key always has the same outcome. `nowMs`
- * is a monotonic clock in milliseconds.
+ * Create the simulation. Its random faults are determined by `seed`, so that a given idempotency key always has the
+ * same outcome. `nowMs` is a monotonic clock in milliseconds.
  */
 export function createWorld(seed: number, calm: boolean, nowMs: () => number): World {
   const startedMs = nowMs();
@@ -73,7 +73,10 @@ function latencyOf(random: Random, { latencyMinMs, latencyMaxMs }: Conditions): 
   return intBetween(random, latencyMinMs, Math.max(latencyMinMs, latencyMaxMs));
 }
 
-/** Draw a random fault. Applies only until the work has been done; repeated requests after that have no faults. */
+/**
+ * Draw a random fault for a request. Only used until the call's work has been done; repeated requests after that never
+ * fail.
+ */
 function drawFault(random: Random, { failRate, hangRate }: Conditions) {
   const luck = random();
   if (luck < failRate) return "fails";

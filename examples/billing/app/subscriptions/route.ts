@@ -17,7 +17,7 @@ export async function POST(request: Request) {
         .insert(subscriptions)
         .values({ id, ...input })
         .onConflictDoNothing();
-      if (rowCount === 0) transaction.rollback(); // also discards the start
+      if (rowCount === 0) transaction.rollback(); // the rollback also discards the event that starts the saga
     });
   } catch (error) {
     if (!(error instanceof TransactionRollbackError)) throw error;

@@ -38,7 +38,7 @@ const PLACES = {
   }),
 };
 
-/** Runs one function for each attempt; later attempts succeed. */
+/** Run a saga in which the nth attempt of the call at `place` executes `attempts[n]`. Any further attempts succeed. */
 async function run(place: keyof typeof PLACES, ...attempts: Attempt[]) {
   const seen: { atMs: number; progress: unknown }[] = [];
   const bench = sagaBench((clock) => {
@@ -64,8 +64,8 @@ const asking =
   };
 const inAMinute = (now: Date) => new Date(now.getTime() + 60_000);
 
-describe.each(Object.keys(PLACES) as (keyof typeof PLACES)[])("%s", (place) => {
-  it("waits as long as a failed attempt requests, and uses its retry policy after other failures", async () => {
+describe.each(Object.keys(PLACES) as (keyof typeof PLACES)[])("attempts of %s", (place) => {
+  it("wait for the delay that a failed attempt requests, and follow the retry policy after other failures", async () => {
     const { bench, times } = await run(
       place,
       asking(() => ({ retryAfter: "120" })),
@@ -75,7 +75,7 @@ describe.each(Object.keys(PLACES) as (keyof typeof PLACES)[])("%s", (place) => {
     await assertReplayConsistent(bench, "order", "o-1");
   });
 
-  it("receives the last saved progress, even after attempts that saved none", async () => {
+  it("receive the last saved progress, even after attempts that saved none", async () => {
     const save: Attempt = async (call) => {
       void saveProgress(call, { page: 1 });
       void saveProgress({ ...call }, { page: 2 });
@@ -88,7 +88,7 @@ describe.each(Object.keys(PLACES) as (keyof typeof PLACES)[])("%s", (place) => {
     ]);
   });
 
-  it("keeps its progress after a timeout, and rejects saves from the attempt that timed out", async () => {
+  it("keep the saved progress after a timeout, and an attempt that timed out can no longer save", async () => {
     let refusal: unknown;
     const slow: Attempt = async (call, clock) => {
       await saveProgress(call, "first");
@@ -115,7 +115,7 @@ describe("Retry-After", () => {
     ["a missing header", 100, () => ({ retryAfter: null })],
     ["a malformed header", 100, () => ({ retryAfter: "soon 5" })],
     ["more than a week", 7 * DAY_MS, () => ({ retryAfterMs: Infinity })],
-  ])("with %s waits %i ms", async (_what, waitMs, options) => {
+  ])("given as %s delays the retry by %i ms", async (_what, waitMs, options) => {
     expect((await run("a saga step", asking(options))).times).toEqual([0, waitMs]);
   });
 
@@ -131,8 +131,8 @@ describe("Retry-After", () => {
   });
 });
 
-describe("progress", () => {
-  it("is rejected with the reason if it cannot be stored", async () => {
+describe("saved progress", () => {
+  it("is rejected with an explanation if it is cyclic or too large", async () => {
     const refusals: string[] = [];
     const cycle: Record<string, unknown> = {};
     cycle.next = cycle;
