@@ -20,7 +20,7 @@ export type ContextOperation =
 /** The publications at the end of a microstep: those of its transitions, then those of the states it entered. */
 export interface MicrostepPublications {
   readonly transitions: readonly GraphPublication[];
-  /** Sorted by id. */
+  /** The entered states that publish an event, sorted by id. */
   readonly states: readonly MarkedState[];
 }
 
@@ -39,7 +39,7 @@ export interface StepPlan {
   readonly stoppedEffects: readonly string[];
   readonly timers: readonly PlannedTimer[];
   readonly stoppedTimers: readonly string[];
-  /** Whether all its assigns are the engine's own, which never mutate their arguments. */
+  /** Whether every assign in the plan is one of the engine's own, which never mutate their arguments. */
   readonly isPure: boolean;
 }
 

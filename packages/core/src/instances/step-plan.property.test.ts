@@ -87,7 +87,7 @@ function withActions(chart: JsonObject, choices: readonly number[]): object {
 
 const make = (chart: object) => compileChart(parseChart(chart), logic);
 
-/** The same machine with an empty step cache. */
+/** A copy of the machine with an empty step cache. */
 const uncached = (machine: CompiledMachine): CompiledMachine => ({ ...machine });
 
 function eventsOf(machine: CompiledMachine, payload: number): readonly EngineEvent[] {
@@ -171,7 +171,8 @@ describe("a step replayed from its cached plan", () => {
       }),
       { numRuns: WALKS },
     );
-    // Guard against a vacuous test, in which every step is interpreted or nothing happens.
+    // Check that the test is meaningful: most steps were replayed from the cache, and they produced effects and
+    // publications.
     expect(seen.interpreted).toBeLessThan(seen.steps / 2);
     expect(Math.min(seen.effects, seen.publications)).toBeGreaterThan(WALKS / 2);
   });

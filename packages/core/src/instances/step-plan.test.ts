@@ -56,7 +56,7 @@ describe("a cached step plan", () => {
     expect(moved.states).toEqual(["c"]);
   });
 
-  it("is also recorded from a stored snapshot", () => {
+  it("is also recorded when the step starts from a snapshot read from storage", () => {
     const before = startInstance(machineOf(counter, { actions: { act: countOne } }));
     const machine = machineOf(counter, { actions: { act: countOne } });
     const seen = watched(machine);
@@ -211,7 +211,7 @@ describe("a cached step plan", () => {
     expect(states).toEqual(["c", "b", "c"]);
   });
 
-  it("is kept only for a limited number of event types", () => {
+  it("is cached for at most 200 event types per configuration", () => {
     const machine = machineOf(counter, { actions: { act: countOne } });
     const { snapshot } = startInstance(machine);
     const seen = watched(machine);
@@ -232,7 +232,7 @@ describe("a cached step plan", () => {
   });
 });
 
-it("a saga's steps are interpreted once, regardless of the number of instances", () => {
+it("XState interprets each of a saga's steps only once, regardless of the number of instances", () => {
   const saga = sagaBuilder("fulfil", { startEvent: "START" })
     .step("reserve", { invoke: "reserve", compensate: "release", timeoutMs: 5_000 })
     .step("ship", { invoke: "ship" });

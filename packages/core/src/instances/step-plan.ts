@@ -10,14 +10,15 @@ import type { ContextOperation, MicrostepPublications, StepPlan } from "./step-p
 import type { PlannedEffect, Publication, StepResult } from "./step-result.ts";
 
 /**
- * The input of a replay. A frozen context was created by the engine and is deeply frozen, so its parts can be shared.
+ * The context and event that a cached plan is replayed with. If the context is frozen, the engine created it and froze
+ * it deeply, so the result can share its parts.
  */
 export interface ReplayStart {
   readonly context: JsonObject;
   readonly event: EngineEvent & { readonly input?: JsonValue };
 }
 
-/** Whether all assigns among these are marked pure. */
+/** Whether every assign among `acts` is marked as pure. */
 export function arePure(acts: readonly ContextOperation[]): boolean {
   return acts.every((act) => act.kind === "announce" || isMarkedPureLogic(act.action.assignment));
 }
@@ -85,7 +86,7 @@ function transitionPublication(
   return { type, data: toJsonValue(Object.fromEntries(data)), source: "transition" };
 }
 
-/** The event that triggered a call or side effect, under its name in the chart. */
+/** The event that triggered a service call or side effect, with its type converted to the name that the chart uses. */
 export function triggeringEventOf(
   machine: CompiledMachine,
   event: EngineEvent & { readonly input?: JsonValue },
@@ -107,7 +108,10 @@ function effectsOf(
   );
 }
 
-/** A copy for user logic, which may mutate it. A frozen context is known to be JSON, so its strings can be shared. */
+/**
+ * Copy the context for user logic, which may mutate it. A frozen context is known to be JSON, so the copy can share its
+ * strings and skip serialization.
+ */
 export function copyContext(context: JsonObject): JsonObject {
   return Object.isFrozen(context) ? cloneJson(context) : JSON.parse(JSON.stringify(context));
 }
@@ -154,7 +158,7 @@ function changeOf(
   return Object.fromEntries(fields);
 }
 
-/** Only `spawn` inside `assign` can reach this. */
+/** Stands in for the `spawn` function that an `assign` receives, and always throws. */
 export function refuseSpawn(): never {
   throw new TypeError("spawn() inside assign() is not supported; use invoke, or spawnChild()");
 }

@@ -42,7 +42,7 @@ describe("publications", () => {
     expect(runEvents(machine, { type: "GO" }).publications).toMatchObject([{ data: { n: 2 } }]);
   });
 
-  it("publishes a plain type without data, and true under the target's or the source's name [OBX-03]", () => {
+  it("publishes a type given as a string without data, and names `publish: true` after the target state, or the source state if there is no target [OBX-03]", () => {
     const stay = { states: { a: { on: { GO: { meta: { publish: true } } } } } };
 
     expect(published({ publish: "paid" })).toEqual([{ type: "paid", source: "transition" }]);
@@ -65,7 +65,7 @@ describe("publications", () => {
     ]);
   });
 
-  it("puts the transition before the entered states, and those in order of id [OBX-09]", () => {
+  it("lists the transition's publication first, then those of the entered states sorted by id [OBX-09]", () => {
     const leaf = { initial: "x", states: { x: { tags: ["publish"] } } };
     const parallel = { b: { type: "parallel", states: { z: leaf, a: leaf } } };
 

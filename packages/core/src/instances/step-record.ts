@@ -32,7 +32,10 @@ export interface StepRecord {
   readonly timers: Map<string, PlannedTimer>;
   readonly stoppedTimers: Set<string>;
   actionCount: number;
-  /** XState reports the end of each microstep but the initial one. */
+  /**
+   * Whether the initial microstep has yet to be ended. XState reports the end of every microstep except the initial
+   * one.
+   */
   isInitialOpen: boolean;
   readonly announcedTransitions: GraphPublication[];
   readonly announcedStates: MarkedState[];
@@ -40,7 +43,7 @@ export interface StepRecord {
   readonly acts: ContextOperation[];
   /** The event that XState was processing when it planned each effect. */
   readonly triggers: Map<PlannedEffect, object>;
-  /** Set if logic ran whose result may differ next time, so that the step cannot be cached. */
+  /** Whether the step ran logic, such as a guard, whose result may differ next time. Such a step cannot be cached. */
   hasDecided: boolean;
 }
 
@@ -75,7 +78,7 @@ export function createStepRecord(
   };
 }
 
-/** A witness that writes to the step's record. */
+/** Create a `Witness` that notes in `record` each assign that runs, and whether any logic made a decision. */
 export function witnessOf(record: StepRecord): Witness {
   return {
     assigned(action, params, event) {
@@ -90,7 +93,8 @@ export function witnessOf(record: StepRecord): Witness {
 /**
  * Record one action that XState asks to execute.
  *
- * @throws {TypeError} if it cannot be made durable: `sendTo`, an inline function, a delayed raise without an id …
+ * @throws {TypeError} if the action cannot be made durable, such as `sendTo`, an inline function or a delayed raise
+ *   without an id
  */
 export function recordAction(record: StepRecord, action: ExecutedAction): void {
   const mark = markOf(action.exec);
@@ -130,7 +134,10 @@ function triggerOf(record: StepRecord, { info }: ExecutedAction): MachineEvent {
   );
 }
 
-/** Whether this is the step's own event. XState creates the initial event itself, so that one is matched by type. */
+/**
+ * Whether `event` is the event that started the step, as opposed to one raised during it. XState creates the initial
+ * event itself, so the initial event is matched by type.
+ */
 export function isOwnEvent({ eventCopy }: StepRecord, event: object | undefined): boolean {
   return event === eventCopy || (event as { type?: unknown } | undefined)?.type === INIT_EVENT;
 }
@@ -155,7 +162,10 @@ function recordMark(record: StepRecord, mark: Mark, context: object): void {
   if (mark.kind === "entered" && publishes !== undefined) record.announcedStates.push(mark.state);
 }
 
-/** A service planned in this same step is dropped instead of stopped, and one that has just finished needs no stop. */
+/**
+ * Record that a service must be stopped. A service planned in this same step is removed from the plan instead, and a
+ * service that has just finished needs no stop.
+ */
 function stopEffect(record: StepRecord, params: unknown): void {
   const ref = (params as { readonly id?: string } | undefined)?.id;
   if (ref === undefined) return;
@@ -166,7 +176,11 @@ function stopEffect(record: StepRecord, params: unknown): void {
   else if (ref !== record.event.actorId) record.stoppedEffects.add(ref);
 }
 
-/** XState consumes undelayed raises inside the macrostep, and treats a non-numeric delay as no delay. */
+/**
+ * Record a delayed `raise` as a timer. Undelayed raises need no record, because XState consumes them inside the
+ * macrostep. XState treats a non-numeric delay as no delay, so an `after` event is planned as a timer even without a
+ * delay.
+ */
 function recordRaise(record: StepRecord, params: RaiseParams): void {
   const declared = record.machine.internals.timers.get(params.event.type);
   if (params.delay !== undefined || declared !== undefined) {
@@ -176,12 +190,15 @@ function recordRaise(record: StepRecord, params: RaiseParams): void {
   }
 }
 
-/** A timer planned in this same step is dropped instead of stopped. */
+/** Record that a timer must be cancelled. A timer planned in this same step is removed from the plan instead. */
 export function stopTimer(record: StepRecord, ref: string): void {
   if (!record.timers.delete(ref)) record.stoppedTimers.add(ref);
 }
 
-/** At the end of a microstep, publish for its transitions, then for the states it entered, sorted by id. */
+/**
+ * At the end of a microstep, record the publications of its transitions, then those of the states it entered, sorted by
+ * id.
+ */
 export function endMicrostep(record: StepRecord, context: object): void {
   const { announcedTransitions, announcedStates, machine } = record;
   if (announcedTransitions.length + announcedStates.length === 0) return;

@@ -8,15 +8,21 @@ export interface PlannedEffect {
   readonly kind: "invoke" | "action";
   /** The invoke id, or `<action>#<n>` for the n-th side effect of this step, counting from 0. */
   readonly ref: string;
-  /** Name in `logic.services` or `logic.actions`. */
+  /** The name of the implementation in `logic.services` or `logic.actions`. */
   readonly src: string;
   readonly input: JsonValue;
   readonly params?: JsonValue;
-  /** The triggering event, under its name in the chart. A service's output or error is in its payload. */
+  /**
+   * The event that triggered the effect, with the name that the chart uses for it. If the event is a service's result,
+   * its payload is the output or error.
+   */
   readonly event: MachineEvent;
-  /** The context that an action of an XState machine saw; default the context at the end of the step. */
+  /**
+   * For an action of an XState machine, the context at the time of the action. Defaults to the context at the end of
+   * the step.
+   */
   readonly context?: JsonObject;
-  /** Only for XState machines. */
+  /** Details of the actor call. Set only for XState machines. */
   readonly actor?: ActorCall;
 }
 
@@ -24,13 +30,13 @@ export interface PlannedEffect {
 export interface PlannedTimer {
   /** XState's send id. At most one timer per ref exists at a time. */
   readonly ref: string;
-  /** XState event type, for `timerFired`. */
+  /** The XState event type to pass to `timerFired` when the timer is due. */
   readonly event: string;
-  /** Whole milliseconds from the commit. */
+  /** The delay in whole milliseconds, measured from the step's commit. */
   readonly delayMs: number;
-  /** `after.5000`, `after.retryDelay`; `raise.<event>` for a delayed `raise`. */
+  /** The timer's display name, such as `after.5000` or `after.retryDelay`, or `raise.<event>` for a delayed `raise`. */
   readonly label: string;
-  /** Path of the state that owns it; empty for the root and for a delayed `raise`. */
+  /** The path of the state that owns the timer; empty for the root state and for a delayed `raise`. */
   readonly state: string;
 }
 
@@ -52,19 +58,25 @@ export interface StepResult {
   readonly states: readonly string[];
   readonly tags: readonly string[];
   readonly context: JsonObject;
-  /** In order; empty when nothing in the chart handled the event. */
+  /** The transitions taken, in order; empty when nothing in the chart handled the event. */
   readonly transitions: readonly TakenTransition[];
   /** The paths of the entered states in order, including parents. */
   readonly entered: readonly string[];
   readonly exited: readonly string[];
-  /** To be run after the commit, in order. */
+  /** The service calls and side effects to run after the commit, in order. */
   readonly effects: readonly PlannedEffect[];
   /** Refs of services whose state was exited; some may have finished already. */
   readonly stoppedEffects: readonly string[];
-  /** Set these after removing `stoppedTimers`: re-entering a state stops its timer and sets it again. */
+  /**
+   * The timers to set. Set them after removing `stoppedTimers`, because re-entering a state stops its timer and sets it
+   * again.
+   */
   readonly timers: readonly PlannedTimer[];
   /** Refs of timers to cancel; some may have fired already. */
   readonly stoppedTimers: readonly string[];
-  /** Within each microstep, transition publications come first, then those of entered states, sorted by id. */
+  /**
+   * The events to publish. Within each microstep, those of transitions come first, then those of entered states, sorted
+   * by id.
+   */
   readonly publications: readonly Publication[];
 }

@@ -46,7 +46,7 @@ describe("timers", () => {
     }
   });
 
-  it("keeps a delayed raise as a timer that cancel stops", () => {
+  it("plans a delayed raise as a timer, which a cancel action stops", () => {
     const machine = machineOf(
       {
         states: {

@@ -74,7 +74,7 @@ describe("a step", () => {
     expect(after.snapshot).toEqual(end.snapshot);
   });
 
-  it("gives the same result for the same input, and survives storage", () => {
+  it("gives the same result for the same input, also after a JSON round trip of the snapshot", () => {
     const machine = machineOf(
       {
         context: { n: 0 },
@@ -133,7 +133,7 @@ describe("a step", () => {
     });
   });
 
-  it("restores history", () => {
+  it("restores the last active child state when entering a history state", () => {
     const machine = machineOf({
       states: {
         a: {

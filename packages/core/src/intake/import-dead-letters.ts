@@ -40,7 +40,10 @@ export async function importDeadLetters(
   const origin = { broker: queue.kind, from: queue.name };
   let failures = 0;
 
-  /** Holds the batch through an outage. Requeueing it would use up a quorum queue's delivery limit. */
+  /**
+   * Commit a batch, retrying for as long as the database is down. The batch is not requeued, because that would use up
+   * a quorum queue's delivery limit.
+   */
   const commit = async (deadLetters: readonly NewDeadLetter[]): Promise<void> => {
     for (let attempt = 1; ; attempt += 1) {
       try {
@@ -59,7 +62,7 @@ export async function importDeadLetters(
 
   const drain = async (reader: DeadLetterReader): Promise<void> => {
     for (let isLast = false; !isLast; ) {
-      isLast = signal.aborted; // one more read collects what the broker has already sent
+      isLast = signal.aborted; // after an abort, read once more to collect messages that the broker has already sent
       const batch = await reader.read(signal);
       if (batch.length > 0) {
         const context = { project, source, queue: origin, capture, at: clock.now() };

@@ -23,7 +23,7 @@ function scene({ countsImported = false, isPaused = false } = {}) {
   return { world, watch, probeAfter };
 }
 
-it("does not count empty reads as a success while the broker is unresponsive", async () => {
+it("an input watch does not count empty reads as a success while the broker is unresponsive", async () => {
   const { world, watch, probeAfter } = scene();
   watch.worked(0);
   expect(await probeAfter(0)).toMatchObject({ state: "reading", readAgoMs: 0, depth: 0 });
@@ -41,7 +41,7 @@ it("does not count empty reads as a success while the broker is unresponsive", a
   });
 });
 
-it("stays failing while the queue can be inspected but not read, and masks the error", async () => {
+it("an input stays failing while its queue can be inspected but not read, and the reported error is masked", async () => {
   const { watch, probeAfter } = scene();
   expect(await probeAfter(0)).toMatchObject({ state: "unknown", readAgoMs: undefined });
   watch.failed(new Error("refused hunter2\0"));
@@ -55,13 +55,13 @@ it("stays failing while the queue can be inspected but not read, and masks the e
   expect(watch.report()).toMatchObject({ state: "reading", error: { agoMs: 30_000 } });
 });
 
-it("reports a silent reader as stalled only if messages may be waiting", async () => {
+it("an input whose read has not returned is reported as failing only if the queue may hold messages", async () => {
   const { probeAfter } = scene();
   expect((await probeAfter(2 * READ_TIMEOUT_MS)).state).toBe("reading");
   expect((await probeAfter(0, { messages: 3 })).state).toBe("failing");
 });
 
-it("has caught up only when there is no backlog", async () => {
+it("an input is reported as caught up only when its queue has no backlog", async () => {
   const { watch, probeAfter } = scene();
   watch.worked(0);
   expect((await probeAfter(1_000, { messages: 500 })).caughtUpAgoMs).toBeUndefined();
@@ -76,7 +76,7 @@ it("has caught up only when there is no backlog", async () => {
   expect((await keeping.probeAfter(1_000, { messages: 500 })).caughtUpAgoMs).toBe(1_500);
 });
 
-it("accepts an account that may never inspect, but not one that loses its access", async () => {
+it("an input stays healthy if its account was never allowed to inspect the queue, but fails if the account loses that permission", async () => {
   const denied = new BrokerDeniedError("b", "no");
   const limited = scene();
   limited.watch.worked(0);
@@ -87,7 +87,7 @@ it("accepts an account that may never inspect, but not one that loses its access
   expect((await rotated.probeAfter(0, denied)).state).toBe("failing");
 });
 
-it("distinguishes a missing queue, and keeps a paused source paused", async () => {
+it("an input whose queue does not exist is reported as missing, unless the source is paused", async () => {
   const missing = new BrokerAddressMissingError("b", "queue 'q'");
   expect((await scene().probeAfter(0, missing)).state).toBe("missing");
   expect(await scene({ isPaused: true }).probeAfter(0, missing)).toMatchObject({

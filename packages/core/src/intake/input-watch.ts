@@ -4,15 +4,18 @@ import { storable } from "../dead-letters/message-view.ts";
 import { isError } from "../kernel/realm.ts";
 import { withinTime } from "../kernel/within-time.ts";
 
-/** A broker that takes longer to answer a probe is unreachable. */
+/** A broker that does not answer a probe within this time counts as unreachable. */
 export const PROBE_TIMEOUT_MS = 10_000;
-/** Longer than any built-in reader waits for messages, except while it scans a large set. */
+/**
+ * A read that has not returned within this time is overdue. No built-in reader waits this long for messages, except
+ * while it scans a large set.
+ */
 export const READ_TIMEOUT_MS = 45_000;
 const ERROR_CHARACTERS_MAX = 500;
 
 /** Receives the outcome of each read. */
 export interface ReadOutcomes {
-  /** A batch was stored and acknowledged. An empty one does not prove that the broker is reachable. */
+  /** Report that a batch was stored and acknowledged. An empty batch does not prove that the broker is reachable. */
   worked(messages: number): void;
   failed(error: unknown): void;
 }
@@ -30,7 +33,7 @@ export interface InputWatchOptions {
     "kind" | "name" | "broker" | "queue" | "isOptional" | "countsImported"
   >;
   readonly isPaused?: boolean;
-  /** A round trip to the broker. */
+  /** Probe the broker with one round trip. Returns the number of messages in the queue, if known. */
   inspect(): Promise<{ readonly messages?: number }>;
   /** Masks secrets in an error's text. */
   scrub(text: string): string;
@@ -67,7 +70,10 @@ export function watchInput(options: InputWatchOptions): InputWatch {
     if ((problems.read ?? problems.probe) === undefined) problems.sinceMs = undefined;
   };
 
-  /** A reader without a cursor scans the whole queue, which takes up to a millisecond per message. */
+  /**
+   * The extra time allowed for a read. A reader without a cursor scans the whole queue, which takes up to a millisecond
+   * per message.
+   */
   const scanMs = (): number => (input.countsImported ? (depth ?? 0) : 0);
   const isReadOverdue = (): boolean =>
     nowMs() - (times.returned ?? startedMs) > READ_TIMEOUT_MS + scanMs();
@@ -75,17 +81,19 @@ export function watchInput(options: InputWatchOptions): InputWatch {
   const answered = (askedMs: number, emptyMs: number | undefined): void => {
     recover("probe");
     if (isPaused || problems.read !== undefined) return;
-    // A reader may wait for as long as the queue is empty.
+    // An overdue read counts as stalled only if the queue may hold messages, because a reader may block for as long as
+    // the queue is empty.
     if (isReadOverdue() && depth !== 0) {
       fail("read", "the broker answers, but reading has stalled");
       return;
     }
     if (times.returned === undefined && !isReadOverdue()) return;
     times.read = Math.max(times.read ?? askedMs, askedMs);
-    // Under a steady flow no read is empty. Messages that were in flight when the queue was last empty are stored by
-    // now.
+    // Candidates for the time at which the input last caught up. Under a steady flow no read is empty, so the previous
+    // probe also counts if it found the queue empty: the messages in flight at that time are stored by now.
     const candidates = [times.caughtUp, times.zero];
-    // An empty read is not enough: the rest may be assigned to another reader.
+    // An empty read does not prove that the input has caught up: the remaining messages may be assigned to another
+    // reader.
     const mayHaveBacklog = !input.countsImported && hasCounted && depth !== 0;
     if (emptyMs !== undefined && !mayHaveBacklog) candidates.push(emptyMs - scanMs());
     const known = candidates.filter((atMs) => atMs !== undefined);
@@ -101,7 +109,8 @@ export function watchInput(options: InputWatchOptions): InputWatch {
       hasCounted ||= depth !== undefined;
     } catch (error) {
       depth = undefined;
-      // An account may be allowed to read a queue but not to inspect it. Then only its reads count.
+      // A dead-letter source's account may be allowed to read a queue but not to inspect it. In that case the refused
+      // probe is not a failure, and only reads decide the status.
       if (input.kind === "intake" || hasAnswered || isPaused || !isRefusal(error))
         return fail("probe", error);
     }

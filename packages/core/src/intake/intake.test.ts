@@ -77,7 +77,7 @@ describe("an intake", () => {
     expect(left).toBeUndefined();
   });
 
-  it("logs why a broker refuses to let it consume", () => {
+  it("logs the reason when the broker refuses its subscription", () => {
     const lines: object[] = [];
     const { broker, intake } = begin(undefined, {
       logger: jsonLogger((line) => lines.push(JSON.parse(line))),
@@ -143,7 +143,7 @@ describe("an intake", () => {
     expect(JSON.stringify(letter)).not.toContain("hunter2");
   });
 
-  it("acknowledges nothing that it cannot seal, and names the missing setting [BRK-29]", async () => {
+  it("does not acknowledge a rejected message when there are no seal keys for its dead letter, and names the missing setting [BRK-29]", async () => {
     const reject = (events: readonly ReceivedEvent[]) => {
       if (events.some(({ envelope }) => envelope.subject === "bad")) throw new RangeError("no");
     };
@@ -163,7 +163,7 @@ describe("an intake", () => {
     ["cloudEvents:", "a%20b"],
     ["ce-", "a b"],
   ])(
-    "records binary mode with prefix %s under its own attributes, even if its data is an event",
+    "records a binary-mode message with header prefix %s using the attributes in its headers, even if its body is itself an event",
     async (prefix, subject) => {
       const { server, stored, intake } = begin();
       const inner = encodeEnvelope(envelopeOf("inner", 1));

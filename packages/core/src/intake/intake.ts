@@ -26,7 +26,10 @@ import { receivedEventOf } from "./received-event.ts";
 const BATCH_MAX = 500;
 /** Backoff for consecutive store failures. */
 const OUTAGE_DELAY = { baseMs: 100, factor: 2, maxMs: 5_000 };
-/** A message that cannot be stored is redelivered well within this time, unless another worker has stored it. */
+/**
+ * How long a store failure is reported in the intake's status. A message that cannot be stored is redelivered well
+ * within this time, unless another worker has stored it.
+ */
 const STORE_FAILURE_MS = 30_000;
 
 /**
@@ -88,12 +91,16 @@ export function createIntake(options: IntakeOptions): Intake {
       if (problem === undefined) watch.worked(0);
       else watch.failed(problem);
       await (input === undefined ? broker.ping?.() : input.check());
-      // Counting can need a permission that reading does not.
+      // Ignore a failure to count the messages, because counting may need a permission that reading does not.
       return { messages: await input?.depth?.().catch(() => undefined) };
     },
   });
 
-  /** @throws unless the dead letter is committed with the whole message, so that the message is not acknowledged */
+  /**
+   * Store a message as a dead letter.
+   *
+   * @throws if a dead letter with the whole message could not be committed; the message is then not acknowledged
+   */
   const deadLetter = async (error: unknown, raw: RawMessage | undefined): Promise<void> => {
     const { project, capture, clock } = options;
     if (raw === undefined)
@@ -122,7 +129,11 @@ export function createIntake(options: IntakeOptions): Intake {
     await lanes.commit([settleOnly(lane, [], { deadLetters: [letter] })]);
   };
 
-  /** @returns false if the store rejects one of several, which must then be recorded one by one */
+  /**
+   * Store a batch as events. If the store rejects a batch of one message, that message is dead-lettered.
+   *
+   * @returns false if the store rejects a batch of several messages, which the caller must then record one by one
+   */
   const record = async (batch: readonly BrokerDelivery[]): Promise<boolean> => {
     try {
       await store.receive(batch.map((delivery) => receivedEventOf(topic, delivery)));

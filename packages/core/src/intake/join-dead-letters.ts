@@ -18,12 +18,15 @@ import {
 } from "./message-keys.ts";
 import { pairWithTwins } from "./pair-copies.ts";
 
-/** A source, with the capture that seals its messages. */
+/** A dead-letter source, together with the `LetterCapture` that seals its messages. */
 export interface JoiningSource extends KeyedSource {
   readonly capture: LetterCapture;
 }
 
-/** The store that an import commits to. It first relates each new failure to the dead letters that its message already has. */
+/**
+ * Wrap the lane store for a dead-letter import. Before committing, the wrapper matches each new failure with any dead
+ * letters that already exist for the same message.
+ */
 export function joiningLanes(
   lanes: Pick<LaneStore, "commit">,
   source: JoiningSource,
@@ -61,7 +64,10 @@ function pairingLanes(
   };
 }
 
-/** A message that stays in its queue keeps one dead letter, even if its body has changed. */
+/**
+ * Match failures to existing dead letters by message key, so that a message that stays in its queue keeps a single dead
+ * letter, even if its body has changed.
+ */
 async function joinByKey(
   source: JoiningSource,
   letters: readonly NewDeadLetter[],
@@ -70,7 +76,7 @@ async function joinByKey(
     letters.flatMap((one) => one.messageKey ?? []),
   );
   return letters.map((letter) => {
-    // Release 0.2.0 may have stored several.
+    // Release 0.2.0 may have stored several dead letters for one message.
     const own = known.filter(
       ({ consumer, messageKey }) => consumer === source.name && messageKey === letter.messageKey,
     );
@@ -80,9 +86,10 @@ async function joinByKey(
 }
 
 /**
- * A replay that reaches every consumer can fail in several. The first failure reopens the dead letter that was sent.
- * Each further failure gets its own dead letter, so that its error is grouped. They share the message key, so that the
- * next replay covers them all.
+ * Match the failures of a replayed message to the dead letter that was replayed. A replay that reaches every consumer
+ * can fail in several of them. The first failure reopens the replayed dead letter. Each further failure gets its own
+ * dead letter, so that it is grouped by its own error. All these dead letters share the message key, so that the next
+ * replay covers them all.
  */
 async function joinByMarker(
   source: JoiningSource,
@@ -101,7 +108,7 @@ async function joinByMarker(
     if (reopened.has(sent) || sent.occurrences > occurrence || known.has(workKey))
       return { ...letter, workKey, messageKey: sent.messageKey };
     reopened.add(sent);
-    // The original of an edited replay is kept.
+    // If the replay was sent with an edited body, keep the original message in the dead letter instead of replacing it.
     const isEdited = digest(message.body) !== workKeyParts(sent.workKey).body;
     return isEdited ? letter : replacing(source, sent, letter);
   });
@@ -117,7 +124,10 @@ function hasDelivery({ deliveryIds }: ImportedLetter, { delivery }: NewDeadLette
   return delivery !== undefined && deliveryIds.includes(delivery.id);
 }
 
-/** The failure as an occurrence of `target` that also replaces its stored message. A seal is bound to the dead letter's id. */
+/**
+ * Turn a failure into a new occurrence of an existing dead letter that also replaces the stored message. The message is
+ * sealed again, because a seal is bound to the dead letter's id.
+ */
 function replacing(
   { keys, capture }: JoiningSource,
   { id, workKey }: ImportedLetter,

@@ -10,7 +10,7 @@ const BACKFILL_BATCH = 200;
 
 type SealedLetter = Pick<LetterRecord, "id" | "workKey" | "sealed">;
 
-/** The sealed message of an imported dead letter, or undefined if these keys cannot open it. */
+/** Unseal the message stored in an imported dead letter. Returns undefined if `keys` cannot unseal it. */
 export function findStoredMessage(
   keys: SealKeyRing | undefined,
   { id, sealed }: SealedLetter,
@@ -23,8 +23,8 @@ export function findStoredMessage(
 }
 
 /**
- * The key that the dead letters of one message share: its position and body if the queue can `identify` it, and
- * otherwise the failure's `key`.
+ * The key shared by all dead letters of one message. If the queue has `identify`, the key is a digest of the message's
+ * position and body; otherwise it is the failure's `key`.
  *
  * @returns an empty string if the message has no identity, and undefined if it cannot be unsealed
  */
@@ -51,7 +51,7 @@ export interface KeyedSource {
 
 const backfills = new WeakMap<DeadLetterQueue, Promise<void>>();
 
-/** {@link backfillMessageKeys}, once for each open queue unless it fails. */
+/** Run {@link backfillMessageKeys} once per open queue. If it fails, the next call runs it again. */
 export function ensureMessageKeys(source: KeyedSource): Promise<void> {
   const running =
     backfills.get(source.queue) ??

@@ -3,7 +3,10 @@ import { type Twin, twinEntry } from "../dead-letters/twin.ts";
 import type { ImportedLetterStore } from "../ports/imported-letter-store.ts";
 import type { LetterRecord } from "../ports/records.ts";
 
-/** Matches a failure's twin entry: `copy` or `original` until its twin arrives, then `paired`. */
+/**
+ * Matches the entry in a dead letter's delivery ids that tracks a failure's twin, which is the same failure read from
+ * the other queue. The entry starts with `copy` or `original` until the twin arrives, and then with `paired`.
+ */
 const TWIN_ENTRY = /^(copy|original|paired):(.+)$/;
 
 interface PairingSource {
@@ -53,7 +56,10 @@ export async function pairWithTwins(
   return letters.filter((letter) => !paired.has(letter));
 }
 
-/** A warning if the dead letter's latest failure is unpaired, although an equal message came from the other queue. */
+/**
+ * Return a warning if the dead letter's latest failure has no twin, although an equal message was imported from the
+ * other queue.
+ */
 export async function warnOfTwin(
   store: ImportedLetterStore,
   { id, consumer, workKey, messageKey }: LetterRecord,
@@ -81,7 +87,9 @@ function counterpartOf({ content, isCopy }: Pick<Twin, "content" | "isCopy">): s
   return twinEntry({ content, isCopy: !isCopy });
 }
 
-/** Keeps a retried commit from using up a second twin. */
+/**
+ * The entry that records that a failure has been paired, so that a retried commit does not pair it with a second twin.
+ */
 function receiptOf({ id }: NewDeadLetter): string {
   return `receipt:${id}`;
 }

@@ -4,7 +4,7 @@ import type { ReceivedEvent } from "../ports/intake-store.ts";
 
 type Received = Pick<BrokerDelivery, "envelope" | "body" | "isStructured">;
 
-/** Drops a byte order mark, which the store's JSON type rejects. */
+/** `TextDecoder` drops a leading byte order mark, which the store's JSON type would reject. */
 const UTF8 = new TextDecoder();
 
 /** The event to store for a message. A structured message is kept byte for byte, even when it is redelivered. */
@@ -15,7 +15,10 @@ export function receivedEventOf(topic: string, message: Received): ReceivedEvent
     : { topic, envelope };
 }
 
-/** For an implementation of `Broker` that does not report the mode. */
+/**
+ * Whether the message body is the whole envelope (structured mode). Used when a `Broker` implementation does not report
+ * `isStructured`.
+ */
 function isWholeEnvelope({ envelope, body }: Received): boolean {
   const read = readArrival({ body, headers: {} }, {});
   return (

@@ -6,7 +6,10 @@ import type { ImportedLetter, LetterClosure } from "../ports/imported-letter-sto
 import { findStoredMessage, type KeyedSource } from "./message-keys.ts";
 
 const PAGE = 200;
-/** The minimum pause between scans. It is extended so that scanning takes at most 5% of the time. */
+/**
+ * The minimum pause between scans. After a slow scan the pause is longer, so that scanning takes at most 5% of the
+ * time.
+ */
 const PAUSE_MS = 2_000;
 const PAUSE_PER_SCAN_MS = 19;
 const PAUSE_MAX_MS = 300_000;
@@ -43,7 +46,10 @@ export async function reconcileDeadLetters(
   }
 }
 
-/** The dead letters are read before their states, so one that fails again in between has more occurrences and stays open. */
+/**
+ * Check all open dead letters once. Dead letters are read before their messages' states, so if a message fails again in
+ * between, its occurrence count no longer matches and its dead letter stays open.
+ */
 async function reconcileOnce(
   { name, queue, keys, store }: KeyedSource,
   signal: AbortSignal,
@@ -52,7 +58,7 @@ async function reconcileOnce(
     const page = await store.listOpen({ source: name, afterId, limit: PAGE });
     const own = page.flatMap((letter) => {
       const stored = findStoredMessage(keys, letter);
-      // The source may have been pointed at another queue since.
+      // Skip messages from other queues: the source may have been reconfigured since the dead letter was imported.
       const isOwn = stored?.origin.broker === queue.kind && stored.origin.from === queue.name;
       return isOwn ? [{ letter, message: stored.message }] : [];
     });

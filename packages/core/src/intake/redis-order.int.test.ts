@@ -50,7 +50,7 @@ async function open(options: BrokerOptions, isLost = (_entries: readonly unknown
 describe.skipIf(isMissing)(
   `a subject's order on Redis${skipReason(isMissing, "a Redis server")}`,
   () => {
-    it("survives a fetch that fails for another shard", async () => {
+    it("is preserved when a fetch fails for another shard", async () => {
       let failures = 1;
       const { broker, publish } = await open(
         {},
@@ -61,7 +61,7 @@ describe.skipIf(isMissing)(
       expect(await firstDeliveries(subscription, 4)).toEqual(range(0, 4));
     });
 
-    it("survives a lost response while hundreds of messages are buffered", async () => {
+    it("is preserved when a response is lost while hundreds of messages are buffered", async () => {
       let losses = 0;
       const { broker, publish } = await open({}, (entries) => entries.length > 0 && losses-- > 0);
       await publish(range(0, 450));
@@ -75,7 +75,7 @@ describe.skipIf(isMissing)(
       expect(await firstDeliveries(subscription, 452)).toEqual(range(0, 452));
     });
 
-    it("survives the pause of an intake with a full buffer", async () => {
+    it("is preserved when an intake pauses with a full buffer", async () => {
       const { options, pause } = pausable();
       const { broker, publish } = await open(options);
       const numbers = range(0, 520);

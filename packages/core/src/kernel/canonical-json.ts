@@ -33,7 +33,7 @@ function serialize(value: JsonValue): string {
   }
 }
 
-/** Checks object keys as well as values. */
+/** Whether any string in the value, including object keys, contains a lone surrogate. */
 function hasLoneSurrogate(value: JsonValue): boolean {
   if (typeof value === "string") return LONE_SURROGATE.test(value);
   if (typeof value !== "object" || value === null) return false;

@@ -15,7 +15,7 @@ export interface Timers {
 /** The local system clock. Time-based decisions that span processes use the database's clock instead. */
 export const systemClock: Clock = { now: () => new Date() };
 
-/** About 25 days. `setTimeout` fires immediately for longer delays. */
+/** The longest delay that `setTimeout` supports, about 25 days. It fires immediately for longer delays. */
 const DELAY_MAX_MS = 2 ** 31 - 1;
 
 /** Timers backed by `setTimeout`. They do not keep the process alive. */

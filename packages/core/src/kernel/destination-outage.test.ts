@@ -17,7 +17,10 @@ it.each([
   [new TypeError("fetch failed", { cause: refused }), true, false],
   [new InvalidJsonError("syntax", "bad", { cause: refused }), false, false],
   [new Error("unknown schema"), false, false],
-])("%s is an outage: %s, and with countsNetworkErrors: %s", (error, byDefault, whenCounting) => {
-  expect(isDestinationOutage(error)).toBe(byDefault);
-  expect(isDestinationOutage(error, { countsNetworkErrors: true })).toBe(whenCounting);
-});
+])(
+  "isDestinationOutage(%s) is %s by default, and %s with countsNetworkErrors",
+  (error, byDefault, whenCounting) => {
+    expect(isDestinationOutage(error)).toBe(byDefault);
+    expect(isDestinationOutage(error, { countsNetworkErrors: true })).toBe(whenCounting);
+  },
+);

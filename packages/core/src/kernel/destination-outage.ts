@@ -5,7 +5,7 @@ import { isError } from "./realm.ts";
 /** Socket and DNS error codes of Node and its `fetch`. */
 const NETWORK_CODE =
   /^(ECONN(REFUSED|RESET|ABORTED)|ETIMEDOUT|EPIPE|E(HOST|NET)(UNREACH|DOWN)|ENOTFOUND|EAI_AGAIN|UND_ERR_(SOCKET|\w+_TIMEOUT))$/;
-/** Bounds the walk through `cause`, which may be cyclic. */
+/** How many levels of an error's `cause` chain are examined. Limited because the chain may be cyclic. */
 const CAUSES_MAX = 5;
 
 /**
@@ -37,7 +37,11 @@ export interface DestinationWatch {
   isDown(): boolean;
 }
 
-/** @param system - constant text that names what is watched, such as `a relay's destination` */
+/**
+ * Create a `DestinationWatch`, which logs when an outage starts and ends.
+ *
+ * @param system - constant text that names the watched system, such as `a relay's destination`
+ */
 export function watchDestination(
   logger: Logger,
   system: string,

@@ -2,7 +2,7 @@ import { readFileSync } from "node:fs";
 import { expect, it } from "vitest";
 import { DISPLAY_STATUSES, STATUS_TEXTS } from "./display-status.ts";
 
-it("documents every status with its label and meaning, in order of urgency", () => {
+it("statuses.md lists every display status with its label and meaning, in order of urgency", () => {
   const page = readFileSync(
     new URL("../../../../docs/reference/statuses.md", import.meta.url),
     "utf8",

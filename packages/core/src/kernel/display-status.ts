@@ -1,8 +1,9 @@
 // `@sagascope/core/internal/status`: the statuses that the console, the CLI and the metrics report. Browser-safe, not published.
 
 /**
- * The status of an instance, most urgent first. Each instance has exactly one, which `displayStatusSql` computes. The stored
- * `status` and `phase` columns are only two of its inputs: never show them in its place.
+ * The possible statuses of an instance, most urgent first. Each instance has exactly one, which `displayStatusSql`
+ * computes. The stored `status` and `phase` columns are only two of the inputs to that computation: never show them
+ * instead of the display status.
  */
 export const DISPLAY_STATUSES = [
   "held",

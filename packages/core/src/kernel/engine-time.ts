@@ -1,6 +1,9 @@
 import type { Clock } from "./clock.ts";
 
-/** Shared through the global object, because a project and its worker may each load a copy of this module. */
+/**
+ * The current step's time is stored on the global object, because a project and its worker may each load their own copy
+ * of this module.
+ */
 const STEP_TIME = Symbol.for("sagascope.stepTime");
 const shared = globalThis as { [STEP_TIME]?: { ms: number | undefined; reads?: number } };
 shared[STEP_TIME] ??= { ms: undefined };
@@ -16,12 +19,15 @@ export function engineNow(): number {
   return current.ms ?? Date.now();
 }
 
-/** How often `engineNow()` was called. `verify` uses it to see which guards depend on the time. */
+/** The number of calls to `engineNow()` so far. `verify` uses it to detect guards that depend on the time. */
 export function engineTimeReads(): number {
   return current.reads ?? 0;
 }
 
-/** Run synchronous code with `engineNow()` fixed at this time. An enclosing call takes precedence, so that a step has one time. */
+/**
+ * Run synchronous code with `engineNow()` fixed at `time`. If calls are nested, the outermost time applies, so that a
+ * step sees a single time.
+ */
 export function atEngineTime<Result>(time: number | Clock, run: () => Result): Result {
   if (current.ms !== undefined) return run();
   current.ms = typeof time === "number" ? time : time.now().getTime();

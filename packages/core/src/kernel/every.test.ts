@@ -2,7 +2,7 @@ import { expect, it } from "vitest";
 import { every } from "./every.ts";
 import { silentLogger } from "./logger.ts";
 
-it("stop() waits for the running task and prevents further runs", async () => {
+it("stop() of a periodic task waits for the current run and prevents further runs", async () => {
   let runs = 0;
   let begin: () => void = () => undefined;
   const begun = new Promise<void>((resolve) => {

@@ -5,7 +5,7 @@ export interface PeriodicTask {
   start(): void;
   /** Schedule no more runs, and resolve once the current run has finished. Idempotent. */
   stop(): Promise<void>;
-  /** Bring the next run forward. */
+  /** Schedule the next run `delayMs` from now, unless it is already due sooner. */
   runIn(delayMs: number): void;
 }
 

@@ -1,4 +1,4 @@
-/** Group items by key, keeping the order of keys and of items. Node 20 has no `Map.groupBy`. */
+/** Group items by key, keeping the order of keys and of items. Needed because Node 20 has no `Map.groupBy`. */
 export function groupBy<Item, Key>(
   items: Iterable<Item>,
   keyOf: (item: Item) => Key,

@@ -59,7 +59,7 @@ describe("groupCalls", () => {
     expect(await Promise.all(all)).toEqual([10, 20, 30]);
   });
 
-  it("runs an overweight item in a batch of its own", async () => {
+  it("runs an item heavier than the weight limit in a batch of its own", async () => {
     const { call, groups, next } = setup(0);
     const all = Promise.all([call(1), call(2)]);
     await next();

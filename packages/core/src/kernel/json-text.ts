@@ -1,6 +1,7 @@
 /**
- * Exact numbers and source ranges of JSON text, which `JSON.parse` does not expose on Node 20. `JSON.parse` remains the only
- * parser: the scanner here runs only on text that it has accepted. Also runs in a browser.
+ * Reads exact numbers and source ranges from JSON text, which `JSON.parse` does not expose on Node 20. `JSON.parse`
+ * remains the only parser: the scanner here runs only on text that `JSON.parse` has accepted. This module also runs in
+ * browsers.
  */
 import type { JsonValue } from "./json.ts";
 import { rewrite, scan } from "./scan-json.ts";
@@ -9,9 +10,12 @@ const NUMBER_TAG = "$sagascope.number";
 const NUMBER = String.raw`-?(?:0|[1-9]\d*)(?:\.\d+)?(?:[eE][+-]?\d+)?`;
 const WHOLE_NUMBER = new RegExp(`^${NUMBER}$`);
 const TAGGED = new RegExp(String.raw`\{\s*"\$sagascope\.number":\s*"(${NUMBER})"\s*\}`, "g");
-/** A double represents any 15-digit number, so text without a longer number is not scanned. */
+/**
+ * Matches a number with more than 15 digits. A double represents any 15-digit number, so text without a match needs no
+ * scan.
+ */
 const LONG_NUMBER = /(?:^|[\s:,[])-?[\d.]{16}/;
-/** No serializer of doubles needs more significant digits. */
+/** The most significant digits needed to serialize any double. */
 const DOUBLE_DIGITS = 17;
 
 /**

@@ -19,8 +19,8 @@ export async function loadExtra<T>(packageName: string, load: () => Promise<T>):
 }
 
 /**
- * If the package is installed but one of its own dependencies is missing, the installation is broken: that is not a
- * missing extra.
+ * Whether an import error means that the package itself is not installed. A missing dependency of the package does not
+ * count, because that is a broken installation.
  */
 function isMissing(error: unknown, packageName: string): boolean {
   if (!isError(error) || !("code" in error)) return false;

@@ -1,5 +1,8 @@
 const REPEAT_AFTER_MS = 60_000;
-/** Keys may contain error messages, so their number would otherwise be unbounded. */
+/**
+ * The maximum number of keys that a throttle tracks. Keys may contain error messages, so their number would otherwise
+ * be unbounded.
+ */
 export const THROTTLED_KEYS_MAX = 1_000;
 
 /**

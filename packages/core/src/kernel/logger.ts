@@ -77,7 +77,7 @@ function safeFields(redactor: Redactor, fields: LogFields | undefined): object {
   }
 }
 
-/** Serialized errors normally omit the stack. Logs need it, so it is added as a separate field. */
+/** Add each error's stack as a separate field, because serialized errors omit the stack and logs need it. */
 function withStacks(fields: LogFields): LogFields {
   const errors = Object.entries(fields).filter(([, value]) => isError(value));
   const stacks = errors.map(([key, error]) => [`${key}Stack`, (error as Error).stack]);

@@ -1,4 +1,7 @@
-/** Real names are short and few. These limits keep arbitrary input from exhausting memory. */
+/**
+ * Limits on the length and number of cached names, so that arbitrary input cannot exhaust memory. Real names are short
+ * and few.
+ */
 const NAME_LENGTH_MAX = 64;
 const NAMES_MAX = 2_000;
 
@@ -11,7 +14,7 @@ export function memoizeByName<Answer>(test: (name: string) => Answer): (name: st
     if (known !== undefined) return known;
     if (cache.size >= NAMES_MAX) cache.clear();
     const answer = test(name);
-    // A substring keeps its whole parent string in memory; a copy does not.
+    // Cache a copy of the name, because a substring would keep its whole parent string in memory.
     cache.set(structuredClone(name), answer);
     return answer;
   };

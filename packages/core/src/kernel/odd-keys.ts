@@ -2,10 +2,10 @@
 const ODD_KEYS = ["__proto__", "constructor", "prototype"] as const;
 
 /**
- * A SuperJSON transformer that sends an object with such a key as a JSON string between the console, the browser and
- * the CLI. Payloads are untrusted, and without it a single payload would make a whole response fail. `JSON.parse`
- * restores the key as an ordinary property, and payloads are plain JSON, so nothing is lost. Register it at both ends
- * under the same name.
+ * A SuperJSON transformer that sends an object with any of `ODD_KEYS` as a JSON string between the console, the browser
+ * and the CLI. Payloads are untrusted, and without this transformer a single payload would make a whole response fail.
+ * `JSON.parse` restores the key as an ordinary property, and payloads are plain JSON, so nothing is lost. Register the
+ * transformer at both ends under the same name.
  *
  * @internal
  */
@@ -15,7 +15,7 @@ export const oddKeys = {
     value !== null &&
     !Array.isArray(value) &&
     ODD_KEYS.some((key) => Object.hasOwn(value, key)),
-  /** Wrapped in an array, because the encoder recurses into the serialized form of an object. */
+  /** The JSON string is wrapped in an array, because SuperJSON recurses into the serialized form of an object. */
   serialize: (value: object): [json: string] => [JSON.stringify(value)],
   deserialize: ([json]: [json: string]): object => JSON.parse(json) as object,
 } as const;
