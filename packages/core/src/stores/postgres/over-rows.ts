@@ -10,16 +10,17 @@ export type Row = readonly Element[];
 export type RowsStatement = (rows: readonly Row[], ...more: readonly StatementValue[]) => Statement;
 
 /**
- * JSON text never contains this character (RFC 7464), so nothing needs escaping and the server parses each text once.
+ * Separates JSON values within one parameter. JSON text never contains this character (RFC 7464), so nothing needs
+ * escaping and the server parses each text once.
  */
 const RECORD_SEPARATOR = 0x1e;
 
 /**
- * A statement that takes any number of rows, in order, with one parameter per column starting at `$1`.
+ * Build a statement that takes any number of rows, in order, with one parameter per column starting at `$1`.
  *
- * It has two forms. Many rows are passed as arrays and unnested in parallel in a select list, because in FROM the
- * server would first copy each into a tuplestore. A single row is passed as plain values, which saves that setup cost
- * on an idle worker.
+ * The statement has two forms. Many rows are passed as arrays and unnested in parallel in a select list, because in
+ * FROM the server would first copy each array into a tuplestore. A single row is passed as plain values, which saves an
+ * idle worker the cost of unnesting.
  *
  * @param buildSql - builds the statement around the rows subquery, which needs an alias
  */

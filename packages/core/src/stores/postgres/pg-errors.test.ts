@@ -51,7 +51,7 @@ describe("translatePgError", () => {
     ["pg: index entry too large", { code: "54000", routine: "_bt_check_third_page" }],
     ["a value that cannot be serialised", new TypeError("circular structure")],
     ["an error that is already ours", new StoreUnavailableError("read")],
-  ])("passes errors caused by the data through (%s)", (_case, error) => {
+  ])("returns errors caused by the data unchanged (%s)", (_case, error) => {
     expect(translatePgError("load work", error)).toBe(error);
   });
 });

@@ -12,14 +12,17 @@ const DATA_SQLSTATES = [
   "SG", // raised by our own functions
 ];
 /**
- * These fall in those classes but are server problems: a sequence is exhausted, or transaction ids are about to wrap
- * around.
+ * Two errors match `DATA_SQLSTATES` but are server problems: a sequence is exhausted, or transaction ids are about to
+ * wrap around.
  */
 const SEQUENCE_EXHAUSTED = "2200H";
 const WRAPAROUND_ROUTINES = new Set<unknown>(["GetNewTransactionId", "GetNewMultiXactId"]);
-/** Connection failures and shutdowns. Their messages add nothing but addresses, which API clients should not see. */
+/**
+ * Matches connection failures and shutdowns. Their messages are left out of our error, because they add only addresses,
+ * which API clients should not see.
+ */
 const UNREACHABLE = /^(08|57P|E(?!RR_)[A-Z_]+$|Connection terminated)/;
-/** Excludes system errors such as EPIPE and Prisma errors such as P2028. */
+/** Matches a SQLSTATE, but not system errors such as EPIPE or Prisma errors such as P2028. */
 const SQLSTATE = /^(?!E|P[1-9])[0-9A-Z]{5}$/;
 
 /**
@@ -65,7 +68,7 @@ function isViolation(error: unknown, code: string, constraint: string): boolean 
 
 function isCausedByData(error: unknown): boolean {
   const code = driverCodeOf(error);
-  // The driver could not serialise a value.
+  // A TypeError or RangeError without a code means that the driver could not serialise a value.
   if (code === undefined) return error instanceof TypeError || error instanceof RangeError;
   const { routine } = error as { readonly routine?: unknown };
   if (code === SEQUENCE_EXHAUSTED || WRAPAROUND_ROUTINES.has(routine)) return false;

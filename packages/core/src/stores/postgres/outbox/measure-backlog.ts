@@ -1,7 +1,10 @@
 import { openTalliesSql } from "../dead-letters/open-tallies.ts";
 import type { Sql } from "../sql.ts";
 
-/** Only the oldest rows are read, by index scan, so the cost is bounded regardless of the backlog. */
+/**
+ * Maximum rows read per measurement. Only the oldest rows are read, by index scan, so the cost is bounded regardless of
+ * the backlog.
+ */
 const SCAN_MAX = 100_000;
 
 const MEASURE = `
@@ -13,7 +16,10 @@ const MEASURE = `
   ) w
   GROUP BY w.topic, w.project, w.sink, w.kind ORDER BY w.topic, w.project, w.sink`;
 
-/** Reads the folded tallies and the changes since in one snapshot, without touching the dead letters. */
+/**
+ * Counts open dead letters from the aggregated tallies plus the changes not yet aggregated, in one snapshot. The
+ * dead-letter table itself is not read.
+ */
 const LETTERS = `
   SELECT nullif(topic, '') AS topic, consumer AS sink, sum(letters)::int AS dead
   FROM (${openTalliesSql("topic, consumer")}) tally GROUP BY 1, 2 HAVING sum(letters) > 0 ORDER BY 1, 2`;
@@ -27,11 +33,11 @@ const SCHEDULED = `
 export interface BacklogRow {
   readonly topic: string;
   readonly project: string;
-  /** A machine, a relay, or the project for types without a consumer. */
+  /** The name of the machine or relay, or of the project for event types that have no consumer. */
   readonly sink: string;
   readonly kind: "queue" | "relay";
   readonly waiting: number;
-  /** How many of them were attempted before. */
+  /** How many of the pending deliveries have been attempted before. */
   readonly retrying: number;
   readonly oldestAt: Date;
 }
@@ -39,9 +45,9 @@ export interface BacklogRow {
 /** The outbox's pending deliveries. */
 export interface Backlog {
   readonly rows: readonly BacklogRow[];
-  /** The backlog exceeds the scan limit: the counts cover the oldest 100,000 deliveries. */
+  /** Whether the scan limit was reached. If so, the counts cover only the oldest 100,000 deliveries. */
   readonly isCut: boolean;
-  /** The total number of open dead letters. */
+  /** The number of open dead letters per topic and consumer. */
   readonly letters: readonly {
     readonly topic: string | null;
     readonly sink: string;
@@ -49,9 +55,9 @@ export interface Backlog {
   }[];
   readonly scheduled: {
     readonly waiting: number;
-    /** How many are already due. If this stays above zero, no worker is running. */
+    /** How many scheduled events are already due. If this stays above zero, no worker is running. */
     readonly due: number;
-    /** The scan limit was reached: the counts cover the 100,000 events that are due first. */
+    /** Whether the scan limit was reached. If so, the counts cover only the 100,000 events that are due first. */
     readonly isCut: boolean;
     readonly nextDueAt: Date | null;
   };
@@ -63,7 +69,10 @@ interface MeasuredRow extends BacklogRow {
   readonly looked_at: number;
 }
 
-/** Never used at runtime, because an aggregate always returns a row. It only satisfies the result type. */
+/**
+ * A fallback that only satisfies the result type. It is never used at runtime, because an aggregate always returns a
+ * row.
+ */
 const NOTHING_SCHEDULED = {
   waiting: 0,
   due: 0,

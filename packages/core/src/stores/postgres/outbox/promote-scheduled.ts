@@ -10,20 +10,23 @@ const NEXT_DUE = `
   FROM sagascope.scheduled_event ORDER BY due_at, seq LIMIT 1`;
 
 /**
- * Allows one promoter at a time. A separate statement, so that the next statement's snapshot includes the previous
- * promoter's commit.
+ * Takes the lock that lets only one worker promote scheduled events at a time. This is a separate statement, so that
+ * the snapshot of `PROMOTE` includes the previous lock holder's commit.
  */
 const LEAD = "SELECT pg_try_advisory_xact_lock(727075, 1) AS leads";
 
-/** An insert cannot return columns of its source, so events are matched by position; `width_bucket` is a binary search. */
+/**
+ * The time for which the promoted event `e` was scheduled. An INSERT cannot return columns of its source rows, so new
+ * events are matched to their source rows by position, with `width_bucket` as a binary search.
+ */
 const SCHEDULED_FOR = `
   (SELECT array_agg(greatest(due_at, set_at) ORDER BY due_at, seq) FROM taken)
     [width_bucket(e.seq, (SELECT array_agg(seq ORDER BY seq) FROM arrived))]`;
 
 /**
- * Skips events that are locked for replacement or cancellation, along with later events of the same subject. Also skips
- * events replaced since the statement began, because an event scheduled just before that replacement is not in the
- * statement's snapshot.
+ * Publishes scheduled events that are due. Skips events that are locked for replacement or cancellation, along with
+ * later events of the same subject. Also skips events replaced since the statement began, because an event scheduled
+ * just before that replacement is not in the statement's snapshot.
  */
 const PROMOTE = `
   WITH due AS MATERIALIZED (
@@ -87,7 +90,10 @@ async function promote(tx: Sql, limit: number): Promise<Promoted | undefined> {
   return done;
 }
 
-/** Held events are due, but must not trigger an immediate retry. */
+/**
+ * Build the result of a promotion. Held events (due, but skipped because of a lock) must not make the caller retry
+ * immediately.
+ */
 function toPromotion(done: Promoted, limit: number, nextDueInMs: number | undefined): Promotion {
   const held = done.lookedAt - done.promoted;
   const isStuck = held > 0 && (done.promoted === 0 || done.lookedAt < limit);

@@ -8,8 +8,8 @@ import { type OutgoingEvent, storingEvents } from "./event-rows.ts";
 import { isKnownSubject } from "./known-subject.ts";
 
 /**
- * The server deduplicates identical notifications within a transaction. `pg_notify` returns void, which is not NULL, so
- * `count` includes it.
+ * Notifies workers, feeds and consoles. The server deduplicates identical notifications within a transaction.
+ * `pg_notify` returns void, which is not NULL, so `count` counts every call.
  */
 const WAKE = `
   SELECT count(pg_notify('${WORK_CHANNEL}', project))::int AS deliveries,
@@ -21,26 +21,28 @@ const publishStart = storingEvents(
   `${WAKE}, ${isKnownSubject("$14::text", "$15::text")} AS known FROM waiting`,
 );
 
-/** The rows that publishing wrote. An envelope without subscribers is an event without deliveries. */
+/** The number of rows that publishing wrote. An envelope without subscribers adds an event but no deliveries. */
 export interface PublishedCounts {
   readonly events: number;
   readonly deliveries: number;
 }
 
-/** What one caller publishes. */
+/** One caller's request to publish events. */
 export interface Publication {
   readonly sql: Sql;
   readonly direction: Direction;
   readonly events: readonly OutgoingEvent[];
-  /** The events as rows. */
+  /** `events`, encoded as statement rows. */
   readonly rows: readonly Row[];
-  /** An instance to look up in the same statement, whose snapshot does not include the events that it writes. */
+  /**
+   * An instance whose existence the same statement checks. The check does not see the events that the statement writes.
+   */
   readonly lookUp?: InstanceKey | undefined;
 }
 
 /** The result of a {@link Publication}. */
 export interface Published extends PublishedCounts {
-  /** Only with `lookUp`: whether the instance existed or its start was pending. */
+  /** Whether the instance existed or its start was pending. Set only if `lookUp` was given. */
   readonly wasKnown?: boolean;
 }
 
@@ -58,7 +60,7 @@ export async function publishAndWake({
       ? publish(rows, notification)
       : publishStart(rows, notification, lookUp.machineId, lookUp.subject);
   const [row] = await sql.query<{ deliveries: unknown; known?: string }>(operation, text, values);
-  // The application's connection may parse integers as something else.
+  // Convert the count, because the application's connection may have its own type parser for integers.
   const counts = { events: events.length, deliveries: Number(row?.deliveries ?? 0) };
   return lookUp === undefined ? counts : { wasKnown: row?.known === "true", ...counts };
 }

@@ -81,7 +81,7 @@ describe("publishEvents", () => {
     try {
       await client.query("BEGIN");
       await publishEvents(counted, { ...publication, envelopes: [envelope("order.place")] });
-      await client.query("SAVEPOINT ours"); // would fail outside a transaction
+      await client.query("SAVEPOINT ours"); // SAVEPOINT fails if the transaction has ended
       expect(sent).toEqual(["publish events"]);
       await client.query("ROLLBACK");
     } finally {
@@ -221,7 +221,7 @@ describe("a single publisher on a pool", () => {
     const heard: string[] = [];
     listener.on("notification", ({ payload }) => void heard.push(payload ?? ""));
     const publish = async (topic: string, type: string) => {
-      const counting = makeCountingPool(database.pool); // with a notifier that has sent nothing yet
+      const counting = makeCountingPool(database.pool); // a new pool, whose notifier has sent nothing yet
       await publishEvents(fromPg(counting.pool), {
         topic,
         direction: "published",
@@ -275,7 +275,7 @@ describe("a single publisher on a pool", () => {
     await expect(unknown).rejects.toMatchObject({ name: "StoreUnavailableError" });
   });
 
-  it("notifies after commit while another publisher notifies inline, because such commits are serialized", async () => {
+  it("sends its notification after the commit if another publisher is notifying inside a transaction, because commits that notify are serialized", async () => {
     const faulty = makeFaultyPools();
     const pool = faulty.wrap(database.pool);
     await Promise.all([

@@ -41,7 +41,7 @@ export async function insertEvents(
   return lookUpAndInsert(toSql(target), events, direction, undefined);
 }
 
-/** {@link insertEvents}, which also reports whether an instance was known before. */
+/** Like {@link insertEvents}, but also reports whether the instance `lookUp` was known before the insert. */
 export async function lookUpAndInsert(
   sql: Sql,
   events: readonly OutgoingEvent[],

@@ -10,8 +10,8 @@ import { areKnownSubjects, keyColumns } from "./known-subject.ts";
 import { type Publication, type Published, publishAndWake } from "./publish-and-wake.ts";
 
 /**
- * Reports the projects and feed topics for the caller to notify. An envelope's consumers depend only on its topic and
- * type.
+ * Returns the projects and feed topics for the caller to notify, and the number of deliveries per topic and type. One
+ * event of each is counted, because an envelope's consumers depend only on its topic and type.
  */
 const REPORT = `, takers AS (
     SELECT e.topic, e.type, (SELECT count(*) FROM waiting w WHERE w.event_seq = e.seq) AS n
@@ -35,7 +35,7 @@ interface GroupRow {
 
 /** Maximum number of envelopes from concurrent publishers in one transaction. */
 const GROUP_ENVELOPES_MAX = 256;
-/** Maximum number of such transactions in flight. */
+/** Maximum number of shared publish transactions in flight. */
 const GROUPS_MAX = 4;
 
 type Publisher = (publication: Publication) => Promise<Published>;
@@ -59,7 +59,10 @@ export function publishOnPool(
   return ofPool[direction](publication);
 }
 
-/** Under light load, the commit itself notifies listeners, which saves them a round trip of latency. */
+/**
+ * Publish a group of concurrent calls. Under light load the statement itself notifies listeners on commit, which saves
+ * them a round trip of latency.
+ */
 async function publishGroup(
   notifier: PoolNotifier,
   group: readonly Publication[],
@@ -70,7 +73,7 @@ async function publishGroup(
   return alone === undefined ? publishAndNotify(notifier, first, group) : [await alone];
 }
 
-/** Under heavy load, listeners are notified after the commit, once for many transactions. */
+/** The path for heavy load: listeners are notified after the commit, with one notification for many transactions. */
 async function publishAndNotify(
   { notify }: PoolNotifier,
   { sql, direction }: Publication,

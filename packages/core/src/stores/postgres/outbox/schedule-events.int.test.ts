@@ -66,7 +66,7 @@ describe("scheduled events in a caller's transaction", () => {
     expect(await published()).toEqual(["first"]);
   });
 
-  it("block only their own subject while it is open", async () => {
+  it("block only their own subject while the transaction is open", async () => {
     await set(of("held", "t"), of("behind", "u"), of("free", "v", 0, "o-2"));
     const client = await inTransaction();
     await cancelScheduled(fromPg(client), "reminders", ["t"]);
@@ -79,7 +79,7 @@ describe("scheduled events in a caller's transaction", () => {
     expect(await published()).toEqual(["free", "behind"]);
   });
 
-  it("are reported as held when they fill the scan limit, and skipped with a higher limit", async () => {
+  it("are reported as held when they fill the scan limit, and a higher limit reaches the events behind them", async () => {
     await set(of("held-1", "t"), of("held-2", "u"), of("free", "v", 0, "o-2"));
     const client = await inTransaction();
     await cancelScheduled(fromPg(client), "reminders", ["t", "u"]);

@@ -44,7 +44,7 @@ const SCHEDULE = `
 export interface Scheduled {
   /** Each event's key on its topic, in the order given. With duplicate keys, the last event wins. */
   readonly keys: readonly string[];
-  /** How many replaced a pending event with the same key. */
+  /** How many of the events replaced a pending event with the same key. */
   readonly replaced: number;
 }
 

@@ -26,9 +26,10 @@ const READ = `
   GROUP BY 1, 2, 3, 4 ORDER BY 2, 3, 4, 1`;
 
 /**
- * The backlog samples since a time, in total and for each of `pipes`. A bucket without a sample of `all` was not sampled.
+ * The backlog samples since a time, in total and for each of `pipes`. If a bucket has no row of kind `all`, no sample
+ * was taken during that bucket.
  *
- * @param span - `since` is a whole minute or hour (`grain`) in UTC; `bucketMs` a multiple of it
+ * @param span - `since` is a whole minute or hour (`grain`) in UTC; `bucketMs` is a multiple of the grain
  */
 export function readPipeTrend(
   sql: Sql,

@@ -90,7 +90,7 @@ describe("backlog samples", () => {
     expect(read.length).toBeLessThanOrEqual(2 * 43);
   });
 
-  it("expire after two days per minute, and after eight days per hour", async () => {
+  it("expire after two days for minute samples, and after eight days for hour samples", async () => {
     const sql = fromPg(database.pool);
     await database.pool.query(
       `INSERT INTO sagascope.pipe_sample (grain, at, kind, project, name, waiting, age_ms)

@@ -3,9 +3,9 @@ import { measureWaiting } from "../outbox/measure-backlog.ts";
 import type { Sql } from "../sql.ts";
 import { samplesOf } from "./samples-of.ts";
 
-/** The same retention as per-minute work counts. */
+/** How long minute samples are kept: the same as per-minute work counts. */
 const MINUTES_KEPT = "2 days";
-/** Charts go back one week, plus the current day. */
+/** How long hour samples are kept. The console's graphs show one week plus the current day. */
 const HOURS_KEPT = "8 days";
 
 const IS_RECORDED = `
@@ -39,8 +39,8 @@ const DELETE_EXPIRED = `
   SELECT count(*)::int AS count FROM gone`;
 
 /**
- * Record the backlog's size and age, unless this minute already has a sample. Any worker may call it at any time.
- * It scans the oldest 100,000 deliveries, like the queues and workers page.
+ * Record the backlog's size and age, unless this minute already has a sample. Any worker may call this at any time.
+ * Like the console's "Queues and workers" page, it scans only the oldest 100,000 deliveries.
  *
  * @throws {StoreUnavailableError} if the store cannot be reached
  */

@@ -8,7 +8,7 @@ export type PipeKind = "all" | "feed" | "relay" | "queue";
 export interface PipeSample {
   readonly kind: PipeKind;
   readonly project: string;
-  /** Empty for the total. */
+  /** The name of the feed, relay or machine; empty for the total. */
   readonly name: string;
   readonly waiting: number;
   /** When the oldest pending item arrived; null if there is none. */
@@ -38,7 +38,8 @@ export function samplesOf(
   for (const { project, name, behind, notNumbered, oldestAt } of feeds) {
     if (oldestAt === null) continue;
     const waiting = Number(behind) + Number(notNumbered);
-    // Each partition's lag includes other partitions' events, so a sum would double-count them.
+    // Take the maximum over a feed's partitions. Each partition's lag includes other partitions' events, so a sum would
+    // double-count them.
     add(`feed ${project} ${name}`, { kind: "feed", project, name, waiting, oldestAt }, Math.max);
   }
   return [...samples.values()];

@@ -7,7 +7,10 @@ import type { OutboxTable } from "./outbox-table.ts";
 
 /** Statements that claim messages in id order. */
 export interface ClaimInOrder {
-  /** Serializes claims, so that concurrent ones each find messages. Ordering does not depend on it. */
+  /**
+   * Takes a lock that serializes claims, so that each concurrent claim finds messages. Message order does not depend on
+   * this lock.
+   */
   readonly lock: Statement;
   /** Claim among the next `lookAhead` messages following `after`. */
   statement(request: ClaimRequest, token: string, view: ClaimView): Statement;
@@ -20,7 +23,7 @@ export interface ClaimInOrder {
 
 /** The range of keys that one `heads` claim scans. */
 export interface HeadsView {
-  /** Undefined to start at the first key. */
+  /** The key to start after; undefined to start at the first key. */
   readonly afterKey: string | undefined;
   readonly keysMax: number;
   readonly limit: number;
@@ -36,11 +39,13 @@ export interface ClaimView {
 }
 
 /**
- * The statement scans a bounded window of the table, regardless of the backlog. In strict order, a message is claimable
- * only if no earlier message of its key blocks it within the window, and none is pending before the window.
+ * Build the statements that claim messages in id order. Each scans a bounded window of the table, regardless of the
+ * backlog. In strict order, a message is claimable only if no earlier message of its key blocks it within the window,
+ * and none is pending before the window.
  *
  * `SKIP LOCKED` alone would split a key between two claims: one would lock the first messages, and the other would take
- * those that follow. So `kept` drops a message if an earlier one of its key was wanted but could not be locked.
+ * those that follow. So the `kept` CTE drops a message if an earlier message of its key was selected but could not be
+ * locked.
  */
 export function claimInOrder(outbox: OutboxTable): ClaimInOrder {
   const { table, columns: c, idType, name } = outbox;
@@ -61,9 +66,9 @@ export function claimInOrder(outbox: OutboxTable): ClaimInOrder {
       FROM ${table} o
       WHERE o.${c.status} = 'pending' AND ${where}
       ORDER BY ${order} LIMIT $2::int`;
-  // Uses a range instead of an equality on the topic. With an equality, the id index also yields the order, and the
-  // planner picks it when the statistics know only one topic. It would then scan all other topics' backlogs. Only the
-  // (topic, id) index can order a range.
+  // Filters the topic with a range instead of an equality, to force the (topic, id) index: only that index can order a
+  // range. With an equality, the id index also yields the order, and the planner picks it when the statistics know only
+  // one topic. The query would then scan all other topics' backlogs.
   const ofTopic = scanWindow(
     `(o.${c.topic}, o.${c.id}) > (t.topic, $1::${idType}) AND o.${c.topic} <= t.topic`,
     `o.${c.topic}, o.${c.id}`,
@@ -72,7 +77,8 @@ export function claimInOrder(outbox: OutboxTable): ClaimInOrder {
       SELECT p.id, p.key, p.hidden
       FROM unnest($8::text[]) AS t (topic) CROSS JOIN LATERAL (${ofTopic}) p
       ORDER BY p.id LIMIT $2::int`;
-  // A skip scan with one probe of the key index per key. The recursion stops when the outer LIMIT is met.
+  // Finds the first pending message of each key by a skip scan, with one probe of the key index per key. The recursion
+  // stops when the outer LIMIT is met.
   const firstOf = (where: string) => `
       SELECT o.${c.key} AS key, o.${c.id} AS id FROM ${table} o
       WHERE o.${c.status} = 'pending' AND o.${c.key} IS NOT NULL ${where} ORDER BY o.${c.key}, o.${c.id} LIMIT 1`;

@@ -24,7 +24,8 @@ beforeAll(async () => {
   database = await createTestDatabase();
   client = new pg.Client(database.url);
   await client.connect();
-  // Each test sets the statistics it needs, and autovacuum would replace them at random moments.
+  // Disable autovacuum: each test sets the planner statistics it needs, and autovacuum would replace them at random
+  // moments.
   await client.query("ALTER TABLE sagascope.outbox_message SET (autovacuum_enabled = off)");
 });
 afterAll(async () => {
@@ -78,7 +79,7 @@ describe("a claim", () => {
     ["strict", "of all"],
     ["loose", "of all"],
   ] as const)(
-    "of one topic does not read other topics' backlogs (%s order, statistics %s)",
+    "reads only the requested topic, not other topics' backlogs (%s order, statistics %s)",
     async (order, statistics) => {
       const { pool } = database;
       await pool.query(
@@ -136,7 +137,7 @@ describe("a claim", () => {
     expect(pagesOf(hop)).toBeLessThan(2_500); // fifty key probes, and fifty rows written
   });
 
-  it("reaches every key when there are more than one statement scans", async () => {
+  it("reaches every key when there are more keys than one statement scans", async () => {
     const { pool } = database;
     await holdBack(1_000);
     await pool.query(
@@ -158,7 +159,7 @@ describe("a claim", () => {
     expect(hopped.every((hops) => hops === 1)).toBe(true);
   });
 
-  it("reaches messages without a key, however many keys have claimable messages", async () => {
+  it("includes keyless messages even when many keys have claimable messages", async () => {
     const { pool } = database;
     await holdBack(20_000);
     const [last] = await publishMessages(fromPg(pool), table, [message("no key")]);
@@ -203,7 +204,7 @@ describe("a claim", () => {
     }
   });
 
-  it("with a partially set lease violates a check constraint [OBX-34]", async () => {
+  it("violates a check constraint if it sets only some of the lease columns [OBX-34]", async () => {
     await publishMessages(fromPg(database.pool), table, [message("x")]);
     const half = "UPDATE sagascope.outbox_message SET token = gen_random_uuid()";
     await expect(database.pool.query(half)).rejects.toThrow("check constraint");

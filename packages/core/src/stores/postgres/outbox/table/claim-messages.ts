@@ -8,7 +8,7 @@ import { FIND_BY_INDEX } from "./find-by-index.ts";
 import type { OutboxTable } from "./outbox-table.ts";
 import { runTogether } from "./run-together.ts";
 
-/** The first scan covers this multiple of the claim's limit. Later scans are wider if many messages were blocked. */
+/** The first scan covers the claim's limit times this factor. Later scans are wider if many messages were blocked. */
 const FIRST_SCAN_FACTOR = 2;
 const SCAN_GROWTH_FACTOR = 8;
 /** Maximum number of rows that one statement scans. */
@@ -18,7 +18,9 @@ const SCANS_MAX = 3;
 /** Maximum scans for a claim that has found nothing. Higher, because the caller has no other work. */
 const EMPTY_SCANS_MAX = 10;
 
-/** Keys whose first messages one statement reads. This touches about as many pages as the widest scan. */
+/**
+ * Maximum number of keys whose first message one statement reads. This touches about as many pages as the widest scan.
+ */
 const KEYS_MAX = 1_000;
 
 interface ScanJson {
@@ -36,7 +38,7 @@ type RowJson = Omit<ClaimedRow, "payload" | "createdAt" | "token"> & {
   readonly createdAtMs: number;
 };
 
-/** The claim function for one process and one table. */
+/** Create the function that claims messages from one table. It keeps its scan positions in this process's memory. */
 export function createClaims(
   sql: TransactionalSql,
   table: OutboxTable,
@@ -47,7 +49,7 @@ export function createClaims(
   /** Where to resume scanning after a claim found many blocked messages, per kind of request. */
   const resumeIds = new Map<string, string>();
 
-  /** Where `heads` claims resume. */
+  /** The key at which the next `heads` claim resumes, per kind of request. */
   const resumeKeys = new Map<string, string>();
 
   const scan = async (
@@ -61,9 +63,9 @@ export function createClaims(
   };
 
   /**
-   * If the first window holds only blocked messages of a few keys, other keys may be far beyond it. The key index
-   * reaches each with one probe. Claims one fewer than the limit so that window scans continue, because messages
-   * without a key are not in that index.
+   * Claim the first message of each key. If the first window holds only blocked messages of a few keys, other keys'
+   * messages may be far beyond it, and the key index reaches each with one probe. This claims one message fewer than
+   * the limit so that window scans continue, because keyless messages are not in that index.
    */
   const claimHeads = async (request: ClaimRequest, token: string, purpose: string) => {
     const afterKey = resumeKeys.get(purpose);
@@ -116,8 +118,9 @@ export function createClaims(
 }
 
 /**
- * A skip scan is not used with a topic filter, because a key's first message in those topics may follow any number of
- * others. Nor is it used when reclaiming own leases, because the following scans would claim the same messages again.
+ * Whether the request can use a skip scan of the key index. It cannot with a topic filter, because a key's first
+ * message in those topics may follow any number of messages in other topics. Nor can it when the worker reclaims its
+ * own leases, because the following window scans would claim the same messages again.
  */
 function canSkipScan({ order, topics, reclaimsOwn = false, limit }: ClaimRequest): boolean {
   return order === "strict" && topics === undefined && !reclaimsOwn && limit > 1;

@@ -1,8 +1,9 @@
 import type { Statement } from "../../statement.ts";
 
 /**
- * Runs before a claim, in its transaction. An outbox table is nearly empty most of the time and full when it matters,
- * and a plan made for one state is disastrous in the other. So plans are not cached, and sequential scans are disabled.
+ * Planner settings, applied before a claim in the same transaction. An outbox table is usually nearly empty but very
+ * large during a backlog, and a plan made for one size is disastrous for the other. So plans are not cached, and
+ * sequential scans are disabled.
  */
 export const FIND_BY_INDEX: Statement = {
   operation: "prepare to claim messages",

@@ -23,10 +23,13 @@ describe("SQL identifiers", () => {
     "x'",
     "ä".repeat(40),
     ...HOSTILE_TEXTS.filter((text) => /[^\p{L}\p{N}_$]/u.test(text)), // letters of any script are valid
-  ])("are otherwise rejected, naming the setting: %j [SEC-09]", (name) => {
-    expect(() => quoteIdentifier("table", name)).toThrow(InvalidConfigError);
-    expect(() => quoteIdentifier("table", name)).toThrow(/^table must be/);
-  });
+  ])(
+    "are rejected with an error that names the setting when they are not plain names: %j [SEC-09]",
+    (name) => {
+      expect(() => quoteIdentifier("table", name)).toThrow(InvalidConfigError);
+      expect(() => quoteIdentifier("table", name)).toThrow(/^table must be/);
+    },
+  );
 
   it("may have one schema qualifier, but no more [SEC-09]", () => {
     expect(quoteTable("table", "app.outbox")).toBe('"app"."outbox"');

@@ -2,7 +2,10 @@ import { InvalidConfigError } from "../../../../kernel/errors.ts";
 
 /** PostgreSQL truncates longer names, so two that differ only after this length would collide. */
 const IDENTIFIER_BYTES_MAX = 63;
-/** Allows capitals, which Prisma's table names use. Anything more unusual is a mistake or an injection attempt. */
+/**
+ * A plain identifier. Capitals are allowed because Prisma's table names use them. Any other character is a mistake or
+ * an injection attempt.
+ */
 const IDENTIFIER = /^[\p{L}_][\p{L}\p{N}_$]*$/u;
 
 /**

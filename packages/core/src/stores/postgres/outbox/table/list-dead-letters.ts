@@ -11,12 +11,15 @@ export interface OutboxLetterView {
   readonly key: string | null;
   readonly attempts: number;
   readonly deliveries: number;
-  /** Null without a separate dead-letter table, because the message table has no such column. */
+  /**
+   * Why the message was dead-lettered. Null without a separate dead-letter table, because the message table has no such
+   * column.
+   */
   readonly reason: string | null;
-  /** With secrets masked. */
+  /** The last error, with secrets masked. */
   readonly error: string | null;
   readonly createdAt: Date;
-  /** Null without a separate dead-letter table. */
+  /** When the message was dead-lettered. Null without a separate dead-letter table. */
   readonly diedAt: Date | null;
   readonly resolvedAt: Date | null;
 }

@@ -14,7 +14,7 @@ beforeAll(async () => {
 });
 afterAll(() => database.drop());
 
-it("purges any number of messages in batches, and skips those that must be kept", async () => {
+it("the outbox purge deletes any number of delivered messages in batches, and keeps pending ones", async () => {
   await database.pool.query(
     `INSERT INTO sagascope.outbox_message (topic, payload, headers, status, created_at)
      SELECT 'mail', '', '{}', CASE WHEN n % 3 = 0 THEN 'pending' ELSE 'delivered' END, clock_timestamp() - interval '1 day'

@@ -3,7 +3,7 @@ import type { OutboxTable } from "./outbox-table.ts";
 
 /**
  * Returns the pending count, the age of the oldest due message, and the dead-letter count. $1: topics or null. Each
- * part uses its own index.
+ * subquery uses its own index.
  */
 export function statsStatement({ table, deadLetterTable, columns: c }: OutboxTable): string {
   const asked = `($1::text[] IS NULL OR ${c.topic} = ANY ($1))`;

@@ -81,7 +81,7 @@ describe("a naive claim that relies on SKIP LOCKED to keep a key together", () =
     expect(idsOf(await behind)).toEqual([2]);
   });
 
-  it("differs from our claim, where a locked message blocks the rest of its key [ORD-08]", async () => {
+  it("differs from our claim, in which a locked message blocks the later messages of its key [ORD-08]", async () => {
     await add(["1", "2"], "k");
     await add(["3"]);
     const claim = claimInOrder(table);
@@ -129,13 +129,16 @@ describe("a visibility delay", () => {
     );
     return rows.map(({ id }) => id as number);
   };
-  /** Two writers. The first has a long-open transaction and writes last. */
+  /**
+   * Write from two transactions, and return the ids visible between their commits. The transaction that begins first
+   * writes last and commits first.
+   */
   const write = async (relation: string) => {
     await first.query("BEGIN");
     await first.query("SELECT now()"); // fixes `now()` for the transaction
     await second.query("BEGIN");
     await second.query(`INSERT INTO ${relation} (topic, key, payload) VALUES ('t', 'k', 'x')`);
-    // As text, because a Date would drop the microseconds.
+    // Read the time as text, because a Date would drop the microseconds.
     const { rows } = await database.pool.query("SELECT clock_timestamp()::text AS horizon");
     await first.query(`INSERT INTO ${relation} (topic, key, payload) VALUES ('t', 'k', 'y')`);
     await first.query("COMMIT");
@@ -144,14 +147,14 @@ describe("a visibility delay", () => {
     return visible;
   };
 
-  it("based on now() lets a key's later message overtake an uncommitted earlier one", async () => {
+  it("lets a key's later message overtake an uncommitted earlier one when it is measured from now()", async () => {
     await database.pool.query(
       `CREATE TABLE naive_outbox (id bigserial PRIMARY KEY, topic text, key text, payload bytea, created_at timestamptz DEFAULT now())`,
     );
-    expect(await write("naive_outbox")).toEqual([2]); // it has its transaction's timestamp, so it is old enough immediately
+    expect(await write("naive_outbox")).toEqual([2]); // message 2 has its transaction's start time, so it is old enough immediately
   });
 
-  it("based on the write time gives the earlier message time to commit [ORD-11] [LIM-22]", async () => {
+  it("gives the earlier message time to commit when it is measured from the time of the write [ORD-11] [LIM-22]", async () => {
     expect(await write("plain_outbox")).toEqual([]);
     const patient = claimOf("a", { visibilityDelayMs: 60_000 });
     expect(await storage().claim(patient)).toEqual([]);
@@ -160,11 +163,11 @@ describe("a visibility delay", () => {
   });
 });
 
-describe("a worker's name as a fencing token", () => {
+describe("fencing a claim", () => {
   const expire = () =>
     database.pool.query("UPDATE plain_outbox SET available_at = clock_timestamp()");
 
-  it("lets a worker's late acknowledgement complete a message that it is retrying", async () => {
+  it("with the worker's name as token, a late acknowledgement completes a message that the worker is retrying", async () => {
     await add(["x"]);
     const naiveAck = "UPDATE plain_outbox SET status = 'delivered' WHERE id = 1 AND owner = 'w'";
     await storage().claim(claimOf("w"));
@@ -173,7 +176,7 @@ describe("a worker's name as a fencing token", () => {
     expect((await database.pool.query(naiveAck)).rowCount).toBe(1); // the first attempt's late acknowledgement
   });
 
-  it("is not used: each claim has its own token [LEA-04] [LEA-08]", async () => {
+  it("with a new token per claim, a late acknowledgement completes nothing [LEA-04] [LEA-08]", async () => {
     await add(["x"]);
     const early = await storage().claim(claimOf("w"));
     await expire();

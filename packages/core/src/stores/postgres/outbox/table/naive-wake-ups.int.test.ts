@@ -43,7 +43,7 @@ async function listenOnly(seen: string[]): Promise<pg.Client> {
 /**
  * Terminate the listening sessions.
  *
- * @returns their number
+ * @returns the number terminated
  */
 async function terminateListeners(): Promise<number> {
   const { rowCount } = await database.pool.query(
@@ -67,7 +67,7 @@ describe("a notification", () => {
     const again = await listenOnly(naive);
     await flushNotifications(again);
     expect(naive).toEqual(["heard"]);
-    expect(await storage().stats()).toMatchObject({ pending: 2 }); // one is claimed
+    expect(await storage().stats()).toMatchObject({ pending: 2 }); // includes the claimed first message
     await again.end();
     await database.pool.query("TRUNCATE sagascope.outbox_message");
 

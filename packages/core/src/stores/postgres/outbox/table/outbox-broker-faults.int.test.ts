@@ -17,7 +17,10 @@ import {
 } from "../../../../testing/fixtures/test-outbox-broker.ts";
 import { outboxTableSql } from "./outbox-table-sql.ts";
 
-/** The worker's tests, which can start PostgreSQL, kill a dedicated server. */
+/**
+ * The reason for skipping the tests that kill the server. The tests in apps/worker cover that case, because they can
+ * start a dedicated PostgreSQL server.
+ */
 const SHARED = "the test server is shared";
 /** Users must set these to survive an unresponsive server, because `pg` waits forever by default. */
 const TIMEOUTS = { connectionTimeoutMillis: 2_000, query_timeout: 2_000 };

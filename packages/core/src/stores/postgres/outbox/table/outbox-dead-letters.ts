@@ -133,7 +133,8 @@ function failedMessageOf(row: Row, table: string): FailedMessage {
   const headers = textHeaders(rawHeaders);
   const [, name = "Error", text = error] = /^([\w.$]+): (.*)$/s.exec(error ?? "") ?? [];
   return {
-    // The marker differs after a put-back, which must not look like a redelivery.
+    // Include the marker header, which changes when a message is put back on its queue, so that a new failure is not
+    // mistaken for a redelivery.
     id: `${id} ${row.createdAt} ${headers[MARKER_HEADER]}`,
     origin: topic,
     error: text === null ? unrecordedError(table) : { name, message: text },

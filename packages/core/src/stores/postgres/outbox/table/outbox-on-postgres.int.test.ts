@@ -165,7 +165,7 @@ describe("timers", () => {
     expect(rows.map(({ payload }) => String(payload))).toEqual(["kept"]);
   });
 
-  it("take one statement for any number, and none for an empty list [OBX-30]", async () => {
+  it("are set in one statement regardless of their number, and an empty list sends no statement [OBX-30]", async () => {
     const { sql, take } = countingSql(fromPgPool(database.pool));
     expect(await setTimers(sql, table, [])).toEqual([]);
     expect(await cancelTimers(sql, table, "orders", [])).toEqual([]);
@@ -177,7 +177,7 @@ describe("timers", () => {
 });
 
 describe("statement counts", () => {
-  it("a relay uses two per batch to claim, in one round trip, and one to complete", async () => {
+  it("a relay claims each batch with two statements in one round trip, and completes it with one statement", async () => {
     await publishMessages(
       fromPg(database.pool),
       table,
@@ -193,7 +193,7 @@ describe("statement counts", () => {
     expect(take()).toEqual([claim, ["complete messages"], claim, ["complete messages"], claim]);
   });
 
-  it("a queue claims the same way, and batches its completions [DSP-40] [RLY-10]", async () => {
+  it("a queue claims like a relay, and batches its completions [DSP-40] [RLY-10]", async () => {
     await publishMessages(
       fromPg(database.pool),
       table,
@@ -208,7 +208,7 @@ describe("statement counts", () => {
     expect(roundTrips).toHaveLength(5);
   });
 
-  it("a failure takes two, however many messages of its key follow", async () => {
+  it("a failed message costs two statements, however many messages of its key follow", async () => {
     await publishMessages(
       fromPg(database.pool),
       table,

@@ -1,16 +1,18 @@
 import { quoteIdentifier } from "./identifiers.ts";
 import type { OutboxTable } from "./outbox-table.ts";
 
-/** Pending messages by id, for claims across all topics and for strict order. */
+/** Suffix of the index of pending messages by id, used for claims across all topics and for strict order. */
 const IN_ORDER = "_pending_idx";
-/** By key, for finding a key's earlier messages. */
+/** Suffix of the index by key, used to find a key's earlier messages. */
 const BY_KEY = "_pending_key_idx";
-/** By topic and id, for strict order on selected topics regardless of other topics' backlogs. */
+/**
+ * Suffix of the index by topic and id, used for strict order on selected topics regardless of other topics' backlogs.
+ */
 const TOPIC_IN_ORDER = "_pending_topic_idx";
-/** By topic and due time, for loose order on selected topics. */
+/** Suffix of the index by topic and due time, used for loose order on selected topics. */
 const BY_TOPIC = "_pending_due_idx";
 const DEAD = "_dead_idx";
-/** Makes timer names unique per topic. */
+/** Suffix of the index that makes timer names unique per topic. */
 const TIMERS = "_pending_timer_idx";
 
 const ID_COLUMNS = {

@@ -11,7 +11,7 @@ export interface OutboxColumns {
   readonly headers: string;
   /** `pending`, `delivered` or `dead`. */
   readonly status: string;
-  /** The earliest time it can be claimed: the end of a lease, backoff or delay. */
+  /** The earliest time at which the message can be claimed: the end of a lease, backoff or delay. */
   readonly availableAt: string;
   readonly token: string;
   readonly owner: string;
@@ -78,9 +78,9 @@ export interface OutboxTableOptions {
   readonly table: string;
   /** Column names that differ from those of `outboxTableSql`. */
   readonly columns?: Partial<OutboxColumns>;
-  /** Default `bigint`. */
+  /** The type of the id column. Default `bigint`. */
   readonly idType?: keyof typeof LOWEST_ID;
-  /** Default `bytea`. */
+  /** The type of the payload column. Default `bytea`. */
   readonly payloadType?: keyof typeof PAYLOADS;
   /** The dead-letter table, with the columns of `outboxTableSql`. By default dead letters stay in this table with status `dead`. */
   readonly deadLetterTable?: string;
@@ -94,7 +94,7 @@ export interface OutboxTableOptions {
 export interface OutboxTable {
   /** The unquoted name, as configured. */
   readonly name: string;
-  /** Quoted. */
+  /** The table name, quoted for use in SQL. */
   readonly table: string;
   readonly columns: OutboxColumns;
   readonly idType: keyof typeof LOWEST_ID;

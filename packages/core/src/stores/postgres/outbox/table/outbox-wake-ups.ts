@@ -5,11 +5,14 @@ import { listenOn } from "../../listen-on.ts";
 import type { OutboxTable } from "./outbox-table.ts";
 
 export interface OutboxWakeUpOptions {
-  /** For a dedicated connection, which must not go through a pooler in transaction mode. */
+  /** The URL for a dedicated LISTEN connection, which must not go through a pooler in transaction mode. */
   readonly connectionString: string;
   /** Notify for these topics only; all by default. */
   readonly topics?: readonly string[];
-  /** For a consumer that skips new messages: delay the wake-up until they are old enough, once for all that arrived meanwhile. */
+  /**
+   * Set this if the consumer has a visibility delay. The wake-up is then deferred by this time, and fires once for all
+   * messages that arrived meanwhile.
+   */
   readonly visibilityDelayMs?: number;
   readonly logger?: Logger;
   readonly reconnectMs?: number;

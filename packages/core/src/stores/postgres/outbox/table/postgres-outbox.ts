@@ -103,7 +103,7 @@ function columnsOf(receipts: readonly Receipt[]): readonly unknown[] {
   return [ids, ids, receipts.map(({ token }) => token)];
 }
 
-/** PostgreSQL text cannot contain NUL. */
+/** Replace NUL characters, which PostgreSQL text cannot contain. */
 function storable(text: string): string {
   return text.replaceAll("\0", "�");
 }

@@ -57,7 +57,10 @@ export function hasGeneratedIds({ idType }: OutboxTable): boolean {
   return idType === "uuid" || idType === "text";
 }
 
-/** A delayed message's creation time is its due time, so its age and age-based rules start then. */
+/**
+ * The INSERT statement. A delayed message gets its due time as its creation time, so its age, and rules based on age,
+ * count from then.
+ */
 function statementOf(outbox: OutboxTable): string {
   const { table, columns: c, idType, payload, notifyChannel } = outbox;
   const minted = hasGeneratedIds(outbox);

@@ -59,7 +59,7 @@ async function requireColumns(
   );
 }
 
-/** An `OutboxTable` stores its names quoted. */
+/** Remove the quotes from an identifier, because an `OutboxTable` stores its names quoted. */
 function unquoted(name: string): string {
   return name.startsWith('"') ? name.slice(1, -1).replaceAll('""', '"') : name;
 }

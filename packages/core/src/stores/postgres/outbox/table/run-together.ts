@@ -1,7 +1,7 @@
 import type { TransactionalSql } from "../../sql.ts";
 import type { Statement } from "../../statement.ts";
 
-/** A row as one JSON string. Bindings convert other types differently, but all return text unchanged. */
+/** A row as one JSON string. Database drivers convert other types differently, but all return text unchanged. */
 export type JsonRow = { readonly row: string | null };
 
 /**

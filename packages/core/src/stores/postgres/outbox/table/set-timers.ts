@@ -13,8 +13,9 @@ interface SetRow {
 /**
  * Write named, delayed messages in one statement, in the caller's transaction.
  *
- * A pending timer of the same name is replaced, or kept on request. One that is being handled is replaced too, so a
- * handler can set its own next run. The table needs a column and an index for the names: see `outboxTableSql`.
+ * A pending timer of the same name is replaced, unless `whereSet` is `keep`. A timer that is being handled is replaced
+ * too, so a handler can set its own next run. The table needs a column and an index for the names: see
+ * `outboxTableSql`.
  *
  * @param target - the caller's open transaction, or `fromPg(pool)` to write outside one
  * @returns the written timers, sorted by name; with `keep`, omits those whose name was already pending
@@ -70,7 +71,10 @@ export async function cancelTimers(
   return rows.map(({ timerId }) => timerId).sort();
 }
 
-/** A timer is replaced in place and its token cleared, so a consumer that holds it settles nothing. */
+/**
+ * The upsert statement. A timer is replaced in place and its token cleared, so a consumer that claimed the old timer
+ * cannot settle the new one.
+ */
 function statementOf(outbox: OutboxTable, { whereSet = "replace" }: TimerOptions): string {
   const { table, columns: c, idType, payload, notifyChannel } = outbox;
   const minted = hasGeneratedIds(outbox);

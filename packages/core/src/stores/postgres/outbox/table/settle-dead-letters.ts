@@ -48,7 +48,10 @@ export async function resolveDeadLetters(
   return (await sql.query("resolve dead letters", text, [ids])).length;
 }
 
-/** The message gets a new id, because its old one would sort before the messages written since. */
+/**
+ * The statement that requeues dead letters. Each message gets a new id, because its old id would sort before the
+ * messages written since.
+ */
 function requeueStatement(outbox: OutboxTable): string {
   const { table, deadLetterTable, columns: c, idType } = outbox;
   const [idColumn, idValue] = hasGeneratedIds(outbox)

@@ -10,11 +10,11 @@ const clearLease = ({ columns: c }: OutboxTable) => `${c.token} = NULL, ${c.owne
 /** Each statement returns one row per message that it changed. */
 export interface Settlements {
   readonly complete: string;
-  /** $4: delay in milliseconds. */
+  /** Releases messages without counting the delivery. $4: delay in milliseconds. */
   readonly handBack: string;
-  /** $4: delays, $5: errors, $6: whether each counts as an attempt. */
+  /** Schedules retries. $4: delays, $5: errors, $6: whether each counts as an attempt. */
   readonly retry: string;
-  /** $4: lease duration in milliseconds. Returns `id`. */
+  /** Extends leases and returns `id`. $4: lease duration in milliseconds. */
   readonly renew: string;
 }
 
@@ -28,8 +28,8 @@ export function settlementsOf(outbox: OutboxTable): Settlements {
         ? `DELETE FROM ${table} o USING ${RECEIPTS} WHERE ${held(outbox)} RETURNING 1 AS done`
         : `UPDATE ${table} o SET ${c.status} = 'delivered', ${c.settledAt} = clock_timestamp(), ${clearLease(outbox)}
            FROM ${RECEIPTS} WHERE ${held(outbox)} RETURNING 1 AS done`,
-    // With no delay, the message regains its original place. Otherwise a steady stream of newer messages would always
-    // come first.
+    // A message released with no delay regains its original place in the order. Otherwise a steady stream of newer
+    // messages would always come first.
     handBack: `
       UPDATE ${table} o
       SET ${c.availableAt} = CASE WHEN $4::float8 = 0 THEN least(o.${c.createdAt}, clock_timestamp())
