@@ -21,7 +21,7 @@ export interface GraphInvoke {
 
 /** A state in a `ChartGraph`. */
 export interface GraphState {
-  /** Dotted, without the machine id; empty for the root. */
+  /** The state's keys joined with dots, without the machine id; empty for the root. */
   readonly path: string;
   /** Last key of the path; the machine id for the root. */
   readonly name: string;
@@ -50,7 +50,7 @@ export interface GraphPublication {
 
 /** A transition in a `ChartGraph`. */
 export interface GraphTransition {
-  /** Stable within one chart: `<from>|<event>|<index>`. */
+  /** An id that is stable within one chart, in the form `<from>|<event>|<index>`. */
   readonly id: string;
   readonly from: string;
   /** Paths of the declared targets; empty for a targetless transition. */
@@ -120,7 +120,8 @@ function graphState(indexed: IndexedState, machineId: string): GraphState {
 }
 
 /**
- * Build the description of a transition that is shared by diagrams, reachability analysis, publications and the step.
+ * Build a transition's `GraphTransition`. Diagrams, reachability analysis, publications and the step function all use
+ * this one description.
  */
 export function graphTransition(
   chart: Chart,

@@ -26,7 +26,7 @@ describe("the browser entry point", () => {
     expect(packagesLoadedBy("../asyncapi/asyncapi-document.ts")).toEqual([]);
   });
 
-  it("is checked by a scan that detects such imports in other modules", () => {
+  it("import scan does find packages and Node built-ins in modules that are not browser-safe", () => {
     expect(packagesLoadedBy("./compile-chart.ts")).toContain("xstate");
     expect(packagesLoadedBy("./structure-hash.ts")).toContain("node:crypto");
   });

@@ -1,4 +1,5 @@
-// `@sagascope/core/internal/charts`: the browser-safe chart functions that the console and the CLI need. Not published.
+// `@sagascope/core/internal/charts`: the browser-safe chart functions that the console and the CLI need. This entry
+// point is not part of the npm package's public API.
 
 export { chartWarningsOf } from "./chart-warnings.ts";
 export {

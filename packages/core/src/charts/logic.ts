@@ -7,19 +7,25 @@ export interface ServiceCall {
   readonly machineId: string;
   /** Business key of the instance: `order-42`. */
   readonly subject: string;
-  /** `input` of the invoke in the chart; null when it has none, and for actions. */
+  /** The `input` of the chart's `invoke`; null if the invoke has no input, or if this call runs an action. */
   readonly input: JsonValue;
   /** The instance's context as committed by the step that scheduled this call. */
   readonly context: JsonObject;
-  /** The triggering event, under its name in the chart. */
+  /** The event that triggered the call. Its `type` is the name that the chart uses for the event. */
   readonly event: { readonly type: string; readonly payload?: JsonValue };
   /** `params` of the action in the chart. */
   readonly params?: JsonValue;
-  /** Stable across all attempts of one call; pass it to the downstream service. */
+  /**
+   * A key that stays the same across all attempts of one call. Pass it to the downstream service, so that it can
+   * deduplicate retries.
+   */
   readonly idempotencyKey: string;
-  /** Only for a saga's compensation: the `idempotencyKey` of the step's call. Absent for a `waitFor`, and for a step that ran before 0.3. */
+  /**
+   * Set only for a saga's compensation: the `idempotencyKey` of the step that is being compensated. Absent if that step
+   * is a `waitFor`, or ran before version 0.3.
+   */
   readonly stepIdempotencyKey?: string;
-  /** 1 on the first attempt. */
+  /** The attempt number, starting at 1. */
   readonly attempt: number;
   /** The last value that an earlier attempt passed to `saveProgress`. */
   readonly progress?: JsonValue;
@@ -33,17 +39,17 @@ export type Service = (call: ServiceCall) => Promise<JsonValue | void>;
 
 /** The data stored for an XState machine's call, in addition to its arguments. */
 export interface ActorCall {
-  /** A `message` is an event for the `receive` listeners of a callback. */
+  /** What the call runs. A `message` delivers an event to the `receive` listeners of a callback actor. */
   readonly kind: "promise" | "callback" | "action" | "message";
   /** Serial number and id of the actor; for an action, of the machine that ran it. */
   readonly serial: number;
   readonly id: string;
   readonly parent?: number;
-  /** Serial numbers by `systemId`. */
+  /** The serial numbers of the actors that have a `systemId`, keyed by that id. */
   readonly system?: Readonly<Record<string, number>>;
-  /** The ids of its parent and of the actors in `system`, by serial number. */
+  /** The ids of the actor's parent and of the actors in `system`, keyed by serial number. */
   readonly ids?: Readonly<Record<number, string>>;
-  /** Paths start at `input`, `params`, `context` or `event`. */
+  /** How to restore the call's non-JSON values. Each path starts at `input`, `params`, `context` or `event`. */
   readonly revive?: readonly Revival[];
   readonly hasNoInput?: true;
   /** Set if an ancestor machine has a transition for this actor's failure. */
@@ -59,9 +65,9 @@ export interface ActorCall {
  * with `output` or `error`. Untyped, since the shapes depend on the chart.
  */
 export interface LogicArgs {
-  // biome-ignore lint/suspicious/noExplicitAny: see above
+  // biome-ignore lint/suspicious/noExplicitAny: the shape of the context depends on the chart
   readonly context: any;
-  // biome-ignore lint/suspicious/noExplicitAny: see above
+  // biome-ignore lint/suspicious/noExplicitAny: the shape of the event depends on the chart
   readonly event: any;
 }
 
@@ -73,21 +79,21 @@ interface PureLogic<Result> {
 /** A synchronous, pure predicate. */
 export type Guard = PureLogic<boolean>["call"];
 
-/** Milliseconds, or a synchronous pure function that returns them. */
+/** A delay in milliseconds, or a synchronous, pure function that returns one. */
 export type Delay = number | PureLogic<number>["call"];
 
 /** How often a call is attempted before the chart receives its error, and the backoff between attempts. */
 export interface CallRetries {
   /** Total attempts, including the first. */
   readonly maxAttempts: number;
-  /** Milliseconds to wait after the failed attempt, which counts from 1. */
+  /** Milliseconds to wait after attempt number `attempt` has failed. Attempts are numbered from 1. */
   delayMs(
     attempt: number,
     circumstances?: { readonly previousMs?: number; readonly rng?: () => number },
   ): number;
 }
 
-/** A delay that repeats, such as a retry backoff, up to a bound. */
+/** The limits of a delay that repeats, such as a retry backoff. */
 export interface RepeatedWait {
   readonly timesMax: number;
   /** Upper bound on the sum of all repetitions. */
@@ -118,15 +124,15 @@ export interface MachineLogic {
   readonly actions?: Readonly<Record<string, unknown>>;
   readonly guards?: Readonly<Record<string, Guard>>;
   readonly delays?: Readonly<Record<string, Delay>>;
-  /** By `invoke.src`. */
+  /** Service implementations, keyed by `invoke.src`. */
   readonly services?: Readonly<Record<string, Service>>;
   /** Retry policies by `invoke.src`, applied by the engine. The machine's `services` setting takes precedence. */
   readonly retries?: Readonly<Record<string, CallRetries>>;
   /** Call timeouts in milliseconds by `invoke.src`. The machine's `services` setting takes precedence. */
   readonly timeouts?: Readonly<Record<string, number>>;
-  /** Set by `sagaBuilder`: the steps whose attempts each get a new idempotency key. */
+  /** Set by `sagaBuilder`: the saga steps that get a new idempotency key for each attempt. */
   readonly keyPerAttempt?: readonly string[];
-  /** Set by `sagaBuilder`: whether a step's last error pauses the saga instead of failing it. */
+  /** Set by `sagaBuilder`: whether the error of a step's last attempt pauses the saga instead of failing it. */
   readonly pauseOn?: (error: unknown) => boolean;
   /** Set by `sagaBuilder`: the calls that expand into one call per `forEach` item, by `invoke.src`. */
   readonly itemGroups?: Readonly<Record<string, ItemGroup>>;
@@ -134,7 +140,10 @@ export interface MachineLogic {
   readonly warnings?: readonly string[];
   /** Bounds of retry delays, by delay name. Needed to detect overdue instances. */
   readonly waits?: Readonly<Record<string, RepeatedWait>>;
-  /** The context of a new instance, in place of the chart's. Needed for an editor export whose context is `"{{code}}"`. */
+  /**
+   * The initial context of a new instance, which overrides the chart's `context`. Required for a Stately editor export
+   * whose context is `"{{code}}"`.
+   */
   readonly context?: JsonObject | (() => JsonObject);
   /** The event that `client.start` sends, with the input as its payload. Default: the input goes to `context.input`. */
   readonly startEvent?: string;

@@ -34,9 +34,9 @@ const MARK = Symbol("sagascope.mark");
 type Marker = (() => void) & { readonly [MARK]?: Mark };
 
 /**
- * A no-op inline action that is prepended to every entry, exit and transition, to trace what XState executes.
- * Inspection events would not do: they list all enabled transitions, including pre-empted ones, whereas markers run
- * only for those taken, in execution order.
+ * Create a marker: a no-op inline action that is prepended to every entry, exit and transition, to trace what XState
+ * executes. XState's inspection events are not enough, because they list all enabled transitions, including pre-empted
+ * ones. Markers run only for the transitions that are taken, in execution order.
  */
 export function createMarker(mark: Mark): () => void {
   return Object.assign(() => undefined, { [MARK]: Object.freeze(mark) });
@@ -47,7 +47,10 @@ export function markOf(exec: unknown): Mark | undefined {
   return typeof exec === "function" ? (exec as Marker)[MARK] : undefined;
 }
 
-/** Built once at compile time, and shared by every step that takes the transition. */
+/**
+ * Build the frozen `TakenTransition` for a transition. It is built once at compile time, and shared by every step that
+ * takes the transition.
+ */
 export function takenTransition(graph: GraphTransition): TakenTransition {
   const { id, event, from, to, guard, actions } = graph;
   return Object.freeze({ id, event, from, to, ...(guard === undefined ? {} : { guard }), actions });

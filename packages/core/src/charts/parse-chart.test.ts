@@ -159,7 +159,7 @@ describe("XState v4 syntax", () => {
     ]);
   });
 
-  it("reads after as a list, and the empty event as always", () => {
+  it("accepts 'after' written as a list, and treats the empty event name as 'always'", () => {
     const chart = parseChart(
       withA({
         after: [
@@ -177,7 +177,7 @@ describe("XState v4 syntax", () => {
     expect(chart.states?.a?.always).toEqual([{ target: ["b"] }]);
   });
 
-  it("gives an invoke without an id XState's default id", () => {
+  it("assigns XState's default id to an invoke that has no id", () => {
     const chart = parseChart(withA({ invoke: [{ src: "one" }, { src: "two" }] }));
 
     expect(chart.states?.a?.invoke?.map(({ id }) => id)).toEqual(["0.m.a", "1.m.a"]);
@@ -217,7 +217,7 @@ describe("malicious charts", () => {
     expect(() => parseChart(chart)).toThrow(InvalidChartError);
   });
 
-  it("shares no references with its input", () => {
+  it("are copied, so that changing the input later does not affect the parsed chart", () => {
     const context = { items: [1] };
     const chart = parseChart({ ...BASE, context });
 

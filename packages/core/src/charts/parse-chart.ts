@@ -19,7 +19,7 @@ const IGNORED_KEYS =
   "$schema predictableActionArguments preserveActionOrder strict types tsTypes schema schemas".split(
     " ",
   );
-/** How the Stately editor exports code in place of a value. */
+/** Matches the `{{…}}` string that the Stately editor exports when a value is code. */
 const EDITOR_CODE = /^\s*\{\{.*\}\}\s*$/s;
 const ROOT_KEYS = new Set([...STATE_KEYS, "version", "context", ...IGNORED_KEYS]);
 
@@ -58,7 +58,10 @@ function parseRoot(json: Record<string, unknown>, problems: ChartProblems): Char
   return compact({ id, version, context, ...body, ...meta });
 }
 
-/** A chart cannot run code, so editor code is kept in `meta.contextCode` and the logic must supply the context. */
+/**
+ * The context's source text, if the Stately editor exported it as code. A chart cannot run code, so the text is kept in
+ * `meta.contextCode`, and the machine's logic must supply the context.
+ */
 function contextCodeOf({ context }: Record<string, unknown>): string | undefined {
   return typeof context === "string" && EDITOR_CODE.test(context) ? context : undefined;
 }

@@ -12,10 +12,16 @@ export interface ParsedEvents {
   readonly invoke: readonly ChartInvoke[];
 }
 
-/** `done.invoke.x` and `error.platform.x` are XState v4's names for what v5 calls `xstate.done.actor.x` and so on. */
+/**
+ * Matches the event key of a service's result or error, in XState v4 form (`done.invoke.x`, `error.platform.x`) or v5
+ * form (`xstate.done.actor.x`, `xstate.error.actor.x`).
+ */
 const INVOKE_KEY =
   /^(?:(done\.invoke|xstate\.done\.actor)|error\.platform|xstate\.error\.actor)\.(.+)$/s;
-/** The result of a service that `spawnChild` started, which has no `invoke` to hold its transitions. */
+/**
+ * Matches the result event of a service that `spawnChild` started. Such keys are allowed in `on`, because the service
+ * has no `invoke` to hold its transitions.
+ */
 const SPAWNED_KEY = /^xstate\.(done|error)\.actor\../s;
 const STATE_DONE_KEY = /^(?:xstate\.)?done\.state\.(.+)$/s;
 
@@ -68,7 +74,10 @@ function addToInvoke(
   return true;
 }
 
-/** `*` and `a.b.*` are XState's wildcards; a star anywhere else would silently match nothing. */
+/**
+ * Report reserved event names and misplaced wildcards. XState's wildcards are `*` and `a.b.*`; a star anywhere else
+ * would silently match nothing.
+ */
 function checkEventKey(key: string, place: Place): void {
   const sample = key.endsWith(".*") ? `${key.slice(0, -1)}x` : key;
   if (key === "*") return;

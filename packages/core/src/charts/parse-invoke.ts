@@ -54,7 +54,7 @@ function parseInvoke(value: unknown, defaultId: string, place: Place): ChartInvo
   });
 }
 
-/** A service name; XState v4 also wrote `{"type": name}`. */
+/** Parse an invoke's `src`: a service name, or XState v4's `{"type": name}`. */
 function parseSource(value: unknown, place: Place): string | undefined {
   const isObject = isRecord(value);
   if (isObject) refuseUnknownKeys(value, new Set(["type"]), place);

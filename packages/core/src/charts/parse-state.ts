@@ -36,7 +36,7 @@ export function parseState(value: unknown, defaultId: string, place: Place): Cha
   return parseStateBody(value, defaultId, place);
 }
 
-/** The parts that the root shares with every other state. */
+/** Parse the fields that the root has in common with every other state. */
 export function parseStateBody(
   value: Record<string, unknown>,
   defaultId: string,
@@ -68,7 +68,10 @@ export function parseStateBody(
   });
 }
 
-/** XState builds default ids from the path of state keys, ignoring any custom ids of ancestors. */
+/**
+ * Parse child states. `idBase` is the prefix of their default ids, which XState builds from the path of state keys,
+ * ignoring any custom ids of ancestors.
+ */
 function parseStates(value: unknown, idBase: string, place: Place): Record<string, ChartState> {
   const states: Record<string, ChartState> = {};
   if (value === undefined || value === null) return states;

@@ -19,10 +19,10 @@ const TRANSITION_KEYS = new Set(
   "target guard cond actions reenter internal description meta".split(" "),
 );
 const REFERENCE_KEYS = new Set(["type", "params"]);
-/** Reserved for XState's built-ins, which a JSON chart cannot contain. */
+/** Matches the names reserved for XState's built-in actions and guards, which a JSON chart cannot contain. */
 const ENGINE_NAME = /^xstate\./;
 
-/** Transitions of one event: a target, an object, or a list of either. */
+/** Parse the transitions of one event: a target, an object, or a list of either. */
 export function parseTransitions(value: unknown, place: Place): ChartTransition[] {
   if (value === null) {
     place.problems.add(place.path, "must be a transition, got null");
@@ -60,7 +60,7 @@ export function parseTargets(value: unknown, place: Place): string[] {
   return toList(value).flatMap((one) => parseName(one, place) ?? []);
 }
 
-/** Actions as a name, an object or a list of either. */
+/** Parse actions, given as a name, an object or a list of either. */
 export function parseActions(value: unknown, place: Place): ChartAction[] {
   return toList(value).flatMap(
     (one, index) => parseReference(one, "action", placeAt(place, index)) ?? [],
@@ -95,7 +95,7 @@ function parseReference(value: unknown, kind: string, place: Place): ChartAction
   return source.params === undefined ? { type } : { type, params: copyJson(source.params) };
 }
 
-/** `internal: false` is how XState v4 spelled `reenter: true`. */
+/** Parse `reenter`. XState v4's `internal: false` is accepted as `reenter: true`. */
 function parseReenter(value: Record<string, unknown>, place: Place): true | undefined {
   for (const key of ["reenter", "internal"]) {
     const flag = value[key];

@@ -5,7 +5,10 @@ import { type ChartProblems, describeChartValue, joinPath } from "./chart-proble
 export interface Place {
   readonly path: string;
   readonly problems: ChartProblems;
-  /** In a chart derived by `fromXState`, event keys are taken literally, as XState 5 does, without v4 normalisation. */
+  /**
+   * Whether the chart was derived by `fromXState`. If so, event keys are taken literally, as in XState 5, without v4
+   * normalisation.
+   */
   readonly isDerived?: boolean;
 }
 
@@ -21,7 +24,10 @@ export function isRecord(value: unknown): value is Record<string, unknown> {
   return value !== null && typeof value === "object" && !Array.isArray(value);
 }
 
-/** XState accepts a single item for most lists. `null` and `undefined` give an empty list. */
+/**
+ * Wrap a single item in a list, because XState accepts one item in place of most lists. `null` and `undefined` give an
+ * empty list.
+ */
 export function toList(value: unknown): readonly unknown[] {
   if (value === undefined || value === null) return [];
   return Array.isArray(value) ? value : [value];

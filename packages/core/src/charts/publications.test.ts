@@ -15,11 +15,14 @@ interface GoldenChart {
 const CASES = [...readGolden<GoldenChart[]>("charts"), ...readGolden<GoldenChart[]>("sagas")];
 
 describe("publicationsOf", () => {
-  it.each(CASES)("lists what $name declares, in document order [OBX-07]", (golden) => {
-    expect(publicationsOf(parseChart(golden.chart))).toEqual(golden.publish_specs);
-  });
+  it.each(CASES)(
+    "lists the publications that chart $name declares, in document order [OBX-07]",
+    (golden) => {
+      expect(publicationsOf(parseChart(golden.chart))).toEqual(golden.publish_specs);
+    },
+  );
 
-  it("publishes states tagged 'publish' [OBX-08]", () => {
+  it("lists a publication for a state tagged 'publish' [OBX-08]", () => {
     const tagged = { id: "m", initial: "a", states: { a: { tags: PUBLISH_TAG } } };
 
     expect(PUBLISH_TAG).toBe("publish");
@@ -28,7 +31,7 @@ describe("publicationsOf", () => {
 });
 
 describe("consumedEventsOf", () => {
-  it.each(CASES)("lists what a caller may send to $name, sorted [API-02]", (golden) => {
+  it.each(CASES)("lists the event types that chart $name accepts, sorted [API-02]", (golden) => {
     expect(consumedEventsOf(parseChart(golden.chart))).toEqual(golden.consumed_events);
   });
 });

@@ -8,7 +8,7 @@ import { derivedFactsOf } from "./xstate/derived-facts.ts";
 export interface PublicationSpec {
   readonly type: string;
   readonly source: "transition" | "state";
-  /** Machine id and state path: `order.open`. */
+  /** The state that declares the publication, as machine id and state path: `order.open`. */
   readonly from: string;
   /** The triggering event's label; null for a publication on state entry. */
   readonly event: string | null;

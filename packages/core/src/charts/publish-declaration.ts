@@ -8,9 +8,9 @@ export const PUBLISH_TAG = "publish";
 /** A transition's parsed `meta.publish`, before `true` is resolved to an event type. */
 export type PublishDeclaration =
   | { readonly kind: "none" }
-  /** `true`: the type is derived from the transition's target. */
+  /** `meta.publish` is `true`: the event type is derived from the transition's target. */
   | { readonly kind: "derived" }
-  /** Without `fields` or `dataFrom`, the event has no data. */
+  /** The event type is given explicitly. Without `fields` or `dataFrom`, the event has no data. */
   | {
       readonly kind: "typed";
       readonly type: string;

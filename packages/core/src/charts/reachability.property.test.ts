@@ -29,7 +29,9 @@ interface Waiting {
   readonly timers: ReadonlyMap<string, string>;
 }
 
-/** Compile a chart with a pseudo-random guard, so that it can go either way, as reachability analysis assumes. */
+/**
+ * Compile a chart with a pseudo-random guard. Reachability analysis assumes that every guard can both pass and fail.
+ */
 function machineOf(chart: object, seed: number): CompiledMachine {
   let state = seed;
   const toss = () => {

@@ -3,7 +3,7 @@ import { readGolden } from "../testing/fixtures/golden.ts";
 import { parseChart } from "./parse-chart.ts";
 import { reachabilityOf } from "./reachability.ts";
 
-/** START, then reserve (compensated by releaseStock), then charge. */
+/** A saga that waits for START, then runs the steps reserve (compensated by releaseStock) and charge. */
 const saga = parseChart(
   readGolden<{ name: string; chart: unknown }[]>("sagas").find(
     ({ name }) => name === "doc_fulfil_start_event",
@@ -56,7 +56,7 @@ describe("reachabilityOf", () => {
     ]);
   });
 
-  it("lets a child's transition shadow its parent's, unless it is guarded", () => {
+  it("omits a parent's transition that a child's transition shadows, unless the child's is guarded", () => {
     const chart = (guard: string | undefined) =>
       parseChart({
         id: "m",
@@ -77,7 +77,7 @@ describe("reachabilityOf", () => {
     expect(targets("maybe")).toEqual([["p.d"], ["q"]]);
   });
 
-  it("offers a parallel state's onDone only after all its regions are final", () => {
+  it("lists a parallel state's onDone as a next transition only after all its regions are final", () => {
     const region = {
       initial: "busy",
       states: { busy: { on: { OK: "done" } }, done: { type: "final" } },
@@ -112,7 +112,7 @@ describe("reachabilityOf", () => {
     expect(possibleNext.map(({ to }) => to)).toEqual([["p.d"], ["q"]]);
   });
 
-  it("accounts for a transition within a parallel state re-entering the other regions", () => {
+  it("treats the other regions as re-entered when a transition re-enters one region of a parallel state", () => {
     const region = (on: object) => ({ initial: "x", states: { x: { on }, y: {} } });
     const chart = parseChart({
       id: "m",

@@ -21,9 +21,11 @@ export interface FailureRisk {
   readonly state: string;
   readonly invoke: string;
   readonly src: string;
-  /** Whether its state is active now. */
+  /** Whether the state that invokes the service is currently active. */
   readonly isActive: boolean;
-  /** Whether the chart handles a failure. If not, the triggering envelope is retried, then dead-lettered. */
+  /**
+   * Whether the chart handles the service's failure. If not, the triggering envelope is retried, then dead-lettered.
+   */
   readonly isHandled: boolean;
   readonly to: readonly string[];
 }
@@ -106,12 +108,18 @@ function untilUnguarded(
   });
 }
 
-/** Timers, services and done events are scoped to their state: parent and child may both have an `after.200`. */
+/**
+ * A key that identifies a transition's trigger. For timers, services and done events it includes the source state,
+ * because a parent and its child may each have their own `after.200`.
+ */
 function triggerOf({ kind, event, from }: GraphTransition): string {
   return kind === "event" || kind === "always" ? event : `${from}|${event}`;
 }
 
-/** A state's `onDone` requires the state to be complete. Other transitions only require it to be active. */
+/**
+ * Whether a transition of this kind can fire, given the states in `within`. `onDone` requires `state` to be complete;
+ * other transitions only require it to be active.
+ */
 function canTrigger(
   kind: TransitionKind,
   state: IndexedState,

@@ -6,7 +6,7 @@ import { indexStates } from "./state-index.ts";
 export interface RequestTypes {
   readonly service: string;
   readonly command: string;
-  /** Absent for a compensation that waits for no reply. */
+  /** The event type of a successful reply. Absent for a compensation that waits for no reply. */
   readonly success?: string;
   readonly failure?: string;
 }
@@ -17,7 +17,7 @@ export interface ChartRequest extends RequestTypes {
   readonly isCompensation: boolean;
   /** Path of the state that waits for the reply. */
   readonly waiting: string;
-  /** The context field that holds the command's data, and the name of the action that sets it. */
+  /** The context field that holds the command's data. The action that sets this field has the same name. */
   readonly dataField: string;
 }
 

@@ -17,7 +17,7 @@ const hashOf = (chart: unknown) => structureHashOf(parseChart(chart));
 
 describe("structureHashOf", () => {
   it.each(golden.cases)(
-    "stays the same after '$mutation': $equal_to_base [RPL-06]",
+    "returns the same hash after the change '$mutation': $equal_to_base [RPL-06]",
     ({ chart, equal_to_base }) => {
       expect(hashOf(chart) === hashOf(golden.base)).toBe(equal_to_base);
     },

@@ -4,13 +4,16 @@ import type { RepeatedWait } from "./logic.ts";
 
 /** Time limits that are defined outside the chart. */
 export interface TimeLimits {
-  /** The maximum repetitions and total duration of named delays. */
+  /** The maximum number of repetitions and the total duration of each named delay. */
   readonly waits: Readonly<Record<string, RepeatedWait>>;
   /** The maximum duration of a call, including retries and backoff; undefined if unknown. */
   callMs(invoke: GraphInvoke): number | undefined;
 }
 
-/** About 30 years. A larger budget is meaningless, and could exceed the store's timestamp range. */
+/**
+ * The largest time budget, about 30 years. A larger budget is meaningless, and could exceed the store's timestamp
+ * range.
+ */
 const BUDGET_MAX_MS = 1e12;
 const DELAY_PREFIX = "after.";
 
@@ -144,8 +147,8 @@ function isStable({ transitions }: WalkableChart, { path, kind }: GraphState): b
 }
 
 /**
- * The maximum time in a state, from its own and its ancestors' timers, or else from their calls. Undefined if any is
- * unbounded.
+ * The maximum time spent in a state, taken from the timers of the state and its ancestors, or from their service calls
+ * if they have no timers. Undefined if any of those is unbounded.
  */
 function longestMs(
   chart: WalkableChart,

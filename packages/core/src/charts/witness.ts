@@ -1,12 +1,14 @@
 /**
- * Observes the user logic that runs during an XState step; everything else follows from the chart. If a step calls only
- * `assigned`, then those assignments are all that a different context or payload could change. See
+ * Observes the user logic that runs during an XState step; the rest of the step is determined by the chart. If a step
+ * only ever calls `assigned`, a different context or payload could change the assigned values but nothing else. See
  * `instances/step-plan.ts`.
  */
 export interface Witness {
-  /** An `assign` is about to run, with this event and these static parameters. */
+  /** Called before an `assign` runs, with its event and static parameters. */
   assigned(action: Assign, params: unknown, event: { readonly type: string }): void;
-  /** Logic ran whose result may differ next time: a guard, a delay, `enqueueActions` and so on. */
+  /**
+   * Called when logic runs that may decide differently in another step: a guard, a delay, `enqueueActions` and so on.
+   */
   decided(): void;
 }
 

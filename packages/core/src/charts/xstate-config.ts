@@ -31,7 +31,9 @@ export function xstateConfig(
   };
 }
 
-/** Returns a fresh copy for each instance. The input is stored in `context.input` if the context has that field. */
+/**
+ * Build a new instance's context as a fresh copy. The input is stored in `context.input` if the context has that field.
+ */
 export function initialContext(
   chart: Chart,
   logic: MachineLogic,
@@ -143,8 +145,9 @@ function transitionConfig(
 }
 
 /**
- * Restrict `*` to external events. XState also matches it against internal ones, so a service's late result or failure
- * would trigger it. The exception is the result of a `spawnChild`, which has no `onDone`.
+ * Restrict `*` to external events. XState also matches `*` against internal events, so a service's late result or
+ * failure would trigger the transition. The result of a `spawnChild` is still let through, because a spawned actor has
+ * no `onDone`.
  */
 function externalEventGuard(index: StateIndex, guard: ChartGuard | undefined) {
   const invoked = new Set(

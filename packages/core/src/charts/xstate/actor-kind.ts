@@ -3,10 +3,15 @@ import type { AnyActorLogic } from "xstate";
 /** The event with which XState resolves a promise actor. */
 export const PROMISE_RESOLVE = "xstate.promise.resolve";
 
-/** The kind of creator function that produced some actor logic. */
+/**
+ * The kind of actor logic, according to the XState function that created it (`fromPromise`, `fromCallback` and so on).
+ */
 export type ActorKind = "machine" | "promise" | "callback" | "reducer" | "observable" | "custom";
 
-/** XState does not label its logic, so the kind is inferred from behaviour. The user's function is never called. */
+/**
+ * Infer the kind of actor logic from its behaviour, because XState does not label it. The user's function is never
+ * called.
+ */
 export function actorKindOf(logic: AnyActorLogic): ActorKind {
   if ("__xstatenode" in logic) return "machine";
   if (logic.start === undefined) return "reducer";
@@ -24,8 +29,9 @@ export function actorKindOf(logic: AnyActorLogic): ActorKind {
 }
 
 /**
- * Whether higher-order logic has replaced a method of a promise, callback or machine. XState's own methods are recognised by property
- * names and strings, which minifiers keep; those of a machine are bound.
+ * Whether a wrapper (higher-order logic) has replaced a method of a promise, callback or machine. XState's own promise
+ * and callback methods are recognised by property names and strings in their source, which minifiers keep. A machine's
+ * own methods are recognised by being bound functions.
  */
 export function isWrapped(logic: AnyActorLogic): boolean {
   const { start, transition, getInitialSnapshot } = logic;

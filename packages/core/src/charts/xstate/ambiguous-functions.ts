@@ -14,7 +14,10 @@ export function ambiguousFunctionsOf(
   return [...ambiguousActors(stored, tree, fingerprints), ...ambiguousActions(tree)];
 }
 
-/** An actor is identified if its hash or fingerprint is unchanged and unique. */
+/**
+ * The inline actors that cannot be matched to the stored chart. An actor is matched if its hash or fingerprint is
+ * unchanged and unique.
+ */
 function ambiguousActors(stored: Chart, tree: LoadedMachine, fingerprints: Fingerprints) {
   const { inlineSources: before = {}, actors: names = [] } = derivedFactsOf(stored) ?? {};
   const now = derivedFactsOf(tree.chart)?.inlineSources ?? {};
@@ -35,7 +38,10 @@ function ambiguousActors(stored: Chart, tree: LoadedMachine, fingerprints: Finge
   return new Set(unknown.map(({ run }) => run)).size > 1 ? unknown.map(({ name }) => name) : [];
 }
 
-/** A pending action is looked up by hash within its action list, so two functions with the same hash are ambiguous. */
+/**
+ * The inline actions that share a hash with a different function in the same action list. A pending action is looked up
+ * by hash within its list, so these cannot be told apart.
+ */
 function ambiguousActions(tree: LoadedMachine): readonly string[] {
   const actions = machinesOf(tree).flatMap((machine) => [...machine.actions]);
   return actions

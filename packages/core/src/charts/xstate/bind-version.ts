@@ -10,12 +10,12 @@ import { type LoadedMachine, machinesOf } from "./loaded-machine.ts";
 import { mapReferences } from "./map-references.ts";
 
 /**
- * Select the machine that runs a stored chart. Inline code is identified only by its position, so it may run only a
- * chart with the same version and shape. A chart that uses only named code is rebuilt, and runs on the current
- * implementations as a JSON chart does.
+ * Select the machine that runs a stored chart. Inline code is identified only by its position, so a machine with inline
+ * code may run only a chart with the same version and shape. A chart that uses only named code is rebuilt, and runs on
+ * the current implementations as a JSON chart does.
  *
  * @param isCompatible - whether the code is declared compatible with this chart's version
- * @throws {InvalidChartError} if this code could bind an instance of that chart to a different function
+ * @throws {InvalidChartError} if an instance of the stored chart could end up calling a different function than before
  */
 export function bindVersion(
   chart: Chart,
@@ -104,7 +104,10 @@ function outlinesOf(state: ChartState, path = ""): ReadonlyMap<string, string> {
   return new Map([[path, own], ...below]);
 }
 
-/** An instance may have spawned any actor of its version. */
+/**
+ * Throw if the current chart lacks an actor of the stored chart, because an instance of the stored chart may have
+ * spawned any of its actors.
+ */
 function refuseMissingActors(stored: Chart, current: Chart): void {
   const now = derivedFactsOf(current)?.actors ?? [];
   const missing = derivedFactsOf(stored)?.actors.find((name) => !now.includes(name));
@@ -112,8 +115,8 @@ function refuseMissingActors(stored: Chart, current: Chart): void {
 }
 
 /**
- * Reordering inline actors does not change the structure, but a pending call would run whichever function now has its
- * position.
+ * Throw if an inline actor has moved to another position. Reordering inline actors does not change the chart's
+ * structure, but a pending call would run whichever function now has its position.
  */
 function refuseMovedActors(stored: Chart, current: Chart): void {
   const before = derivedFactsOf(stored)?.inlineSources ?? {};

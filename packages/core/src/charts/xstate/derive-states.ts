@@ -60,7 +60,10 @@ export function deriveState(derivation: Derivation, node: AnyStateNode, place = 
   } as ChartState);
 }
 
-/** Default ids start with the machine's id, so they are made explicit when the chart's id differs. */
+/**
+ * The id to write in the chart for a state; undefined if the default id is correct. XState's default ids start with the
+ * machine's id, so they are written explicitly when the chart's id differs.
+ */
 function idOf({ chartId }: Derivation, node: AnyStateNode): string | undefined {
   const isDefault = node.id === [chartId, ...node.path].join(".");
   return node.parent === undefined || isDefault ? undefined : node.id;
@@ -80,7 +83,10 @@ function initialOf(code: CodeCollector, { node, place }: Site): ChartState["init
   return described.length === 0 ? target : { target, actions: described };
 }
 
-/** XState appends the actions that set and cancel `after` timers to the user's. */
+/**
+ * Describe a state's entry or exit actions. Only the user's actions, at the start of the node's list, are replaced:
+ * XState appends its own actions that set and cancel `after` timers.
+ */
 function stateActions(
   code: CodeCollector,
   { node, place }: Site,
@@ -188,7 +194,10 @@ function deriveGroup(
   });
 }
 
-/** `meta` is only descriptive, so non-JSON values are omitted from the chart. The machine keeps them. */
+/**
+ * Convert `meta` to JSON. `meta` is only descriptive, so non-JSON values are omitted from the chart; the machine object
+ * keeps them.
+ */
 function metaOf(meta: unknown): JsonObject | undefined {
   if (!isRecord(meta)) return undefined;
   const fields = Object.entries(meta).flatMap(([key, value]) => {

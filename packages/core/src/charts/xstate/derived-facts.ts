@@ -18,11 +18,14 @@ export interface DerivedFacts {
   readonly children: Readonly<Record<string, Chart>>;
   /** Only in the root machine: the names of all actor logic, since the chart does not show what `spawn` starts. */
   readonly actors: readonly string[];
-  /** Only in the root machine: the hash (see `identitiesOf`) of each inline promise and callback, by actor name, if there are several. */
+  /**
+   * Only in the root machine: the hash (see `identitiesOf`) of each inline promise and callback, by actor name. Empty
+   * if there are fewer than two such actors.
+   */
   readonly inlineSources: Readonly<Record<string, string>>;
 }
 
-/** Undefined for a chart that was written as JSON. */
+/** Read the `DerivedFacts` from a chart's `meta.xstate`. Undefined for a chart that was written as JSON. */
 export function derivedFactsOf(chart: Pick<Chart, "meta">): DerivedFacts | undefined {
   const facts = chart.meta?.xstate as Partial<DerivedFacts> | null | undefined;
   if (typeof facts?.hasInlineCode !== "boolean" || !Array.isArray(facts.emits)) return undefined;

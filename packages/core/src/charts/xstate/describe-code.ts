@@ -15,7 +15,7 @@ export interface CodeCollector {
   readonly problems: ChartProblems;
   readonly actions: Map<string, PlainAction>;
   readonly inline: Map<string, readonly InlineFunction[]>;
-  /** Logic given to `spawnChild` directly, by generated name. */
+  /** Actor logic that is passed to `spawnChild` directly rather than by name, keyed by its generated name. */
   readonly inlineActors: Map<string, AnyActorLogic>;
   readonly emits: DerivedEmit[];
   hasInlineCode: boolean;
@@ -23,7 +23,7 @@ export interface CodeCollector {
 
 /** The location of an action list in the chart. */
 export interface ActionSite extends Omit<DerivedEmit, "type"> {
-  /** For example `states.open.on.PAY[0].actions`. */
+  /** The list's path in the chart, for example `states.open.on.PAY[0].actions`. */
   readonly place: string;
 }
 
@@ -39,7 +39,10 @@ interface Builtin {
 }
 
 const ACTION_NAME = Symbol("sagascope.actionName");
-/** JavaScript names an anonymous function after the key that holds it. */
+/**
+ * Function names that mean the function is anonymous: JavaScript names an anonymous function after the key that holds
+ * it.
+ */
 const KEY_NAMES = new Set(["", "actions", "entry", "exit", "guard"]);
 
 /** The generated name of an inline side-effect action, if `exec` is one. */
@@ -50,7 +53,7 @@ export function inlineNameOf(exec: unknown): string | undefined {
 /**
  * Convert a list of actions to chart data, naming each inline function after its position.
  *
- * @returns the chart data, and the list to run instead of the user's
+ * @returns the chart data, and the actions that the machine must run in place of the original list
  */
 export function describeActions(
   code: CodeCollector,
@@ -113,7 +116,7 @@ export function describeValue(code: CodeCollector, value: unknown): JsonValue | 
   }
 }
 
-/** XState would fire a missing delay at once. */
+/** Report a named delay that has no implementation, because XState would fire its timer immediately. */
 export function checkDelay(code: CodeCollector, delay: unknown, place: string): void {
   if (typeof delay !== "string" || !Number.isNaN(Number(delay))) return;
   if (code.implementations.delays[delay] === undefined) {
@@ -153,7 +156,11 @@ function describeBuiltin(code: CodeCollector, action: Builtin, site: ActionSite)
   return `${kind}(${type})`;
 }
 
-/** The id is part of the generated name, because the structure hash ignores the order of entry and exit actions. */
+/**
+ * Record the inline actor of a `spawnChild`, or check that its named actor exists. The generated name includes the
+ * actor's id, because the structure hash ignores the order of entry and exit actions, so position alone is not
+ * reliable.
+ */
 function collectSpawn(code: CodeCollector, { src, id }: Builtin, place: string): void {
   const { actors } = code.implementations;
   if (typeof src === "string") {
@@ -183,8 +190,8 @@ function inlineGuardLabel(code: CodeCollector, guard: object, place: string): st
 }
 
 /**
- * Identifies the combinator by its truth table, because minifiers rename functions and the chart must not depend on the
- * build.
+ * Identify a guard combinator by its truth table. Its function name cannot be used, because minifiers rename functions
+ * and the chart must not depend on the build.
  */
 function combinatorOf(guard: object): "and" | "or" | "not" {
   const { check } = guard as { check(snapshot: object, args: object, params: object): boolean };
@@ -204,7 +211,7 @@ function referenceOf(code: CodeCollector, reference: unknown): ChartAction {
   return described === undefined ? { type } : { type, params: described };
 }
 
-/** @returns its label in the chart */
+/** Record an inline function at `place`, and return its label in the chart. */
 function collectInline(code: CodeCollector, run: { readonly name: string }, place: string): string {
   const label = KEY_NAMES.has(run.name) ? "inline" : run.name;
   code.inline.set(place, [...(code.inline.get(place) ?? []), { label, run }]);

@@ -4,11 +4,14 @@ import { createHash } from "node:crypto";
  * The features of a function's source that survive minification. All text is hashed, because a literal may be a secret.
  */
 export interface Fingerprint {
-  /** Its property names, literals and order comparisons, sorted. */
+  /** The function's property names, literals and order comparisons, hashed and sorted. */
   readonly words: readonly string[];
-  /** Its boolean operators. Absent if it branches, because minifiers rewrite branches with these. */
+  /**
+   * The function's boolean operators. Absent if the function has branches, because minifiers rewrite branches as
+   * boolean operators.
+   */
   readonly logic?: string;
-  /** Set if it calls a function by name, which a minifier may inline. */
+  /** Set if the function calls another function by name. A minifier may inline that call. */
   readonly calls?: true;
 }
 
@@ -24,7 +27,7 @@ const PRODUCT = new RegExp(`${NUMBER.source}(?:\\s*\\*\\s*${NUMBER.source})*`, "
 const BRANCH = /\b(?:if|switch|for|while|typeof|null|undefined)\b|\?/;
 const BEFORE_BLOCK = new Set([")", "=>", "else", "try", "catch", "finally", "do", ";", "{", "}"]);
 
-/** Reads the source text only: the function is not called. */
+/** Compute a function's fingerprint from its source text, without calling the function. */
 export function fingerprintOf(run: unknown): Fingerprint {
   const { code, strings } = splitSource(run);
   const properties = [...code.matchAll(/(?<!\.)\.\s*([A-Za-z_$][\w$]*)/g)].map(([, name]) => name);
@@ -49,8 +52,8 @@ export function keysFingerprintOf(run: unknown): Fingerprint {
 }
 
 /**
- * Returns `unsure` if one fingerprint's words are a superset of the other's, as after inlining or dead code
- * elimination.
+ * Compare two fingerprints. Returns `unsure` if one fingerprint's words are a superset of the other's, which can happen
+ * after inlining or dead code elimination.
  */
 export function compareFingerprints(
   one: Fingerprint,
@@ -66,8 +69,8 @@ export function compareFingerprints(
 }
 
 /**
- * Split source into code, with comments and strings removed and minifier idioms normalised, and the words of its
- * strings.
+ * Split a function's source into `code` (without comments and strings, and with minifier idioms normalised) and
+ * `strings` (the words in its string literals).
  */
 function splitSource(run: unknown): { readonly code: string; readonly strings: readonly string[] } {
   const strings: string[] = [];

@@ -23,8 +23,8 @@ export function identitiesOf(functions: readonly unknown[]): readonly string[] {
 }
 
 /**
- * Describe each value with just enough detail to distinguish it from the others, so that values that change per process
- * are rarely included.
+ * Describe each value in just enough detail to distinguish it from the other values. Minimal detail makes it unlikely
+ * that a description includes data that differs between processes.
  */
 function distinguish(values: readonly unknown[], depth: number): readonly string[] {
   if (new Set(values).size === 1) return values.map(() => "");
@@ -46,7 +46,10 @@ function distinguish(values: readonly unknown[], depth: number): readonly string
   return texts;
 }
 
-/** Captured functions sort first, since they are the same in every process. */
+/**
+ * The names of all fields or captured variables in `parts`. Those that hold functions sort first, because functions are
+ * the same in every process.
+ */
 function namesOf(parts: readonly ReadonlyMap<string, unknown>[]): readonly string[] {
   const names = [...new Set(parts.flatMap((part) => [...part.keys()]))].slice(0, PARTS_MAX);
   const rankOf = (name: string) =>
@@ -78,13 +81,13 @@ function partsOf(value: unknown): ReadonlyMap<string, unknown> {
 }
 
 interface Internals {
-  /** The innermost first. */
+  /** The function's scopes, innermost first. */
   readonly "[[Scopes]]"?: ArrayLike<{ readonly description: string; readonly object: object }>;
 }
 
 /**
- * JavaScript cannot read a closure, but an inspector session can. The session is in-thread and synchronous, and opens
- * no port.
+ * Read a function's internal properties, such as its captured scopes, through an inspector session, because JavaScript
+ * itself cannot read a closure. The session is in-thread and synchronous, and opens no port.
  */
 function internalsOf(run: unknown): Internals {
   const main = runInThisContext("globalThis") as typeof globalThis & Record<symbol, unknown>;

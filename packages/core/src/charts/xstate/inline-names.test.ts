@@ -39,7 +39,7 @@ const SOURCE = `({ createMachine, and, not, setup, fromPromise }) => {
 
 const build = (minify: boolean, source = SOURCE) => fromXState(evaluate(source, minify)(xstate));
 
-/** Releases before 0.3 stored no fingerprints. */
+/** Start an engine whose stored charts have no fingerprints, as releases before 0.3 left them. */
 async function storedByRelease() {
   const engine = await started(build(false));
   for (const { fingerprints: _none, ...row } of engine.database.charts.rows())
@@ -47,17 +47,14 @@ async function storedByRelease() {
   return engine;
 }
 
-describe("minifying", () => {
-  it.each([false, true])(
-    "and un-minifying keep instances running (initially minified: %s)",
-    async (minify) => {
-      const first = await started(build(minify));
-      expect(objections(build(!minify), first)).toEqual({});
-      const next = deploy(build(!minify), first);
-      expect(await sent(next, "SIGN", { signed: true })).toMatchObject({ value: "signed" });
-      expect(await next.inspect.effects()).toMatchObject(Array(4).fill({ status: "done" }));
-    },
-  );
+describe("deploying a build with different minification", () => {
+  it.each([false, true])("keeps instances running (first build minified: %s)", async (minify) => {
+    const first = await started(build(minify));
+    expect(objections(build(!minify), first)).toEqual({});
+    const next = deploy(build(!minify), first);
+    expect(await sent(next, "SIGN", { signed: true })).toMatchObject({ value: "signed" });
+    expect(await next.inspect.effects()).toMatchObject(Array(4).fill({ status: "done" }));
+  });
 
   it("continues instances stored without fingerprints, and warns that it could not compare the functions", async () => {
     const first = await storedByRelease();
@@ -69,7 +66,7 @@ describe("minifying", () => {
     expect(await sent(next, "SIGN", { signed: true })).toMatchObject({ value: "signed" });
   });
 
-  it("continues instances of a build that inlined a function, unless the function differs", async () => {
+  it("continues instances of a build whose minifier inlined a function, unless the function has changed", async () => {
     const inlined = (field: string) =>
       SOURCE.replace("PAY: { guard: isPaid", `PAY: { guard: ({ event }) => event.${field} >= 100`);
     expect(objections(build(false), await started(build(true, inlined("amount"))))).toEqual({});
@@ -78,7 +75,7 @@ describe("minifying", () => {
     );
   });
 
-  it("finds no new field in an unchanged context function", async () => {
+  it("does not report a new context field when the context function is unchanged", async () => {
     const source = `({ createMachine }) => createMachine({ id: "m", context: (args) => ({ order: args.input }) })`;
     expect(objections(build(false, source), await started(build(true, source)))).toEqual({});
   });
@@ -101,7 +98,7 @@ describe("minifying", () => {
     ["another condition", SOURCE.replace("event.signed", "event.signed || event.forced")],
     ["another guard in a child", SOURCE.replace("X: { guard: isPaid", "X: { guard: isLate")],
     ["another guard in and()", SOURCE.replace("not(isLate)", "not(isPaid)")],
-  ])("does not hide %s", async (_change, source) => {
+  ])("still detects %s", async (_change, source) => {
     expect(objections(build(true, source), await started(build(false)))).toEqual({
       problem: expect.stringMatching(/has been replaced by another|has moved to/),
     });
@@ -113,7 +110,7 @@ describe("minifying", () => {
     [false, SOURCE.replace("PAY: { guard: isPaid", "PAY: { guard: () => false")],
     [true, SOURCE.replace('"named"])', "isPaid])")],
   ])(
-    "does not hide a replaced guard in a chart stored without fingerprints (%#)",
+    "still detects a replaced guard in a chart stored without fingerprints (%#)",
     async (minify, source) => {
       expect(objections(build(minify, source), await storedByRelease())).toHaveProperty("problem");
     },
@@ -126,7 +123,7 @@ it.each([
   "({ context }) => context.at + 5 * 60 * 1000 < Date.now() /* it's late */ && context.max !== Infinity",
   "({ event }) => typeof event.id === 'undefined' || event.id === null || event.id === undefined",
   "({ event }) => !(event.kind === 'caf\\u00e9') && /^a\"[/]\\d+$/.test(event.code) && 0.5 < event.rate",
-  // biome-ignore lint/suspicious/noTemplateCurlyInString: it is source text
+  // biome-ignore lint/suspicious/noTemplateCurlyInString: the string is JavaScript source text that contains a template literal
   "async ({ context }) => { const url = `/orders/${context.id}\\n`; let a = 1, b = 2; await fetch(url, { method: 'POST', a, b, keepalive: true }); }",
   "({ context }) => { for (const item of context.items) { if (item.count <= 0) return true; } return false; }",
 ])("a function keeps its fingerprint when it is minified: %s", (source) => {

@@ -15,7 +15,7 @@ const SHORT_NAME = /^(?:bound )?[\w$]{1,3}$/;
 const SEPARATOR = /([(),] ?)/;
 const BUILTIN = /^(?:assign|raise|sendTo|enqueueActions|log|emit|cancel|spawnChild|stopChild)$/;
 
-/** An inline function that has a different name in a stored chart. */
+/** An inline function whose name in a stored chart differs from its name in this build. */
 interface Rename {
   readonly place: string;
   readonly from: string;
@@ -42,7 +42,7 @@ export function fingerprintsOf(tree: LoadedMachine): Fingerprints {
   return Object.fromEntries(entries);
 }
 
-/** Whether the function that computes one machine's context writes a key that it did not write before. */
+/** Whether the context function of `machine` writes a key that is missing from its stored fingerprint. */
 export function hasNewContextKey(
   tree: LoadedMachine,
   machine: string,
@@ -127,7 +127,10 @@ export function compareInlineCode(
   };
 }
 
-/** The order of entry and exit actions is not part of a chart's structure. */
+/**
+ * Whether two charts have the same action and guard labels when the order of entry and exit actions is ignored. That
+ * order is not part of a chart's structure.
+ */
 function isReordered(stored: Chart, current: Chart): boolean {
   const [before, after] = [stored, current].map((chart) =>
     [...labelsOf(chart)]
@@ -139,8 +142,8 @@ function isReordered(stored: Chart, current: Chart): boolean {
 }
 
 /**
- * Whether minification cannot explain a rename: a minifier renames a function consistently, and its old name
- * disappears.
+ * Whether a rename cannot be explained by minification. A minifier gives a function the same new name everywhere, and
+ * does not keep the old name.
  */
 function contradicts({ from, to }: Rename, all: readonly Rename[], labels: readonly string[]) {
   if (from === "inline") return !SHORT_NAME.test(to);
@@ -157,7 +160,7 @@ function movedActor(chart: Chart, stored: Fingerprints, now: Fingerprints): stri
   return undefined;
 }
 
-/** If the function now at `place` has moved there, its previous position. */
+/** The previous position of the function that is now at `place`; undefined if it has not moved. */
 function originOf(
   place: string,
   places: readonly string[],

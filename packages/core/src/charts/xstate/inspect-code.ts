@@ -9,7 +9,9 @@ export function testedClassesOf(machine: AnyStateMachine): readonly string[] {
   );
 }
 
-/** Whether a machine has a `raise` or `sendTo` with a delay. Those that `enqueueActions` creates are not found. */
+/**
+ * Whether a machine has a `raise` or `sendTo` with a delay. Actions created inside `enqueueActions` are not detected.
+ */
 export function hasDelayedAction(machine: AnyStateMachine): boolean {
   return functionsOf(machine).some((code) => "delay" in code && code.delay !== undefined);
 }
@@ -19,7 +21,7 @@ function functionsOf({ config, implementations }: AnyStateMachine): readonly obj
   const parts = new Set<unknown>([config, actions, guards, delays]);
   for (const part of parts) {
     if (Object(part) !== part || ArrayBuffer.isView(part)) continue;
-    // Built-in actions and guards hold the user's functions as properties.
+    // Search the properties too, because built-in actions and guards hold the user's functions as properties.
     for (const [key, { value }] of Object.entries(Object.getOwnPropertyDescriptors(part))) {
       if (!["src", "prototype", "meta", "schemas", "types"].includes(key)) parts.add(value);
     }

@@ -87,8 +87,8 @@ export function loadMachine(original: AnyStateMachine, options: LoadOptions): Lo
 }
 
 /**
- * A single inline actor cannot be swapped with another, so no hash is stored and the chart stays independent of its
- * source.
+ * Hash the inline actors, if there are at least two. A single inline actor cannot be swapped with another, so no hash
+ * is stored for it, and editing its source does not change the chart.
  */
 function inlineSourcesOf(actors: readonly ActorSource[]): Partial<DerivedFacts> {
   const inline = actors.filter(
@@ -125,7 +125,8 @@ function loadOne(
     inlineActors: new Map(),
     emits: [],
     inline: new Map(),
-    // The root's timer events contain the machine's original id, which the chart does not keep.
+    // Treat a renamed machine with root timers as having inline code: the event types of those timers contain the
+    // machine's original id, which the chart does not keep.
     hasInlineCode: original.id !== chartId && original.config.after !== undefined,
   };
   const derivation: Derivation = {
@@ -175,9 +176,9 @@ function loadOne(
 }
 
 /**
- * Delayed actions of XState 5.0 call an actor method that no longer exists. A machine does not expose its XState
- * version, but 5.1 was the first to bind `getPersistedSnapshot`. Release 0.2 accepted 5.0 machines without delayed
- * actions, so those only get a warning.
+ * Reject a machine created with XState 5.0 if it has delayed actions, because they call an actor method that no longer
+ * exists. Other 5.0 machines only get a warning, because Sagascope 0.2 accepted them. A machine does not expose its
+ * XState version, so the check relies on 5.1 being the first to bind `getPersistedSnapshot`.
  */
 function checkVersion(machine: AnyStateMachine, name: string, warn: Shared["warn"]): void {
   const { getPersistedSnapshot } = machine;
@@ -191,7 +192,10 @@ function checkVersion(machine: AnyStateMachine, name: string, warn: Shared["warn
   warn(problem);
 }
 
-/** A static context is copied for each instance, so that instances cannot mutate each other's. */
+/**
+ * Copy a machine, so that the user's object is never modified. The copy clones a static context for each instance, so
+ * that instances cannot mutate each other's context.
+ */
 function copyOf(
   original: AnyStateMachine,
   problems: ChartProblems,

@@ -9,20 +9,20 @@ export interface LoadedMachine {
   readonly name: string;
   /** The user's machine, unchanged. */
   readonly original: AnyStateMachine;
-  /** A copy with a marker on each state and transition. */
+  /** A copy of `original` with a marker action on each state and transition. */
   readonly machine: AnyStateMachine;
   readonly chart: Chart;
-  /** The actors that it can start, by the key under which XState resolves them. */
+  /** The actors that the machine can start, by the key under which XState resolves them. */
   readonly actors: ReadonlyMap<string, ActorSource>;
-  /** Its side-effect actions, by their name in `logic.actions`. */
+  /** The machine's side-effect actions, by their name in `logic.actions`. */
   readonly actions: ReadonlyMap<string, PlainAction>;
-  /** Its inline guards and side-effect actions, by chart path. */
+  /** The machine's inline guards and side-effect actions, by chart path. */
   readonly inline: ReadonlyMap<string, readonly InlineFunction[]>;
-  /** Its `after` timers, by XState event type. */
+  /** The machine's `after` timers, by XState event type. */
   readonly timers: ReadonlyMap<string, TimerDeclaration>;
-  /** Event keys under which it handles the failure of a child. */
+  /** The event keys of the machine's transitions that handle a child actor's failure. */
   readonly errorKeys: readonly string[];
-  /** Shared by the whole tree. */
+  /** The registry of known classes, shared by the root machine and all its descendants. */
   readonly classes: KnownClasses;
   /** Logs a difference from XState's behaviour that does not fail a step. Each distinct message is logged once. */
   readonly warn: (problem: string) => void;
@@ -30,11 +30,11 @@ export interface LoadedMachine {
 
 /** Actor logic that a machine can start. */
 export type ActorSource = {
-  /** The key under which XState resolves it. */
+  /** The key under which XState resolves the actor. */
   readonly key: string;
-  /** Its name in service calls, policies and the console. */
+  /** The actor's name in service calls, policies and the console. */
   readonly name: string;
-  /** Whether it is unnamed, and so is identifiable only within this version of the chart. */
+  /** Whether the actor is unnamed, and so can be identified only within this version of the chart. */
   readonly isInline: boolean;
   readonly logic: AnyActorLogic;
 } & (
@@ -42,7 +42,7 @@ export type ActorSource = {
   | { readonly kind: "promise" | "callback" | "reducer" }
 );
 
-/** A user's function that runs after the commit. */
+/** A side-effect action: a user's function that runs after the step has committed. */
 export interface PlainAction {
   readonly run: (args: object, params: unknown) => unknown;
   /** For an inline function: its hash from `identitiesOf`, and the functions of its action list by hash. */

@@ -13,10 +13,11 @@ export function nodesOf(node: AnyStateNode): readonly AnyStateNode[] {
 }
 
 /**
- * Put a marker first in each entry, exit and transition of a machine's copy, as `xstateConfig` does for JSON charts.
+ * Prepend a marker action to each entry, exit and transition of the copied machine, as `xstateConfig` does for JSON
+ * charts.
  *
- * @param name - empty for the root machine
- * @param transitions - by their id in `chartGraph`
+ * @param name - the machine's name in the tree; empty for the root machine
+ * @param transitions - the machine's transitions, keyed by their id in `chartGraph`
  */
 export function markMachine(
   name: string,
@@ -53,7 +54,7 @@ export function afterTimersOf(machine: AnyStateMachine): ReadonlyMap<string, Tim
   );
 }
 
-/** Prefix a child's transitions with its name, to distinguish them from the root chart's. */
+/** Prefix a child machine's transition with the child's name, to distinguish it from the root chart's transitions. */
 function inMachine(name: string, taken: TakenTransition): TakenTransition {
   if (name === "") return taken;
   const { id, from, to } = taken;
