@@ -1,5 +1,5 @@
-// Resolves `sagascope` and `@sagascope/core` to the engine that this CLI runs. With a second copy, `instanceof` checks
-// would fail, and the worker would count a broker outage against the message.
+// Resolves `sagascope` and `@sagascope/core` to the copy of the engine that this CLI runs. If a project loaded a second
+// copy, `instanceof` checks on errors would fail, and a broker outage would use up a message's attempts.
 import { existsSync, readFileSync } from "node:fs";
 
 const ROOT = new URL("../../../", import.meta.url);

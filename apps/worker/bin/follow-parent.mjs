@@ -2,13 +2,17 @@
 // child then stops as it would on SIGTERM.
 const STOP_MS = 10_000;
 
-// Programs that this one forks would inherit the option, and would then watch and unref the channel to this one.
+// Remove this file's --import option from `execArgv`. Otherwise processes that this one forks would inherit it, and
+// would watch and unref their own IPC channel.
 const option = process.execArgv.indexOf(import.meta.url);
 if (option > 0) process.execArgv.splice(option - 1, 2);
 
 const isWindows = process.platform === "win32";
 
-/** On Windows, `process.kill` would end the process without running its handlers. */
+/**
+ * Raise SIGTERM in this process. On Windows the event is emitted directly, because `process.kill` would end the process
+ * without running its handlers.
+ */
 function terminate() {
   if (!isWindows) process.kill(process.pid, "SIGTERM");
   else if (!process.emit("SIGTERM", "SIGTERM")) process.exit(1);

@@ -1,10 +1,11 @@
-// Loads our own TypeScript sources, in Node's module loader thread. tsx's `keepNames` sets a function's name every time
-// the function is created, which takes about 14% of the engine's CPU time, and our code never reads function names.
+// Loads our own TypeScript sources without tsx, in Node's module loader thread. tsx enables `keepNames`, which sets a
+// function's name every time the function is created. That takes about 14% of the engine's CPU time, and our code never
+// reads function names.
 import { createHash } from "node:crypto";
 import { mkdirSync, readFileSync, renameSync, writeFileSync } from "node:fs";
 import { fileURLToPath } from "node:url";
 
-/** Matches tsconfig.base.json. */
+/** The esbuild options, which match tsconfig.base.json. */
 const OPTIONS = { loader: "ts", format: "esm", target: "es2023", sourcemap: "inline" };
 /** Compiled sources by content hash. `npm ci` empties the cache, so a new esbuild version recompiles everything. */
 const CACHE = new URL("../../../node_modules/.cache/sagascope-sources/", import.meta.url);
@@ -16,7 +17,7 @@ export function initialize(given) {
 
 const isOwn = (url) => url.endsWith(".ts") && folders.some((folder) => url.startsWith(folder));
 
-/** Our relative imports name the exact file, so there is nothing to search for. */
+/** Resolve our own relative imports directly. They name the exact file, so no search for extensions is needed. */
 export function resolve(specifier, context, nextResolve) {
   if (specifier.startsWith(".") && isOwn(context.parentURL ?? "")) {
     const url = new URL(specifier, context.parentURL).href;
@@ -50,6 +51,6 @@ function store(file, code) {
     writeFileSync(`${file}.${process.pid}`, code);
     renameSync(`${file}.${process.pid}`, file); // atomic, so another process never reads a partial file
   } catch {
-    // A read-only checkout works without the cache.
+    // Ignore write errors: a read-only checkout works without the cache.
   }
 }

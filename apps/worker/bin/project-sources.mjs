@@ -9,15 +9,18 @@ import { findAliasedFile, findProjectConfig, warn } from "./project-tsconfig.mjs
 
 const require = createRequire(import.meta.url);
 const TYPESCRIPT_FILE = /\.([cm]?ts|tsx)$/;
-/** May also match inside a comment or a string, which only costs time. */
+/** Detects a decorator. A false match inside a comment or a string only costs compile time. */
 const DECORATOR = /(^|[\s(,;{}])@[\p{L}_$(]/u;
 const BLOCK_COMMENT = /^\s*\/\*.*?\*\//gms;
-/** Only classes and JSX depend on the options that tsx would take from the wrong file. */
+/**
+ * Detects a class. Only classes and JSX depend on the compiler options that tsx would take from the wrong
+ * tsconfig.json.
+ */
 const DEPENDS_ON_OPTIONS = /\bclass\b/;
 const DEFINES_FIELDS = /^es(202[2-9]|20[3-9]\d|next)$/i;
 const warned = new Set();
 
-/** The file that a tsconfig path names, for `import` and `require`. */
+/** Resolve a tsconfig `paths` or `baseUrl` alias to its file, for both `import` and `require`. */
 export function resolveAlias(specifier, importer) {
   return isBuiltin(specifier) || findEngineUrl(specifier)
     ? undefined
@@ -41,7 +44,10 @@ export function load(url, context, nextLoad) {
   return { format: "module", source, shortCircuit: true };
 }
 
-/** A file with its source and options; undefined if tsx compiles it correctly. */
+/**
+ * The path, source and compiler options of a file that this loader must compile; undefined if tsx compiles the file
+ * correctly.
+ */
 export function findUnit(file) {
   const config = TYPESCRIPT_FILE.test(file) ? findProjectConfig(file) : undefined;
   if (config === undefined) return undefined;
@@ -81,8 +87,8 @@ export function compile(unit, format) {
 }
 
 /**
- * TypeScript also emits the CommonJS output, because NestJS's `forwardRef` relies on how that output handles cyclic
- * imports.
+ * Compile with the TypeScript compiler, which emits decorator metadata. It also does the conversion to CommonJS,
+ * because NestJS's `forwardRef` relies on how TypeScript's output handles cyclic imports.
  */
 function transpile({ file, source, options, typescript: ts }, format) {
   const isJsx = file.endsWith(".tsx");
@@ -119,7 +125,10 @@ function transpile({ file, source, options, typescript: ts }, format) {
   return output.outputText.replace(/(?<=\/\/# sourceMappingURL=)[^\n]*\s*$/, inline);
 }
 
-/** The project's own compiler. Version 7 has no JavaScript API, but its predecessor can be installed beside it. */
+/**
+ * Find the project's own TypeScript compiler. Version 7 has no JavaScript API, so also try version 6, which can be
+ * installed beside it.
+ */
 function findTypeScript(file, config) {
   for (const from of [file, path.resolve("package.json")]) {
     for (const name of ["typescript", "@typescript/typescript6"]) {
@@ -127,7 +136,7 @@ function findTypeScript(file, config) {
         const typescript = createRequire(from)(name);
         if (typeof typescript.transpileModule === "function") return typescript;
       } catch {
-        // Not installed there.
+        // The package cannot be loaded from this location; try the next candidate.
       }
     }
   }

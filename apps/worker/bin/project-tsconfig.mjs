@@ -1,4 +1,5 @@
-// Finds the tsconfig.json that governs one of a project's files. tsx applies only the one of the current folder.
+// Finds the tsconfig.json that governs a project's file, because tsx applies only the tsconfig.json of the current
+// folder.
 import { statSync, writeSync } from "node:fs";
 import path from "node:path";
 import { createFilesMatcher, createPathsMatcher, findTsconfig, parseTsconfig } from "get-tsconfig";
@@ -11,9 +12,11 @@ const usedByTsx = path.resolve(
 );
 
 /**
- * The nearest tsconfig.json, or the project that it references and that includes the file. None for installed packages.
+ * The tsconfig for a file: the nearest tsconfig.json, or one of its project references if only that reference includes
+ * the file. Undefined for files in node_modules.
  *
- * @returns {{ file: string, options: object, isUsedByTsx: boolean, includes: Function, matchPaths: Function | null } | undefined}
+ * @returns {{ file: string, options: object, isUsedByTsx: boolean, includes: Function, matchPaths: Function | null } |
+ *   undefined}
  */
 export function findProjectConfig(file) {
   if (file.split(path.sep).includes("node_modules")) return undefined;
@@ -68,13 +71,16 @@ function parseConfig(file) {
       matchPaths: createPathsMatcher(result),
     };
   } catch (error) {
-    // A production image often lacks the development dependency that a tsconfig.json extends.
+    // Warn instead of failing, because a production image often lacks the development dependency that a tsconfig.json
+    // extends.
     warn(`ignoring '${file}': ${error.message}`);
     return undefined;
   }
 }
 
-/** Synchronous, because output from the module loader thread is lost if the process exits. */
+/**
+ * Print a warning synchronously, because buffered output from the module loader thread is lost if the process exits.
+ */
 export function warn(text) {
   writeSync(2, `sagascope: warning: ${text}\n`);
 }

@@ -21,7 +21,7 @@ if (node.localeCompare(since, "en", { numeric: true }) >= 0) {
   Module.register("./engine-aliases.mjs", import.meta.url);
 }
 
-// Node 20 has no public hook for `require`.
+// Patch the private CommonJS resolver, because Node 20 has no public hook for `require`.
 const resolveFilename = Module._resolveFilename;
 Module._resolveFilename = (specifier, parent, ...rest) => {
   const url = engine.findEngineUrl(specifier);
@@ -29,7 +29,7 @@ Module._resolveFilename = (specifier, parent, ...rest) => {
   const aliased = parent?.filename && project.resolveAlias(specifier, parent.filename);
   return resolveFilename.call(Module, aliased || specifier, parent, ...rest);
 };
-// Node loads a file with an unregistered extension, such as .cts, as .js.
+// Hooking .js also covers .cts, because Node loads a file with an unregistered extension as .js.
 for (const extension of [".js", ".ts", ".tsx"]) {
   const loadByTsx = Module._extensions[extension];
   Module._extensions[extension] = (module, file) => {

@@ -4,7 +4,7 @@ import { existsSync } from "node:fs";
 import { isCheckout } from "./engine-aliases.mjs";
 
 const COMPILED = new URL("../../../dist/apps/worker/src/cli/main.mjs", import.meta.url);
-const SIGNALS = ["SIGINT", "SIGTERM", "SIGHUP", "SIGBREAK"]; // the last is Ctrl-Break on Windows
+const SIGNALS = ["SIGINT", "SIGTERM", "SIGHUP", "SIGBREAK"]; // SIGBREAK is Ctrl-Break on Windows
 const FLUSH_AFTER_SIGNAL_MS = 1_000;
 
 if (isCheckout) await import("./typescript.mjs");
@@ -39,7 +39,8 @@ const code = await main({
   warn: (line) => process.stderr.write(`${line}\n`),
 });
 
-// Writes to a pipe are asynchronous, and exiting would discard output that has not been read yet.
+// Wait for the output to be flushed, unless a signal arrives. Writes to a pipe are asynchronous, and exiting would
+// discard output that has not been read yet.
 for (const signal of SIGNALS)
   process.on(signal, () => process.exit(code || Number(process.stdout.writableLength > 0)));
 if (stop.signal.aborted) setTimeout(() => process.exit(code), FLUSH_AFTER_SIGNAL_MS);

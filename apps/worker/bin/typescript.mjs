@@ -12,7 +12,7 @@ const folders = [
 register();
 registerHooks("./project-sources.mjs", import.meta.url);
 registerHooks("./engine-aliases.mjs", import.meta.url);
-// Registered after tsx, so that it runs before tsx's hooks.
+// Register our own loader after tsx, because hooks registered later run first.
 registerHooks("./own-sources.mjs", {
   parentURL: import.meta.url,
   data: folders.map(({ href }) => href),

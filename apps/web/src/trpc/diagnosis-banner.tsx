@@ -11,7 +11,10 @@ const RED = "border-red-line bg-red-tint";
 const AMBER = "border-amber-line bg-amber-tint";
 const PLAIN = "border-line bg-surface";
 
-/** Styles by urgency. There is no label, because the page shows the status above the banner. */
+/**
+ * The banner's style for each diagnosis status. The styles include no text label, because the page shows the status
+ * above the banner.
+ */
 const APPEARANCES = {
   blocked: { tone: "red", glyph: "alert", box: RED },
   retrying: { tone: "amber", glyph: "replay", box: AMBER },
@@ -21,13 +24,16 @@ const APPEARANCES = {
   finished: { tone: "plain", glyph: "st-visited", box: PLAIN },
 } as const satisfies Record<Diagnosis["status"], { tone: Tone; glyph: GlyphName; box: string }>;
 
-/** A failed saga has finished too, but must not look like a success. */
+/** The style for a failed saga. Its status is `finished`, but it must not look like a success. */
 const SAGA_FAILED = { tone: "amber", glyph: "st-failed", box: AMBER } as const;
 
-/** A diagnosis in full. A cause with a dead letter links to its dry run, another failure to its instance. */
+/**
+ * Shows a subject's full diagnosis. A cause that has a dead letter links to that dead letter's dry run; any other
+ * failure links to its instance.
+ */
 export function DiagnosisBanner(props: {
   readonly diagnosis: Diagnosis;
-  /** Set on an instance's page, so that the banner does not link to that same page. */
+  /** The machine whose instance page shows the banner, so that the banner does not link to that same page. */
   readonly machineId?: string;
   readonly action?: ReactNode;
 }) {

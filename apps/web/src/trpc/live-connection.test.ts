@@ -94,7 +94,7 @@ describe("createLiveConnection", () => {
     expect(last(streams)).toMatchObject({ lastEventId: "e.7", filter: { instances: ["a/2"] } });
   });
 
-  it("re-reads an instance once when the stream starts to cover it", () => {
+  it("notifies a watcher once when its instance is added to the stream's filter", () => {
     const { streams, connection } = fakeClient();
     connection.watch({ filter: { audit: true }, onChange: vi.fn() });
     settle();
@@ -127,12 +127,12 @@ describe("createLiveConnection", () => {
     connection.watch({ filter: { instances: ["a/1"] }, onChange: onInstance });
     settle();
     last(streams).say("e.3", {});
-    onInstance.mockClear(); // the resync of a new stream
+    onInstance.mockClear(); // ignore the call caused by the new stream's resync
     connection.pause();
     expect(connection.state()).toBe("paused");
     expect(connection.waiting()).toEqual([]);
     last(streams).say("e.4", { again: true });
-    expect(connection.waiting()).toEqual([]); // nothing is known to have changed
+    expect(connection.waiting()).toEqual([]); // `again` only asks for a refetch, so no change is listed
     last(streams).say("e.5", { audit: true });
     last(streams).say("e.6", { audit: true, instances: ["a/1"] });
     expect(connection.waiting()).toEqual(["instances", "audit"]);
@@ -181,7 +181,7 @@ describe("createLiveConnection", () => {
     expect(streams.filter(({ open }) => open)).toHaveLength(1);
   });
 
-  it("is stale while the stream is lost, and live once it reconnects", () => {
+  it("has the state stale while the stream is lost, and live once it reconnects", () => {
     const { streams, connection } = fakeClient();
     const onState = vi.fn();
     connection.onState(onState);

@@ -23,7 +23,7 @@ export interface LiveConnection {
   pause(): void;
   /** Deliver the buffered notifications, and stop buffering. */
   resume(): void;
-  /** Labels for the changes buffered since the pause. The array's identity is stable until they change. */
+  /** Labels for the changes buffered since the pause. The same array is returned until the labels change. */
   waiting(): readonly string[];
   setVisible(visible: boolean): void;
   state(): LiveState;
@@ -43,7 +43,7 @@ export function createLiveConnection(client: TRPCClient<AppRouter>): LiveConnect
   let held: LiveNotification | undefined; // notifications received while paused, merged
   let waiting: readonly string[] = NO_PENDING_CHANGES;
   let lastId: string | undefined;
-  let synced: readonly string[] = []; // the instances of the stream that `lastId` came from
+  let synced: readonly string[] = []; // the instances watched by the stream that delivered `lastId`
   let subscription: { filter: string; unsubscribe: () => void } | undefined;
   let timer: ReturnType<typeof setTimeout> | undefined;
   let hiddenTimer: ReturnType<typeof setTimeout> | undefined;
@@ -98,7 +98,8 @@ export function createLiveConnection(client: TRPCClient<AppRouter>): LiveConnect
       { filter, lastEventId: lastId },
       {
         onData: unlessClosed(({ id, data }) => {
-          // An instance that is new to the stream may have changed after it was read, but before `lastId`.
+          // Force a resync if the filter has a new instance: it may have changed after the page read it but before
+          // `lastId`, where this stream resumes.
           const isAnyNew = filter.instances?.some((name) => !synced.includes(name));
           synced = filter.instances ?? [];
           lastId = id;
@@ -118,7 +119,10 @@ export function createLiveConnection(client: TRPCClient<AppRouter>): LiveConnect
     };
   }
 
-  /** The server ended the stream deliberately, so the tRPC link does not reconnect by itself. */
+  /**
+   * Reopen the stream after a delay. The tRPC link does not reconnect by itself when the server ends a stream
+   * deliberately.
+   */
   function reopenLater(): void {
     subscription = undefined;
     setState("stale");

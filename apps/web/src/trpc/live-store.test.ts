@@ -36,7 +36,7 @@ describe("concerns", () => {
     expect(concerns(moved, { deadLetters: true })).toBe(false);
   });
 
-  it("matches an instance filter only for that instance or a resync", () => {
+  it("matches an instance filter only if that instance changed or the stream resyncs", () => {
     const page = { instances: ["a/1"] };
     const general = {
       ...notification,
@@ -49,13 +49,13 @@ describe("concerns", () => {
     expect(concerns({ ...notification, resync: true }, page)).toBe(true);
   });
 
-  it("matches every other filter when anything may have changed", () => {
+  it("matches a filter that names no instances when the `everything` flag is set", () => {
     expect(concerns({ ...notification, everything: true }, { audit: true })).toBe(true);
   });
 });
 
 describe("buffered changes", () => {
-  it("have readable labels, and none if nothing is known to have changed", () => {
+  it("have readable labels, except a notification that only asks for a refetch", () => {
     expect(changeLabels({ ...notification, again: true })).toEqual([]);
     expect(changeLabels({ ...notification, anyInstance: true, deadLetters: true })).toEqual([
       "instances",

@@ -22,8 +22,8 @@ export function unionOfFilters(filters: readonly LiveFilter[]): LiveFilter {
 }
 
 /**
- * Whether a notification matches a watcher's filter. The server checks named instances itself, so their watchers ignore
- * the catch-all flags.
+ * Whether a notification matches a watcher's filter. A filter that names instances ignores the catch-all flags
+ * `everything` and `again`, because the server checks named instances for changes itself.
  */
 export function concerns(notification: LiveNotification, filter: LiveFilter): boolean {
   if (filter.instances)

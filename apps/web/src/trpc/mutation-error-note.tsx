@@ -3,14 +3,14 @@ import { Note } from "@/ui/note.tsx";
 import { messageOf, wasAnswered } from "./query-view.tsx";
 
 /**
- * Reports a failed mutation. If the server refused it, it had no effect. If no response arrived it may have succeeded,
- * and a blind retry could repeat it.
+ * Reports a failed mutation. A mutation that the server refused had no effect. One that got no response may have
+ * succeeded, so the note warns the user to check before retrying.
  */
 export function MutationErrorNote(props: {
   readonly error: unknown;
-  /** The title if the server refused, such as "The job was not started." */
+  /** The title shown if the server refused the mutation, such as "The job was not started." */
   readonly title: string;
-  /** Added if the server refused, such as "Nothing was changed." */
+  /** A sentence appended if the server refused the mutation, such as "Nothing was changed." */
   readonly consequence?: string;
   readonly className?: string;
 }) {

@@ -4,7 +4,10 @@ import { TRPCClientError } from "@trpc/client";
 const STALE_MS = 30_000; // live notifications refetch changed data, so cached data can stay fresh this long
 const RETRIES_MAX = 2;
 
-/** Errors that a retry cannot fix are shown at once. */
+/**
+ * Create the query client. It retries only network and server errors; other errors are shown at once, because a retry
+ * cannot fix them.
+ */
 export function createQueryClient(): QueryClient {
   const client: QueryClient = new QueryClient({
     queryCache: new QueryCache({
@@ -16,8 +19,8 @@ export function createQueryClient(): QueryClient {
     }),
     mutationCache: new MutationCache({ onError: (error) => refetchRoleIfForbidden(client, error) }),
     defaultOptions: {
-      // A console on an internal network is reachable while the browser reports being offline. Also, a mutation must
-      // fail at once instead of being queued and run whenever the connection returns.
+      // Send requests even if the browser reports being offline: a console on an internal network is still reachable
+      // then. Also, a mutation must fail at once instead of being queued and run whenever the connection returns.
       mutations: { networkMode: "always" },
       queries: {
         networkMode: "always",
@@ -33,7 +36,10 @@ export function createQueryClient(): QueryClient {
 /** tRPC's query key for `session.me`. */
 const SESSION_QUERY_KEY = [["session", "me"]] as const;
 
-/** A 403 may mean that the user's role changed. Refetch it, so that the page offers only permitted actions. */
+/**
+ * Refetch the session after a 403, because the user's role may have changed and the page should offer only permitted
+ * actions.
+ */
 function refetchRoleIfForbidden(client: QueryClient, error: unknown): void {
   if (httpStatusOf(error) === 403) void client.invalidateQueries({ queryKey: SESSION_QUERY_KEY });
 }

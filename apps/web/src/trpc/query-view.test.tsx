@@ -55,7 +55,7 @@ describe("QueryView", () => {
     expect(screen.getByText("Loading names")).toBeDefined();
   });
 
-  it("keeps the previous data while loading if grows is set", async () => {
+  it("keeps the previous data while loading if the `grows` prop is set", async () => {
     renderWithMockServer(
       <Names grows />,
       answers(() => NEVER_RESPONDS),

@@ -14,11 +14,14 @@ interface QueryViewProps<Data> {
   readonly query: UseQueryResult<Data, unknown>;
   /** A noun phrase for the data: "dead letters", "the instance". */
   readonly what: string;
-  /** Shown on error, to say what may exist regardless: "There may be dead letters." */
+  /** A sentence shown with a load error, to warn that data may still exist: "There may be dead letters." */
   readonly consequence: string;
   readonly rows?: number;
   readonly className?: string;
-  /** The previous query's data is a subset of the new query's, so it stays visible for as long as loading takes. */
+  /**
+   * Whether the previous query's data is a subset of the new query's. If so, it stays visible for as long as loading
+   * takes.
+   */
   readonly grows?: boolean;
   readonly children: (data: Data) => ReactNode;
 }

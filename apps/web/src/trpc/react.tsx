@@ -23,10 +23,10 @@ export type RouterInputs = inferRouterInputs<AppRouter>;
 export type RouterOutputs = inferRouterOutputs<AppRouter>;
 
 const URL_LENGTH_MAX = 4_000; // longer batches are split: some proxies reject URLs of 8,000 characters or more
-const BATCH_MAX = 50; // the server's limit
+const BATCH_MAX = 50; // the most calls that the server accepts in one batch
 const ENDPOINT = "/api/trpc";
 
-/** Exempts a slow query from batching, so that it does not delay the others. */
+/** Request options that exempt a slow query from batching, so that it does not delay other queries. */
 export const UNBATCHED = { context: { alone: true } } as const;
 
 /** Provides queries, mutations and live updates. */

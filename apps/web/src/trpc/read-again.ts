@@ -6,8 +6,9 @@ import {
 } from "@tanstack/react-query";
 
 /**
- * Refetch a query whose data changed. A fetch in flight may predate the change, so another follows it. It is not
- * cancelled: if changes arrived faster than the server responds, no fetch would ever finish.
+ * Refetch a query whose data changed. A fetch already in flight may predate the change, so wait for it and then fetch
+ * again. That fetch is not cancelled, because no fetch would ever finish if changes arrived faster than the server
+ * responds.
  */
 export async function readAgain(queryClient: QueryClient, queryKey: QueryKey): Promise<void> {
   await readAllAgain(queryClient, { queryKey, exact: true });

@@ -1,7 +1,10 @@
 import { useQuery } from "@tanstack/react-query";
 import { useTRPC } from "./react.tsx";
 
-/** Chooses which of a failed saga's steps without a compensation a restart may repeat. Empty if it has none. */
+/**
+ * Checkboxes for restarting a failed saga: the user chooses which steps that have no compensation may run a second
+ * time. Renders nothing if there are no such steps.
+ */
 export function RepeatSteps(props: {
   readonly machineId: string;
   readonly subject: string;

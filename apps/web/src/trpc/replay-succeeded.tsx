@@ -17,7 +17,7 @@ interface Props {
   readonly className?: string;
 }
 
-/** Offers to replay only the dead letters that a finished bulk dry run predicts to succeed, if those are not all of them. */
+/** After a bulk dry run that predicts success for only some of its dead letters, offers to replay just those. */
 export function ReplaySucceeded({ job, className }: Props) {
   if (job.kind !== "replay" || !job.dryRun || job.state !== "done") return null;
   const { processed = 0, duplicate = 0 } = job.outcomes;

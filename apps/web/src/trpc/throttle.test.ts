@@ -14,7 +14,7 @@ describe("createThrottle", () => {
     expect(ran).toEqual([1, 3]);
   });
 
-  it("keeps the interval between the last run and the next", () => {
+  it("waits a full interval after a delayed call before running the next call", () => {
     const throttle = createThrottle(250);
     const ran: number[] = [];
     throttle.call(() => ran.push(1));

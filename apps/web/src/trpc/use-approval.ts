@@ -6,13 +6,19 @@ import { useTRPC } from "./react.tsx";
 
 /** Overrides for a form that starts a real bulk job or an erasure, when a second person must approve it. */
 export interface ApprovalForm {
-  /** Replaces the label of its button. */
+  /** The label for the form's submit button if approval is required; otherwise undefined. */
   readonly label: string | undefined;
-  /** Added to its input, so that a button that says "Request approval" never starts anything. */
+  /**
+   * Fields to add to the mutation's input, so that a button labelled "Request approval" only stores a request and never
+   * starts the operation.
+   */
   readonly input: { readonly requestOnly?: true };
-  /** Opens the list of requests once the request is stored. */
+  /**
+   * The mutation's error handler. The server reports a stored approval request as an error, and this handler then opens
+   * the list of requests.
+   */
   readonly onError: (error: unknown) => void;
-  /** A stored request is not a failure. */
+  /** Returns the error to display: null if the error only reports that an approval request was stored. */
   readonly failureOf: <Failure>(error: Failure | null) => Failure | null;
 }
 

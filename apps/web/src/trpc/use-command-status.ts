@@ -11,10 +11,10 @@ export function hasEnded({ status }: Pick<Command, "status">): boolean {
 }
 
 /**
- * The latest state of a command: the first response, then live updates until it ends.
+ * The latest state of an operator command: first the mutation's response, then live updates until the command ends.
  *
- * @param queryOf - the query for the command with an id
- * @param changed - the queries to refetch once it has ended
+ * @param queryOf - returns the query options that fetch a command by id
+ * @param changed - the queries to refetch once the command has ended
  */
 export function useCommandStatus<Answer extends Command, Failure, Key extends QueryKey>(
   answer: NoInfer<Answer> | undefined,

@@ -2,13 +2,20 @@ import type { LiveFilter } from "@/server/live/live-filter.ts";
 import { useTRPC } from "./react.tsx";
 import { useLiveQuery } from "./use-live-query.ts";
 
-/** A producer's instance may start at any time and under any name, so every instance is watched. */
+/**
+ * The changes that trigger a refetch of a subject. All instances are watched, because the instance of a producer may
+ * start at any time and under any name.
+ */
 export const SUBJECT_CHANGES: LiveFilter = { anyInstance: true, deadLetters: true, workers: true };
 
 /** Limits how often a subject is refetched. */
 export const SUBJECT_PACE = { intervalMs: 1_000 } as const;
 
-/** A subject's diagnosis, live. @param machineId - the machine whose instance page shows it */
+/**
+ * A subject's diagnosis, with live updates.
+ *
+ * @param machineId - on an instance page, the instance's machine
+ */
 export function useDiagnosis(subject: string, machineId?: string) {
   const trpc = useTRPC();
   return useLiveQuery(

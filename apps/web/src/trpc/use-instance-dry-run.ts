@@ -3,7 +3,10 @@ import { useRouter } from "next/navigation";
 import { paths } from "@/lib/paths.ts";
 import { useTRPC } from "./react.tsx";
 
-/** Freezes a selection of instances with an action and, unless it is empty, starts and opens its dry run. */
+/**
+ * Stores a fixed selection of instances together with the action to apply. Unless the selection is empty, then starts a
+ * dry run of that action and opens its page.
+ */
 export function useInstanceDryRun() {
   const trpc = useTRPC();
   const router = useRouter();

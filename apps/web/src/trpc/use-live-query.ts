@@ -11,8 +11,8 @@ import { useLive, useLiveState } from "./live-provider.tsx";
 import { readAgain } from "./read-again.ts";
 import { createThrottle } from "./throttle.ts";
 
-const REFETCH_MS = 250; // users cannot read a page that updates faster than this
-const POLL_MS = 15_000; // fallback for lost notifications; a live stream triggers refetches itself
+const REFETCH_MS = 250; // default minimum time between refetches; users cannot read a page that updates faster
+const POLL_MS = 15_000; // polling interval in case notifications are lost; a live stream triggers refetches itself
 const POLL_TIMED_MS = 5_000;
 const FALLBACK_POLL_MS = 3_000;
 
@@ -35,7 +35,7 @@ export function useLiveQuery<Data, Failure, Shown, Key extends QueryKey>(
   useEffect(() => throttle.cancel, [throttle]);
   useLive(filter, () => throttle.call(() => void readAgain(queryClient, options.queryKey)));
   return useQuery({
-    staleTime: 0, // cached data missed every notification while no page observed it
+    staleTime: 0, // refetch on mount: cached data missed all notifications while no page observed it
     ...options,
     refetchInterval: ({ state: { data, status } }) =>
       state !== "paused" && data !== undefined && pollWhile?.(data)
@@ -45,7 +45,10 @@ export function useLiveQuery<Data, Failure, Shown, Key extends QueryKey>(
   });
 }
 
-/** A failed read is retried even while the stream is live, because no change may follow it. */
+/**
+ * The polling interval, or false for no polling. A failed query is polled even while the stream is live, because there
+ * may be no later notification to trigger a refetch.
+ */
 function pollMs(state: string, hasFailed: boolean): number | false {
   if (state === "paused" || (state === "live" && !hasFailed)) return false;
   return state === "stale" ? FALLBACK_POLL_MS : POLL_MS;

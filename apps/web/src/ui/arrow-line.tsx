@@ -1,7 +1,7 @@
 import { type Point, roundedPath, towards } from "../lib/geometry.ts";
 
 export const ARROW_RADIUS = 6;
-/** The line ends inside the arrowhead, which hides its flat end. */
+/** How far before the arrow's tip the line stops, so that the arrowhead hides the line's flat end. */
 export const ARROW_GAP = 5;
 const HEAD = 8;
 

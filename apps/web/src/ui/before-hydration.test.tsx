@@ -28,7 +28,7 @@ function Form() {
   );
 }
 
-/** The server-rendered markup, before hydration. */
+/** Render the form to server markup in the document, without hydrating it. */
 function renderOnServer(): HTMLElement {
   const container = document.createElement("div");
   container.innerHTML = renderToString(<Form />);
@@ -40,7 +40,7 @@ const takesInput = (name: string) => {
   const field = screen.getByLabelText<HTMLInputElement>(name);
   return !(field.disabled || field.readOnly);
 };
-/** Features with native fields that are never server-rendered, because they open only on user action. */
+/** Files whose native form fields are never server-rendered, because they open only on user action. */
 const CLIENT_ONLY_FILES = [
   "shell/palette/palette.tsx",
   "instance/actions/action-fields.tsx",
@@ -65,7 +65,7 @@ describe("a page before hydration", () => {
     container.remove();
   });
 
-  it("has no other server-rendered field that would lose its input", () => {
+  it("has no server-rendered field in any feature that accepts input too early", () => {
     const features = path.resolve(import.meta.dirname, "../features");
     const waitsForHydration = (file: string) =>
       readFileSync(path.join(features, file), "utf8").includes("useHydrated()");

@@ -98,7 +98,7 @@ export function ButtonLink({
   );
 }
 
-/** `label` is the accessible name and the tooltip. */
+/** A button that shows only an icon. `label` is its accessible name and tooltip. */
 export function IconButton({
   label,
   glyph,

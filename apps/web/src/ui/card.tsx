@@ -1,7 +1,7 @@
 import type { ReactNode } from "react";
 import { cx } from "../lib/cx.ts";
 
-/** Do not nest cards. */
+/** A bordered section of a page. Do not nest cards. */
 export function Card(props: {
   readonly children: ReactNode;
   readonly className?: string;

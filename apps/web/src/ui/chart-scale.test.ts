@@ -10,7 +10,7 @@ describe("niceTicks", () => {
     [7, [0, 5, 10]],
     [260, [0, 100, 200, 300]],
     [0.45, [0, 0.2, 0.4, 0.6]],
-  ])("for %d are round numbers that reach the maximum", (max, ticks) => {
+  ])("returns round ticks that cover a maximum of %d", (max, ticks) => {
     expect(niceTicks(max)).toEqual(ticks);
   });
 });

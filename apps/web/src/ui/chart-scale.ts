@@ -28,5 +28,8 @@ export function perSecond(
   return values.map((value, at) => (value * 1_000) / (at === last ? passedMs : bucketMs));
 }
 
-/** Without a minimum, a single event at the start of a bucket would show as a spike. */
+/**
+ * The minimum elapsed time by which the last bucket is divided. Without it, a single event at the start of a bucket
+ * would show as a spike.
+ */
 const ELAPSED_MIN_MS = 10_000;

@@ -3,11 +3,11 @@ import { type ReactNode, useState } from "react";
 import { afterEach, beforeAll, describe, expect, it, vi } from "vitest";
 import { Dialog } from "./dialog.tsx";
 
-// jsdom has no modal dialogs yet.
+// Stub `showModal`, which jsdom does not implement.
 beforeAll(() => {
   HTMLDialogElement.prototype.showModal = function show() {
     this.open = true;
-    this.querySelector("button")?.focus(); // as browsers do
+    this.querySelector("button")?.focus(); // browsers focus the first focusable element
   };
 });
 afterEach(cleanup);
@@ -62,7 +62,7 @@ describe("Dialog", () => {
     expect(onClose).toHaveBeenCalledTimes(1);
   });
 
-  it("returns the focus to its opener, even if it is unmounted", () => {
+  it("returns the focus to the button that opened it, even if the dialog is unmounted", () => {
     render(<Opener />);
     const opener = screen.getByRole("button", { name: "Act…" });
     opener.focus();

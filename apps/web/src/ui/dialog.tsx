@@ -4,7 +4,7 @@ import { type MouseEvent, type PointerEvent, type ReactNode, useEffect, useRef }
 import { cx } from "../lib/cx.ts";
 import { IconButton } from "./button.tsx";
 
-/** Editable fields. An element with `data-first` takes the initial focus instead. */
+/** Selects a dialog's editable fields. The first match takes the initial focus, unless an element has `data-first`. */
 const FIELDS = "input:not([type=hidden]):enabled, select:enabled, textarea:enabled";
 
 interface ModalProps {
@@ -74,7 +74,7 @@ function firstField(dialog: HTMLDialogElement): HTMLElement | undefined {
   return asked ?? dialog.querySelector<HTMLElement>(FIELDS) ?? undefined;
 }
 
-/** A {@link Modal} with a heading, which is its label unless it has a `title`, and a Close button. */
+/** A {@link Modal} with a heading and a Close button. The heading is `title`, or `label` if there is no title. */
 export function Dialog({
   title,
   sub,
@@ -93,7 +93,7 @@ export function Dialog({
   );
 }
 
-/** A dialog's buttons, after a hint such as why they are disabled. */
+/** A dialog's row of buttons, preceded by an optional hint, such as why a button is disabled. */
 export function DialogFooter(props: { readonly hint?: ReactNode; readonly children: ReactNode }) {
   return (
     <footer className="flex flex-none items-center justify-end gap-2 border-t border-line px-5 py-3">

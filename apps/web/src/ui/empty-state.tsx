@@ -10,7 +10,10 @@ export function EmptyState(props: {
   readonly children?: ReactNode;
   readonly checkedAt?: Date;
   readonly action?: ReactNode;
-  /** `filtered`: filters hide the existing items. `none`: there could be no items. Only `empty` shows a green tick. */
+  /**
+   * Why the result is empty. `empty` (default): there are no items; only this shows a green tick. `filtered`: filters
+   * hide the existing items. `none`: no items could exist.
+   */
   readonly because?: "empty" | "filtered" | "none";
   readonly className?: string;
 }) {

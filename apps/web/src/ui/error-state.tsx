@@ -6,8 +6,8 @@ import { CENTRED } from "./empty-state.tsx";
 import { Glyph } from "./glyph.tsx";
 
 /**
- * Replaces data that failed to load, so that a failure never looks like an empty list. `consequence` says what may
- * exist regardless.
+ * Replaces data that failed to load, so that a failure never looks like an empty list. `consequence` warns that data
+ * may still exist.
  */
 export function ErrorState(props: {
   /** For example "Dead letters could not be loaded". */

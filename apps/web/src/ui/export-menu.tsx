@@ -6,7 +6,7 @@ const FORMATS = [
   { format: "json", label: "JSON", what: "for a program" },
 ] as const;
 
-/** Downloads every row of a list's filter. */
+/** A menu that downloads all rows matching a list's filter, as CSV or JSON. */
 export function ExportMenu(props: {
   readonly hrefOf: (format: "csv" | "json") => string;
   readonly size?: "sm";

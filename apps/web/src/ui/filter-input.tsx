@@ -11,16 +11,16 @@ const DEBOUNCE_MS = 200; // avoids a request per keystroke
 export function FilterInput(props: {
   readonly value: string;
   readonly onChange: (value: string | undefined) => void;
-  /** Its accessible name. */
+  /** The input's accessible name. */
   readonly label: string;
   readonly placeholder: string;
-  /** Sets its width. */
+  /** Classes that set the input's width. */
   readonly className: string;
 }) {
   const { value, onChange, label, placeholder, className } = props;
   const [typed, setTyped] = useState(value);
   const hydrated = useHydrated();
-  const sent = useRef<readonly string[]>([]); // passed to `onChange`, but not yet echoed back in `value`
+  const sent = useRef<readonly string[]>([]); // values passed to `onChange`, but not yet echoed back in `value`
   const latest = useRef({ value, onChange });
   latest.current = { value, onChange };
   useEffect(() => {

@@ -1,7 +1,10 @@
 import type { ReactNode } from "react";
 import { Select } from "./field.tsx";
 
-/** An optional single-value filter. If the URL has a value that is not among the options, it is added to them. */
+/**
+ * A select for an optional single-value filter. A value from the URL that is not among the options is added as an
+ * option.
+ */
 export function FilterSelect(props: {
   readonly label: string;
   /** The label of the option that removes the filter. */

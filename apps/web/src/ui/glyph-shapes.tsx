@@ -60,7 +60,7 @@ import {
   X,
 } from "lucide-react";
 
-/** The dot of Lucide's `CircleDot` is too small to distinguish an active state at 12 px. */
+/** A custom icon for the active state, because the dot of Lucide's `CircleDot` is too small to recognise at 12 px. */
 const Active = createLucideIcon("active", [
   ["circle", { key: "ring", cx: "12", cy: "12", r: "10" }],
   ["circle", { key: "dot", cx: "12", cy: "12", r: "4", fill: "currentColor" }],

@@ -1,7 +1,7 @@
 import { cx } from "../lib/cx.ts";
 import { GLYPH_SHAPES, type GlyphName } from "./glyph-shapes.tsx";
 
-/** 16, 14 and 12 px. The smallest has a thicker stroke, so that it looks equally bold. */
+/** Icon sizes of 16, 14 and 12 px. The smallest has a thicker stroke, so that it looks as bold as the others. */
 const SIZES = { md: "size-4", sm: "size-3.5", xs: "size-3 [stroke-width:2.4]" } as const;
 
 /** Without a `label` the icon is decorative, and hidden from assistive technology. */

@@ -49,8 +49,8 @@ const point = (): boolean => fireEvent.pointerEnter(screen.getByRole("list"));
 
 afterEach(cleanup);
 
-describe("a held list", () => {
-  it("keeps positions under the pointer, updates contents, and catches up when the pointer leaves", () => {
+describe("useHeldList with HeldList", () => {
+  it("keeps rows in place under the pointer while updating their contents, and applies pending changes when the pointer leaves", () => {
     const read = draw({ rows: "b a" });
     read({ rows: "c b a" });
     expect([shown(), offer()]).toEqual(["c b a", undefined]);
@@ -61,7 +61,7 @@ describe("a held list", () => {
     expect([shown(), offer()]).toEqual(["e d a2 c b", undefined]);
   });
 
-  it("holds while a row has the focus, and holds again after showing the changes", () => {
+  it("keeps rows in place while one has the focus, also after the user has applied the pending changes", () => {
     const read = draw({ rows: "b a" });
     act(() => screen.getByText("a").focus());
     read({ rows: "c a" });
@@ -88,7 +88,7 @@ describe("a held list", () => {
     expect(shown()).toBe("d -c b a");
   });
 
-  it("does not hold cached rows, or the rows of another filter", () => {
+  it("replaces cached rows and rows from a previous filter immediately, even under the pointer", () => {
     const read = draw({ rows: "b a", isCached: true });
     point();
     read({ rows: "c b" });

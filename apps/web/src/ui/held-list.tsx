@@ -6,8 +6,9 @@ import { formatKnownCount } from "../lib/format-number.ts";
 import type { Hold } from "../lib/use-held-list.ts";
 
 /**
- * Wraps the scrolling part of a list from `useHeldList`. Offers pending changes in a floating button, so that the
- * layout does not shift, and strikes through the rows (by `data-row`) that left the list.
+ * Wraps the scrolling part of a list from `useHeldList`, whose rows stay in place while the user interacts with it. A
+ * floating button, which does not shift the layout, applies the pending changes. Rows that no longer belong to the list
+ * are found by `data-row` and struck through.
  */
 export function HeldList(props: {
   readonly hold: Hold;
@@ -24,14 +25,14 @@ export function HeldList(props: {
     report();
   };
   useLayoutEffect(() => {
-    report(); // a focused element that is removed sends no blur event
+    report(); // recheck the focus, because a focused element that is removed sends no blur event
     for (const row of ref.current?.querySelectorAll<HTMLElement>("[data-row]") ?? []) {
       row.toggleAttribute("data-removed", removedIds.has(row.dataset.row ?? ""));
     }
   });
   useEffect(() => () => setInUse(false), [setInUse]);
   const onRefresh = (event: MouseEvent): void => {
-    if (event.detail === 0) ref.current?.focus(); // the button disappears; a keyboard user keeps their place
+    if (event.detail === 0) ref.current?.focus(); // the button is about to disappear, so move a keyboard user's focus to the list
     refresh();
   };
   const changes = [
@@ -39,7 +40,7 @@ export function HeldList(props: {
     removedIds.size > 0 && `${removedIds.size} removed`,
   ].filter(Boolean);
   return (
-    // biome-ignore lint/a11y/noStaticElementInteractions: it only observes the pointer and the focus
+    // biome-ignore lint/a11y/noStaticElementInteractions: the handlers only track whether the pointer or the focus is inside the list
     <div
       ref={ref}
       tabIndex={-1}

@@ -7,7 +7,7 @@ const text = (value: unknown, widthMax?: number) =>
     .join("\n");
 
 describe("jsonLines", () => {
-  it("expands the outermost object and keeps small ones inline", () => {
+  it("expands the outermost object and keeps small nested objects inline", () => {
     expect(text({ amount: 8990, decline: { code: "card_declined" }, list: [] })).toBe(
       '{\n  "amount": 8990,\n  "decline": { "code": "card_declined" },\n  "list": []\n}',
     );

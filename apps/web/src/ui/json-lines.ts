@@ -17,8 +17,8 @@ export interface JsonLine {
 export const MASK = "***";
 
 /**
- * Guards against a stack overflow on deeply nested data, which the engine refuses as an envelope but this view may
- * still show.
+ * The maximum nesting depth to render, which prevents a stack overflow. The engine refuses envelopes with deeply nested
+ * data, but this view may still have to show them.
  */
 const DEPTH_MAX = 64;
 

@@ -7,7 +7,9 @@ import { Button } from "./button.tsx";
 import { Glyph } from "./glyph.tsx";
 import { inline, type JsonToken, type JsonTokenKind, jsonLines } from "./json-lines.ts";
 
-/** Further lines are shown on demand, so that a large envelope does not slow the page. */
+/**
+ * How many lines are rendered initially. The rest are shown on demand, so that a large envelope does not slow the page.
+ */
 const LINES_MAX = 300;
 
 const HUES = {

@@ -3,9 +3,11 @@
 import { useEffect, useState } from "react";
 import { cx } from "../lib/cx.ts";
 
-/** Shorter waits are not noticeable, so an earlier skeleton would only flicker. */
+/**
+ * The delay before the skeleton appears. Shorter waits are not noticeable, so an earlier skeleton would only flicker.
+ */
 const BARS_AFTER_MS = 150;
-/** Longer waits also show the elapsed time. */
+/** The delay before the elapsed time is shown too. */
 const ELAPSED_AFTER_MS = 500;
 const TICK_MS = 100;
 

@@ -3,5 +3,5 @@ const BASE_CLASSES =
 
 /** A menu's button in a page's header, styled like a plain button. */
 export const MENU_BUTTON = `${BASE_CLASSES} h-7.5 px-[11px]`;
-/** The same for a card's header. */
+/** A smaller menu button, for a card's header. */
 export const SMALL_MENU_BUTTON = `${BASE_CLASSES} h-6.5 px-[9px] text-12`;

@@ -4,7 +4,7 @@ import { Button } from "./button.tsx";
 /** Buttons to the first and the next page of a list whose cursor is the URL parameter `after`. */
 export function PageButtons(props: {
   readonly url: UrlParams;
-  /** If the first label is false, the first-page button is omitted. */
+  /** The labels of the two buttons. If the first label is false, the first-page button is omitted. */
   readonly labels: readonly [first: string | false, next: string];
   readonly isFirst?: boolean;
   /** The cursor of the next page, if there is one. */

@@ -12,7 +12,7 @@ export interface PaletteItem {
   readonly tone?: Tone;
   /** Text at the end of the row: "active", "yesterday". */
   readonly aside?: string;
-  /** A shortcut that selects it directly: "Alt D". */
+  /** A keyboard shortcut that selects the item directly: "Alt D". */
   readonly keys?: string;
   readonly href: string;
 }
@@ -36,7 +36,7 @@ export interface PalettePins {
   readonly groups: readonly PaletteGroup[];
   /** The error, if the pins could not be loaded. */
   readonly failed?: string;
-  /** `undefined` if the item cannot be pinned. */
+  /** Whether the item is pinned; `undefined` if it cannot be pinned. */
   readonly isPinned: (item: PaletteItem) => boolean | undefined;
   readonly toggle: (item: PaletteItem) => void;
 }
@@ -44,7 +44,7 @@ export interface PalettePins {
 /** Results from other consoles. They arrive after this console's results, and are listed below them. */
 export interface PaletteSiblings {
   readonly groups: readonly PaletteGroup[];
-  /** Notes on the consoles that are pending, failed or found nothing. */
+  /** Notes on other consoles whose search is pending, has failed or found nothing. */
   readonly notes: readonly { readonly text: string; readonly isWarning: boolean }[];
   readonly busy: boolean;
 }

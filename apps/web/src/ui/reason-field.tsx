@@ -1,7 +1,7 @@
 import type { ComponentProps } from "react";
 import { TextArea } from "./field.tsx";
 
-/** The audit log's limit. */
+/** The maximum length of a reason in the audit log. */
 const REASON_MAX = 1_000;
 
 export function ReasonField({

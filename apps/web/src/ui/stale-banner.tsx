@@ -19,7 +19,7 @@ export function StaleBanner(props: {
       className={props.className}
       title={
         <>
-          {/* Screen readers announce an alert again whenever it changes, so their text stays constant. */}
+          {/* Screen readers get a fixed timestamp instead of the changing age, because they announce an alert again whenever its text changes. */}
           <span aria-hidden="true">This page is {formatDuration(ageMs)} old.</span>
           <span className="sr-only">
             This page is as of <Time at={props.since} />.

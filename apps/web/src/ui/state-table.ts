@@ -24,7 +24,7 @@ interface StateAppearance {
   readonly outline: Outline;
   /** Whether a node in this state shows the token that marks the current position. */
   readonly token?: true;
-  /** Whether its node has a double border, like a final state. */
+  /** Whether a node in this state has a double border, like a final state. */
   readonly double?: true;
 }
 

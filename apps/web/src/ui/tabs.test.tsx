@@ -10,7 +10,7 @@ const TABS = [
 afterEach(cleanup);
 
 describe("Tabs", () => {
-  it("moves by arrow keys, but leaves modified arrow keys to the browser's history navigation", () => {
+  it("switches tabs with arrow keys, but ignores arrows with a modifier, which the browser uses for history navigation", () => {
     const onChange = vi.fn();
     render(
       <Tabs label="Instance details" value="timeline" tabs={TABS} onChange={onChange}>

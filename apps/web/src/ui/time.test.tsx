@@ -10,7 +10,7 @@ afterEach(cleanup);
 
 describe("Time", () => {
   it.each(["clock", "ms"] as const)(
-    "includes the date in a time (%s) that is not today",
+    "includes the date in the %s format if the time is not today",
     (show) => {
       const now = new Date();
       const weekAgo = new Date(now.getTime() - 7 * DAY_MS);

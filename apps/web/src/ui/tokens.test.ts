@@ -31,12 +31,12 @@ const GROUNDS = ["bg", "surface", "surface-2", "surface-3"];
 describe.each([
   ["light", '[data-theme="light"] {'],
   ["dark", '[data-theme="dark"] {'],
-])("the %s tokens", (_theme, selector) => {
+])("the colour tokens of the %s theme", (_theme, selector) => {
   const tokens = tokensOf(selector);
   const ratio = (text: string, ground: string) =>
     contrast(tokens[text] ?? "missing", tokens[ground] ?? "missing");
 
-  it("keep text at 4.5:1 on every surface", () => {
+  it("give text a contrast of at least 4.5:1 on every surface", () => {
     for (const ground of GROUNDS) {
       for (const ink of ["ink", "ink-2", "ink-3"]) {
         expect(ratio(ink, ground), `${ink} on ${ground}`).toBeGreaterThanOrEqual(4.5);
@@ -44,7 +44,7 @@ describe.each([
     }
   });
 
-  it("keep each hue at 4.5:1 on the surfaces and on its own tint", () => {
+  it("give each hue a contrast of at least 4.5:1 on the surfaces and on its own tint", () => {
     for (const hue of HUES) {
       for (const ground of ["bg", "surface", "surface-2", `${hue}-tint`]) {
         expect(ratio(hue, ground), `${hue} on ${ground}`).toBeGreaterThanOrEqual(4.5);
@@ -59,14 +59,14 @@ describe.each([
     }
   });
 
-  it("keep outlines that carry meaning, and the focus ring, at 3:1", () => {
+  it("give control outlines and the focus ring a contrast of at least 3:1", () => {
     for (const ground of ["bg", "surface", "surface-2"]) {
       expect(ratio("line-control", ground)).toBeGreaterThanOrEqual(3);
       expect(ratio("focus", ground)).toBeGreaterThanOrEqual(3);
     }
   });
 
-  it("keep the labels of filled buttons at 4.5:1", () => {
+  it("give the labels of filled buttons a contrast of at least 4.5:1", () => {
     expect(ratio("on-solid", "solid")).toBeGreaterThanOrEqual(4.5);
     expect(ratio("on-danger", "danger-solid")).toBeGreaterThanOrEqual(4.5);
   });

@@ -5,7 +5,7 @@ export type TrendValue = number | null;
 interface TrendRun {
   /** The index of the first value. */
   readonly from: number;
-  /** Empty for a gap. */
+  /** The known values; empty for a gap. */
   readonly values: readonly number[];
   readonly length: number;
 }
@@ -33,7 +33,8 @@ export function gapsOf(values: readonly TrendValue[]): readonly TrendRun[] {
 }
 
 /**
- * The SVG path of a run. A lone value becomes a short dash, because a single point would be invisible.
+ * The SVG path of a run of consecutive known values. A lone value becomes a short dash, because a single point would be
+ * invisible.
  *
  * @param step - the horizontal distance between two values
  * @param width - the chart's width, to which the path is clamped

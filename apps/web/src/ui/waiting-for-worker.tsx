@@ -1,7 +1,7 @@
 import { Note } from "./note.tsx";
 import { Time } from "./time.tsx";
 
-/** Shown in place of the report of a command that no worker has answered. */
+/** Shown in place of a command's report while no worker has answered the command. */
 export function WaitingForWorker(props: {
   readonly command: { readonly commandId: string; readonly requestedAt: Date };
 }) {

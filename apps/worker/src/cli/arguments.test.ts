@@ -14,7 +14,7 @@ describe("parseDurationOption", () => {
     (text, seconds) => {
       const read = () => parseDurationOption("--expires", text);
       if (text === "5w")
-        expect(read()).toBe(35 * 86_400_000); // the vectors predate weeks
+        expect(read()).toBe(35 * 86_400_000); // the golden test vectors predate support for weeks
       else if (seconds === null) expect(read).toThrow(`invalid age '${text}'`);
       else expect(read()).toBe(seconds * 1_000);
     },
@@ -25,18 +25,18 @@ describe("parseDurationOption", () => {
     ["1h 30m", 5_400_000],
     ["500ms", 500],
     ["2w", 1_209_600_000],
-  ])("reads %s", (text, ms) => {
+  ])("parses %s to milliseconds", (text, ms) => {
     expect(parseDurationOption("--wait", text)).toBe(ms);
   });
 
-  it.each(["1h30", "1month", "x1h", "1h-5m"])("refuses %s", (text) => {
+  it.each(["1h30", "1month", "x1h", "1h-5m"])("rejects the malformed duration %s", (text) => {
     expect(() => parseDurationOption("--wait", text)).toThrow(`invalid age '${text}'`);
   });
 });
 
-describe("instantOf", () => {
+describe("parseInstantOption", () => {
   it.each(["2027-02-30T10:00:00Z", "2027-02-29", "2027-04-31T00:00+02:00"])(
-    "refuses %s",
+    "rejects %s because the day does not exist",
     (text) => {
       expect(() => parseInstantOption("--at", text)).toThrow(
         `--at: there is no such day as ${text.slice(0, 10)}`,
@@ -57,7 +57,7 @@ describe("rowLimit", () => {
     expect(rowLimit(50).read("--limit", undefined)).toBe(50);
   });
 
-  it.each(["0", "-1", "1.5", "many", ""])("refuses %j [CLI-06]", (limit) => {
+  it.each(["0", "-1", "1.5", "many", ""])("rejects the invalid limit %j [CLI-06]", (limit) => {
     expect(() => rowLimit(50).read("--limit", limit)).toThrow(
       `--limit must be >= 1, got '${limit}'`,
     );
@@ -73,7 +73,7 @@ describe("argumentsOf", () => {
 });
 
 describe("oneOf", () => {
-  it("rejects other values and lists the allowed ones", () => {
+  it("rejects a value that is not allowed, and lists the allowed values", () => {
     expect(oneOf("--phase", "failed", ["running", "failed"])).toBe("failed");
     expect(() => oneOf("--phase", "stuck", ["running", "failed"])).toThrow(UsageError);
     expect(() => oneOf("--phase", "stuck", ["running", "failed"])).toThrow(

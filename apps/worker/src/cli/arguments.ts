@@ -62,7 +62,7 @@ export function numberOf(name: string, text: string, min: number): number {
 export function parseInstantOption(name: string, text: string): Date {
   const at = new Date(text);
   const [day] = /^\d{4}-\d\d-\d\d/.exec(text) ?? [];
-  // Date would move 30 February to March.
+  // Check the day separately, because `Date` would roll 30 February over into March.
   if (day !== undefined && !z.regexes.date.test(day))
     throw new UsageError(`${name}: there is no such day as ${day}`);
   if (day !== undefined && !Number.isNaN(at.getTime())) return at;

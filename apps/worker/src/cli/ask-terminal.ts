@@ -10,7 +10,7 @@ export function hasTerminal(): boolean {
 export function askTerminal(question: string, signal: AbortSignal): Promise<string | undefined> {
   if (stdin.readableEnded) return Promise.resolve(undefined);
   stderr.write(question);
-  // Not in raw mode, so that Ctrl-C stays a signal.
+  // `terminal: false` avoids raw mode, so that Ctrl-C still sends SIGINT.
   const lines = createInterface({ input: stdin, terminal: false, signal });
   return new Promise((resolve) => {
     lines.once("close", () => resolve(undefined));

@@ -36,7 +36,7 @@ describe("readConsent", () => {
     [{ "no-dry-run": true, yes: true }, "--reason"],
     [{ "no-dry-run": true, yes: true, reason: "  " }, "--reason"],
     [{ yes: true }, "--yes needs --no-dry-run"],
-  ])("refuses %j [CLI-05]", (options, problem) => {
+  ])("rejects the incomplete options %j [CLI-05]", (options, problem) => {
     expect(() => readConsent(options)).toThrow(problem);
     expect(() => readConsent(options)).toThrow(UsageError);
   });
@@ -63,7 +63,7 @@ describe("throwUnlessDone", () => {
     );
   });
 
-  it("throws if a real run has any other outcome", () => {
+  it("throws if a real run has an unsuccessful outcome", () => {
     const failed = report({ outcome: "dead_lettered", error: { name: "E", message: "boom" } });
     expect(() => throwUnlessDone("replay", failed)).toThrow(CommandFailedError);
     expect(() => throwUnlessDone("replay", failed)).toThrow(

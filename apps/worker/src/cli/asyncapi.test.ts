@@ -16,7 +16,7 @@ interface ChartCase {
 }
 
 const [ORDER] = readGolden<ChartCase[]>("charts").filter((each) => !each.known_upstream_defect);
-/** References logic that is not implemented; generating the document must not need it. */
+/** A chart that references unimplemented logic, which generating the document must not need. */
 const LONELY = {
   id: "lonely",
   initial: "a",
@@ -130,12 +130,15 @@ describe("sagascope asyncapi FILE", () => {
     [["m.json", "--format", "xml"], "--format must be one of json, yaml, got 'xml'"],
     [[], "specify one of: a FILE, --machine, --system or --service"],
     [["m.json", "--machine", "order"], "specify one of: a FILE, --machine, --system or --service"],
-  ])("refuses %j with exit code 2 and one line [CLI-09][TRB-34]", async (argv, problem) => {
-    const { code, stdout, stderr } = await run(...argv);
-    expect([code, stdout]).toEqual([2, ""]);
-    expect(stderr.split("\n")).toHaveLength(1);
-    expect(stderr).toContain(`sagascope: ${problem}`);
-  });
+  ])(
+    "rejects the arguments %j with exit code 2 and a one-line error [CLI-09] [TRB-34]",
+    async (argv, problem) => {
+      const { code, stdout, stderr } = await run(...argv);
+      expect([code, stdout]).toEqual([2, ""]);
+      expect(stderr.split("\n")).toHaveLength(1);
+      expect(stderr).toContain(`sagascope: ${problem}`);
+    },
+  );
 });
 
 describe("requireValid", () => {
@@ -212,7 +215,7 @@ describe("sagascope asyncapi diff", () => {
       ["one.yaml", "two.yaml", "--fail-on", "all"],
       "--fail-on must be one of breaking, unclear, never, got 'all'",
     ],
-  ])("refuses %j with exit code 2", async (argv, problem) => {
+  ])("rejects the arguments %j with exit code 2", async (argv, problem) => {
     expect(await run("diff", ...argv)).toMatchObject({ code: 2, stderr: `sagascope: ${problem}` });
   });
 });

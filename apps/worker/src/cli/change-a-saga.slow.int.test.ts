@@ -21,7 +21,7 @@ const record = (what) => async ({ subject }, country) =>
 export const [charge, refund, insure, cancelInsurance] = ["charge", "refund", "insure", "cancelInsurance"].map(record);
 `;
 
-it("the guide to changing a deployed saga runs as written, and prints what it shows", async () => {
+it("the guide to changing a deployed saga runs as written, and prints the output shown in the guide", async () => {
   const database = await createTestDatabase();
   const cwd = mkdtempSync(path.join(os.tmpdir(), "sagascope-guide-"));
   const variables = {
@@ -105,7 +105,7 @@ it("the guide to changing a deployed saga runs as written, and prints what it sh
     one.slice(0, 7).localeCompare(other.slice(0, 7));
   expect(lines.toSorted(bySubject)).toEqual([
     ...["order-1 charge", "order-2 charge", "order-3 charge"],
-    ...["order-4 charge", "order-4 refund"], // on version 1, so never insured
+    ...["order-4 charge", "order-4 refund"], // order-4 runs on version 1 of the saga, so it is never insured
     "order-5 charge",
     ...["order-6 insure FR", "order-6 charge", "order-6 refund", "order-6 cancelInsurance"],
     ...["order-8 insure DE", "order-8 charge"],

@@ -7,7 +7,7 @@ import { main } from "./main.ts";
 
 const SAMPLES = path.join(import.meta.dirname, "testing/charts");
 
-/** `chart check` needs no database, so none is configured. */
+/** Run `chart check` with no database configured, because the command needs none. */
 async function check(...args: readonly string[]) {
   const stdout: string[] = [];
   const stderr: string[] = [];

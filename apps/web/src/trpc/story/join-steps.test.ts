@@ -35,7 +35,7 @@ const revisions = ({ steps }: ReturnType<typeof joinSteps>) =>
   steps.map(({ revision }) => revision);
 
 describe("joinSteps", () => {
-  it("puts older pages before newer ones, each step once", () => {
+  it("puts older pages before newer ones, and lists each step once", () => {
     const joined = joinSteps(page(5, 6, true), [page(3, 5, true), page(1, 2, false)]);
     expect(revisions(joined)).toEqual([1, 2, 3, 4, 5, 6]);
     expect(joined).toMatchObject({ more: false, isTorn: false });

@@ -13,11 +13,11 @@ export interface ReadPage {
   readonly page: ReactElement;
   /** The query's procedure path. */
   readonly path: string;
-  /** The subject of the error's "… could not be loaded". */
+  /** The noun that starts the page's error title, "… could not be loaded". */
   readonly unreadable: string;
-  /** The error's note on what may exist regardless. */
+  /** The sentence in the page's error that warns that data may still exist. */
   readonly consequence: string;
-  /** A response, and a text that appears only with that response. */
+  /** A mock response to the query; `shown` is a text that the page displays only for that response. */
   readonly answer: unknown;
   readonly shown: string;
   /** Responses to the page's other queries. */

@@ -78,7 +78,7 @@ export function renderWithMockServer(children: ReactNode, answers: Answers, stal
   );
   const { rerender } = render(within(children));
   return {
-    /** Rerender against the same server. */
+    /** Render another element against the same mock server. */
     draw: (drawn: ReactNode) => rerender(within(drawn)),
     calls,
     callsOf: (path: string) => calls.filter((call) => call.path === path),

@@ -6,7 +6,7 @@ const WAIT_MS = 15_000;
 
 configure({ asyncUtilTimeout: WAIT_MS });
 
-// The next test file gets the same window.
+// Reset the DOM, storage and URL, because the next test file reuses this window.
 afterAll(() => {
   if (typeof window === "undefined") return; // a test file that uses the node environment
   cleanup();

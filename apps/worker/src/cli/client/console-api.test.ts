@@ -5,7 +5,7 @@ import { CommandFailedError, UsageError } from "../errors.ts";
 import { withConsoleApi } from "./console-api.ts";
 import { consoleClient } from "./console-client.ts";
 
-it("decodes a payload with a __proto__ key as the console encodes it", async () => {
+it("the console client decodes a payload with a __proto__ key as the console encodes it", async () => {
   const payload = '{"__proto__":{"polluted":true}}';
   const data = {
     json: { id: "l-1", envelope: [payload] },
@@ -40,28 +40,31 @@ it.each([
   [502, "<h1>Bad gateway</h1>", CommandFailedError, "answered 502"],
   [404, '{"detail":"another server"}', CommandFailedError, "answered 404"],
   [302, "", CommandFailedError, "cannot be reached"],
-])("reports status %i with the body %s", async (status, body, kind, message) => {
-  const server = createServer((_request, response) => {
-    response.writeHead(status, { location: "/elsewhere" }).end(body);
-  });
-  await new Promise<void>((resolve) => server.listen(0, "127.0.0.1", resolve));
-  try {
-    const { port } = server.address() as AddressInfo;
-    const error = await withConsoleApi(`http://127.0.0.1:${port}`, "sgs_x", (api) =>
-      api.deadLetters.replay.mutate({ id: "l-1", reason: "fixed" }),
-    ).catch((thrown) => thrown);
-    expect(error).toBeInstanceOf(kind);
-    expect(error).toHaveProperty("message", expect.stringContaining(message));
-  } finally {
-    server.close();
-    server.closeAllConnections();
-  }
-});
+])(
+  "the console client throws the matching CLI error for status %i with the body %s",
+  async (status, body, kind, message) => {
+    const server = createServer((_request, response) => {
+      response.writeHead(status, { location: "/elsewhere" }).end(body);
+    });
+    await new Promise<void>((resolve) => server.listen(0, "127.0.0.1", resolve));
+    try {
+      const { port } = server.address() as AddressInfo;
+      const error = await withConsoleApi(`http://127.0.0.1:${port}`, "sgs_x", (api) =>
+        api.deadLetters.replay.mutate({ id: "l-1", reason: "fixed" }),
+      ).catch((thrown) => thrown);
+      expect(error).toBeInstanceOf(kind);
+      expect(error).toHaveProperty("message", expect.stringContaining(message));
+    } finally {
+      server.close();
+      server.closeAllConnections();
+    }
+  },
+);
 
 describe.each([
   ["findLetter", "DEAD_LETTER_NOT_FOUND"],
   ["findJob", "REPLAY_JOB_NOT_FOUND"],
-] as const)("%s", (method, reason) => {
+] as const)("the console client's %s", (method, reason) => {
   async function find(status: number, body: string): Promise<unknown> {
     const server = createServer((_request, response) => response.writeHead(status).end(body));
     await new Promise<void>((resolve) => server.listen(0, "127.0.0.1", resolve));

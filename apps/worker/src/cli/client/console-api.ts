@@ -1,7 +1,8 @@
 import { ODD_KEYS_NAME, oddKeys } from "@sagascope/core/internal/odd-keys";
 import { createTRPCClient, httpLink, isTRPCClientError, type TRPCClient } from "@trpc/client";
 import superjson from "superjson";
-// Imported by its alias, which the package build does not follow, so that the console's sources are not shipped.
+// `oddKeys` is imported by its path alias, which the package build does not follow, so that the console's sources are
+// not shipped.
 import type { AppRouter } from "@/server/trpc/router.ts";
 import { CommandFailedError, UsageError } from "../errors.ts";
 
@@ -9,10 +10,13 @@ superjson.registerCustom(oddKeys, ODD_KEYS_NAME); // must match the console's re
 
 const REQUEST_TIMEOUT_MS = 60_000;
 
-/** The procedures of this release's console. An older console may lack some, or omit fields. */
+/**
+ * A client typed with the procedures of this release's console. An older console may lack some procedures, or omit
+ * fields.
+ */
 export type ConsoleApi = TRPCClient<AppRouter>;
 
-/** Whether the status blames the request rather than the console. */
+/** Whether the HTTP status means that the request was at fault, rather than the console. */
 const isRefusal = (status: number) =>
   status >= 400 && status < 500 && status !== 408 && status !== 429;
 
@@ -28,7 +32,7 @@ export async function withConsoleApi<Result>(
   use: (api: ConsoleApi) => Promise<Result>,
 ): Promise<Result> {
   const url = new URL("/api/trpc", base);
-  let status: number | undefined; // of the latest call; tRPC's error lacks it when the body is cut short
+  let status: number | undefined; // HTTP status of the latest call; tRPC's error lacks the status when the body is cut short
   const link = httpLink({
     url,
     transformer: superjson,
