@@ -21,7 +21,7 @@ describe("hoursCounted", () => {
 });
 
 describe("orphansOf", () => {
-  it("counts each machine's types without a consumer or producer", () => {
+  it("counts, per machine, the event types that have no consumer or no producer", () => {
     const published = { topic: "events", type: "t" };
     const orphans = orphansOf({
       unheard: [

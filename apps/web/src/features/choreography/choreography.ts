@@ -25,7 +25,7 @@ export interface LinkBundle {
   readonly look: BundleStyle;
 }
 
-/** Determined by the bundle's most severe link. */
+/** An arrow's style, determined by the most severe link in its bundle. */
 export type BundleStyle = "failed" | "warning" | "rest" | "untaken";
 
 /** Groups links by source and target, since one arrow per event type would clutter the map. */
@@ -70,8 +70,8 @@ function rounded(rate: number): string {
 }
 
 /**
- * Counts, per machine, the types that it publishes without a consumer (`unheard`) and those it expects without a
- * producer (`unsaid`).
+ * Counts, per machine, the event types that it publishes but nothing consumes (`unheard`), and those that it expects
+ * but nothing produces (`unsaid`).
  */
 export function orphansOf(
   view: Pick<ChoreographyView, "unheard" | "unsaid">,

@@ -14,9 +14,9 @@ export interface DifferenceLine {
 
 /** The differences to mark on one version's drawing. */
 export interface SideDifferences {
-  /** By path. */
+  /** The differences of states, by state path. */
   readonly states: Readonly<Record<string, GraphDifference>>;
-  /** By id. */
+  /** The differences of transitions, by transition id. */
   readonly transitions: Readonly<Record<string, GraphDifference>>;
 }
 
@@ -107,7 +107,10 @@ function stateChanges(before: GraphState, after: GraphState): readonly string[] 
   ];
 }
 
-/** Includes the invoke id, because the chart receives the service's result under that id. */
+/**
+ * Lists a state's services for comparison. Includes the invoke id, because the chart receives the service's result
+ * under that id.
+ */
 function servicesOf({ invokes }: GraphState): string {
   return invokes.map(({ id, src }) => (id === src ? src : `${src} as ${id}`)).join(", ");
 }
@@ -117,7 +120,7 @@ const MATCH_KEYS: readonly ((transition: GraphTransition) => string | undefined)
   ({ from, event, guard, to }) => [from, event, guard, to.join(" ")].join("|"),
   ({ from, event, guard }) => [from, event, guard].join("|"),
   ({ from, event }) => [from, event].join("|"),
-  // A timeout with the same target and a different delay.
+  // Matches a timeout that has the same target but a different delay.
   ({ from, kind, guard, to }) =>
     kind === "after" ? [from, guard, to.join(" ")].join("|") : undefined,
 ];

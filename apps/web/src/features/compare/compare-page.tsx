@@ -16,13 +16,16 @@ import { InstancePair } from "./components/instance-pair.tsx";
 import { InstancePicker } from "./components/instance-picker.tsx";
 import { VersionPair } from "./components/version-pair.tsx";
 
-/** Renderers for the two sides. They are passed in because the chart-drawing feature draws them. */
+/**
+ * Renderers for the two sides of a comparison. Passed in so that this feature does not import the chart-drawing
+ * feature.
+ */
 export interface CompareDrawings {
   readonly renderVersion: (side: ChartSide) => ReactNode;
   readonly renderInstance: (side: InstanceSide) => ReactNode;
 }
 
-/** Compares the two instances or chart versions that the URL names. */
+/** Compares the two instances or chart versions named in the URL. */
 export function ComparePage(drawings: CompareDrawings) {
   const url = useUrlParams();
   const comparison = readComparison(url);

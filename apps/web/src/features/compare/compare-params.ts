@@ -5,7 +5,7 @@ export interface InstanceName {
   readonly subject: string;
 }
 
-/** The comparison that the URL requests, which may be incomplete. */
+/** The comparison requested in the URL, which may be incomplete. */
 export type Comparison =
   | { readonly kind: "none" }
   | {

@@ -44,7 +44,8 @@ export function readSides(
   const newer = find(to) ?? versions.find(({ isCurrent }) => isCurrent) ?? versions[0];
   if (newer === undefined) return undefined;
   const at = versions.indexOf(newer);
-  // After a rollback to the first version, the previously running version is a newer one.
+  // Normally the previous version is the next older one. After a rollback to the first version there is no older one,
+  // so use the next newer one.
   const before = versions[at + 1] ?? (newer.isCurrent ? versions[at - 1] : undefined) ?? newer;
   return { from: find(from) ?? before, to: newer };
 }

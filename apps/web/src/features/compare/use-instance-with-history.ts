@@ -26,5 +26,5 @@ export function useInstanceWithHistory({ machineId, subject }: InstanceName) {
   return { instance, history, story: known };
 }
 
-/** Available once both the instance and its history have loaded. */
+/** An instance with its history. Available once both have loaded. */
 export type InstanceWithHistory = NonNullable<ReturnType<typeof useInstanceWithHistory>["story"]>;

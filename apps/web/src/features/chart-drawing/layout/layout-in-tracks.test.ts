@@ -59,7 +59,7 @@ describe("layoutInTracks", () => {
   });
 
   it.each(Object.entries(largeCharts(200)))(
-    "lays out a %s of 200 states with every label and an aspect ratio under 4:1",
+    "lays out a 200-state chart (%s) with every label and an aspect ratio under 4:1",
     async (_name, chart) => {
       const layout = await layoutChart(graphOf(chart));
       expect(layout.by).toBe("tracks");
@@ -84,7 +84,7 @@ describe("layoutInTracks", () => {
 });
 
 describe("layoutChart", () => {
-  it("lays out random charts without overlaps and with every arrow labelled, when ELK is used", {
+  it("uses ELK to lay out random charts without overlaps and with every arrow labelled", {
     timeout: TIMEOUT_MS,
   }, async () => {
     await fc.assert(

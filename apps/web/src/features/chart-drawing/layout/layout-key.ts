@@ -4,8 +4,8 @@ const SEPARATOR = "\n";
 
 /**
  * The cache key of a layout. The structure hash covers states, targets, guards, services and delays, but not their
- * declaration order, which affects the drawing. Label sizes need no part in the key, since they are computed from the
- * text alone. A graph without a hash is serialised as its own key.
+ * declaration order, which affects the drawing, so the key adds that order. Label sizes are left out, since they are
+ * computed from the text alone. If there is no hash, the key is the serialised graph.
  */
 export function layoutKey(graph: ChartGraph, structureHash: string | undefined): string {
   if (structureHash === undefined) return JSON.stringify(graph);

@@ -5,7 +5,10 @@ import { type Direction, elkGraph } from "./elk-graph.ts";
 import { readElk } from "./elk-result.ts";
 import { placeLabels } from "./place-labels.ts";
 
-/** Above these limits, ELK takes seconds and produces layouts too long and narrow to read. */
+/**
+ * The most states and arrows for which ELK is used. Beyond these limits, ELK takes seconds and produces layouts too
+ * long and narrow to read.
+ */
 const STATES_MAX = 30;
 const ARROWS_MAX = 48;
 /** If ELK does not answer within this time, the chart is laid out without it. */
@@ -22,7 +25,8 @@ export async function layoutWithElk(
 ): Promise<ChartLayout | undefined> {
   if (drawing.nodes.length > STATES_MAX || drawing.edges.length > ARROWS_MAX) return undefined;
   const layout = await attempt(drawing, "RIGHT", run);
-  // Regions are separated by horizontal lines, so they must be stacked. A chart with regions gets no vertical layout.
+  // A chart with regions gets no vertical layout, because regions are separated by horizontal lines and must stay
+  // stacked.
   if (layout === undefined || drawing.nodes.some(({ isRegion }) => isRegion)) return layout;
   const vertical = await attempt(drawing, "DOWN", run);
   return vertical ? { ...layout, vertical } : layout;

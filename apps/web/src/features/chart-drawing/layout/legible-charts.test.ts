@@ -48,7 +48,7 @@ describe("charts of the fulfilment example and the starter template", {
 });
 
 describe("a saga with every kind of step", { timeout: TIMEOUT_MS }, () => {
-  it("is labelled with the names from its declaration", async () => {
+  it("uses the names from the saga's declaration as labels, not generated names", async () => {
     const run = async () => ({});
     const { chart } = sagaBuilder("trip")
       .step("hold", {

@@ -69,7 +69,7 @@ describe("placeLabels", () => {
     ["on a timer's pill", { x: 50, y: 96 }],
     ["with an arrow through it", { x: 150, y: 66 }],
     ["outside of the drawing", { x: 400, y: 10 }],
-  ])("places a label %s beside the start of its arrow", (_what, label) => {
+  ])("moves a label %s to beside the start of its arrow", (_what, label) => {
     const layout = layoutOf(label);
     expect(findLayoutFaults(layout)).not.toEqual([]);
     const placed = placeLabels(layout);

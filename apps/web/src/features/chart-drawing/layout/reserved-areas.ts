@@ -3,7 +3,7 @@ import { textWidth } from "../../../lib/text-width.ts";
 import type { DrawingNode } from "../build/drawing.ts";
 import type { ChartLayout, PlacedNode } from "./chart-layout.ts";
 
-/** The area reserved for text other than arrow labels. */
+/** An area reserved for a container title or a timer pill, which arrow labels must avoid. */
 export interface ReservedArea {
   readonly name: string;
   readonly box: Box;

@@ -2,7 +2,7 @@ import type { ElkPort } from "elkjs/lib/elk-api.js";
 import type { DrawingEdge, DrawingNode } from "../build/drawing.ts";
 
 type Side = "WEST" | "EAST" | "NORTH" | "SOUTH";
-/** A side of a state and, for the top and bottom, the offset from its left corner. */
+/** Where an arrow attaches to a state: the side and, for the top and bottom sides, the offset from the left corner. */
 type Anchor = readonly [side: Side, left?: number];
 
 /**
@@ -33,7 +33,10 @@ const ANCHORS: Readonly<Record<NonNullable<DrawingEdge["course"]>, readonly [Anc
   undoFail: [["SOUTH", 14], ["WEST"]],
 };
 
-/** The port of a state at which an arrow of a saga starts or ends. Containers have none, since ELK decides their size. */
+/**
+ * The ELK port at which a saga's arrow starts or ends on a state. Containers have no ports, since ELK decides their
+ * size.
+ */
 export function portOf(
   node: DrawingNode,
   edge: Pick<DrawingEdge, "from" | "to" | "course">,

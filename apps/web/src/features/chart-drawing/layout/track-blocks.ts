@@ -1,6 +1,9 @@
 import type { DrawingEdge, DrawingNode } from "../build/drawing.ts";
 
-/** Exits are placed on multiples of `GRID` and entries halfway between, so that an exit and an entry never overlap. */
+/**
+ * The vertical grid step. Arrows leave a state at multiples of `GRID` and enter halfway between two multiples, so that
+ * an exit and an entry never overlap.
+ */
 export const GRID = 4;
 const BETWEEN = GRID / 2;
 /** The gap above and below a label. */
@@ -30,7 +33,7 @@ export interface Block {
    */
   readonly ins: ReadonlyMap<string, number>;
   readonly outs: ReadonlyMap<string, number>;
-  /** The width of the widest label on its right side. */
+  /** The width of the widest label on the block's right side. */
   readonly labelWidth: number;
 }
 

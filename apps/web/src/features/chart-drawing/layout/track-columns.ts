@@ -1,7 +1,7 @@
 /** A child of a container, with its successors. */
 export interface ColumnItem {
   readonly path: string;
-  /** The paths of the siblings that its arrows point to. */
+  /** The paths of the siblings that this child's arrows point to. */
   readonly next: readonly string[];
 }
 
@@ -11,7 +11,10 @@ export interface ColumnItem {
  */
 const COLUMNS_PER_STATE = 0.65;
 const COLUMNS_MIN = 3;
-/** If a column is longer than the even row count by more than this factor, the states are redistributed evenly. */
+/**
+ * If the longest column exceeds the length of evenly filled columns by more than this factor, the states are
+ * redistributed evenly.
+ */
 const UNEVEN_MAX = 1.6;
 
 /**

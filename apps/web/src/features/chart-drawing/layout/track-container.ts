@@ -18,7 +18,7 @@ export interface ContainerParts {
   /** Blocks column by column, top to bottom. */
   readonly columns: readonly (readonly Block[])[];
   readonly nets: readonly Net[];
-  /** The space at the top for the container's title and its own exits. */
+  /** The space at the top for the container's title and for the arrows that leave the container itself. */
   readonly header: number;
   readonly footer: number;
   readonly gap?: number;
@@ -32,7 +32,9 @@ export interface ContainerPlan {
   readonly width: number;
   readonly height: number;
   readonly at: ReadonlyMap<string, Point>;
-  /** Where nets cross the left and the right side, by target. */
+  /**
+   * Where nets (arrows grouped by target) cross the container's left side (`ins`) and right side (`outs`), by target.
+   */
   readonly ins: ReadonlyMap<string, number>;
   readonly outs: ReadonlyMap<string, number>;
   /** Where arrows from the container to its own descendants start on its left side, by arrow id. */
@@ -162,8 +164,8 @@ function sinkGutter({ sink, isBack }: Net): number {
 }
 
 /**
- * The space left of all gutters for the labels of arrows from the container to its descendants. Only lines from its
- * left side pass through it.
+ * The width reserved left of all gutters for the labels of arrows from the container to its descendants. Only lines
+ * that start at the container's left side pass through this space.
  */
 function ownRoom(nets: readonly Net[]): number {
   const widest = Math.max(0, ...nets.map(({ own }) => own?.labelWidth ?? 0));

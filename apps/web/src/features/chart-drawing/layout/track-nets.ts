@@ -52,7 +52,7 @@ export function netsOf(space: NetSpace): readonly Net[] {
 
 /**
  * Whether this container routes part of the arrow. An arrow between two states inside the same child is routed by that
- * child.
+ * child instead.
  */
 function isRoutedHere({ childOf, isLeaf }: NetSpace, { from, to }: DrawingEdge): boolean {
   const [source, sink] = [childOf(from), childOf(to)];

@@ -24,7 +24,10 @@ interface Planning {
   readonly blocks: Map<string, Block>;
 }
 
-/** An arrow and the children of one container that hold its ends. An end is undefined if no child holds it. */
+/**
+ * An arrow, and the container's children that contain its source and its target. Either is undefined if that end is not
+ * inside a child.
+ */
 interface Crossing {
   readonly edge: DrawingEdge;
   readonly from: string | undefined;
@@ -124,7 +127,10 @@ function netSpace(
   };
 }
 
-/** The lines from outer start dots that pass into this container, which routes them like arrows from outside. */
+/**
+ * Pseudo-arrows for the lines that come from a start dot outside this container. The container routes them like other
+ * arrows from outside.
+ */
 function startArrows(
   drawing: Drawing,
   tree: StateTree,

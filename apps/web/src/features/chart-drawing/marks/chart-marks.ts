@@ -11,7 +11,7 @@ export interface TimerMark {
   readonly label: string;
   readonly dueAt: Date;
   readonly running: boolean;
-  /** The past time at which the countdown is frozen. Undefined for a live timer. */
+  /** The past time at which the countdown is frozen when an earlier step is shown. Undefined for a live timer. */
   readonly asOf?: Date;
 }
 
@@ -29,9 +29,9 @@ export interface StateMark {
 
 /** How many instances of a machine are in a state. */
 export interface Heat {
-  /** The state's active instances relative to the state with the most, from 0 to 1. */
+  /** The number of active instances in this state divided by the highest such number of any state, from 0 to 1. */
   readonly share: number;
-  /** Formatted counts, omitted when zero. */
+  /** The formatted numbers of instances and of dead letters. Each is omitted when zero. */
   readonly instances?: string;
   readonly letters?: string;
   /** The counts as text, for the state's accessible name. */
@@ -48,11 +48,14 @@ export type TransitionMark =
   | "untaken"
   | "rest";
 
-/** An instance's overlay on its chart. Omitted states and transitions get the default `rest` style. */
+/**
+ * How to style each state and transition to show an instance on its chart. Omitted states and transitions get the
+ * default `rest` style.
+ */
 export interface ChartMarks {
-  /** By path. */
+  /** The marks of states, by state path. */
   readonly states: Readonly<Record<string, StateMark>>;
-  /** By the transition id from core's `chartGraph`. */
+  /** The marks of transitions, by the transition id from core's `chartGraph`. */
   readonly transitions: Readonly<Record<string, TransitionMark>>;
   /** The paths of the active atomic states, which are drawn with a token. */
   readonly tokens: readonly string[];
@@ -62,7 +65,10 @@ export interface ChartMarks {
   readonly differences?: ChartDifferences;
 }
 
-/** Whether the marks describe an instance. Without one, there are no untaken arrows and no state legend. */
+/**
+ * Whether the marks describe an instance. Without an instance, no arrows are drawn as untaken and no state legend is
+ * shown.
+ */
 export function hasInstance(marks: ChartMarks): boolean {
   return Object.keys(marks.states).length > 0;
 }

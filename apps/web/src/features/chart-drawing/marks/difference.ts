@@ -3,7 +3,7 @@ export type Difference =
   | "added"
   | "removed"
   | "changed"
-  /** When comparing two instances: only this one visited it. */
+  /** When two instances are compared: only this instance visited the state or took the transition. */
   | "only";
 
 interface DifferenceStyle {
@@ -35,7 +35,8 @@ export function differenceOf(
 ): Difference | undefined {
   const own = transitions.map((id) => differences?.transitions[id]);
   const found = PRECEDENCE.find((kind) => own.includes(kind));
-  // If only some of its transitions were added or removed, the arrow exists in both charts and counts as changed.
+  // If only some of an arrow's transitions were added or removed, the arrow exists in both charts and counts as
+  // changed.
   return (found === "added" || found === "removed") && own.includes(undefined) ? "changed" : found;
 }
 

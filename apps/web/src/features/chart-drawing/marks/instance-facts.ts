@@ -12,7 +12,7 @@ export interface StepFact {
   /** Every state that the step entered, including containers. */
   readonly entered: readonly string[];
   readonly at: Date;
-  /** The step threw, so nothing was committed and its transitions did not complete. */
+  /** Whether the step threw. If so, nothing was committed and its transitions did not complete. */
   readonly failed?: boolean;
 }
 
@@ -64,7 +64,10 @@ export interface InstanceFacts {
   readonly effects?: readonly EffectFact[];
   /** Paths of the states that have a dead letter. */
   readonly letters?: readonly string[];
-  /** A step may have taken effect and was not compensated, so the final state is not marked as compensated. */
+  /**
+   * Whether a step may have taken effect without being compensated. If so, the final state is not marked as
+   * compensated.
+   */
   readonly hasUnknownOutcome?: boolean;
   /** The current time. Without it, live timers are never marked as overdue. */
   readonly now?: Date;

@@ -65,7 +65,7 @@ describe("states marked as active", () => {
       if (drawn !== states) mismatches.push(`${name}: drawn ${drawn}, is in ${states}`);
     }
     expect([...new Set(mismatches)]).toEqual([]);
-    // Check that the walks had useful coverage of the non-random charts and of parallel states.
+    // Check that the walks visited enough states of the non-random charts, and enough parallel states.
     const written = machines.filter(({ name }) => !isRandom(name)).length;
     expect([...seen].filter((name) => !isRandom(name)).length).toBeGreaterThan(written * 4);
     expect(withParallelStates).toContain("parallel");

@@ -31,7 +31,10 @@ const START: StepFact = {
   entered: ["steps", "steps.reserve"],
   at: at(0),
 };
-/** A timeout, a retry and a declined card, after which the stock is being released. */
+/**
+ * A history in which a step times out and is retried, the card is declined, and the compensation that releases the
+ * stock is running.
+ */
 const ORDER_42: readonly StepFact[] = [
   START,
   step(1, "steps.reserve", "after.5000", "steps.reserveRetrying"),
@@ -117,7 +120,7 @@ describe("marksOf for a compensating saga", () => {
     expect(marks.states.failed?.badge).toBeUndefined();
   });
 
-  it("marks the final state and the compensation state as compensated after a compensation", () => {
+  it("marks the final state and the compensation state as compensated once the compensation has finished", () => {
     const history = [
       ...ORDER_42,
       step(5, "compensating.reserve", "done.invoke.compensate_reserve", "failed"),
@@ -176,7 +179,7 @@ describe("marksOf for a compensating saga", () => {
     expect(marksIn(both, given).states["work.a.failed"]?.mark).toBe("failed");
   });
 
-  it("marks a final state that creates a dead letter as dead", () => {
+  it("gives the `dead` mark to a reached final state that creates a dead letter", () => {
     const history = [
       ...ORDER_42,
       step(5, "compensating.reserve", "error.platform.compensate_reserve", "compensationFailed"),
@@ -309,7 +312,7 @@ describe("marksOf", () => {
   });
 });
 
-/** Builds the server's summary of the steps that it does not list. */
+/** Builds the summary that the server returns for older steps that it does not list. */
 function tallyOf(steps: readonly StepFact[]): NonNullable<InstanceFacts["earlier"]> {
   const entered = steps.flatMap((one) => one.entered.map((path) => ({ path, lastAt: one.at })));
   const visits = [...new Set(entered.map(({ path }) => path))].map((path) => {

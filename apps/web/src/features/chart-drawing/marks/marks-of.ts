@@ -20,7 +20,7 @@ export function marksOf(facts: InstanceFacts): ChartMarks {
   return { states, transitions, tokens: facts.activeStates, ...countedFrom(facts) };
 }
 
-/** Set when the history is incomplete, because older steps have expired or are too many to count. */
+/** Returns `countedFrom` if the history is incomplete, because older steps have expired or are too many to count. */
 function countedFrom({ earlier, history }: InstanceFacts): Pick<ChartMarks, "countedFrom"> {
   const first = earlier?.from ?? history[0]?.revision ?? 1;
   return first > 1 ? { countedFrom: first } : {};

@@ -35,7 +35,7 @@ export function plannedMarks(facts: InstanceFacts, plan: PlannedStep): ChartMark
   };
 }
 
-/** Active states keep their mark, since the planned step has not run. */
+/** A state's mark in the dry run preview. Active states keep their mark, since the planned step has not run. */
 function planned(mark: StateMark, isEntered: boolean): StateMark {
   if (isEntered) return ACTIVE_MARKS.has(mark.mark) ? mark : { ...mark, mark: "possible" };
   if (mark.mark !== "possible") return mark;

@@ -89,13 +89,19 @@ function finalMarkName(view: InstanceView, path: string): StateName {
   return isUndone ? "compensated" : "failed";
 }
 
-/** A saga passes through the compensation of a step that was skipped, or of a parallel step that failed, without running it. */
+/**
+ * Whether the saga passed through this compensation state without running it. That happens for a step that was skipped,
+ * and for a parallel step that failed.
+ */
 function isPassedOver(view: InstanceView, path: string): boolean {
   const { kind, guard = "" } = view.steps.lastExit.get(path)?.transition ?? {};
   return kind === "always" && ["sagaWasSkipped", "sagaAnyFailed"].includes(guard);
 }
 
-/** Whether a visited compensation state did its work. For a request, sending the command is not enough. */
+/**
+ * Whether a visited compensation state actually undid its step. For a request step, sending the compensating command is
+ * not enough; the reply must have arrived.
+ */
 function hasUndone(view: InstanceView, path: string): boolean {
   const sends = (at: string) => view.index.from(at).some(({ publishes }) => publishes?.dataFrom);
   if (sends(path) || isPassedOver(view, path)) return false;
@@ -109,7 +115,10 @@ function isFailed(view: InstanceView, path: string): boolean {
   return exit !== undefined && isFailure(view.index, exit.transition);
 }
 
-/** No event, timer or service result can trigger a transition of this state or its ancestors. */
+/**
+ * Whether the instance is active, but no event, timer or service result can trigger a transition of this state or its
+ * ancestors.
+ */
 function isStuck(view: InstanceView, path: string): boolean {
   if (view.facts.status !== "active") return false;
   return !view.index

@@ -43,7 +43,7 @@ export function readSteps(
   const broken = new Set<string>();
   for (const step of history) {
     const transitions = step.transitions.flatMap((one) => findTransition(index, one) ?? []);
-    // The state was left again, so an earlier failure is not its last exit.
+    // A cancellation left this state, so an earlier failure no longer counts as the state's last exit.
     for (const { from } of step.transitions.filter(isRedirected)) lastExit.delete(from);
     for (const transition of transitions) {
       if (step.failed) broken.add(transition.id);
@@ -61,7 +61,10 @@ export function readSteps(
   return { visits, lastExit, taken, broken };
 }
 
-/** A cancelled saga leaves its steps by transitions that its stored chart may lack. */
+/**
+ * Whether a cancellation redirected this transition. A cancelled saga leaves its steps by transitions that its stored
+ * chart may lack.
+ */
 function isRedirected({ id }: StepFact["transitions"][number]): boolean {
   return id?.endsWith("|cancel") === true;
 }

@@ -46,10 +46,10 @@ export function ArrowEdge({ data }: EdgeProps<ArrowFlowEdge>) {
   );
 }
 
-/** The fraction of its route at which a broken arrow ends. */
+/** How far along its route a broken arrow (one whose step threw) is cut, as a fraction. */
 const BREAK_AT = 0.55;
 
-/** A transition whose step threw: red up to a cross, then dotted. */
+/** Draws a transition whose step threw: a red line up to a cross, then a dotted line. */
 function BrokenLine({ points }: { readonly points: readonly Point[] }) {
   const cut = pointAlong(points, BREAK_AT);
   const line = arrowLine(points);

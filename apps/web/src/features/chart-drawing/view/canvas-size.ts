@@ -4,7 +4,10 @@ import type { ChartLayout } from "../layout/chart-layout.ts";
 export const CHART_FIT_MAX = 1.4;
 
 const HEIGHT_MIN = 220;
-/** The space left in a 900 px window below an instance's title, diagnosis and summary. */
+/**
+ * The maximum canvas height: the space that is left in a 900 px window below an instance's title, diagnosis and
+ * summary.
+ */
 const HEIGHT_MAX = 460;
 
 /** Sizes the canvas to the chart's height at full width, within limits. */

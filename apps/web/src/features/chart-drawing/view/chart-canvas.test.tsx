@@ -30,7 +30,7 @@ describe("ChartCanvas", () => {
     );
   });
 
-  it("draws taken arrows over untaken ones, a broken one over those, and differences on top", () => {
+  it("draws taken arrows over untaken arrows, broken arrows over both, and differences on top", () => {
     const [added = "", broken = "", visited = ""] = layout.edges.flatMap(({ transitions }) =>
       transitions.length === 1 ? transitions : [],
     );

@@ -76,7 +76,7 @@ export function ChartCanvas(props: CanvasProps) {
   const isFirstFrame = useFirstFrame(layout.nodes.length > FIRST_FRAME_STATES_MAX);
   const move = useArrowKeyNavigation(layout, show, wrapper);
   useEffect(() => {
-    if (selected !== undefined) show(selected); // including a state selected by a link
+    if (selected !== undefined) show(selected); // also pans to a state that was selected by a link
   }, [selected, show]);
   return (
     // biome-ignore lint/a11y/useSemanticElements: a fieldset groups form controls, not the states of a chart
@@ -132,12 +132,12 @@ export function ChartCanvas(props: CanvasProps) {
 }
 
 /**
- * Larger charts render only their visible states in the first frame, to meet the target in `bench/chart-layout.ts`. The
- * rest follows, since keyboard navigation and exports need it.
+ * Charts with more states than this render only their visible states in the first frame, to meet the time target in
+ * `bench/chart-layout.ts`. The other states are rendered afterwards, since keyboard navigation and exports need them.
  */
 const FIRST_FRAME_STATES_MAX = 60;
 
-/** True until the first frame is painted, if `isNeeded`. */
+/** Whether the first frame has not been painted yet. Always false unless `isNeeded`. */
 function useFirstFrame(isNeeded: boolean): boolean {
   const [isFirst, setIsFirst] = useState(isNeeded);
   useEffect(() => {
@@ -240,7 +240,7 @@ function useViewport(
   const latestSelected = useRef(selected);
   latestSelected.current = selected;
   const wasMoved = useRef(false);
-  const isWhole = useRef(false); // the user asked to fit the whole chart
+  const isWhole = useRef(false); // whether the user asked to fit the whole chart
 
   const fitIn = useCallback(
     (place: Place, zoomMin: number) => {
@@ -276,7 +276,8 @@ function useViewport(
     observer.observe(box);
     return () => observer.disconnect();
   }, [fit, wrapper]);
-  // Follow the token while it moves, live or by the step slider, until the user pans. After a failure, show the failed step.
+  // Pan to follow the active state's token, live or as the step slider moves, until the user pans. After a failure,
+  // show the failed step instead.
   const token = failedStepOf(layout, marks) ?? marks.tokens[0];
   useEffect(() => {
     if (token !== undefined && latestSelected.current === undefined && !wasMoved.current)

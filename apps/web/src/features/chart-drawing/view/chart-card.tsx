@@ -24,7 +24,10 @@ export function ChartCard(
     readonly sub?: ReactNode;
     /** The base name of exported files. */
     readonly exportName?: string;
-    /** Shown above the drawing, for example to warn that the chart's structure differs. In that case, omit `marks`. */
+    /**
+     * Shown above the drawing, for example to warn that the chart's structure differs from the instance's. With that
+     * warning, omit `marks`.
+     */
     readonly banner?: ReactNode;
     readonly children?: ReactNode;
   },

@@ -11,9 +11,9 @@ export interface ChartDrawingProps {
   readonly selected?: string;
   readonly onSelect?: (path: string) => void;
   readonly legend?: boolean;
-  /** Whether `+`, `-` and `0` zoom. Turn this off on pages with several charts. */
+  /** Whether the keys `+`, `-` and `0` zoom the chart. Turn this off on pages with several charts. */
   readonly keys?: boolean;
-  /** The canvas takes its height from the chart instead of filling its parent. */
+  /** Whether the canvas takes its height from the chart instead of filling its parent. */
   readonly ownHeight?: boolean;
   readonly className?: string;
 }

@@ -24,7 +24,7 @@ const NODE: PlacedNode = {
   box: { x: 0, y: 0, width: 200, height: 100 },
 };
 
-/** The outline and icon, which are all that a reader without colour vision can use. */
+/** Returns a container's outline and icon, which are all that a reader without colour vision can use. */
 function shapeOf(mark: StateName | undefined, node = NODE): string {
   const { container } = render(<ContainerNode node={node} mark={mark && { mark }} />);
   const outline = container.querySelector(".state-outline")?.getAttribute("class") ?? "no box";

@@ -43,7 +43,7 @@ describe("describeState", () => {
   const words = (mark: ChartMarks["states"][string]) =>
     describeState(container, mark, "UTC", undefined, NOW);
 
-  it("mentions visits only once, with their count and the last time", () => {
+  it("states a state's visits once, with their count and the time of the last visit", () => {
     const fact = { kind: "last", at } as const;
     expect(words({ mark: "visited", visits: 1, lastAt: at, fact })).toBe(
       "steps, visited once, 12:31:05",
@@ -68,8 +68,8 @@ describe("describeState", () => {
   });
 });
 
-describe("chart states", () => {
-  it("expose a truncated label's full text as their description and as the label's tooltip", async () => {
+describe("states on the canvas", () => {
+  it("a truncated arrow label's full text is the state's description and the label's tooltip", async () => {
     const event = "warehouse.reservation.confirmed.by.the.second.warehouse";
     const long = chartGraph(
       parseChart({ id: "m", initial: "a", states: { a: { on: { [event]: "b" } }, b: {} } }),
@@ -83,7 +83,7 @@ describe("chart states", () => {
     expect(container.querySelector("text.l-cut > title")?.textContent).toBe(event);
   });
 
-  it("have accessible names that describe everything drawn", async () => {
+  it("each state's accessible name describes everything drawn for it", async () => {
     renderCanvas({ graph, layout: await layoutChart(graph), marks });
     screen.getByRole("button", {
       name: "compensating.reserve, Compensating, visited once, calls releaseStock, attempt 2 of 3",
@@ -96,7 +96,7 @@ describe("chart states", () => {
     });
   });
 
-  it("put only the active state in the tab order, and are selected on click", async () => {
+  it("only the active state is in the tab order, and a click selects it", async () => {
     const onSelect = vi.fn();
     renderCanvas({ graph, layout: await layoutChart(graph), marks, onSelect });
     const inOrder = screen
@@ -107,7 +107,7 @@ describe("chart states", () => {
     expect(onSelect).toHaveBeenCalledWith("compensating.reserve");
   });
 
-  it("include containers, which are selected by clicking their title", async () => {
+  it("a container is selected by clicking its title", async () => {
     const onSelect = vi.fn();
     const steps = { initial: "a", states: { a: {} } };
     const nested = chartGraph(parseChart({ id: "m", initial: "steps", states: { steps } }));

@@ -16,8 +16,8 @@ const EDGES = {
 } as const satisfies Record<Difference, string>;
 
 /**
- * Shows how a state differs from the compared chart. A leaf state gets only the sign, since text would cover its
- * arrows' labels.
+ * Shows how a state differs from the compared chart. A leaf state gets only the sign (such as `+`), since text would
+ * cover its arrows' labels.
  */
 export function DifferenceBadge({
   difference,

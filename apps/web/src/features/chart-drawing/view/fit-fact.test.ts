@@ -11,9 +11,12 @@ describe("fitFact", () => {
     ["since", 104, "since 20:14:04"],
     ["undone", 104, "20:14:04"],
     ["undone", 130, "undone 20:14:04"],
-  ] as const)("keeps the whole time of '%s' in a node of %d px", (kind, width, words) => {
-    expect(fitFact({ kind, at }, width, "UTC", at)).toBe(words);
-  });
+  ] as const)(
+    "never truncates the time of a '%s' status in a node of %d px",
+    (kind, width, words) => {
+      expect(fitFact({ kind, at }, width, "UTC", at)).toBe(words);
+    },
+  );
 
   it("keeps an error's status code", () => {
     expect(error("bank answered 503")).toMatch(/^bank.*… 503$/);
@@ -21,7 +24,7 @@ describe("fitFact", () => {
     expect(error("503 Service Unavailable")).toMatch(/^503 Serv.*…$/);
   });
 
-  it("keeps the end of any other error that is too long", () => {
+  it("keeps the end of a long error that has no status code", () => {
     expect(error("declined")).toBe("declined");
     expect(error("cannot reserve order-503: out of stock")).toMatch(/^….*of stock$/);
     expect(error("no response within 500 ms")).toMatch(/^….*500 ms$/);

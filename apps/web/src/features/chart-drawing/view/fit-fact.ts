@@ -5,15 +5,16 @@ import { formatFact } from "./describe-state.ts";
 
 /** The sum of a node's left and right padding. */
 const PADDING = 17;
-/** Drawn at 11 px, but font hinting can round each glyph up. */
+/** The font size used to measure status lines. They are drawn at 11 px, but font hinting can round each glyph up. */
 const FACT_PX = 11.7;
-/** More characters than fit in the widest node. */
+/** The most characters of a message that are considered; more than fit in the widest node. */
 const LENGTH_MAX = 80;
 /** Matches an HTTP error status, but not digits within an id, address or duration. */
 const STATUS_CODE = /(?<![\w.:/-])[45]\d\d(?![\w-]|\.\d| m?s\b)/;
 
 /**
- * Shortens a status line to fit a node. A time drops its prefix, and an error keeps its status code or else its end.
+ * Shortens a status line to fit a node. A timestamp loses its prefix (such as `since`). An error keeps its status code
+ * or, if it has none, its last words.
  */
 export function fitFact(
   fact: Fact,

@@ -17,7 +17,7 @@ export type StateFlowNode = Node<
     readonly node: PlacedNode;
     readonly mark: StateMark | undefined;
     readonly difference: Difference | undefined;
-    /** The full text of its arrows' truncated labels. */
+    /** The full text of the truncated labels on this state's arrows. */
     readonly description: string | undefined;
     /** Whether a dashed line separates this region from the one above it. */
     readonly hasSeparator: boolean;
@@ -28,7 +28,7 @@ export type StateFlowNode = Node<
   "state"
 >;
 
-/** The layout supplies the edge's route. */
+/** The React Flow edge for an arrow. Its route comes from the layout, not from React Flow. */
 export type ArrowFlowEdge = Edge<
   Pick<PlacedEdge, "points" | "dots" | "label" | "whole"> & {
     readonly mark: TransitionMark;
@@ -41,10 +41,16 @@ export type ArrowFlowEdge = Edge<
 
 /** Containers are drawn below arrows, and leaf states above them. */
 const Z_INDEX = { container: 0, arrow: 1, leaf: 2 } as const;
-/** Declared in advance, so that React Flow draws the edges in the first frame, before it has measured anything. */
+/**
+ * Connection handles are declared in advance, so that React Flow draws the edges in the first frame, before it has
+ * measured anything.
+ */
 const HANDLES = [{ type: "source" as const, position: Position.Right, x: 0, y: 0 }];
 
-/** Exactly one state is in the tab order: the last focused one, else one with a token, else the first. */
+/**
+ * Builds the React Flow nodes. Exactly one state is in the tab order: the last focused state, else a state with a
+ * token, else the first state.
+ */
 export function flowNodes(
   layout: ChartLayout,
   marks: ChartMarks,
@@ -120,13 +126,15 @@ function flowEdge(
     source: flowId(from),
     target: flowId(to),
     zIndex: Z_INDEX.arrow,
-    // Screen readers get transitions from the table and from a state's details.
+    // Edges are hidden from screen readers, which get the transitions from the table and from a state's details.
     domAttributes: { "aria-hidden": true },
     data,
   };
 }
 
-/** React Flow needs non-empty ids, and puts them into CSS selectors unescaped. */
+/**
+ * Encodes a state path as a React Flow id. React Flow needs non-empty ids, and puts them into CSS selectors unescaped.
+ */
 function flowId(path: string): string {
   return `state-${encodeURIComponent(path)}`;
 }

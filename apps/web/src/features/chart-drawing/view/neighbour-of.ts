@@ -7,8 +7,8 @@ export type MoveKey = "ArrowLeft" | "ArrowRight" | "ArrowUp" | "ArrowDown";
 const SIDEWAYS_WEIGHT = 2.5;
 
 /**
- * The state that an arrow key moves to: the nearest connected state in that direction, or else the nearest of any in
- * that direction.
+ * The state that an arrow key moves to: the nearest connected state in that direction, or else the nearest unconnected
+ * state in that direction.
  */
 export function neighbourOf(layout: ChartLayout, path: string, key: MoveKey): string | undefined {
   const leaves = layout.nodes.filter((node) => !node.isContainer);

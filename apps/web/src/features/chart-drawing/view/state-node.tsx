@@ -14,7 +14,7 @@ import { fitFact } from "./fit-fact.ts";
 import { HeatOverlay } from "./heat-overlay.tsx";
 import { TimerPill } from "./timer-pill.tsx";
 
-/** Further services are shown as a count. */
+/** The most services listed in a node. Further services are shown as a count. */
 const INVOKES_SHOWN = 2;
 
 export interface StateNodeProps {
@@ -51,7 +51,7 @@ export function StateNode({ node, mark, difference }: StateNodeProps) {
           "relative flex h-full flex-col justify-center overflow-hidden pr-2",
           isFinal ? "pl-[11px]" : "pl-[9px]",
           faint && "text-ink-3",
-          mark?.heat && "[&_.text-ink-3]:text-ink-2", // keeps its contrast on the tint
+          mark?.heat && "[&_.text-ink-3]:text-ink-2", // darkens faint text so that it stays readable on the heat tint
         )}
       >
         <div className="flex h-[18px] items-center gap-1.5">

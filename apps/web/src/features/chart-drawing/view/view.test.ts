@@ -74,7 +74,7 @@ describe("fittingViewport", () => {
     expect(focus("compensating.reserve")).toBe(boxOf("compensating.reserve"));
   });
 
-  it("opens on the first difference when there is no instance, and else on the start", () => {
+  it("opens on the first difference when there is no instance, or on the start when there is no difference either", () => {
     const boxOf = (path: string) => layout.nodes.find((node) => node.path === path)?.box;
     const differences = { states: { completed: "added" }, transitions: {} } as const;
     expect(openingFocus(layout, { ...NO_MARKS, differences })).toBe(boxOf("completed"));
@@ -90,7 +90,7 @@ describe("fittingViewport", () => {
 });
 
 describe("arrow and token styling", () => {
-  it("gives an arrow the strongest mark of its transitions", () => {
+  it("gives an arrow the highest-precedence mark of its transitions", () => {
     const marks = {
       ...NO_MARKS,
       transitions: { a: "visited", b: "failed", c: "untaken" },

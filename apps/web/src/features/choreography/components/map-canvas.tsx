@@ -75,7 +75,7 @@ export function MapCanvas(props: MapProps & { readonly layouts: readonly [MapLay
       type: "place",
       position: { x, y },
       ...size,
-      measured: size, // without it, React Flow drops the edges of an updated node until it has measured it again
+      measured: size, // without `measured`, React Flow drops the edges of an updated node until it has measured the node again
       data: {
         node,
         box,
@@ -146,7 +146,10 @@ function edgesOf({ bundles, nodes }: MapLayout, selected: string | undefined): B
   });
 }
 
-/** The selected node, or else the one with the most connections. Traffic does not change it, so the map stays still. */
+/**
+ * The box to focus on: the selected node, or else the node with the most connections. Traffic does not affect the
+ * choice, so the map stays still.
+ */
 function focusOf({ nodes, bundles }: MapLayout, selected: string | undefined): Box | undefined {
   const degree = new Map<string, number>();
   for (const id of bundles.flatMap(({ bundle }) => [bundle.from, bundle.to]))

@@ -10,7 +10,7 @@ export type BundleEdge = Edge<
   "bundle"
 >;
 
-/** An edge along ELK's route, which avoids nodes and labels, with its busiest event types beside it. */
+/** An edge along ELK's route, which avoids nodes and labels. Its label lists the most frequent event types. */
 export function MapEdge({ data }: EdgeProps<BundleEdge>) {
   if (data === undefined) return null;
   const { placed, isTouched, isFaint } = data;
@@ -24,7 +24,7 @@ export function MapEdge({ data }: EdgeProps<BundleEdge>) {
       {label &&
         lines.map(({ text, count }, at) => (
           <text
-            // biome-ignore lint/suspicious/noArrayIndexKey: one type can occur on two topics
+            // biome-ignore lint/suspicious/noArrayIndexKey: the type cannot be the key, because one type can occur on two topics
             key={at}
             x={label.x + 4}
             y={label.y + 11 + at * LINE_HEIGHT}

@@ -15,7 +15,7 @@ import {
   NODE_KINDS,
 } from "../choreography.ts";
 
-/** The selected node's consumed and published types, with links to related pages. */
+/** Lists the event types that the selected node consumes and publishes, with links to related pages. */
 export function MapNodeCard(props: {
   readonly data: ChoreographyView;
   readonly place: MapNode;
@@ -99,7 +99,7 @@ function Links(props: {
   );
 }
 
-/** For a machine, the type links to its entry in the AsyncAPI document. */
+/** An event type's name. For a machine, the name links to the type's entry in the AsyncAPI document. */
 function TypeName({ link, place }: { readonly link: MapLink; readonly place: MapNode }) {
   const { type, topic } = link;
   const common = { title: `${type} on ${topic}`, className: "mono min-w-0 flex-1 truncate" };

@@ -103,7 +103,10 @@ interface Orphans {
   readonly unsaid: number;
 }
 
-/** Matches the icon in the findings list. A node with both kinds of finding gets a neutral icon. */
+/**
+ * The icon for a node's findings, matching the findings list. A node with both unconsumed and unproduced types gets a
+ * neutral icon.
+ */
 function orphanGlyph({ unheard, unsaid }: Orphans): GlyphName {
   if (unheard > 0 && unsaid > 0) return "info";
   return unsaid > 0 ? "gap" : "external";

@@ -29,7 +29,7 @@ const link = (from: string, to: string, type: string, changes: Partial<MapLink> 
 });
 
 describe("map arrows", () => {
-  it("bundle all links between two nodes, busiest first", () => {
+  it("bundle all links between two nodes, with the most frequent event type first", () => {
     const [bundle, ...others] = bundlesOf([
       link("a", "b", "one", { count: 1 }),
       link("a", "b", "two", { count: 2 }),
@@ -53,7 +53,7 @@ describe("map arrows", () => {
     expect(bundle && bundleLabelLines(bundle)).toEqual([{ text: "one", count: "48, 2 failed" }]);
   });
 
-  it("list the busiest types and count the rest", () => {
+  it("list the most frequent event types and show the number of the others", () => {
     const types = ["one", "two", "three", "four", "five", "six"];
     const [bundle] = bundlesOf(types.map((type, at) => link("a", "b", type, { count: 6 - at })));
     expect(bundle && bundleLabelLines(bundle)).toEqual([

@@ -11,7 +11,7 @@ export const LINE_HEIGHT = 14;
 const LABEL_PX = 11;
 /** The maximum number of lines in an arrow's label. Surplus types are shown as a count. */
 const LINES_MAX = 4;
-/** Longer type names are truncated. */
+/** Event type names with more characters than this are truncated. */
 const TYPE_MAX = 34;
 
 const OPTIONS = {
@@ -31,7 +31,10 @@ const OPTIONS = {
   "elk.layered.edgeLabels.sideSelection": "ALWAYS_UP",
 } as const;
 
-/** Labels are placed beside vertical edges, where their height already separates the layers. */
+/**
+ * Smaller gaps for the vertical layout. Labels are placed beside vertical edges, where their height already separates
+ * the layers.
+ */
 const VERTICAL = {
   "elk.spacing.nodeNode": "24",
   "elk.layered.spacing.nodeNodeBetweenLayers": "18",
@@ -59,7 +62,7 @@ export async function layoutMap(
   return readMap(nodes, bundles, placed);
 }
 
-/** An arrow's label: its busiest types, each with its event and failure counts. */
+/** An arrow's label: its most frequent event types, each with its event and failure counts. */
 export function bundleLabelLines({ links }: LinkBundle): readonly BundleLine[] {
   const shown = links.length > LINES_MAX ? links.slice(0, LINES_MAX - 1) : links;
   const more = links.length - shown.length;

@@ -23,7 +23,7 @@ export interface PlacedMapNode {
 export interface PlacedBundle {
   readonly bundle: LinkBundle;
   readonly points: readonly Point[];
-  /** The label's lines, busiest type first. */
+  /** The label's lines, most frequent event type first. */
   readonly lines: readonly BundleLine[];
   readonly label: Box | undefined;
 }

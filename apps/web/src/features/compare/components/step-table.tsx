@@ -19,8 +19,8 @@ export function StepTable(props: {
 }) {
   const { one, other, names, divergence, at, onSelect } = props;
   const current = useRef<HTMLTableRowElement>(null);
-  // biome-ignore lint/correctness/useExhaustiveDependencies: the row changes with `at`
-  useEffect(() => void current.current?.scrollIntoView({ block: "nearest" }), [at]); // newer browsers return a promise
+  // biome-ignore lint/correctness/useExhaustiveDependencies: `at` is needed because it decides which row `current` refers to
+  useEffect(() => void current.current?.scrollIntoView({ block: "nearest" }), [at]); // `void`, because newer browsers return a promise and an effect must not
   const rows = Array.from({ length: Math.max(one.length, other.length) }, (_, row) => row);
   return (
     <ScrollArea className="min-h-0 flex-1 overflow-auto">

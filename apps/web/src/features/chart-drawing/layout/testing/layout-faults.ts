@@ -9,7 +9,7 @@ import {
 import type { ChartLayout } from "../chart-layout.ts";
 import { reservedAreas } from "../reserved-areas.ts";
 
-/** Allows boxes to touch without counting as overlapping. */
+/** The overlap, in pixels, that is ignored so that boxes may touch. */
 const TOLERANCE = 0.5;
 
 /**

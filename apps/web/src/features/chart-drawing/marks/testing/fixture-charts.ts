@@ -11,7 +11,7 @@ interface Fixture {
 const RANDOM = 60;
 const SEED = 42;
 
-/** Features that the golden charts lack: parallel states, history states and eventless transitions. */
+/** Charts with features that the golden charts lack: parallel states, history states and eventless transitions. */
 const SHAPES: Readonly<Record<string, object>> = {
   parallel: {
     initial: "idle",

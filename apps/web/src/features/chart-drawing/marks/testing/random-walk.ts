@@ -130,7 +130,7 @@ function isStepFailure(error: unknown): boolean {
   return error instanceof SagascopeError && error.code === "STEP_FAILED";
 }
 
-/** Returns undefined if the random guards make the chart's first step loop endlessly. */
+/** Starts a walk. Returns undefined if the random guards send the chart's first step into an endless loop. */
 export function startWalk(machine: CompiledMachine): Walk | undefined {
   try {
     return new Walk(machine);
