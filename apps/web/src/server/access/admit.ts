@@ -35,9 +35,10 @@ export function admitActor(
 }
 
 /**
- * Admit a bearer token that has the scope that `HTTP_ROUTES` lists for the path.
+ * Admit a bearer token if it has the scope that `HTTP_ROUTES` lists for the path.
  *
- * @param reach - if omitted, the request covers the whole installation, so a limited token is refused
+ * @param reach - the machine or topic requested. If omitted, the request covers the whole installation, so a token
+ *   limited to machines or topics is refused.
  */
 export async function admitToken(
   path: string,
@@ -57,7 +58,10 @@ export async function admitToken(
   return problem === undefined ? { kind: "admitted", ...grant } : refused(403, problem);
 }
 
-/** The same text for a machine or topic that does not exist, so that a limited token cannot discover others. */
+/**
+ * The refusal message if the request is outside the token's limits. The message is the same whether or not the machine
+ * or topic exists, so that a limited token cannot discover other names.
+ */
 function beyondLimits({ machines, topics }: TokenLimits, reach?: Reach): string | undefined {
   if (reach === undefined)
     return "a token that is limited to machines or topics cannot access this";

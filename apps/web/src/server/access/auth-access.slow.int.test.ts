@@ -25,7 +25,7 @@ beforeAll(async () => {
 afterAll(closeEverybody);
 
 describe("account and sign-in routes", () => {
-  // The credentials are wrong, so the status shows only whether the caller may use the route.
+  // A request body with wrong credentials, so that the response status shows only whether the caller may use the route.
   const BODY = {
     name: "New",
     password: "not the right password",
@@ -69,7 +69,7 @@ describe("account and sign-in routes", () => {
     },
   );
 
-  it("leave every account unchanged", async () => {
+  it("leave every account unchanged after requests with wrong credentials", async () => {
     for (const role of [...ROLES, OWN]) expect(await sessionFor(role)).not.toBe("");
     expect(await database.prisma.twoFactor.count()).toBe(0);
     expect(await database.prisma.user.count()).toBe(ROLES.length + 1);

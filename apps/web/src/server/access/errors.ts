@@ -1,8 +1,8 @@
 import { SagascopeError } from "@sagascope/core/errors";
 
 /**
- * A role that is limited to some machines requested data that cannot be filtered by machine. Every statement passes
- * through `narrowSql`, so an unanticipated read fails with this error instead of returning other machines' rows.
+ * A role that is limited to some machines requested data that cannot be filtered by machine. All of such a role's SQL
+ * passes through `narrowSql`, so an unanticipated read fails with this error instead of returning other machines' rows.
  */
 export class NotByMachineError extends SagascopeError {
   readonly code = "NOT_BY_MACHINE";

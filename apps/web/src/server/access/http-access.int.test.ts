@@ -227,7 +227,7 @@ describe("pages", () => {
     },
   );
 
-  it("have a content security policy with a fresh nonce that forbids framing", async () => {
+  it("have a content security policy that uses a fresh nonce and forbids framing", async () => {
     const { proxy } = await import("../../proxy.ts");
     const policies = [1, 2].map(
       () =>

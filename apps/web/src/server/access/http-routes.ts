@@ -5,14 +5,17 @@ import type { Permission } from "./permissions.ts";
 /** A path's access rule. A test requests each path as every kind of caller and compares the results. */
 export type HttpAccess =
   | { readonly kind: "anybody" }
-  /** Closed by default; public once an admin opens it. */
+  /** Refused by default; public once an admin enables the route. */
   | { readonly kind: "anybody once opened" }
   | {
       readonly kind: "token";
       readonly scope: TokenScope;
       readonly orScopes?: readonly TokenScope[];
     }
-  /** Users with the permission, within their machines. With `byToken`, also tokens that have the permission. */
+  /**
+   * Admits users who have the permission, restricted to their role's machines. With `byToken`, also admits tokens that
+   * have the permission.
+   */
   | { readonly kind: "permission"; readonly permission: Permission; readonly byToken: boolean }
   /** Authorization happens in the handler: see `AUTH_ROUTES` and the tRPC procedures. */
   | { readonly kind: "inside" };
@@ -27,7 +30,10 @@ export interface HttpRoute {
   readonly note?: string;
 }
 
-/** Not `ingest`: that scope reaches a machine only through its routes, and a client reaches it directly. */
+/**
+ * The access rule for client API writes. The `ingest` scope is not enough: it reaches a machine only through the
+ * machine's event routes, whereas the client API addresses the machine directly.
+ */
 const CLIENT_WRITE: HttpAccess = { kind: "token", scope: "client", orScopes: ["operate"] };
 const CLIENT_READ: HttpAccess = { kind: "token", scope: "client", orScopes: ["read", "operate"] };
 

@@ -21,7 +21,7 @@ import type { Actor } from "./actor.ts";
 import { ACTIONS_BY_MACHINE, isWithinMachines, OWN_ACTIONS } from "./machines-of-action.ts";
 import { narrowDatabase } from "./narrow-database.ts";
 
-const MARK = "hush"; // appears in all of the other machine's data
+const MARK = "hush"; // a marker that appears in all data of the machine that the role must not see
 const chart = (id: string) => ({
   id,
   initial: "idle",
@@ -159,7 +159,7 @@ describe("a role that is limited to one machine", () => {
     expect(await outcomeOf(CLERK, path, input)).toContain(part);
   });
 
-  it("sees both machines without the limit", async () => {
+  it("sees both machines once the limit is removed", async () => {
     const { machines: _none, ...everywhere } = CLERK;
     for (const path of ["instances.list", "deadLetters.list", "instances.machines"]) {
       expect(await outcomeOf(everywhere, path, inputFor("open"))).toContain(MARK);
@@ -167,7 +167,7 @@ describe("a role that is limited to one machine", () => {
     expect(await outcomeOf(everywhere, "search.all", inputFor(MARK))).toContain(`payroll-${MARK}`);
   });
 
-  it("does not see another machine's envelope that shares an id with one of its own", async () => {
+  it("does not see another machine's envelope that has the same id as an envelope of its own machine", async () => {
     const { prisma } = database;
     await seedEvent(prisma, { id: "event-twice", type: "open.type", subject: "open-1" });
     await seedEvent(prisma, { id: "event-twice", type: `${MARK}.type`, subject: `${MARK}-1` });
@@ -193,7 +193,7 @@ describe("a role that is limited to one machine", () => {
     expect(there.replaceAll(`${MARK}-1`, "X")).toBe(nowhere.replaceAll("nobody", "X"));
   });
 
-  it("sees no source or intake, nor a project that contains only those", async () => {
+  it("sees no dead-letter source or intake, and no project that contains only sources and intakes", async () => {
     const projectsOf = async (actor: Actor) => outcomeOf(actor, "shell.counts", undefined);
     expect(await projectsOf(actorAs("viewer"))).toContain('"ops"');
     expect(await projectsOf(CLERK)).not.toContain('"ops"');
@@ -234,7 +234,7 @@ describe("a role that is limited to one machine", () => {
   });
 
   it.each(["dryRun", "replay", "resolve", "unseal", "editAndReplay"])(
-    "cannot act on another machine's dead letter by also sending its own ids to deadLetters.%s",
+    "cannot act on another machine's dead letter in deadLetters.%s by also sending the ids of its own dead letters",
     async (name) => {
       const everything = { ...CLERK, permissions: actorAs("admin").permissions };
       const order = { id: `letter-${MARK}`, ids: ["letter-open"], selectionId: "x", reason: "r" };
@@ -243,7 +243,7 @@ describe("a role that is limited to one machine", () => {
     },
   );
 
-  it("cannot archive a selection with another machine's dead letter by also sending its own ids", async () => {
+  it("cannot archive a selection that contains another machine's dead letter by also sending the ids of its own dead letters", async () => {
     const { machines: _none, ...unrestricted } = CLERK;
     const { id: selectionId, hash } = (await call(unrestricted, "replayJobs.preview", {})) as {
       id: string;
@@ -251,7 +251,7 @@ describe("a role that is limited to one machine", () => {
     };
     const lists = [["letter-open", 5], ["letter-open", ""], new Array(1_001).fill("letter-open")];
     for (const ids of lists) {
-      const bait = { ids, selectionId, hash, dryRun: true }; // the procedure rejects this list and would fall back to the selection
+      const bait = { ids, selectionId, hash, dryRun: true }; // the procedure would ignore this invalid `ids` list and use the selection
       expect(await outcomeOf(CLERK, "deadLetters.archive", bait)).toMatch(/^FORBIDDEN: /);
     }
     const plain = { selectionId, hash, dryRun: true };
@@ -310,7 +310,7 @@ describe("a role that is limited to one machine", () => {
     const ids = { ids: ["letter-open"], machine: "parcel" };
     for (const path of ACTIONS_BY_MACHINE) {
       if (/^(replay|instance)Jobs\.(?!preview)/.test(path)) continue; // covered below and in instance-job.int.test.ts
-      if (path.startsWith("approvals.")) continue; // needs a request: see approval.slow.int.test.ts
+      if (path.startsWith("approvals.")) continue; // needs an approval request; covered in approval.slow.int.test.ts
       const input = { ...inputFor("open"), ...ids };
       expect(await isWithinMachines(database, path, input, ["parcel"]), path).toBe(true);
     }
@@ -335,7 +335,7 @@ describe("a role that is limited to one machine", () => {
     await call(CLERK, "replayJobs.change", { id: job.id, change: "cancel", reason: "enough" });
   });
 
-  it("may not replay a selection with another machine's dead letter, or see its job", async () => {
+  it("may not replay a selection that contains another machine's dead letter, or see that selection's job", async () => {
     const { machines: _none, ...unrestricted } = CLERK;
     const preview = (await call(unrestricted, "replayJobs.preview", {})) as {
       id: string;
@@ -350,7 +350,7 @@ describe("a role that is limited to one machine", () => {
     expect(await outcomeOf(CLERK, "replayJobs.change", change)).toMatch(/^FORBIDDEN/);
   });
 
-  it("exports nothing of another machine", async () => {
+  it("gets no data of another machine in exports", async () => {
     const context = { ...contextAs(undefined, database), actor: CLERK };
     const request = new Request("http://x/api/export/instances?format=json");
     const text = await (await serveInstances(request, context)).text();
@@ -424,7 +424,7 @@ describe("a role that is limited to a dead-letter source", () => {
     }
   });
 
-  it("sees its dead letters, and nothing of another source or a machine in any query", async () => {
+  it("sees that source's dead letters, and no data of other sources or machines in any query", async () => {
     expect(await outcomeOf(MAIL, "deadLetters.list", { filter: {} })).toContain("imported-mail");
     expect(await outcomeOf(MAIL, "deadLetters.groups", { filter: {} })).toContain("cause-of-mail");
     expect(await call(MAIL, "deadLetters.get", ofSource("mail"))).toMatchObject({
@@ -463,7 +463,7 @@ describe("a role that is limited to a dead-letter source", () => {
     expect(await outcomeOf(CLERK, "replayJobs.get", job)).toMatch(/^NOT_FOUND: /);
   });
 
-  it("does not cover a machine of the same name", async () => {
+  it("has no access to a machine with the same name as the source", async () => {
     const namesake = { ...MAIL, machines: ["source:parcel"] };
     expect(await outcomeOf(namesake, "deadLetters.list", { filter: {} })).not.toContain(
       "letter-open",

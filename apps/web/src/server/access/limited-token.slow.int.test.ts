@@ -93,7 +93,7 @@ afterAll(async () => {
   await database.drop();
 });
 
-describe("a limited token", () => {
+describe("a token that is limited to machines or topics", () => {
   it("publishes to its topics only", async () => {
     const token = await tokenFor({ scopes: ["ingest"], topics: ["warehouse"] });
     const topics = ["warehouse", "finance", "undeclared", "@credit"];
@@ -102,7 +102,7 @@ describe("a limited token", () => {
     ]);
   });
 
-  it("reaches its machines only, on every route", async () => {
+  it("can access only its own machines, on every route", async () => {
     const token = await tokenFor({ scopes: ["operate"], machines: ["parcel"] });
     expect(await status(token, instance("parcel"))).toBe(200);
     for (const machine of ["credit", "unknown"]) {
@@ -143,7 +143,7 @@ describe("a limited token", () => {
     [{ scopes: ["ingest", "read"], topics: ["finance"] }, "must be listed"],
     [{ scopes: ["ingest"], machines: ["parcel"] }, "apply only to"],
     [{ scopes: ["read"], machines: [] }, "at least one name"],
-  ])("cannot be created as %j", async (request, message) => {
+  ])("cannot be created from the invalid request %j", async (request, message) => {
     await expect(tokenFor(request)).rejects.toMatchObject({
       code: "BAD_REQUEST",
       message: expect.stringContaining(message),
@@ -152,7 +152,7 @@ describe("a limited token", () => {
 });
 
 describe("the audit log", () => {
-  it("records an operate token's client requests without payloads, and none of a client token's", async () => {
+  it("records an operate token's client API requests without their payloads, and does not record a client token's requests", async () => {
     const token = await tokenFor({ scopes: ["operate"] }, "night");
     const path = "/api/v1/machines/credit/instances/c-2";
     await status(token, `${path}/start`, { input: { name: "Ada Byron" } });

@@ -3,8 +3,8 @@ import type { DatabaseHandles } from "./narrow-database.ts";
 
 /**
  * Finds the machines that an action's input refers to; null stands for work that belongs to no machine. This runs
- * before the procedure parses the input, so it must read exactly the fields that the procedure uses. A field that the
- * procedure ignores proves nothing.
+ * before the procedure parses the input, so it must read exactly the fields that the procedure uses. Otherwise a caller
+ * could pass the check with a field that the procedure ignores.
  */
 type MachinesOf = (
   db: DatabaseHandles,
@@ -23,8 +23,8 @@ const ofInstance: MachinesOf = async (_db, { machineId }) => [stringOrNull(machi
 const ofLetter: MachinesOf = (db, { id }) => machinesOfLetters(db, [id]);
 
 /**
- * Covers dead letters given by id and by frozen selection. If both are sent, both are checked, since the procedure
- * decides which one to use.
+ * The machines of dead letters given by id or by frozen selection. If the input has both, both are checked, because the
+ * procedure decides which to use.
  */
 const ofIdsOrSelection: MachinesOf = async (db, input) => {
   const { ids, selectionId } = input;
@@ -43,7 +43,10 @@ const ofCause: MachinesOf = async ({ prisma }, { cause }) => {
 
 const ofFilter: MachinesOf = async (_db, { machine }) => [stringOrNull(machine)];
 
-/** A dead-letter filter matches both a machine and a source with that name. */
+/**
+ * The owners that a dead-letter filter refers to. Its `machine` field matches both a machine and a dead-letter source
+ * of that name.
+ */
 const ofLetterFilter: MachinesOf = async ({ prisma }, { machine }) => {
   const name = stringOrNull(machine);
   if (name === null) return [null];
@@ -63,7 +66,10 @@ const ofJob: MachinesOf = async ({ pool }, { id }) =>
     id,
   );
 
-/** Without a machine, a filter can still be limited to the dead letters of a dry run. */
+/**
+ * The machines of a selection preview. A filter without a machine can still be limited by `succeededIn` to the dead
+ * letters of one dry-run job.
+ */
 const ofPreview: MachinesOf = (db, input) =>
   input.machine === undefined && input.succeededIn !== undefined
     ? ofJob(db, { id: input.succeededIn })
@@ -126,8 +132,8 @@ export const OWN_ACTIONS: ReadonlySet<string> = new Set([
 export const ACTIONS_BY_MACHINE: ReadonlySet<string> = new Set(Object.keys(MACHINES_OF));
 
 /**
- * Whether everything that an action affects belongs to `machines`. An action whose targets are all unknown is refused
- * too.
+ * Whether everything that an action affects belongs to `machines`. Also false if none of the action's targets can be
+ * found.
  */
 export async function isWithinMachines(
   db: DatabaseHandles,
@@ -142,7 +148,10 @@ export async function isWithinMachines(
   return touched.length > 0 && touched.every((each) => each !== null && machines.includes(each));
 }
 
-/** Returns `[null]`, which is always refused, if `ids` is not an array of strings. */
+/**
+ * The owners of the dead letters with these ids. Returns `[null]`, which is always refused, if `ids` is not an array of
+ * strings.
+ */
 async function machinesOfLetters(
   { prisma }: DatabaseHandles,
   ids: unknown,

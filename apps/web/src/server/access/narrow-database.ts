@@ -8,7 +8,7 @@ export interface DatabaseHandles {
   readonly prisma: PrismaClient;
 }
 
-const CACHE_SIZE_MAX = 100; // cached sets of machines; each holds a Prisma client, which uses some memory
+const CACHE_SIZE_MAX = 100; // the number of cached machine sets; limited because each holds its own Prisma client
 
 const handlesByPool = new WeakMap<pg.Pool, Map<string, DatabaseHandles>>();
 
@@ -44,7 +44,10 @@ function narrowClient(client: pg.PoolClient, machines: readonly string[]): pg.Po
 
 type Query = (query: string | pg.QueryConfig, values?: unknown[]) => Promise<unknown>;
 
-/** Supports only the promise form of `query`. The callback form would need wrapping too. */
+/**
+ * Wrap `query` so that each statement passes through `narrowSql`. Supports only the promise form of `query`, not the
+ * callback form.
+ */
 function narrowQuery(target: pg.Pool | pg.PoolClient, machines: readonly string[]): Query {
   return async (query, values) => {
     const { name: _otherText, ...config } =

@@ -1,7 +1,7 @@
 import type { Change } from "../live/change.ts";
 import type { LiveHub } from "../live/live-hub.ts";
 
-/** Wrap a hub so that it reveals no instances of other machines. */
+/** Wrap a live-update hub so that it reveals only instances of `machines`. */
 export function narrowHub(hub: LiveHub, machines: readonly string[]): LiveHub {
   return {
     get epoch() {
@@ -24,9 +24,9 @@ export function narrowHub(hub: LiveHub, machines: readonly string[]): LiveHub {
 }
 
 /**
- * Filter a change for a role that is limited to `machines`. It keeps their instances, and conversations that changed
- * together with one of them. The flags for dead letters, commands and workers are kept, because the refetch that they
- * trigger is itself filtered.
+ * Filter a change for a role that is limited to `machines`. Keeps those machines' instances, and conversations that
+ * changed together with one of those instances. Also keeps the flags for dead letters, commands and workers, because
+ * the refetch that a flag triggers is itself filtered.
  */
 export function narrowToMachines(change: Change, machines: readonly string[]): Change {
   const isVisible = (name: string) => machines.some((machine) => name.startsWith(`${machine}/`));

@@ -3,17 +3,24 @@ import pg from "pg";
 import { sourcesAmong } from "../../lib/role-scope.ts";
 import { NotByMachineError } from "./errors.ts";
 
-/** The causes of the machines' dead letters, and the families whose notes they inherit. */
+/**
+ * SQL condition for the causes of the role's dead letters, and for those causes' families (the fingerprint up to the
+ * dot), whose notes the causes inherit.
+ */
 const OWN_CAUSES = `fingerprint IN (
   SELECT unnest(ARRAY[fingerprint, split_part(fingerprint, '.', 1)]) FROM sagascope.dead_letter WHERE $OWN)`;
 
-/** A selection that retention is deleting has lost its hash and the dead letters that identify its owner. */
+/**
+ * SQL condition for the role's selections. Excludes a selection with an empty hash: retention is deleting it, so it has
+ * lost the dead letters that identify its owner.
+ */
 const OWN_SELECTION =
   "hash <> '' AND (machine_id = ANY($M) OR (machine_id IS NULL AND NOT EXISTS ($OTHERS WHERE i.selection_no = letter_selection.no AND $OTHER)))";
 
 /**
- * The rows of each table that a limited role may read; any other table is refused. `$M` stands for its machines, `$S` for its
- * dead-letter sources, and `$OWN` for the condition on a dead letter.
+ * For each table, the SQL condition for the rows that a limited role may read; any other table is refused. `$M` stands
+ * for the role's machines, `$S` for its dead-letter sources, and `$OWN` for the condition that a dead letter belongs to
+ * one of them.
  */
 const ROWS_BY_TABLE: Readonly<Record<string, string>> = {
   instance: "machine_id = ANY($M)",
@@ -29,14 +36,15 @@ const ROWS_BY_TABLE: Readonly<Record<string, string>> = {
   dead_letter_occurrence: "letter_id IN ($LETTERS)",
   letter_group: OWN_CAUSES,
   letter_note: OWN_CAUSES,
-  // Tallied by consumer. A machine never shares its name with a relay or feed.
+  // Tallies are keyed by consumer name. Filtering by that name is safe, because a machine never shares its name with a
+  // relay or feed.
   letter_tally: "consumer = ANY($M || $S)",
   letter_tally_change: "consumer = ANY($M || $S)",
   letter_source: "name = ANY($S)",
   work_count: "machine_id = ANY($M)",
   work_entry: "machine_id = ANY($M)",
-  // Events published or consumed by one of the machines, successfully or not. Senders choose event ids, so a matching
-  // id alone proves nothing.
+  // Events published or consumed by one of the role's machines, successfully or not. Matching on the event id alone
+  // would be unsafe, because senders choose the ids.
   event: `machine_id = ANY($M)
     OR EXISTS (SELECT 1 FROM sagascope.history h
                WHERE h.machine_id = ANY($M) AND h.subject = event.subject AND ${isCauseOfStep("event", "h")})
@@ -52,13 +60,13 @@ const ROWS_BY_TABLE: Readonly<Record<string, string>> = {
   observer: "topic IN (SELECT topic FROM sagascope.subscription WHERE sink = ANY($M))",
   topic: "name IN (SELECT topic FROM sagascope.subscription WHERE sink = ANY($M))",
   pipe_sample: "kind = 'queue' AND name = ANY($M)",
-  redaction_rule: "true", // other machines' rules also mask shared data
-  remembered_place: "true", // per user; the queries already filter by user
-  saved_view: "NOT shared", // shared views may name other machines
-  worker: "true", // needed for the no-worker banner; the workers page is refused
+  redaction_rule: "true", // all rows, because other machines' rules also mask shared data
+  remembered_place: "true", // all rows, because the queries already filter by user
+  saved_view: "NOT shared", // shared views are hidden, because they may name other machines
+  worker: "true", // needed for the banner that warns that no worker is running; the workers page is still refused
   call_permit: "machine_id = ANY($M)",
   service_limit: "machine_id = ANY($M)",
-  lane_shard: "true", // names no machine; for the report of stalled work
+  lane_shard: "true", // needed to report stalled work; the rows name no machine
   setting: "key IN ('asyncapi.public', 'approval.required')",
   letter_selection: OWN_SELECTION,
   approval: `target_id IN (SELECT id FROM sagascope.letter_selection WHERE ${OWN_SELECTION})`,
@@ -79,7 +87,7 @@ const PURE_FUNCTIONS: ReadonlySet<string> = new Set([
 ]);
 
 const LETTERS = "SELECT id FROM sagascope.dead_letter WHERE $OWN";
-/** Selections of instances. Each belongs to one machine. */
+/** SQL for the role's selections of instances. Each such selection belongs to one machine. */
 const SELECTIONS = "SELECT no FROM sagascope.letter_selection WHERE machine_id = ANY($M)";
 const OTHERS = `SELECT 1 FROM sagascope.letter_selection_item i
   LEFT JOIN sagascope.dead_letter d ON d.id = i.letter_id`;
@@ -124,7 +132,7 @@ function expressionOf(table: string, machines: readonly string[]): string {
     .replaceAll("$OTHERS", OTHERS)
     .replaceAll("$OTHER", OTHER)
     .replaceAll("$OWN", sources.length === 0 ? OF_MACHINES : OF_MACHINES_OR_SOURCES)
-    // In one pass, since a name may contain a placeholder.
+    // Replace `$M` and `$S` in one pass, because a substituted name may itself contain a placeholder.
     .replace(/\$[MS]/g, (found) => arrayOf(found === "$M" ? machines : sources));
   return `"${table}" AS NOT MATERIALIZED (SELECT * FROM sagascope."${table}" WHERE ${rows})`;
 }

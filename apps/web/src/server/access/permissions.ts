@@ -1,5 +1,5 @@
 export const PERMISSIONS = [
-  "view", // every page: instances, conversations, dead letters, documents
+  "view", // see every page: instances, conversations, dead letters, documents
   "dryRun", // preview a replay
   "replay", // replay for real
   "resolve", // close a dead letter without a replay
@@ -8,7 +8,7 @@ export const PERMISSIONS = [
   "unseal", // see the original values of a dead letter's masked fields
   "replayEdited", // replay with edited data
   "erase", // permanently delete one customer's data
-  "administer", // users, roles, tokens, settings
+  "administer", // manage users, roles, tokens and settings
 ] as const;
 
 export type Permission = (typeof PERMISSIONS)[number];

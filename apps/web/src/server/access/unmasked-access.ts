@@ -8,13 +8,13 @@ const FIND_ROLES = `
 
 interface Owner {
   readonly role: string | null;
-  /** Null for a built-in role. */
+  /** The permissions of a custom role; null for a built-in role. */
   readonly permissions: readonly string[] | null;
 }
 
 /**
- * Whether every user that a token descends from may see masked values now. A token from the command line descends from no user:
- * its creator could read the database.
+ * Whether every owner of a token (see `findTokenOwners`) currently has the `unseal` permission. True for a token
+ * created with the CLI, which has no owner: its creator could read the database anyway.
  */
 export async function ownersMayUnseal(sql: Sql, tokenId: string): Promise<boolean> {
   const ids = await findTokenOwners(sql, tokenId);

@@ -6,8 +6,8 @@ import { database } from "../database/database.ts";
 import { env } from "../env.ts";
 
 /**
- * Also watch alerts in the console, because only a non-worker process can report that no worker is alive. One watching
- * process leads at a time.
+ * Start watching alerts in the console as well as in workers, because only a non-worker process can report that no
+ * worker is alive. Only one of the watching processes is the leader at a time.
  */
 export function watchAlerts(): void {
   const { SAGASCOPE_SEAL_KEYS, SAGASCOPE_ALERT_HOSTS } = env();

@@ -18,9 +18,9 @@ import { addressClaimOf, type Claims, groupsOf } from "./oidc-claims.ts";
 
 type User = Prisma.UserGetPayload<object>;
 
-/** The decision about one single sign-on. */
+/** The decision whether to admit one single sign-on attempt. */
 export interface Admission {
-  /** The issuer's `sub` and `email`. */
+  /** The issuer's `sub` claim. The field below holds its `email` claim. */
   readonly identity: string;
   readonly email: string;
   readonly isVerified: boolean;
@@ -32,8 +32,9 @@ export interface Admission {
 }
 
 /**
- * Decide whether an identity that the issuer authenticated may sign in, and update its user: unverified access to the
- * account is removed, and the role follows the groups. Only a verified address creates an account or is linked to one.
+ * Decide whether an identity that the issuer authenticated may sign in. Also updates the matching user: removes
+ * unverified ways to access the account, and sets the role from the identity's groups. An identity creates an account,
+ * or is linked to one, only if its email address is verified.
  */
 export async function admitIdentity(
   prisma: PrismaClient,
@@ -87,7 +88,7 @@ async function decide(
   return { ...who, user, role: current, refusal: await refusalOf(tx, settings, current) };
 }
 
-/** The role of the first listed group that the user is in, or else the sign-up role. */
+/** The role of the first group in `SAGASCOPE_OIDC_GROUP_ROLES` that the user is in, or else the sign-up role. */
 function roleOf(settings: Env, claims: Claims): string | null {
   const groups = groupsOf(claims, settings.SAGASCOPE_OIDC_GROUPS_CLAIM) ?? [];
   const match = settings.SAGASCOPE_OIDC_GROUP_ROLES?.find(({ group }) => groups.includes(group));
@@ -103,7 +104,11 @@ async function refusalOf(
   return (await findRole(tx, role)) === undefined ? "unknown_role" : undefined;
 }
 
-/** The last admin keeps their role. @returns the user's role afterwards */
+/**
+ * Change a user's role, unless that would demote the last admin.
+ *
+ * @returns the user's role afterwards
+ */
 async function changeRole(
   tx: Prisma.TransactionClient,
   user: User,

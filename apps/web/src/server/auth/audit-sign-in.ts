@@ -4,7 +4,7 @@ import type pg from "pg";
 import { authLog } from "./auth-log.ts";
 
 const HOUR_MS = 3_600_000;
-/** Audit entries per hour, across all consoles, for requests that need no credentials. */
+/** The maximum audit entries per hour, across all consoles, for requests that need no credentials. */
 export const ENTRIES_PER_HOUR = { account: 10, accounts: 100, unknown: 10, registrations: 100 };
 
 /** How a user signs in. */
@@ -15,7 +15,10 @@ export type SignInMethod =
   | "single sign-on"
   | "registration";
 
-/** One attempt to sign in. It never holds typed text: an unknown address may be a password. */
+/**
+ * One attempt to sign in. Never holds text that the user typed, because an unknown email address may really be a
+ * password typed into the wrong field.
+ */
 export interface SignIn {
   readonly method: SignInMethod;
   readonly outcome: "done" | "failed" | "needs second factor";
@@ -27,8 +30,8 @@ export interface SignIn {
 type Budget = readonly [scope: string, entriesMax: number];
 
 /**
- * Record a sign-in. Incomplete sign-ins and registrations all go to the console's log, and to the audit log within hourly
- * limits; one further entry says that a limit was reached.
+ * Record a sign-in attempt. Incomplete sign-ins and registrations always go to the console's log, but to the audit log
+ * only within hourly limits. When a limit is reached, one more audit entry records that.
  */
 export async function auditSignIn(pool: pg.Pool, signIn: SignIn): Promise<void> {
   const { method, outcome, user, reason } = signIn;
@@ -63,7 +66,10 @@ export async function auditSignIn(pool: pg.Pool, signIn: SignIn): Promise<void> 
   await fromPgPool(pool).transaction("audit sign-in", (sql) => appendAudit(sql, [entry]));
 }
 
-/** Unknown addresses have their own budget, so that guessing them cannot hide attempts on real accounts. */
+/**
+ * The hourly audit limits that apply to an attempt. Unknown email addresses have their own limit, so that guessing
+ * addresses cannot crowd out the entries for real accounts.
+ */
 function budgetsOf({ method, outcome, user }: SignIn): readonly Budget[] {
   if (outcome === "done") {
     return method === "registration" ? [["user:new", ENTRIES_PER_HOUR.registrations]] : [];

@@ -3,7 +3,7 @@ import type { Admission } from "./admit-identity.ts";
 
 /** What `serveAuth` and better-auth's hooks share during one request. */
 export interface AuthAttempt {
-  /** The session that an account change came with. better-auth may replace it with a new one. */
+  /** The session from which an account change was requested. better-auth may replace that session with a new one. */
   readonly replaces?:
     | { readonly createdAt: Date; readonly method?: string | null | undefined }
     | undefined;

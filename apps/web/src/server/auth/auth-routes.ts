@@ -10,8 +10,8 @@ export interface AuthRoute {
    */
   readonly who: "anybody" | "signed in" | "half signed in";
   /**
-   * The rate limit's bucket name and attempts per minute per IP address. Guessing needs far more attempts, and normal
-   * use far fewer.
+   * The rate limit's bucket name and attempts per minute per IP address. The limits are far above normal use and far
+   * below what guessing credentials needs.
    */
   readonly rateLimit?: Omit<AttemptLimit, "who">;
   /** Also rate-limit by the submitted email address, across all IP addresses. */
@@ -24,7 +24,7 @@ export interface AuthRoute {
   readonly isFirst?: true;
   /** The sign-in method to audit, if the route signs a user in. */
   readonly signsIn?: SignInMethod;
-  /** Also served when passwords are turned off. */
+  /** Whether the route is also served when passwords are turned off. */
   readonly isPasswordless?: true;
   /**
    * The body fields to forward. All others are dropped, because some better-auth options would bypass the console's
@@ -41,7 +41,7 @@ const SIGN_INS = { what: "sign-in", perMinute: 20 } as const;
 const CODES = { what: "second-factor", perMinute: 10 } as const;
 const CHANGES = { what: "account", perMinute: 20 } as const;
 
-/** Keyed by path under `/api/auth`. */
+/** The better-auth endpoints that the console serves, keyed by path under `/api/auth`. */
 export const AUTH_ROUTES: Readonly<Record<string, AuthRoute>> = {
   "/sign-in/email": {
     method: "POST",
@@ -109,7 +109,7 @@ export const AUTH_ROUTES: Readonly<Record<string, AuthRoute>> = {
     method: "POST",
     who: "half signed in",
     rateLimit: CODES,
-    takes: ["code"], // no `trustDevice`: a trusted device would bypass a factor that is replaced later
+    takes: ["code"], // no `trustDevice`: a trusted device would keep skipping the second factor even after the factor is replaced
     audit: "user.add_second_factor",
     isFirst: true,
     signsIn: "authenticator code",

@@ -57,7 +57,8 @@ function makeAuth(settings: Env) {
       },
     },
     account: {
-      // `admitIdentity` removes unverified access to an account before a verified identity is linked to it.
+      // Linking to a locally unverified account is safe, because `admitIdentity` first removes all unverified access to
+      // that account.
       accountLinking: { enabled: true, requireLocalEmailVerified: false },
       encryptOAuthTokens: true,
       additionalFields: { addressVerified: { type: "boolean", required: false, input: false } },
@@ -83,7 +84,8 @@ function makeAuth(settings: Env) {
         create: {
           before: async (session) => {
             const { replaces, admission } = authAttempt.getStore() ?? {};
-            // Changing the password or second factor must not restart the session's length.
+            // Keep the replaced session's start time, so that changing the password or second factor does not extend
+            // the session's maximum lifetime.
             const { createdAt, method } = replaces ?? {
               createdAt: session.createdAt,
               method: admission ? "sso" : "password",

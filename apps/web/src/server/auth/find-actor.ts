@@ -20,7 +20,9 @@ interface StoredUser extends Pick<Actor, "id" | "name" | "email"> {
   readonly twoFactorEnabled?: boolean | null;
 }
 
-/** A user's current permissions; undefined if the user is disabled or their role does not exist. */
+/**
+ * The actor for a user, with their current permissions; undefined if the user is disabled or their role does not exist.
+ */
 export async function findUserActor(
   prisma: PrismaClient,
   { id, name, email, role, banned, twoFactorEnabled }: StoredUser,

@@ -23,7 +23,8 @@ export async function findSession(headers: Headers): Promise<FoundSession | unde
     await session.deleteMany({ where: { id } });
     return undefined;
   }
-  // Live streams rely on the stored expiry, and "last seen" on `updatedAt`.
+  // Keep the stored session up to date: live streams rely on its `expiresAt`, and the "last seen" time on its
+  // `updatedAt`.
   if (endsAt < expiresAt.getTime() || now - updatedAt.getTime() > SESSION_REFRESH_SECONDS * 1_000) {
     const data = { expiresAt: new Date(endsAt), updatedAt: new Date(now) };
     await session.updateMany({ where: { id }, data });

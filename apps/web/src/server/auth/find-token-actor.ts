@@ -19,7 +19,7 @@ export async function findTokenActor(sql: Sql, token: string): Promise<Actor | u
   const [, role] = ROLE_BY_SCOPE.find(([scope]) => found?.scopes.includes(scope)) ?? [];
   if (found === undefined || role === undefined) return undefined;
   const { id, name, limits } = found;
-  if (limits !== undefined && role === "admin") return undefined; // administration cannot be limited
+  if (limits !== undefined && role === "admin") return undefined; // administration cannot be limited to machines, so a limited admin token is refused
   return {
     ...actorInRole({ id, name, email: `token:${name}` }, role),
     tokenId: id,

@@ -50,7 +50,7 @@ describe("createKnownActors", () => {
     "better-auth.session_token=person-2.signature; __Secure-better-auth.session_token=person-3.signature",
   ])("does not cache a user when the request has several session cookies: %s", async (cookie) => {
     const { ask, show } = openPages();
-    expect((await show(cookie, "person-2"))?.id).toBe("person-2"); // the cookie that better-auth picks
+    expect((await show(cookie, "person-2"))?.id).toBe("person-2"); // better-auth picks the cookie of person-2
     expect((await ask("person-3"))?.id).toBe("person-3");
     expect((await show(cookie, "person-2"))?.id).toBe("person-2");
   });
@@ -139,7 +139,7 @@ describe("createKnownActors", () => {
     expect(find.mock.calls).toEqual([["person-1"], ["person-1.forged"]]);
   });
 
-  it("propagates a database outage instead of using the cache", async () => {
+  it("throws the error during a database outage instead of returning a cached user", async () => {
     const { $queryRaw, ask, pass } = openPages();
     await ask("person-1");
     $queryRaw.mockRejectedValueOnce(new Error("away"));

@@ -11,8 +11,8 @@ export interface KnownActors {
 }
 
 const FRESH_MS = 1_000; // the longest that an ended session or changed role can stay cached
-const LIFETIME_MS = 900_000; // after this `find` runs again, which also extends the session
-const UNUSED_MS = 60_000; // an open page sends requests more often than this
+const LIFETIME_MS = 900_000; // an entry's lifetime; `find` then runs again, which also extends the session
+const UNUSED_MS = 60_000; // entries unused for this long are dropped; an open page sends requests more often than this
 const CACHE_SIZE_MAX = 2_000;
 
 /** A fingerprint of a session's account and role, for detecting changes. */
@@ -95,7 +95,7 @@ export function createKnownActors(
       const found = (await readFingerprints([token])).get(token); // read before `find`, so a concurrent change invalidates the entry
       const actor = await find();
       if (actor === undefined || found === undefined) return actor;
-      if (actor.sessionId !== found.sessionId) return actor; // `find` used another cookie
+      if (actor.sessionId !== found.sessionId) return actor; // do not cache: `find` authenticated with a different cookie
       const { mark } = found;
       if (cache.size >= CACHE_SIZE_MAX) cache.clear();
       const foundAtMs = nowMs();
@@ -116,7 +116,10 @@ function isAmbiguous(headers: Headers): boolean {
   return (headers.get("cookie") ?? "").match(SESSION_COOKIES)?.length !== 1;
 }
 
-/** A session cookie is `<token>.<signature>`. `find` verifies the signature. */
+/**
+ * Extract the token from a session cookie, which has the form `<token>.<signature>`. The signature is not checked here;
+ * `find` verifies it.
+ */
 function tokenOf(cookie: string): string {
   const text = decodeSegment(cookie);
   return text.slice(0, text.lastIndexOf("."));

@@ -5,7 +5,7 @@ const claimsSchema = z.record(z.string(), z.unknown());
 
 export type Claims = Readonly<Record<string, unknown>>;
 
-/** The payload of an ID token, without checking its signature; empty if it has none. */
+/** The payload of an ID token, without checking its signature; empty if the token is missing or malformed. */
 export function claimsOfIdToken(idToken: string | null | undefined): Claims {
   try {
     const payload = Buffer.from(idToken?.split(".")[1] ?? "", "base64url");
@@ -15,7 +15,10 @@ export function claimsOfIdToken(idToken: string | null | undefined): Claims {
   }
 }
 
-/** Some issuers send `email_verified` as a string. Any value other than true counts as a denial. */
+/**
+ * Interpret the `email_verified` claim, which some issuers send as a string. If the claim is present, any value other
+ * than true counts as unverified.
+ */
 export function addressClaimOf(claims: Claims): "verified" | "unverified" | "omitted" {
   const value = claims.email_verified;
   if (value === undefined || value === null) return "omitted";
@@ -32,10 +35,11 @@ export function groupsOf(claims: Claims, name: string): readonly string[] | unde
 }
 
 /**
- * The claims of an ID token that better-auth has verified, completed from the UserInfo endpoint. better-auth skips that endpoint
- * when the token has an address, but issuers may put groups and `email_verified` only there.
+ * The claims of an ID token that better-auth has verified, completed from the UserInfo endpoint. better-auth skips that
+ * endpoint when the token has an email address, but issuers may put groups and `email_verified` only there.
  *
- * @throws if the endpoint fails, since a missing claim would then be mistaken for an omitted one
+ * @throws if the endpoint fails, because a claim that could not be fetched would be mistaken for one that the issuer
+ *   omits
  */
 export async function fetchClaims(
   discoveryUrl: string,
@@ -50,7 +54,8 @@ export async function fetchClaims(
   const fetched = await fetchJson(endpoint, { authorization: `Bearer ${tokens.accessToken}` });
   if (fetched.sub !== signed.sub) throw new Error("UserInfo describes another subject");
   const email = signed.email ?? fetched.email;
-  // UserInfo can deny any address, but verifies only the one that it names.
+  // An "unverified" from UserInfo always applies, but a "verified" applies only if UserInfo names the same email
+  // address.
   const applies = fetched.email === email || addressClaimOf(fetched) === "unverified";
   const verified = signed.email_verified ?? (applies ? fetched.email_verified : undefined);
   return { ...fetched, ...signed, email, email_verified: verified };

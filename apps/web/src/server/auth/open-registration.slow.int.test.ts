@@ -142,8 +142,8 @@ describe("single sign-on without an invitation", () => {
   });
 });
 
-describe("an address that a stranger registered before its owner signed in", () => {
-  it("passes to the owner, removing the stranger's password, sessions and second factor", async () => {
+describe("an account that a stranger registered before the email address's owner signed in", () => {
+  it("is transferred to the owner, and loses the stranger's password, sessions and second factor", async () => {
     const email = newAddress();
     const { tab: stranger } = await register(email);
     expect((await stranger.post("/two-factor/enable", { password: PASSWORD })).status).toBe(200);
@@ -169,7 +169,7 @@ describe("an address that a stranger registered before its owner signed in", () 
 });
 
 describe("an unused invitation", () => {
-  it("adds no password after single sign-on", async () => {
+  it("cannot set a password once the user has signed in with single sign-on", async () => {
     const guest = { name: "Guest", email: newAddress(), role: "admin" };
     const { token } = await inviteUser(database.prisma, actorAs("admin"), guest);
     expect(await (await signInWithSso(guest.email)).actor()).toMatchObject({ role: "admin" });

@@ -66,7 +66,8 @@ export async function runSignIn(
     result = { outcome: "failed", reason: REASONS[body.code ?? ""] ?? "invalid request" };
   }
   await auditSignIn(database().pool, { method, user, detail, ...result });
-  // better-auth refuses to link an unverified address before it asks `validateUserInfo`, with a vaguer code.
+  // Replace better-auth's vague error code with our own. better-auth refuses to link an unverified address before it
+  // calls `validateUserInfo`, which would have supplied our code.
   const location = answer.headers.get("location");
   if (admission?.refusal && location) {
     answer.headers.set("location", location.replace("account_not_linked", admission.refusal));
@@ -74,7 +75,10 @@ export async function runSignIn(
   return answer;
 }
 
-/** Ends a new session whose code was used before (RFC 6238, 5.2), or whose password was reset while it was being checked. */
+/**
+ * Revoke a newly created session and return a refusal if its authenticator code was already used (RFC 6238, 5.2), or if
+ * the password was reset while it was being checked.
+ */
 async function findLateRefusal(
   method: SignInMethod,
   { id, userId }: NonNullable<AuthAttempt["opened"]>,

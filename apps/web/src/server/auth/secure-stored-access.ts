@@ -6,7 +6,10 @@ import { authLog } from "./auth-log.ts";
 
 let secured: Promise<void> | undefined;
 
-/** Apply the current rules to stored identities, links and sessions, once before the first sign-in. A failure is retried by the next call. */
+/**
+ * Apply the current security rules to stored identities, links and sessions. Runs once, before the first sign-in; if it
+ * fails, the next call retries.
+ */
 export function secureStoredAccess(): Promise<void> {
   secured ??= secure().catch((error: unknown) => {
     secured = undefined;

@@ -193,7 +193,7 @@ describe("the better-auth endpoint", () => {
     "/link-social",
     "/get-session",
     "/request-password-reset",
-  ])("is closed at %s", async (path) => {
+  ])("refuses requests to %s", async (path) => {
     const answer = await browser().post(path, {
       email: "new@example.com",
       password: PASSWORD,
@@ -216,7 +216,7 @@ describe("the better-auth endpoint", () => {
 });
 
 describe("a user's own account", () => {
-  it("changes the password given the old one, enforces the password rules, and ends other sessions", async () => {
+  it("allows a password change only with the old password and a valid new one, and then ends the user's other sessions", async () => {
     const { email, id } = await addPerson("viewer");
     const [here, there] = [browser(), browser()];
     await here.post("/sign-in/email", { email, password: PASSWORD });
@@ -238,7 +238,7 @@ describe("a user's own account", () => {
     ]);
   });
 
-  it("enrols a second factor, requires it at sign-in, and accepts each recovery code once", async () => {
+  it("can enrol a second factor, which is then required at sign-in, and accepts each recovery code only once", async () => {
     const { email, id } = await addPerson("admin");
     const tab = browser();
     await tab.post("/sign-in/email", { email, password: PASSWORD });
@@ -319,7 +319,7 @@ describe("single sign-on", () => {
   it("redirects to the issuer even if the request includes an ID token", async () => {
     const idToken = { token: "a.b.c", nonce: "n" };
     const answer = await browser().post("/sign-in/social", { provider: "oidc", idToken });
-    expect(answer.status).toBe(200); // a forwarded ID token would be checked directly, with no redirect
+    expect(answer.status).toBe(200); // if the ID token had been forwarded, better-auth would have checked it directly, with no redirect
     const { url } = (await answer.json()) as { url: string };
     const asked = new URL(url).searchParams;
     expect(url).toMatch(new RegExp(`^${issuer.address}`));
@@ -361,7 +361,7 @@ describe("a password reset", () => {
     expect((await tab.post("/sign-in/email", { email, password: PASSWORD })).status).toBe(401);
   });
 
-  it("also stops a sign-in that was checking the old password", async () => {
+  it("also stops a concurrent sign-in that is still checking the old password", async () => {
     const { email, id } = await addPerson("viewer");
     const verify = vi.spyOn((await authOf().$context).password, "verify");
     verify.mockImplementationOnce(async () => {
@@ -376,9 +376,9 @@ describe("a password reset", () => {
   });
 });
 
-describe("the audit of failed sign-ins", () => {
+describe("audit logging of failed sign-ins", () => {
   it.each(["hunter2-typed-here", "hunter2@typed.here", "hunter2\u0000"])(
-    "stores and logs nothing of an unknown address: %j",
+    "neither stores nor logs the text of an unknown email address: %j",
     async (email) => {
       await database.prisma.rateLimit.deleteMany();
       const log = vi.spyOn(process.stdout, "write");
@@ -396,7 +396,7 @@ describe("the audit of failed sign-ins", () => {
     },
   );
 
-  it("is limited for unknown addresses, per account and in total, and records reaching the limit", async () => {
+  it("has separate limits for unknown addresses, for each account and for all accounts, and records when a limit is reached", async () => {
     await database.prisma.rateLimit.deleteMany();
     const before = await database.prisma.audit.count();
     const log = vi.spyOn(process.stdout, "write").mockReturnValue(true);
@@ -432,7 +432,7 @@ function secretIn(uri: string): string {
   return bytes.map((byte) => String.fromCharCode(Number.parseInt(byte, 2))).join("");
 }
 
-/** The current code (RFC 6238: SHA-1, 30 s, 6 digits). */
+/** The current TOTP code (RFC 6238: SHA-1, 30 s, 6 digits). */
 function totp(secret: string): string {
   const counter = Buffer.alloc(8);
   counter.writeBigUInt64BE(BigInt(Math.floor(Date.now() / 30_000)));

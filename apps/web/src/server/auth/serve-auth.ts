@@ -75,7 +75,8 @@ async function withBody(
 ): Promise<Passed> {
   const { method, url } = request;
   const headers = new Headers(request.headers);
-  // A session records its IP address, and better-auth ignores the header if it lists several.
+  // Pass on only the trusted IP address. better-auth stores it in the session, but ignores the header if it lists
+  // several addresses.
   if (address === undefined) headers.delete("x-forwarded-for");
   else headers.set("x-forwarded-for", address);
   if (method === "GET") return { forwarded: new Request(url, { headers }) };

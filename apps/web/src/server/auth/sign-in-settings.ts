@@ -9,7 +9,7 @@ export const flag = z
   .default("false")
   .transform((text) => text === "true" || text === "1");
 
-/** A duration such as `12h` or `1h30m`, in ms. */
+/** Parses a duration such as `12h` or `1h30m` to milliseconds. */
 export const sessionLength = z
   .string()
   .regex(/^(\d+[smhd])+$/, "must be a duration with s, m, h or d, such as 12h")
@@ -21,7 +21,7 @@ export const sessionLength = z
   )
   .refine((ms) => ms > 0 && ms <= SESSION_MS_MAX, "must be from 1s to 365d");
 
-/** `group=role,group=role`, in order of precedence. */
+/** Parses `group=role,group=role`. Earlier pairs take precedence. */
 export const groupRoles = z
   .string()
   .refine(

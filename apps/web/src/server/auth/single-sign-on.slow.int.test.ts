@@ -106,7 +106,7 @@ async function addTokenOfOlga(): Promise<() => Promise<boolean>> {
 }
 
 describe("an issuer that omits email_verified", () => {
-  it("is trusted only with the setting, and never when it denies the address", async () => {
+  it("is trusted only with SAGASCOPE_OIDC_TRUST_EMAIL, and never for an address that it reports as unverified", async () => {
     const silent = { sub: "olga", email };
     await start(OPEN);
     expect((await signIn(silent)).result).toBe("email_not_verified");
@@ -131,7 +131,7 @@ describe("roles from groups", () => {
   };
   const BEN = { sub: "ben", email: "ben@example.com", email_verified: true, groups: ["admins"] };
 
-  it("follow the first listed group at each sign-in, and end access without one", async () => {
+  it("are taken from the user's first listed group at each sign-in, and a user in no listed group loses access", async () => {
     await start(GROUPS);
     expect((await signIn({ ...OLGA, groups: ["sales"] })).result).toBe("no_group");
     expect((await signIn({ ...OLGA, groups: ["typo"] })).result).toBe("unknown_role");
@@ -162,8 +162,8 @@ describe("roles from groups", () => {
   });
 });
 
-describe("single sign-on only", () => {
-  it("ends password sessions and closes every password path, until it is turned off", async () => {
+describe("single-sign-on-only mode", () => {
+  it("ends password sessions and refuses every password request until the mode is turned off", async () => {
     await start({ SAGASCOPE_SIGN_UP_ROLE: "admin", ...OPEN });
     const [byPassword, bySso] = [await register("pat@example.com"), await signIn(OLGA)];
     const id = (await byPassword.actor())?.id ?? "";
@@ -192,8 +192,8 @@ describe("single sign-on only", () => {
   });
 });
 
-describe("a session length", () => {
-  it("counts from sign-in, also for existing sessions, streams and after a password change", async () => {
+describe("the maximum session length", () => {
+  it("is measured from sign-in, including for existing sessions, for live streams and after a password change", async () => {
     await start({ SAGASCOPE_SIGN_UP_ROLE: "viewer", ...OPEN });
     const [recent, old] = [await register("pat@example.com"), await signIn(OLGA)];
     let nowMs = 0;
@@ -220,7 +220,10 @@ describe("an account that an unverified identity created under 0.2.0", () => {
   const SQUATTER = { sub: "squatter", email, email_verified: false };
   const SILENT = { sub: "squatter", email };
 
-  /** Store what 0.2.0 stored after these sign-ins, with a session for each. Every user is an admin. */
+  /**
+   * Create the rows that version 0.2.0 would have stored after these sign-ins, with a session for each. Every user is
+   * an admin.
+   */
   async function signedInBefore(...people: readonly TestOidcUser[]): Promise<AuthBrowser[]> {
     await start({ SAGASCOPE_OIDC_SIGN_UP_ROLE: "admin" });
     const tabs: AuthBrowser[] = [];
@@ -238,30 +241,33 @@ describe("an account that an unverified identity created under 0.2.0", () => {
   const flagged = async () =>
     (await listUsers(database.prisma)).users.filter(({ needsReview }) => needsReview);
 
-  it.each([SQUATTER, SILENT])("is left to the owner who shared it: %j", async (squatter) => {
-    const BEN = { sub: "ben", email: "ben@example.com", email_verified: true };
-    const [theirs, , bens] = await signedInBefore(squatter, OLGA, BEN, { ...BEN, sub: "ben-2" });
-    const isTokenLive = await addTokenOfOlga();
-    await start(OPEN);
-    expect(await theirs?.actor()).toBeUndefined();
-    expect(await isTokenLive()).toBe(false);
-    expect((await signIn(squatter)).result).toBe("email_not_verified");
-    const owner = await signIn(OLGA);
-    expect(owner.result).toBe("admin");
-    expect(await bens?.actor()).toBeDefined();
-    const users = await flagged();
-    expect(users).toMatchObject([{ email, hasUnverifiedIdentity: false }]);
+  it.each([SQUATTER, SILENT])(
+    "removes the unverified identity if the verified owner also uses the account: %j",
+    async (squatter) => {
+      const BEN = { sub: "ben", email: "ben@example.com", email_verified: true };
+      const [theirs, , bens] = await signedInBefore(squatter, OLGA, BEN, { ...BEN, sub: "ben-2" });
+      const isTokenLive = await addTokenOfOlga();
+      await start(OPEN);
+      expect(await theirs?.actor()).toBeUndefined();
+      expect(await isTokenLive()).toBe(false);
+      expect((await signIn(squatter)).result).toBe("email_not_verified");
+      const owner = await signIn(OLGA);
+      expect(owner.result).toBe("admin");
+      expect(await bens?.actor()).toBeDefined();
+      const users = await flagged();
+      expect(users).toMatchObject([{ email, hasUnverifiedIdentity: false }]);
 
-    await markReviewed(database.prisma, actorAs("admin"), [users[0]?.id ?? ""]);
-    await start(OPEN);
-    expect(await owner.actor()).toBeDefined();
-    expect(await flagged()).toEqual([]);
-    expect(await auditOf("user.remove_unverified_identity")).toMatchObject([
-      { detail: { email, identity: "squatter" } },
-    ]);
-  });
+      await markReviewed(database.prisma, actorAs("admin"), [users[0]?.id ?? ""]);
+      await start(OPEN);
+      expect(await owner.actor()).toBeDefined();
+      expect(await flagged()).toEqual([]);
+      expect(await auditOf("user.remove_unverified_identity")).toMatchObject([
+        { detail: { email, identity: "squatter" } },
+      ]);
+    },
+  );
 
-  it("is closed to an identity that the issuer denies, if another admin remains", async () => {
+  it("refuses an identity that the issuer reports as unverified, if another admin remains", async () => {
     const [theirs] = await signedInBefore(SQUATTER, { ...OLGA, email: "ben@example.com" });
     await start(OPEN);
     expect(await theirs?.actor()).toBeUndefined();
@@ -275,16 +281,19 @@ describe("an account that an unverified identity created under 0.2.0", () => {
       "a user of an issuer that omits the claim",
       [SILENT, { ...OLGA, sub: "b", email: "b@x.test" }],
     ],
-  ] as const)("stays open to %s, flagged, until the owner signs in", async (_who, people) => {
-    const [theirs] = await signedInBefore(...people);
-    await start(OPEN);
-    expect(await theirs?.actor()).toMatchObject({ role: "admin" });
-    expect((await signIn(people[0])).result).toBe("admin");
-    expect(await flagged()).toMatchObject([{ email, hasUnverifiedIdentity: true }]);
-    expect(await auditOf("user.flag_unverified_identity")).toHaveLength(1);
+  ] as const)(
+    "stays accessible to %s, flagged for review, until the verified owner signs in",
+    async (_who, people) => {
+      const [theirs] = await signedInBefore(...people);
+      await start(OPEN);
+      expect(await theirs?.actor()).toMatchObject({ role: "admin" });
+      expect((await signIn(people[0])).result).toBe("admin");
+      expect(await flagged()).toMatchObject([{ email, hasUnverifiedIdentity: true }]);
+      expect(await auditOf("user.flag_unverified_identity")).toHaveLength(1);
 
-    expect((await signIn(OLGA)).result).toBe("admin");
-    expect(await theirs?.actor()).toBeUndefined();
-    expect((await signIn(people[0])).result).toBe("email_not_verified");
-  });
+      expect((await signIn(OLGA)).result).toBe("admin");
+      expect(await theirs?.actor()).toBeUndefined();
+      expect((await signIn(people[0])).result).toBe("email_not_verified");
+    },
+  );
 });

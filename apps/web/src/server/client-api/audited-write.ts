@@ -25,7 +25,8 @@ export function auditedWrite<Result>(
   { action, reason, event, run }: ClientWrite<Result>,
 ): Promise<Result> {
   return fromPgPool(pool).transaction("audit client request", async (sql) => {
-    // The process's client would need a second connection while this one is held. Writes subscribe to nothing.
+    // Use a client on this transaction, because the process's shared client would need a second connection while this
+    // one is held. The subscription is a stub, because writes never subscribe.
     const result = await run(clientOn(sql, async () => ({ close: async () => {} })));
     await appendAudit(sql, [
       {
@@ -41,7 +42,10 @@ export function auditedWrite<Result>(
   });
 }
 
-/** A cancellation's reason may be any text. The audit log stores no NUL, and must hash exactly what it stores. */
+/**
+ * Truncate a reason, which may be any text, and replace NUL and lone surrogates. The audit log cannot store those, and
+ * must hash exactly what it stores.
+ */
 function storable(reason: string): string {
   return reason
     .trim()

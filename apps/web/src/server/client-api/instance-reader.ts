@@ -16,10 +16,10 @@ export interface InstanceReader {
 }
 
 /**
- * Data is masked as in the console, unless the token has the scope `unmasked`.
+ * Create the instance reader for a token. Data is masked as in the console, unless the token has the scope `unmasked`.
  *
- * @throws {AccessRefusedError} if an `unmasked` token's creator may no longer unseal, since the caller would mistake
- *   masked values for real ones
+ * @throws {AccessRefusedError} if the creator of an `unmasked` token has lost the `unseal` permission. Masking the data
+ *   instead would make the caller mistake masked values for real ones.
  */
 export async function readerFor(token: TokenGrant, machine: string): Promise<InstanceReader> {
   const { pool, prisma } = database();

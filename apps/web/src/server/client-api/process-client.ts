@@ -5,14 +5,14 @@ import type pg from "pg";
 import { liveHub } from "../live/process-hub.ts";
 
 interface Clients {
-  /** Masks the errors that a snapshot keeps. */
+  /** A client that masks the errors stored in a snapshot. */
   readonly display: Client;
   readonly unmasked: Client;
 }
 
 const clientsByPool = new WeakMap<pg.Pool, Clients>();
 
-/** The clients for a pool. The console's existing change listener wakes their waits for results. */
+/** The cached clients for a pool. Calls that wait for a result are woken by the console's existing change listener. */
 export function processClients(pool: pg.Pool): Clients {
   const clients = clientsByPool.get(pool) ?? {
     display: displayClientOn(fromPgPrepared(pool), subscribe),

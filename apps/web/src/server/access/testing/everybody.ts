@@ -31,7 +31,7 @@ export async function openEverybody(): Promise<WebTestDatabase> {
   everybody.set("nobody", {});
   everybody.set("a made-up token", { authorization: "Bearer sgs_made-up" });
   for (const role of [...ROLES, OWN]) everybody.set(role, { cookie: await sessionOf(role) });
-  // `unmasked` cannot be a token's only scope, and grants access to no route.
+  // Skip `unmasked`, which cannot be a token's only scope and grants access to no route.
   for (const scope of TOKEN_SCOPES.filter((each) => each !== "unmasked")) {
     const request = { name: scope, scopes: [scope], createdBy: "test" };
     const { token } = await createApiToken(fromPg(database.pool), request);
