@@ -10,15 +10,18 @@ import { FAULT_STORIES } from "../testing/fixtures/faults/fault-stories.ts";
 import { IS_SOAK } from "../testing/fixtures/soak.ts";
 import type { SubjectStory } from "../testing/fixtures/subject-story.ts";
 
-/** About 200 runs of a few hundred statements each, which takes minutes only on a very busy machine. */
+/**
+ * Timeout per fault story. A story is about 200 runs of a few hundred statements each, which takes minutes only on a
+ * very busy machine.
+ */
 const STORY_TIMEOUT_MS = 600_000;
 
 const WRITES = writesOfEngineStores();
 const failedWrites = new Set<string>();
 const pointsOf = faultPointChooser();
 /**
- * A quick run fails each statement in the first story that sends it. A soak run fails it in every kind of transaction
- * that contains it.
+ * The faults already injected. A quick run fails each statement only in the first story that sends it. A soak run fails
+ * it in every kind of transaction that contains it.
  */
 const tried = new Set<string>();
 const isNew = ({ fault, text }: FaultPoint) => !tried.has(fault + text) && tried.add(fault + text);
@@ -28,7 +31,10 @@ beforeAll(async () => {
 });
 afterAll(() => scene.close());
 
-/** A producer that gets no acknowledgement sends the event again, so it is stored twice but handled once. */
+/**
+ * Remove repeated received events from a story. A producer that gets no acknowledgement sends its event again, so the
+ * event is stored twice but handled once.
+ */
 const withoutSecondArrivals = ({ events, ...story }: SubjectStory) => {
   const texts = events.map((event) => JSON.stringify(event));
   const isFirst = (event: SubjectStory["events"][number], at: number) =>
@@ -49,7 +55,8 @@ describe.each(Object.entries(FAULT_STORIES))("fault story: %s", (name, story) =>
       const points = pointsOf(undisturbed.sent);
       expect(points).not.toEqual([]);
       const sample = new Set([...points.filter(isNew), ...points.slice(-1)]);
-      // The n-th statement is not the same in every run, so the sample can miss a write.
+      // Whether every write of this story has been failed at least once. The sample alone can miss a write, because the
+      // n-th statement is not the same in every run.
       const isCovered = () =>
         undisturbed.sent.every(
           ({ operation }) => failedWrites.has(operation) || !WRITES.includes(operation),
@@ -76,7 +83,7 @@ describe.each(Object.entries(FAULT_STORIES))("fault story: %s", (name, story) =>
   );
 });
 
-it("has failed every write that the engine's stores can send, except the documented exemptions [DSP-09] [OBX-13]", () => {
+it("the fault stories have injected a failure into every write of the engine's stores, except the documented exemptions [DSP-09] [OBX-13]", () => {
   const unfailed = WRITES.filter((name) => !failedWrites.has(name));
   expect(unfailed).toEqual(Object.keys(NEVER_FAILED).sort());
 });

@@ -66,7 +66,7 @@ async function forward(broker: Broker, from: BrokerAddress, to: BrokerAddress) {
     );
   const missing = (address: BrokerAddress) =>
     Object.fromEntries(Object.entries(address).map(([key, name]) => [key, `none-${name}`]));
-  // Twice, to show that the first attempt created nothing.
+  // Try twice, to show that the first failed start did not create the missing address.
   for (let times = 0; times < 2; times += 1) {
     await expect(start(missing(from), to)).rejects.toThrow(/^intake from .* does not exist/);
     await expect(start(from, missing(to))).rejects.toThrow(/^relay .* does not exist/);
@@ -95,7 +95,7 @@ async function rabbit() {
 }
 
 it.skipIf(noRabbit)(
-  "RabbitMQ: copies from an exchange to a queue, and the real consumer keeps its messages",
+  "RabbitMQ: forwards from an exchange to a queue, without taking messages from the exchange's existing consumer",
   async () => {
     const { channel, broker, origin, declare, next } = await rabbit();
     const [exchange, out] = [origin, await declare("out")];
@@ -133,7 +133,7 @@ it.skipIf(noRabbit)(
 );
 
 it.skipIf(noRabbit)(
-  "RabbitMQ: shares a queue with xstate-statemachine, and warns of a topic with its name",
+  "RabbitMQ: shares a queue with xstate-statemachine, and warns about a topic that has the same name as the queue",
   async () => {
     const { channel, broker, origin: queue, next } = await rabbit();
     const properties = {
@@ -208,7 +208,7 @@ it.skipIf(noNats)(
 );
 
 it.skipIf(noNats)(
-  "NATS: a topic delivers messages whose last token is not one of its shards",
+  "NATS: a managed topic also delivers messages whose last subject token is not a shard number",
   async () => {
     const { stream, broker, client } = await nats();
     await broker.createTopics(["t"]);
@@ -264,7 +264,7 @@ it.skipIf(noRedis)(
 );
 
 it.skipIf(noRedis)(
-  "Redis: uses the field of xstate-statemachine, and names the fields of an entry without a body",
+  "Redis: uses the body field of xstate-statemachine, and lists an entry's fields in the error if it has no body",
   async () => {
     const { client, from, to, entries, broker } = await redis();
     await broker.output?.({ stream: to, field: "ce" }).publish(EVENT);

@@ -8,7 +8,7 @@ import { createTestDatabase, type TestDatabase } from "../testing/fixtures/test-
 import { eventually, publish, startTestEngine } from "../testing/fixtures/test-engine.ts";
 import type { Engine } from "./engine.ts";
 
-/** A lease this long makes the test time out if anything waits for it to expire. */
+/** The lease duration for service calls, so long that the test times out if anything waits for a lease to expire. */
 const HOUR_MS = 3_600_000;
 
 const calls: string[] = [];
@@ -99,30 +99,34 @@ async function sendParcel(subject: string) {
   return storyOf(database.pool, "parcel", subject);
 }
 
-describe.each<StatementFault>(["refused", "answer lost"])("a statement that is %s", (fault) => {
-  it("leaves the same state as an undisturbed run, whichever statement of a commit it is [DSP-09] [OBX-13]", async () => {
-    faulty.begin();
-    const undisturbed = await sendParcel(`undisturbed, ${fault}`);
-    const statements = faulty.sent().map(({ text }) => text);
-    expect(new Set(faulty.sent().map(({ transaction }) => transaction)).size).toBe(2);
-    expect(undisturbed).toMatchObject({ instance: [{ revision: 2 }], receipts: { n: 1 } });
+describe.each<StatementFault>(["refused", "answer lost"])(
+  "a statement with the fault '%s'",
+  (fault) => {
+    it("leaves the same state as an undisturbed run, whichever statement of a commit it is [DSP-09] [OBX-13]", async () => {
+      faulty.begin();
+      const undisturbed = await sendParcel(`undisturbed, ${fault}`);
+      const statements = faulty.sent().map(({ text }) => text);
+      expect(new Set(faulty.sent().map(({ transaction }) => transaction)).size).toBe(2);
+      expect(undisturbed).toMatchObject({ instance: [{ revision: 2 }], receipts: { n: 1 } });
 
-    for (const [at, text] of statements.entries()) {
-      const subject = `statement ${at + 1}, ${fault}`;
-      const foundBefore = found;
-      faulty.begin({ n: at + 1, fault });
-      expect(await sendParcel(subject), subject).toEqual(undisturbed);
-      expect(faulty.failed()?.text, subject).toBe(text);
-      expect(calls.filter((called) => called === subject)).toHaveLength(1);
-      // The engine retries a commit that did succeed. Wait for that, so that it is not counted in the next run.
-      if (fault === "refused") continue;
-      await eventually("the engine to see that it was written", async () => found > foundBefore);
-    }
-  });
-});
+      for (const [at, text] of statements.entries()) {
+        const subject = `statement ${at + 1}, ${fault}`;
+        const foundBefore = found;
+        faulty.begin({ n: at + 1, fault });
+        expect(await sendParcel(subject), subject).toEqual(undisturbed);
+        expect(faulty.failed()?.text, subject).toBe(text);
+        expect(calls.filter((called) => called === subject)).toHaveLength(1);
+        // After a lost answer, the engine retries a commit that had in fact succeeded. Wait for that retry, so that its
+        // statements are not counted in the next iteration.
+        if (fault === "refused") continue;
+        await eventually("the engine to see that it was written", async () => found > foundBefore);
+      }
+    });
+  },
+);
 
 describe("a call that returns after its state was exited", () => {
-  it("is recorded on its row and does not step the instance [SAG-19] [LIM-07]", async () => {
+  it("has its result recorded on its effect row, and does not step the instance [SAG-19] [LIM-07]", async () => {
     await publish(database.pool, "commands", "wait", "o-1");
     await eventually("the wait to time out", async () => {
       const { rows } = await database.pool.query(

@@ -12,7 +12,7 @@ import { createTestDatabase, type TestDatabase } from "../testing/fixtures/test-
 import { eventually, publish, startTestEngine } from "../testing/fixtures/test-engine.ts";
 import { createEngine, type Engine } from "./engine.ts";
 
-/** Far longer than any test, so every delivery is triggered by a notification. */
+/** A polling interval far longer than any test, so that only a notification can trigger a delivery. */
 const NEVER_MS = 600_000;
 
 let database: TestDatabase;

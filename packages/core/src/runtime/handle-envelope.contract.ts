@@ -17,7 +17,7 @@ import { createOnceRunner, type OnceRunnerOptions } from "./run-once.ts";
 
 const KEYS = parseSealKeys(`k1:${generateSealKey()}`);
 
-/** `list` records numbers and throws on 13; `asker` calls a service. */
+/** A project with two machines: `list` records numbers and throws on 13, and `asker` calls a service. */
 function handleProject() {
   const broken = new Set([13]);
   const calls: string[] = [];
@@ -143,7 +143,7 @@ export function handleContract({ makeStores }: EngineContractOptions): void {
       await under.close();
     });
 
-    it("handles its subject's earlier events first", async () => {
+    it("handles earlier events of the same subject first", async () => {
       const { under, join } = await open();
       const { runner } = await join("a");
       await under.publish("commands", [note(1), note(2)]);
@@ -169,16 +169,17 @@ export function handleContract({ makeStores }: EngineContractOptions): void {
       await under.close();
     });
 
-    it("leaves a lane that another worker holds to that worker", async () => {
+    it("returns waiting for a lane that another worker holds, and leaves the work to that worker", async () => {
       const { under, join } = await open();
       const holder = await join("holder");
-      await holder.runner.runOnce(); // it leases all shards
+      await holder.runner.runOnce(); // the holder leases all shards
       const { runner } = await join("guest");
       expect(await runner.handle(note(1))).toBe("waiting");
       expect(await under.inspect.instances()).toEqual([]);
       expect(await under.inspect.deliveries()).toHaveLength(1);
 
-      // Either the holder processes it, or it first releases the shard as part of the guest's share.
+      // Either the holder processes the envelope, or it first releases the shard in a rebalance and the guest processes
+      // it.
       let processed = 0;
       for (const each of [holder.runner, runner, holder.runner, runner]) {
         processed += (await each.runOnce()).processed;

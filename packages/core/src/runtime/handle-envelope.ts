@@ -52,7 +52,11 @@ export function topicFor({ routes, topics }: Project, type: string): string {
   return routes.find((route) => route.type === type)?.topic ?? topics[0]?.name ?? "";
 }
 
-/** @returns undefined if the stores became unavailable. The stored envelope is handled once they recover. */
+/**
+ * Run one round after the envelope was stored.
+ *
+ * @returns undefined if the stores became unavailable. The stored envelope is handled once they recover.
+ */
 async function runAfterRecording({ round }: HandleParts): Promise<RunResult | undefined> {
   try {
     return await round();

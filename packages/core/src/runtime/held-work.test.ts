@@ -12,7 +12,7 @@ import { registerProject } from "../stores/memory/projects/register-project.ts";
 import { eventually } from "../testing/fixtures/eventually.ts";
 import { createEngine } from "./engine.ts";
 
-/** More subjects waiting for missing code than the worker can buffer. */
+/** Subjects whose work is held for missing code; more than the worker can buffer. */
 const HELD = Array.from({ length: 12 }, (_subject, n) => `held-${n}`);
 const LIMITS = { heldMax: 8, readMax: 4, sweepMs: 1 };
 
@@ -85,7 +85,7 @@ const untilStepped = (db: MemoryDatabase, subject: string, revision: number) =>
     db.instances.rows().some((row) => row.subject === subject && row.revision === revision),
   );
 
-it("holds events for a relay that only a newer revision has, logs that once, and does not fill its buffer with them", async () => {
+it("a worker holds events for a relay that only a newer revision has, logs the hold once, and does not fill its buffer with them", async () => {
   const db = createMemoryDatabase();
   const relayed: string[] = [];
   const warnings: unknown[] = [];
@@ -115,7 +115,7 @@ it("holds events for a relay that only a newer revision has, logs that once, and
   expect(db.letters.rows()).toEqual([]);
 });
 
-it("does not fill its buffer with events for instances whose version only another worker runs", async () => {
+it("a worker does not fill its buffer with events for instances whose version only another worker can run", async () => {
   const db = createMemoryDatabase();
   const before = await start(db, deployment("before"), "before");
   send(db, "in", "go", HELD);

@@ -7,7 +7,9 @@ import { waitAtMost } from "../kernel/wait.ts";
 /** How long a report waits for its probes. A slower result goes into the next report. */
 const PROBE_WAIT_MS = 1_000;
 
-/** Store the status of all inputs with one statement per interval. A healthy input is probed for every second report. */
+/**
+ * Store the status of all inputs with one statement per interval. A healthy input is probed only on every other report.
+ */
 export function reportInputs(
   watches: readonly InputWatch[],
   options: {

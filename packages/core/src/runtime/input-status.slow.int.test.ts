@@ -41,130 +41,133 @@ async function scene(context: TestContext) {
   return { service, faults: faultsOf(proxy), proxy, url, ops, status, becomes, times };
 }
 
-describe.skipIf(await isServerMissing(TEST_RABBITMQ_URL))("the stored status on RabbitMQ", () => {
-  it("is reading while one worker is cut off, failing when all are, and no worker after they stop", async (context) => {
-    const { expect } = context;
-    const { service, faults, url, ops, status, becomes, times } = await scene(context);
-    const cutOff = await ops.start({ url, queue: service.dlq }, QUICK);
-    const direct = await ops.start({ adapter: service.adapter }, QUICK);
-    const idle = await status("two readers", ({ workers }) => workers.reading === 2);
-    expect(idle).toMatchObject({ state: "reading", backlog: 0, lastError: null });
-    await eventually("having caught up", async () => (await times()).caught_up_at !== null);
+describe.skipIf(await isServerMissing(TEST_RABBITMQ_URL))(
+  "the stored status of a RabbitMQ source or intake",
+  () => {
+    it("is 'reading' while one worker is cut off, 'failing' when all are, and 'no-worker' after they stop", async (context) => {
+      const { expect } = context;
+      const { service, faults, url, ops, status, becomes, times } = await scene(context);
+      const cutOff = await ops.start({ url, queue: service.dlq }, QUICK);
+      const direct = await ops.start({ adapter: service.adapter }, QUICK);
+      const idle = await status("two readers", ({ workers }) => workers.reading === 2);
+      expect(idle).toMatchObject({ state: "reading", backlog: 0, lastError: null });
+      await eventually("having caught up", async () => (await times()).caught_up_at !== null);
 
-    faults.away(true);
-    const partly = await status("one failing", ({ workers }) => workers.failing === 1);
-    expect(partly).toMatchObject({ state: "reading", failingMs: null });
+      faults.away(true);
+      const partly = await status("one failing", ({ workers }) => workers.failing === 1);
+      expect(partly).toMatchObject({ state: "reading", failingMs: null });
 
-    await direct.stop();
-    const failing = await becomes("failing");
-    expect(failing).toMatchObject({ depth: null, backlog: null, failingMs: expect.any(Number) });
-    expect(failing.lastError?.message).toContain("rabbitmq");
+      await direct.stop();
+      const failing = await becomes("failing");
+      expect(failing).toMatchObject({ depth: null, backlog: null, failingMs: expect.any(Number) });
+      expect(failing.lastError?.message).toContain("rabbitmq");
 
-    const signals = await createSignalReader(ops.sql)();
-    expect(signals.filter(({ signal }) => signal === "source-failing")).toEqual([
-      { signal: "source-failing", subject: "billing", value: expect.any(Number) },
-    ]);
+      const signals = await createSignalReader(ops.sql)();
+      expect(signals.filter(({ signal }) => signal === "source-failing")).toEqual([
+        { signal: "source-failing", subject: "billing", value: expect.any(Number) },
+      ]);
 
-    await cutOff.stop();
-    await database.pool.query("DELETE FROM sagascope.worker WHERE project = $1", [ops.project]);
-    expect((await becomes("no-worker")).lastSuccessAt).toEqual((await times()).read_at);
-  });
+      await cutOff.stop();
+      await database.pool.query("DELETE FROM sagascope.worker WHERE project = $1", [ops.project]);
+      expect((await becomes("no-worker")).lastSuccessAt).toEqual((await times()).read_at);
+    });
 
-  it("detects a silently hanging connection, and its recovery", async (context) => {
-    const { service, faults, proxy, url, ops, becomes } = await scene(context);
-    const adapter = rabbitMqDeadLetters({ url, queue: service.dlq, timeoutMs: 2_000 });
-    await ops.start({ adapter }, QUICK);
-    await becomes("reading");
-    faults.hang(true);
-    await becomes("failing");
-    faults.hang(false);
-    proxy.cut();
-    context.expect((await becomes("reading")).lastError).not.toBeNull();
-  });
+    it("detects a silently hanging connection, and its recovery", async (context) => {
+      const { service, faults, proxy, url, ops, becomes } = await scene(context);
+      const adapter = rabbitMqDeadLetters({ url, queue: service.dlq, timeoutMs: 2_000 });
+      await ops.start({ adapter }, QUICK);
+      await becomes("reading");
+      faults.hang(true);
+      await becomes("failing");
+      faults.hang(false);
+      proxy.cut();
+      context.expect((await becomes("reading")).lastError).not.toBeNull();
+    });
 
-  it("reports a rejected password without showing it", async (context) => {
-    const { service, url, ops, becomes, times } = await scene(context);
-    const wrong = Object.assign(new URL(url), { username: "guest", password: "rotated-secret" });
-    await ops.start({ url: wrong.href, queue: service.dlq }, QUICK);
-    const failing = await becomes("failing");
-    context.expect(failing.lastError?.message).toContain("denied");
-    context.expect(JSON.stringify(failing)).not.toContain("rotated-secret");
-    context.expect(await times()).toMatchObject({ read_at: null, caught_up_at: null });
-  });
+    it("reports a rejected password without showing it", async (context) => {
+      const { service, url, ops, becomes, times } = await scene(context);
+      const wrong = Object.assign(new URL(url), { username: "guest", password: "rotated-secret" });
+      await ops.start({ url: wrong.href, queue: service.dlq }, QUICK);
+      const failing = await becomes("failing");
+      context.expect(failing.lastError?.message).toContain("denied");
+      context.expect(JSON.stringify(failing)).not.toContain("rotated-secret");
+      context.expect(await times()).toMatchObject({ read_at: null, caught_up_at: null });
+    });
 
-  it("shows a paused source's depth, but not as a backlog", async (context) => {
-    const { service, ops, status } = await scene(context);
-    await service.publish(Buffer.from("{}"));
-    await service.consume("fail");
-    await ops.start({ adapter: service.adapter, paused: true }, QUICK);
-    context
-      .expect(await status("a depth", ({ depth }) => depth === 1))
-      .toMatchObject({ state: "paused", backlog: null, lastSuccessAt: null });
-  });
+    it("shows a paused source's depth, but not as a backlog", async (context) => {
+      const { service, ops, status } = await scene(context);
+      await service.publish(Buffer.from("{}"));
+      await service.consume("fail");
+      await ops.start({ adapter: service.adapter, paused: true }, QUICK);
+      context
+        .expect(await status("a depth", ({ depth }) => depth === 1))
+        .toMatchObject({ state: "paused", backlog: null, lastSuccessAt: null });
+    });
 
-  it("starts without an optional queue, and imports once it exists", async (context) => {
-    const { service, ops, becomes } = await scene(context);
-    const source = { url: TEST_RABBITMQ_URL, queue: `${service.origin}.later`, optional: true };
-    await ops.start(source, QUICK);
-    context.expect(await becomes("missing")).toMatchObject({ failingMs: null, depth: null });
-    service.channel.sendToQueue(await service.declare("later"), Buffer.from("{}"));
-    await ops.letters(1);
-    await becomes("reading");
-  });
+    it("lets a worker start without an optional queue, and import from the queue once it exists", async (context) => {
+      const { service, ops, becomes } = await scene(context);
+      const source = { url: TEST_RABBITMQ_URL, queue: `${service.origin}.later`, optional: true };
+      await ops.start(source, QUICK);
+      context.expect(await becomes("missing")).toMatchObject({ failingMs: null, depth: null });
+      service.channel.sendToQueue(await service.declare("later"), Buffer.from("{}"));
+      await ops.letters(1);
+      await becomes("reading");
+    });
 
-  it("names every missing queue at startup, with a remedy", async (context) => {
-    const { service, ops } = await scene(context);
-    const [url, typo, pattern] = [TEST_RABBITMQ_URL, `${service.dlq}x`, `${service.origin}.*`];
-    const deadLetterSources = [
-      { name: "a", url, queue: typo },
-      { name: "b", url, queue: service.dlq },
-      { name: "c", url, queue: pattern },
-    ];
-    await context
-      .expect(startTestEngine(database, defineProject({ name: ops.project, deadLetterSources })))
-      .rejects.toThrow(
-        `dead-letter source 'a': rabbitmq: queue '${typo}' does not exist; dead-letter source 'c': rabbitmq: queue '${pattern}' does not exist; patterns are not supported, so list the names in 'queues'; set 'optional: true' on a source to start without its queue`,
+    it("names every missing queue at startup, with a remedy", async (context) => {
+      const { service, ops } = await scene(context);
+      const [url, typo, pattern] = [TEST_RABBITMQ_URL, `${service.dlq}x`, `${service.origin}.*`];
+      const deadLetterSources = [
+        { name: "a", url, queue: typo },
+        { name: "b", url, queue: service.dlq },
+        { name: "c", url, queue: pattern },
+      ];
+      await context
+        .expect(startTestEngine(database, defineProject({ name: ops.project, deadLetterSources })))
+        .rejects.toThrow(
+          `dead-letter source 'a': rabbitmq: queue '${typo}' does not exist; dead-letter source 'c': rabbitmq: queue '${pattern}' does not exist; patterns are not supported, so list the names in 'queues'; set 'optional: true' on a source to start without its queue`,
+        );
+    });
+
+    it("tracks an intake's state through an outage and the deletion of its queue", async (context) => {
+      const { service, faults, url, ops, becomes } = await scene(context);
+      const broker = rabbitMqBroker({ url });
+      context.onTestFinished(() => broker.close({ drainMs: 0 }));
+      const queue = await service.declare("in");
+      const intakes = [{ broker, from: { queue }, topic: ops.project }];
+      const project = defineProject({ name: ops.project, topics: [ops.project], intakes });
+      const engine = await startTestEngine(database, project, QUICK);
+      context.onTestFinished(() => engine.stop(0));
+      context
+        .expect(await becomes("reading"))
+        .toMatchObject({ kind: "intake", lastError: null, backlog: 0 });
+      faults.away(true);
+      await becomes("failing");
+      faults.away(false);
+      await becomes("reading");
+      await service.channel.deleteQueue(queue);
+      await becomes("missing");
+      await engine.stop();
+      context.expect((await becomes("no-worker")).lastSuccessAt).not.toBeNull();
+    });
+
+    it("does not block imports while the status reports cannot be stored", async (context) => {
+      const { service, ops, becomes } = await scene(context);
+      await database.pool.query(
+        `ALTER TABLE sagascope.worker ADD CONSTRAINT no_reports CHECK (inputs IS NULL OR project <> '${ops.project}')`,
       );
-  });
-
-  it("follows an intake through an outage and the deletion of its queue", async (context) => {
-    const { service, faults, url, ops, becomes } = await scene(context);
-    const broker = rabbitMqBroker({ url });
-    context.onTestFinished(() => broker.close({ drainMs: 0 }));
-    const queue = await service.declare("in");
-    const intakes = [{ broker, from: { queue }, topic: ops.project }];
-    const project = defineProject({ name: ops.project, topics: [ops.project], intakes });
-    const engine = await startTestEngine(database, project, QUICK);
-    context.onTestFinished(() => engine.stop(0));
-    context
-      .expect(await becomes("reading"))
-      .toMatchObject({ kind: "intake", lastError: null, backlog: 0 });
-    faults.away(true);
-    await becomes("failing");
-    faults.away(false);
-    await becomes("reading");
-    await service.channel.deleteQueue(queue);
-    await becomes("missing");
-    await engine.stop();
-    context.expect((await becomes("no-worker")).lastSuccessAt).not.toBeNull();
-  });
-
-  it("keeps importing while its reports cannot be stored", async (context) => {
-    const { service, ops, becomes } = await scene(context);
-    await database.pool.query(
-      `ALTER TABLE sagascope.worker ADD CONSTRAINT no_reports CHECK (inputs IS NULL OR project <> '${ops.project}')`,
-    );
-    const warnings: string[] = [];
-    const logger = { ...silentLogger, warn: (text: string) => void warnings.push(text) };
-    await ops.start({ adapter: service.adapter }, { ...QUICK, logger });
-    await eventually("a failed report", async () =>
-      warnings.join().includes("could not be stored"),
-    );
-    await service.publish(Buffer.from("{}"));
-    await service.consume("fail");
-    await ops.letters(1);
-    await becomes("unknown");
-    await database.pool.query("ALTER TABLE sagascope.worker DROP CONSTRAINT no_reports");
-    await becomes("reading");
-  });
-});
+      const warnings: string[] = [];
+      const logger = { ...silentLogger, warn: (text: string) => void warnings.push(text) };
+      await ops.start({ adapter: service.adapter }, { ...QUICK, logger });
+      await eventually("a failed report", async () =>
+        warnings.join().includes("could not be stored"),
+      );
+      await service.publish(Buffer.from("{}"));
+      await service.consume("fail");
+      await ops.letters(1);
+      await becomes("unknown");
+      await database.pool.query("ALTER TABLE sagascope.worker DROP CONSTRAINT no_reports");
+      await becomes("reading");
+    });
+  },
+);

@@ -104,7 +104,7 @@ async function drain(subject: string, events: readonly Sent[], url = database.ur
   );
 }
 
-/** The entries after each step. Also checks that the instance matches the last step. */
+/** The ledger's entries after each step. Also checks that the stored instance matches the last step. */
 async function entriesByStep(machineId: string, subject: string): Promise<number[][]> {
   const steps = await listHistory(fromPgPool(database.pool), machineId, subject, {});
   const { rows } = await database.pool.query(
@@ -161,7 +161,7 @@ describe("consecutive steps of a large instance", () => {
     expect(await count("timer WHERE true", "left")).toBe(0);
   });
 
-  it("take each result of a fan-out once, and dead-letter only the one whose step fails", async () => {
+  it("handle each result of a fan-out once, and dead-letter only the result whose step fails", async () => {
     await drain("fan", [{ type: "batch", n: 1 }]);
     await eventually(
       "the results",

@@ -38,7 +38,10 @@ export function changesLimited(limits: readonly ServiceLimit[], result: BatchRes
   );
 }
 
-/** Whether a commit may have made a stored call due: a withdrawn one, an item of a `forEach`, or its group. */
+/**
+ * Whether a commit may have made a stored call due: a withdrawn call, an item of a `forEach`, or the group call that
+ * represents those items.
+ */
 export function makesCallsDue(result: BatchResult): boolean {
   if (result.kind !== "committed") return false;
   const settlements = result.plan.commit?.settlements ?? [];

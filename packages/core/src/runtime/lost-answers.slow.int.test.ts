@@ -7,7 +7,7 @@ import { createTestDatabase, type TestDatabase } from "../testing/fixtures/test-
 import { eventually, publish, startTestEngine } from "../testing/fixtures/test-engine.ts";
 import type { Engine } from "./engine.ts";
 
-/** Far longer than any test, which therefore times out if anything waits for a lease to expire. */
+/** Far longer than any test, so that a test times out if anything waits for a lease to expire. */
 const HOUR_MS = 3_600_000;
 
 const calls: string[] = [];
@@ -49,7 +49,7 @@ beforeAll(async () => {
   database = await createTestDatabase();
   proxy = await startCuttingProxy(database.url);
   engine = await startTestEngine({ ...database, url: proxy.url }, project, {
-    // Rebalancing also commits, which would disturb the count of commits.
+    // Do not rebalance during the test: rebalancing also commits, which would disturb the count of commits.
     timings: { balanceMs: HOUR_MS, claimMs: 100, effectLeaseMs: HOUR_MS },
   });
 });
@@ -74,7 +74,7 @@ async function runSaga(subject: string) {
 }
 
 describe("a connection that breaks during a COMMIT that the server completes", () => {
-  it("does not wait for a lease to expire: the worker finds that commit's calls and makes each once", async () => {
+  it("has its service calls found and run once each by the worker, without waiting for a lease to expire", async () => {
     const undisturbed = await runSaga("undisturbed");
     expect(undisturbed).toMatchObject({ instance: [{ phase: "compensated", revision: 6 }] });
 

@@ -14,8 +14,8 @@ const WARM_UP_SAGAS = 3_000;
 const SAGAS = 10_000;
 const SAGAS_AT_ONCE = 500;
 /**
- * Heap readings at the start and at the end. The minimum counts: a batch may be retained briefly, but a leak shows in
- * every reading.
+ * The number of heap readings taken at the start, and again at the end. The minimum is used, because a batch may be
+ * retained briefly, but a leak shows in every reading.
  */
 const READINGS = 5;
 /** Allowed heap growth per saga. A few hundred bytes would be a leak, and less is measurement noise. */
@@ -108,7 +108,7 @@ async function leastHeapUpTo(total: number): Promise<number> {
 }
 
 it(
-  "retains no memory for finished sagas, over 10,000 of them [SAG-27]",
+  "a worker retains no memory for finished sagas after running 10,000 of them [SAG-27]",
   async () => {
     const before = await leastHeapUpTo(WARM_UP_SAGAS);
     const grown = (await leastHeapUpTo(SAGAS)) - before;

@@ -72,7 +72,7 @@ const stepsTaken = async (): Promise<number> => {
 const untilSteps = (count: number) =>
   eventually(`${count} steps`, async () => (await stepsTaken()) >= count);
 
-it("keeps order for backlogs larger than the buffer, while entries arrive and workers start and stop [ORD-01]", async () => {
+it("events stay in order when the backlog exceeds the lane buffer, while more arrive and workers start and stop [ORD-01]", async () => {
   const total = SUBJECTS * EVENTS_PER_SUBJECT;
   await publishEntries(1, EVENTS_PER_SUBJECT / 2);
   const first = await startTestEngine(database, project);

@@ -4,7 +4,7 @@ import type { Logger } from "../kernel/logger.ts";
 import type { Project } from "../projects/define-project.ts";
 import { createDirectSink, type DirectSink } from "./direct-sink.ts";
 
-/** Combine a project's direct sinks into one, followed by the caller's hook, if any. */
+/** Combine a project's direct sinks into one sink, which then also calls `hook`, if given. */
 export function createProjectSinks(
   { directSinks = [] }: Project,
   logger: Logger,

@@ -5,7 +5,7 @@ import type { Project } from "../projects/define-project.ts";
 /** The queues of a project's dead-letter sources, each opened on first use. */
 export interface ProjectSources {
   find(name: string): OpenSource | undefined;
-  /** Disconnect them. A later `find` opens its queue again. */
+  /** Disconnect all opened queues. A later `find` reopens the queue it needs. */
   close(): Promise<void>;
 }
 

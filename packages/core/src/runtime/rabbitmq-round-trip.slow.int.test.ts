@@ -28,7 +28,7 @@ interface Scene {
   readonly key: string;
   readonly work: string;
   readonly dlq: string;
-  /** The service's handler; false while it is broken. */
+  /** The service's handler. Returns false while the service is broken. */
   handle(routingKey: string): boolean;
 }
 
@@ -43,7 +43,8 @@ async function declareWork(scene: Scene, type: string, args: object = {}): Promi
   const { rabbit, events, key, dlq } = scene;
   const dlx = await rabbit.exchange("dlx", type);
   await rabbit.channel.bindQueue(dlq, dlx, key);
-  // Receives a second failure only if the replay added the queue's name as a routing key.
+  // This binding is a trap: it receives the second failure only if the replay wrongly added the queue's name as a
+  // routing key.
   if (type !== "fanout") await rabbit.channel.bindQueue(key, dlx, scene.work);
   await rabbit.queue("work", { "x-dead-letter-exchange": dlx, ...args }, [events, key]);
 }
@@ -62,7 +63,10 @@ function rejecting(type: string, args?: object): Setup {
   };
 }
 
-/** Rejects into a delay queue, which returns the message; parks it when `x-death` counts two rejections. */
+/**
+ * A consumer that rejects messages into a delay queue, which returns them for a retry. It parks a message once
+ * `x-death` counts two rejections.
+ */
 const retryLoop: Setup = {
   attempts: 3,
   async start({ rabbit, events, key, work, dlq, handle }) {
@@ -113,7 +117,7 @@ const rascal: Setup = {
   },
 };
 
-/** The framework selects the handler by routing key. */
+/** A NestJS consumer, where the framework selects the handler by routing key. */
 const nest: Setup = {
   async start(scene) {
     const { context, events, key, work, handle } = scene;
@@ -135,7 +139,10 @@ const nest: Setup = {
   },
 };
 
-/** Republishes as Spring's `RepublishMessageRecoverer` does, with Spring Cloud Stream's names. */
+/**
+ * A consumer that republishes failures as Spring's `RepublishMessageRecoverer` does, using Spring Cloud Stream's
+ * naming.
+ */
 const cloudStream: Setup = {
   cause: "account is closed",
   async start({ rabbit, events, key, work, dlq, handle }) {
@@ -169,7 +176,7 @@ const SETUPS: readonly (readonly [string, Setup])[] = [
 
 describe.skipIf(await isServerMissing(url))("a RabbitMQ message's round trip", () => {
   it.for(SETUPS)(
-    "%s: a replay that fails rejoins its dead letter, and after the fix it is handled once",
+    "%s: a failed replay is added to the same dead letter, and after the fix the message is handled once",
     async ([, { start, attempts = 1, cause = "rejected by a consumer" }], context) => {
       const { expect } = context;
       const rabbit = await closing(context, rabbitTopology());
@@ -210,7 +217,7 @@ describe.skipIf(await isServerMissing(url))("a RabbitMQ message's round trip", (
     },
   );
 
-  it("refuses a message parked after a delay queue, until a fallback names the consumer's queue", async (context) => {
+  it("refuses to replay a message that was parked after a delay queue, until replayFallback names the consumer's queue", async (context) => {
     const { expect } = context;
     const rabbit = await closing(context, rabbitTopology());
     const [work, parked] = [await rabbit.queue("work"), await rabbit.queue("parked")];

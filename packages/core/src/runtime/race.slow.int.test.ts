@@ -20,7 +20,7 @@ const SUBJECT = "account-1";
 /** Steps between shard handovers. */
 const STEPS_PER_OWNER = 12;
 const LEASE_MS = 600_000;
-/** Sized for twenty workers on one subject, on a machine that may be busy. */
+/** Test timeout, sized for twenty workers on one subject on a machine that may be busy. */
 const TIMEOUT_MS = 300_000;
 
 const project = defineProject({
@@ -63,7 +63,7 @@ afterEach(async () => {
   await database.drop();
 });
 
-/** One worker's stores over a single session. It gets no notifications and relies on polling. */
+/** One worker's stores over a single database session. The worker gets no notifications and relies on polling. */
 function storesOf(workerId: string): EngineStores {
   const session = database.openPool(1);
   const stores = postgresEngineStores({
@@ -114,7 +114,7 @@ const count = async (table: string, where = "true"): Promise<number> => {
 const untilSteps = (steps: number) =>
   eventually(`${steps} steps`, async () => (await count("history")) >= steps, TIMEOUT_MS);
 
-/** Every entry was handled once, in order, and left one receipt, one step and one publication. */
+/** Assert that every entry was handled once, in order, and left one receipt, one step and one publication. */
 async function expectEachOnceInOrder(): Promise<void> {
   const inOrder = Array.from({ length: EVENTS }, (_entry, at) => at + 1);
   const { rows } = await database.pool.query(

@@ -54,7 +54,7 @@ afterAll(async () => {
   await database.drop();
 });
 
-it("relays and feeds data as sent, without a subject, published now or scheduled", async () => {
+it("relays and feeds deliver the data of events without a subject exactly as sent, whether published immediately or scheduled", async () => {
   const texts = fc
     .sample(jsonSamples, { seed: 64, numRuns: sized(40, 400) })
     .map(({ text }) => text);
@@ -77,7 +77,7 @@ it("relays and feeds data as sent, without a subject, published now or scheduled
   }
 });
 
-it("keeps one order per key, whether it comes from the topic, the route or the subject", async () => {
+it("events with the same key stay in order, whether the key comes from the topic's keyFrom, the route's keyFrom or the subject", async () => {
   const wide = String.fromCodePoint(
     ...Array.from({ length: 682 }, (_, at) => 0x4e00 + ((at * 7919) % 20_000)),
   );
@@ -125,7 +125,7 @@ it.each([
     '"\\ud83f\\udffe"',
     `"${"x".repeat(1_025)}"`,
   ].map((json) => [json, undefined]),
-])("selects the same key in SQL and in memory (%#)", async (json, key) => {
+])("sagascope.event_key and instanceKeyOf select the same key (case %#)", async (json, key) => {
   const text = eventWithData(`{"noise":"\\u0000\\ud800","a/b":[0, ${json} ]}`);
   const { rows } = await database.pool.query(
     "SELECT sagascope.event_key($1, '/data/a~1b/1') AS key",
@@ -134,7 +134,7 @@ it.each([
   expect([rows[0].key ?? undefined, instanceKeyOf(text, "/data/a~1b/1")]).toEqual([key, key]);
 });
 
-it("lets only a topic's own project set its key", async () => {
+it("only the project that owns a topic may set its keyFrom", async () => {
   const other = defineProject({
     name: "other",
     machines: [],

@@ -30,7 +30,7 @@ async function replay(engine: MemoryEngine, edit: readonly EditStep[]) {
 }
 
 describe("a 64-bit id", () => {
-  it("passes an integer schema, reaches the chart exactly and differs from its neighbour", async () => {
+  it("passes an integer schema, reaches the chart exactly, and is not confused with an id that differs by one", async () => {
     const schemas = { pay: { type: "object", properties: { n: { type: "integer" } } } };
     const engine = createMemoryEngine(
       projectWith({ schemas, routes: [{ ...ROUTE, validate: true }] }),
@@ -43,7 +43,7 @@ describe("a 64-bit id", () => {
     );
   });
 
-  it("matches the receipt of a rounded copy", async () => {
+  it("is recognized as a duplicate of an earlier copy in which the number was rounded", async () => {
     const sent = eventWithData(`{"n":${ID}}`);
     // The exponent form is read as a double, so its fingerprint is the one that earlier versions stored.
     for (const rounded of [
@@ -99,7 +99,7 @@ describe("keyFrom", () => {
   });
 });
 
-it("gives services a header-safe idempotency key for any subject", async () => {
+it("services get a header-safe idempotency key for any subject", async () => {
   const keys: unknown[] = [];
   const chart = {
     id: "till",

@@ -42,7 +42,10 @@ const ledger = {
   },
 };
 
-/** Accepts every third envelope but reports a failure on its first attempt, like a lost acknowledgement. */
+/**
+ * Wrap a publish function to simulate lost acknowledgements: every third envelope is accepted, but its first attempt
+ * reports a failure.
+ */
 function withLostAcks(publish: RelayPublish): RelayPublish {
   const offered = new Set<string>();
   return async (delivery) => {

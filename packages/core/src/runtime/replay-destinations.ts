@@ -85,7 +85,10 @@ async function findFeed(
   };
 }
 
-/** Also undefined if the source was masked, since it may be a URL that contained a secret. */
+/**
+ * The `source` attribute of a dead letter's envelope. Undefined if it is missing or was masked, as a URL that contains
+ * a secret would be.
+ */
 function sourceOf({ redactedEnvelope, redactedPaths }: LetterRecord): string | undefined {
   if (redactedPaths.includes("/source")) return undefined;
   const { source } = (redactedEnvelope ?? {}) as { readonly source?: unknown };

@@ -59,7 +59,10 @@ function diagnosed(subject: string, text: string): Promise<unknown> {
   });
 }
 
-/** A payment service that uses only a RabbitMQ client, as one in any language would. It replies twice, and never to `silent`. */
+/**
+ * A payment service that uses only a RabbitMQ client, as a service in any language would. It sends each reply twice,
+ * and never replies for the subject `silent`.
+ */
 async function startPayments() {
   const connection = await connect(TEST_RABBITMQ_URL);
   const channel = await connection.createChannel();
@@ -95,65 +98,68 @@ async function startPayments() {
   return { commands, replies, ledger };
 }
 
-it.skipIf(noRabbit)("charges and refunds through RabbitMQ, also when a reply is lost", async () => {
-  const { commands, replies, ledger } = await startPayments();
-  const broker = rabbitMqBroker({ url: TEST_RABBITMQ_URL });
-  onTestFinished(() => broker.close());
-  const { project, start } = await startBilling("billing", {
-    relays: [
-      {
-        name: "payments",
-        topic: "billing",
-        types: ["charge", "refund"],
-        publish: toBroker(broker, { queue: commands }),
-      },
-    ],
-    intakes: [{ broker, from: { queue: replies }, topic: "billing-app.commands" }],
-  });
-  const sql = fromPgPool(database.pool);
-  const operator = { project: "billing-app", actor: "ann", reason: "asked for", dryRun: false };
-  const openLetters = async () =>
-    (await database.pool.query("SELECT id FROM sagascope.dead_letter WHERE resolved_at IS NULL"))
-      .rows;
+it.skipIf(noRabbit)(
+  "a request step charges and refunds through RabbitMQ, even when a reply is lost",
+  async () => {
+    const { commands, replies, ledger } = await startPayments();
+    const broker = rabbitMqBroker({ url: TEST_RABBITMQ_URL });
+    onTestFinished(() => broker.close());
+    const { project, start } = await startBilling("billing", {
+      relays: [
+        {
+          name: "payments",
+          topic: "billing",
+          types: ["charge", "refund"],
+          publish: toBroker(broker, { queue: commands }),
+        },
+      ],
+      intakes: [{ broker, from: { queue: replies }, topic: "billing-app.commands" }],
+    });
+    const sql = fromPgPool(database.pool);
+    const operator = { project: "billing-app", actor: "ann", reason: "asked for", dryRun: false };
+    const openLetters = async () =>
+      (await database.pool.query("SELECT id FROM sagascope.dead_letter WHERE resolved_at IS NULL"))
+        .rows;
 
-  await start("paid");
-  await diagnosed("paid", "it sleeps until 2099-01-01T00:00:00.000Z");
-  expect([...ledger.values()]).toEqual([500]);
-  await requestCommand(sql, {
-    ...operator,
-    kind: "instance",
-    target: { machineId: "billing", subject: "paid" },
-    action: { kind: "compensate" },
-  });
-  await diagnosed("paid", "was cancelled with compensation");
-  expect([ledger.size, await openLetters()]).toEqual([0, []]);
+    await start("paid");
+    await diagnosed("paid", "it sleeps until 2099-01-01T00:00:00.000Z");
+    expect([...ledger.values()]).toEqual([500]);
+    await requestCommand(sql, {
+      ...operator,
+      kind: "instance",
+      target: { machineId: "billing", subject: "paid" },
+      action: { kind: "compensate" },
+    });
+    await diagnosed("paid", "was cancelled with compensation");
+    expect([ledger.size, await openLetters()]).toEqual([0, []]);
 
-  const preview = await preparePreview(project, postgresPreviewSource(sql, project.name));
-  const { report } = await previewHistory(preview, { periodMs: HOUR_MS });
-  expect(report).toMatchObject({
-    groups: [],
-    steps: { total: 4, reproduced: 3 },
-    notEvaluated: { operator_action: 1 },
-  });
+    const preview = await preparePreview(project, postgresPreviewSource(sql, project.name));
+    const { report } = await previewHistory(preview, { periodMs: HOUR_MS });
+    expect(report).toMatchObject({
+      groups: [],
+      steps: { total: 4, reproduced: 3 },
+      notEvaluated: { operator_action: 1 },
+    });
 
-  await start("silent");
-  await eventually("the charge", async () => ledger.size === 1);
-  await diagnosed("silent", "it waits for a reply to charge from payments, until ");
-  await database.pool.query("UPDATE sagascope.timer SET due_at = now()");
-  await diagnosed("silent", "may have taken effect");
-  const [{ id: letterId }] = await openLetters();
-  await requestCommand(sql, { ...operator, kind: "replay", target: { letterId } });
-  await eventually(
-    "the dead letter to be resolved",
-    async () => (await openLetters()).length === 0,
-  );
-  expect(ledger.size).toBe(0);
-  const refunds =
-    "SELECT revision FROM sagascope.event WHERE subject = 'silent' AND type = 'refund'";
-  expect((await database.pool.query(refunds)).rows).toEqual([{ revision: null }]);
-});
+    await start("silent");
+    await eventually("the charge", async () => ledger.size === 1);
+    await diagnosed("silent", "it waits for a reply to charge from payments, until ");
+    await database.pool.query("UPDATE sagascope.timer SET due_at = now()");
+    await diagnosed("silent", "may have taken effect");
+    const [{ id: letterId }] = await openLetters();
+    await requestCommand(sql, { ...operator, kind: "replay", target: { letterId } });
+    await eventually(
+      "the dead letter to be resolved",
+      async () => (await openLetters()).length === 0,
+    );
+    expect(ledger.size).toBe(0);
+    const refunds =
+      "SELECT revision FROM sagascope.event WHERE subject = 'silent' AND type = 'refund'";
+    expect((await database.pool.query(refunds)).rows).toEqual([{ revision: null }]);
+  },
+);
 
-it("names a command that nothing delivers as the root cause", async () => {
+it("the diagnosis names a command that no relay, feed or route delivers as the root cause", async () => {
   await (await startBilling("lonely")).start("l-1");
   await diagnosed(
     "l-1",
@@ -161,7 +167,7 @@ it("names a command that nothing delivers as the root cause", async () => {
   );
 });
 
-it("names the relay that could not deliver a command", async () => {
+it("the diagnosis names the relay that could not deliver a command", async () => {
   const refuse = () => Promise.reject(new Error("no such queue"));
   const relays = [
     { name: "out", topic: "refused", types: ["charge"], attemptsMax: 1, publish: refuse },
@@ -170,7 +176,7 @@ it("names the relay that could not deliver a command", async () => {
   await diagnosed("r-1", "but out could not deliver the command (no such queue)");
 });
 
-it("counts a feed as delivering a command", async () => {
+it("the diagnosis treats a command that a feed consumes as delivered", async () => {
   const feeds = [{ name: "hook", topic: "fed", types: ["charge"], sink: async () => undefined }];
   await (await startBilling("fed", { feeds })).start("f-1");
   await diagnosed(
@@ -179,7 +185,7 @@ it("counts a feed as delivering a command", async () => {
   );
 });
 
-it("refunds a late charge by its id, and finishes a saga whose refund was confirmed late", async () => {
+it("a saga refunds a charge that was confirmed late by its id, and finishes when a refund is confirmed late", async () => {
   const saga = sagaBuilder<object, { type: "charged"; chargeId: string }>("late", {
     startEvent: "START",
   })

@@ -10,8 +10,8 @@ import type { Project } from "../projects/define-project.ts";
 const FATAL: readonly unknown[] = ["BROKER_ADDRESS_MISSING", "INVALID_CONFIG", "MISSING_EXTRA"];
 
 /**
- * Projects that already passed. A worker starts a new engine after a database failover, and a queue deleted in the
- * meantime must not prevent that.
+ * Projects that already passed the check and are not checked again. A worker starts a new engine after a database
+ * failover, and a queue deleted in the meantime must not prevent that.
  */
 const passed = new WeakSet<Project>();
 
@@ -57,7 +57,7 @@ export async function requireConnections(
 
 type Failure = ConnectionCheck & { readonly error: Error };
 
-/** One error lists all failures, so that they can be fixed in one deploy. */
+/** Throw a single error that lists all failures, if there are any, so that they can be fixed in one deploy. */
 function requireNone(failures: readonly Failure[]): void {
   const [first, ...others] = failures;
   if (first === undefined) return;

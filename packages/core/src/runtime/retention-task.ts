@@ -28,7 +28,8 @@ export async function purgeExpired(
   logger: Logger,
   signal: AbortSignal,
 ): Promise<void> {
-  // Each receipt has its own expiry. Purging by age would cut short a machine's longer window.
+  // Leave receipts out of the purge, because each has its own expiry. Purging by age would cut short a machine's longer
+  // deduplication window.
   const { receipts: _receipts, ...policy } = retention?.policy ?? {};
   if (retention === undefined || Object.keys(policy).length === 0) return;
   const { purged } = await retention.store.purge(policy, signal);

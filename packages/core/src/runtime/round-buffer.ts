@@ -12,11 +12,15 @@ export interface RoundBuffer {
   /** Buffer the pending deliveries in order, until the buffer is full. */
   take(): Promise<void>;
   /**
-   * Another worker turned out to own some of the work. Stops refilling until the next `take`, which follows a new check
-   * of the shards.
+   * Call when another worker turns out to own some of the buffered work. Stops refilling until the next `take`, which
+   * follows a new check of the shards.
    */
   discard(): void;
-  /** Buffer more of the run's deliveries, for lanes that have free space. @returns false if none has */
+  /**
+   * Buffer more of the run's deliveries, for lanes that have free space.
+   *
+   * @returns false if no lane could be refilled
+   */
   refill(): Promise<boolean>;
 }
 

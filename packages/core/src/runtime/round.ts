@@ -29,7 +29,7 @@ import type { ShardKeeper } from "./shard-keeper.ts";
 const BATCH_MAX = 200;
 /** Delay before held work is retried. */
 const HOLD_MS = 500;
-/** Nothing is cached, because another worker may have processed a lane between two rounds. */
+/** Commit options that disable caching, because another worker may have processed a lane between two rounds. */
 const UNCACHED = { cache: createInstanceCache(0), redeliveries: ALWAYS_EXPECTED };
 
 type CommandWork = Extract<Work, { readonly kind: "command" }>;
@@ -65,7 +65,11 @@ export async function runRound(context: RoundContext, tally: Tally): Promise<voi
   const shards = await loadDueWork(context, tally);
   let room = context.deliveriesMax;
   let roomAtTimerRead = room;
-  /** Reread timers that were waiting for deliveries handled since the last read. @returns whether it read again */
+  /**
+   * Reread the timers that were waiting for earlier deliveries, if any deliveries were handled since the last read.
+   *
+   * @returns whether the timers were read again
+   */
   const readWaitingTimers = async (): Promise<boolean> => {
     if (room <= 0 || room === roomAtTimerRead || !context.timers.hasWaiting()) return false;
     roomAtTimerRead = room;
@@ -172,7 +176,7 @@ async function commit(
   effects.start(outcome.effects);
 }
 
-/** Send the batch's relay deliveries first, and replace each with its result. */
+/** Publish the batch's relay deliveries, and return the batch with each of them replaced by its relay result. */
 function offerRelays(
   { relays }: EngineParts,
   batch: readonly BatchWork[],
@@ -194,8 +198,8 @@ function offerRelays(
 }
 
 /**
- * Record the claim around `task`. A suspected poison message is the only item in its batch, and is recorded as running
- * in isolation.
+ * Run `task` while the batch's deliveries are recorded as claimed by this worker. A suspected poison message is the
+ * only item in its batch, and is recorded as running in isolation.
  */
 async function withClaim(
   { claim, stores }: RoundContext,
@@ -218,7 +222,7 @@ async function withClaim(
   }
 }
 
-/** An outage is not the messages' fault, so all of them are retried and no attempt is counted. */
+/** Retry the whole batch later without counting an attempt, because a store outage is not the messages' fault. */
 function postponeAll(
   { lanes, nowMs }: RoundContext,
   tally: Tally,

@@ -11,7 +11,7 @@ import { createSealGuard } from "./seal-guard.ts";
 import { doUpkeep } from "./upkeep.ts";
 import { createRegistration } from "./worker-registration.ts";
 
-/** Other work is polled at least this often while a run waits for a rate window. */
+/** The longest sleep while waiting for a rate limit window, so that other work is still polled. */
 const WAIT_MAX_MS = 1_000;
 
 /** The result of one scheduled run. */
@@ -20,13 +20,16 @@ export interface DueWorkResult {
   readonly processed: number;
   /** Events that became dead letters. */
   readonly deadLettered: number;
-  /** Attempts at events that failed or could not run yet; a later run retries them. */
+  /** The number of attempts to handle an event that failed or could not run yet. A later run retries those events. */
   readonly retried: number;
   /** Steps caused by results of service calls, timers and operator commands. */
   readonly steps: number;
   /** Feeds that could not deliver their backlog. The log has the errors. */
   readonly failedFeeds: readonly string[];
-  /** A limit ended the run before it found that nothing else was due, or calls are still queued behind a service's limit. */
+  /**
+   * Whether work may remain: a limit ended the run before it found that nothing else was due, or calls are still queued
+   * behind a service's limit.
+   */
   readonly hasMore: boolean;
 }
 
@@ -61,7 +64,8 @@ export async function runDueWork(
   await registration.register();
   renewals.start();
   try {
-    // Sources do not import in a scheduled run, so a wrong key is only a warning.
+    // Check the seal key as if there were no dead-letter sources. They do not import in a scheduled run, so a wrong key
+    // should only be a warning.
     const withoutSources = { ...options, project: { ...project, deadLetterSources: [] } };
     await createSealGuard(withoutSources, context.parts.env.capture).check();
     const counts = await runRounds(runner, context, timeUp, waitUntilMs);
@@ -95,7 +99,7 @@ async function runRounds(
     counts.hasMore = waitMs !== undefined;
     if (waitMs === undefined || performance.now() + waitMs >= waitUntilMs) break;
     await delay(Math.min(waitMs, WAIT_MAX_MS));
-    rounds = 0; // the round limit is for work that never ends; waiting is bounded by time
+    rounds = 0; // reset the round limit, which guards against endless work; waiting is bounded by time instead
   } while (rounds < DEFAULT_ROUNDS_MAX && !timeUp.aborted);
   return counts;
 }

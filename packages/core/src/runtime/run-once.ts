@@ -73,12 +73,13 @@ export interface OnceRunner {
    */
   runOnce(): Promise<RunResult>;
   /**
-   * Record one envelope, or its JSON text, and run once. Invalid text, or an envelope that cannot be stored, becomes a dead
-   * letter. Lane order, deduplication and leases apply as usual: a lane held by another worker is left to that worker.
+   * Record one envelope, or its JSON text, and run once. Invalid text, or an envelope that cannot be stored, becomes a
+   * dead letter. Lane order, deduplication and leases apply as usual: a lane held by another worker is left to that
+   * worker.
    *
-   * @param topic - default: the first topic with a route for its type, else the project's first
-   * @returns the worst outcome if it has several consumers
-   * @throws {StoreUnavailableError} if it could not be recorded; never because of the envelope itself
+   * @param topic - default: the first topic with a route for the envelope's type, else the project's first topic
+   * @returns the envelope's outcome; the worst one if it has several consumers
+   * @throws {StoreUnavailableError} if a store outage prevents recording the envelope; an invalid envelope never throws
    */
   handle(envelope: Envelope | string, topic?: string): Promise<HandleOutcome>;
   /**
@@ -88,9 +89,12 @@ export interface OnceRunner {
    * @throws {InvalidConfigError} if `maxRounds` is not an integer of at least 1
    */
   runUntilQuiet(options?: { readonly maxRounds?: number }): Promise<RunResult>;
-  /** When work waiting in the lanes is next due; the stores may hold other scheduled work. */
+  /**
+   * The time at which the next work buffered in the lanes is due. Scheduled work that is only in the stores is not
+   * considered.
+   */
   nextDueMs(): number | undefined;
-  /** Whether a `fromCallback` actor is running. It keeps running between runs. */
+  /** Whether a `fromCallback` actor is running. Such an actor keeps running between runs. */
   hasCallbacks(): boolean;
 }
 
@@ -104,7 +108,9 @@ export function createOnceRunner(options: OnceRunnerOptions): OnceRunner {
   return assembleOnceRunner(options).runner;
 }
 
-/** A runner with its state, for a caller that renews its leases and stops its calls. */
+/**
+ * Create a runner and also return its state, for a caller that needs to renew the runner's leases and stop its calls.
+ */
 export function assembleOnceRunner(options: OnceRunnerOptions): {
   readonly runner: OnceRunner;
   readonly context: RoundContext;
@@ -176,7 +182,7 @@ export function createRoundContext(
   requireCount("concurrency", concurrency);
   requireCount("deliveriesMax", deliveriesMax);
   const lost = createLostCalls(options.stores);
-  // A clock that the caller passes may be simulated, and is not corrected.
+  // Synchronize with the store's clock only if the caller passed no clock, since the caller's may be simulated.
   const timed = options.clock ? { stores: lost.stores, clock } : followStoreClock(lost.stores);
   const stores = announceLetters(options.project, timed.stores, timed.clock);
   const parts = createEngineParts({ ...options, stores, clock: timed.clock });

@@ -21,9 +21,9 @@ export interface RunResult {
   readonly processed: number;
   readonly duplicates: number;
   readonly deadLettered: number;
-  /** Will be retried: it failed, or could not run in this worker yet. */
+  /** Envelopes that will be retried, because they failed or could not run in this worker yet. */
   readonly retried: number;
-  /** Recorded on a shared topic with no consumer in this project. */
+  /** Envelopes that were recorded on a shared topic and have no consumer in this project. */
   readonly ignored: number;
   /** Envelope id and outcome, in the order in which they were settled. */
   readonly ordered: readonly (readonly [envelopeId: string, outcome: EnvelopeOutcome])[];
@@ -51,7 +51,7 @@ export function createTally(): Tally {
       const { work, kind } = result;
       if (work.kind === "delivery") {
         if (kind !== "gone") ordered.push([envelopeIdOf(work.delivery), outcomeOf(result)]);
-        // A held timer stays due. If it counted as a step, no run would ever be idle.
+        // Do not count held work as a step: a held timer stays due, so no run would ever be idle.
       } else if (kind !== "held") {
         steps += 1;
       }
@@ -115,7 +115,7 @@ function outcomeOf(result: Exclude<BatchResult, { readonly kind: "gone" }>): Env
   return outcome === "held" ? "retry" : outcome;
 }
 
-/** An undecodable envelope is identified by its delivery's id. */
+/** The id of a delivery's envelope, or one based on the delivery's id if the envelope cannot be decoded. */
 function envelopeIdOf(delivery: DeliveryRecord): string {
   const decoded = decodeForPlan(delivery.envelope);
   return decoded.kind === "decoded" ? decoded.envelope.id : `delivery:${delivery.id}`;

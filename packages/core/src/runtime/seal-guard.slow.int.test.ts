@@ -74,7 +74,7 @@ describe.skipIf(await isServerMissing(TEST_RABBITMQ_URL))(
       ]);
     });
 
-    it("starts without a source, warns, and leaves an intake's unreadable message with the broker", async (test) => {
+    it("starts with a warning if it has no dead-letter source, and leaves an intake's unreadable message on the broker", async (test) => {
       const service = await closing(test, startRabbitService());
       const ops = opsProject(database, test);
       const first = await ops.start({ adapter: service.adapter }, using(FIRST));

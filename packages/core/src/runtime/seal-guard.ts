@@ -16,8 +16,8 @@ interface SealGuardOptions {
 /** Keeps a worker from taking messages off a broker with the wrong seal key. */
 export interface SealGuard {
   /**
-   * For intakes and imports, where the sealed message is the only copy. It refuses to seal once `check` has found a
-   * wrong key.
+   * The capture to use for intakes and imports, where the sealed message is the only copy. It refuses to seal once
+   * `check` has found a wrong key.
    */
   readonly capture: LetterCapture;
   /** @throws {InvalidConfigError} if the key is wrong and a source would import with it */
@@ -32,7 +32,10 @@ export function wrongSealKey({ problem, fix }: KeyMismatch): InvalidConfigError 
   );
 }
 
-/** Machines keep running with a wrong key, and seal with it: otherwise their dead letters would have no original at all. */
+/**
+ * Create the guard for intakes and imports. Machines are not guarded: they keep running and seal with a wrong key,
+ * because otherwise their dead letters would have no original at all.
+ */
 export function createSealGuard(
   { project, stores, keys, logger }: SealGuardOptions,
   capture: LetterCapture,

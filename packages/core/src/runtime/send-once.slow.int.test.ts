@@ -141,7 +141,7 @@ describe.skipIf(await isServerMissing(url))(
       expect(resolutions(await ops.rows()).join()).toBe("covered,covered,covered,replayed");
     });
 
-    it("counts for the job that sent it when any of its consumers fails again", async (context) => {
+    it("counts as failed again in the replay job that sent it when any of its consumers fails again", async (context) => {
       const service = await startFanOut(context);
       const ops = opsProject(database, context);
       await service.publish();
@@ -199,7 +199,7 @@ describe.skipIf(await isServerMissing(url))(
       expect(await service.published()).toBe(2);
     });
 
-    it("leaves the others open if sending fails, and lets the next replay send it", async (context) => {
+    it("keeps all its dead letters open if sending fails, and is sent by the next replay", async (context) => {
       const service = await startFanOut(context);
       const ops = opsProject(database, context);
       let sends = 0;
@@ -226,7 +226,7 @@ describe.skipIf(await isServerMissing(url))(
       expect(await service.published()).toBe(2);
     });
 
-    it("is sent once if release 0.2.0 imported it, also when the database fails before the send", async (context) => {
+    it("is sent once if release 0.2.0 imported it, even when the database fails before the send", async (context) => {
       const service = await startFanOut(context);
       const ops = opsProject(database, context);
       await service.publish();

@@ -51,7 +51,8 @@ export function createShardKeeper(
 
   return {
     async balance() {
-      // In a total outage renewal fails too, and no other worker could do better.
+      // Release the shards only if lease renewal still works. In a total outage renewal fails too, and no other worker
+      // could do better.
       if (progress && renewedWhileStuck && isStuck()) return surrender(progress);
       const release = dispatcher.idleAmong(draining);
       const balanced = workers.balance({ release });

@@ -43,8 +43,8 @@ for (const [name, isMissing, start] of await failingServices(() => database)) {
   );
 }
 
-describe.skipIf(await isServerMissing(TEST_RABBITMQ_URL))("on RabbitMQ", () => {
-  it("sends only a message without an origin to the fallback, and warns when replayTo overrides one", async (context) => {
+describe.skipIf(await isServerMissing(TEST_RABBITMQ_URL))("source settings on RabbitMQ", () => {
+  it("uses replayFallback only for a message without an origin, and warns when replayTo overrides a message's origin", async (context) => {
     const { expect } = context;
     const service = await closing(context, startRabbitService());
     const { adapter, channel, dlq, origin } = service;

@@ -121,7 +121,7 @@ it("only a session that is abandoned halfway through a commit is terminated", as
     true,
   );
   connection.bind({}, true);
-  connection.execute({}, true); // the Sync never follows
+  connection.execute({}, true); // the protocol's Sync message is never sent
   connection.stream.uncork();
   const ended = await eventually(
     "its end",
@@ -168,7 +168,7 @@ it("a worker stops although the database never answers", async () => {
   await expect(engine.stop(0)).resolves.toBeUndefined();
 });
 
-it("due work is stalled unless it waits for a retry or its worker is making progress", async () => {
+it("due work is reported as stalled unless it is waiting for a retry or its worker is making progress", async () => {
   const engine = await start();
   await send();
   await eventually(

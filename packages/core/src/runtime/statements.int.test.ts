@@ -182,7 +182,7 @@ function tally(exchanges: readonly Exchange[]): Readonly<Record<string, number>>
 
 const polls = (rounds: number) => Object.fromEntries(POLLS.map((name) => [name, rounds]));
 
-describe("the total of round trips, including reads and claims,", () => {
+describe("the total number of round trips, including reads and claims,", () => {
   it("is one read, one claim and one commit for 100 steps, plus a claim and a commit to relay their events", async () => {
     await roundTripsOf("add", "gate");
     expect(tally(await roundTripsOf("add", "gate"))).toEqual({

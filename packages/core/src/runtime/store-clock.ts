@@ -1,7 +1,9 @@
 import { type Clock, systemClock } from "../kernel/clock.ts";
 import type { EngineStores } from "../ports/engine-stores.ts";
 
-/** A smaller difference is left alone, so that a correct clock does not jitter with the round trip. */
+/**
+ * The smallest clock difference that is corrected, so that a correct clock does not jitter with the round-trip time.
+ */
 const TOLERANCE_MS = 250;
 
 /**

@@ -2,14 +2,17 @@ import { StoreUnavailableError } from "../kernel/errors.ts";
 import type { Logger } from "../kernel/logger.ts";
 import type { LaneStore } from "../ports/engine-store.ts";
 
-/** Failed operations are retried twice per second. One that was not retried for this long is no longer needed. */
+/**
+ * How long a failed operation may go without a retry before it counts as abandoned. Operations that are still needed
+ * are retried twice per second.
+ */
 const ABANDONED_MS = 5_000;
 
 /** Observes the store operations that a worker needs in order to make progress. */
 export interface StoreWatch {
   /** The wrapped store, whose operations are observed. */
   readonly lanes: LaneStore;
-  /** Observe one more kind of operation. */
+  /** Observe an operation that does not go through `lanes`, under the given kind. */
   track<Result>(kind: string, operation: Promise<Result>): Promise<Result>;
   isUnavailable(): boolean;
   /** The longest time for which an operation has been pending, or one kind of operation has failed continuously. */
@@ -17,8 +20,8 @@ export interface StoreWatch {
 }
 
 /**
- * Logs the start and the end of each outage once. Kinds are tracked separately, because reads still succeed while a lock or a full
- * disk blocks every commit.
+ * Watch a store, and log the start and the end of each outage once. Each kind of operation is tracked separately,
+ * because reads still succeed while a lock or a full disk blocks every commit.
  *
  * @param system - the store's name in the log
  */

@@ -15,7 +15,7 @@ async function subjectsOfTimers(): Promise<readonly string[]> {
   return rows.map(({ subject }) => subject);
 }
 
-it("fires a timer that is behind more than a page of timers that this worker cannot fire", async () => {
+it("a worker fires a due timer that is queued behind more than a page of timers that it cannot fire", async () => {
   const first = await startTestEngine(database, BEFORE);
   for (const subject of STRANDED) await publish(database.pool, "in", "wait", subject);
   await eventually(

@@ -16,7 +16,7 @@ import { createEngine } from "./engine.ts";
 
 const waitFor = (subject: string) => createEnvelope({ type: "wait", source: "/test", subject });
 
-it("fires a timer that is behind more than a page of timers that this worker cannot fire", async () => {
+it("a worker fires a due timer that is queued behind more than a page of timers that it cannot fire", async () => {
   const time = manualClock();
   const db = createMemoryDatabase({ clock: time });
   const first = createMemoryEngine(BEFORE, { clock: simulatedClock(time), database: db });
@@ -46,7 +46,7 @@ it("fires a timer that is behind more than a page of timers that this worker can
   expect(db.timers.rows().map(({ subject }) => subject)).toEqual(STRANDED);
 });
 
-it("keeps the order of events and timers through a version hold", async () => {
+it("events and timers keep their order while an instance is held because its version's code is missing", async () => {
   const first = createMemoryEngine(BEFORE);
   const shared = { clock: first.clock, database: first.database };
   await first.publish("in", waitFor("early"), waitFor("late"));
@@ -67,7 +67,7 @@ it("keeps the order of events and timers through a version hold", async () => {
   expect(of("late")).toEqual(["late timer", "late delivery"]);
 });
 
-it("lets a single run read every due timer", async () => {
+it("a single run reads every due timer, even beyond the first page", async () => {
   const time = manualClock();
   const options = { clock: simulatedClock(time), database: createMemoryDatabase({ clock: time }) };
   const first = createMemoryEngine(BEFORE, options);

@@ -16,7 +16,7 @@ import { createEngine } from "./engine.ts";
 import { createOnceRunner } from "./run-once.ts";
 
 const MINUTE_MS = 60_000;
-/** Smaller than the backlogs below. */
+/** Dispatcher limits that are smaller than the backlogs in the tests below. */
 const LIMITS = { heldMax: 8, readMax: 4, sweepMs: 10 };
 
 /** An invoice that logs its events, reminds after 30 minutes and expires after 60. A note fails `failures` times. */
@@ -66,9 +66,12 @@ function invoiceProject(failures: number) {
 const event = (type: string, text = "", subject = "i-1") =>
   createEnvelope({ type, subject, source: "/test", data: { text } });
 
-/** An instance's timers and events keep their order when they are overdue. Call it inside a `describe` named after the stores. */
+/**
+ * Contract tests that an instance's timers and events keep their order when they are overdue. Call this inside a
+ * `describe` named after the stores.
+ */
 export function timerOrderContract({ makeStores }: EngineContractOptions): void {
-  /** Open invoices, then stop the worker. None runs until a test starts one. */
+  /** Create invoice instances, then stop the worker. No worker runs until a test starts one. */
   const open = async ({ failures = 0, subjects = ["i-1"] } = {}) => {
     const project = invoiceProject(failures);
     const leases = { leaseMs: CONTRACT_LEASE_MS, effectLeaseMs: CONTRACT_EFFECT_LEASE_MS };
@@ -120,7 +123,7 @@ export function timerOrderContract({ makeStores }: EngineContractOptions): void 
     ["a worker", "worker"],
     ["single runs", "runs"],
   ] as const)("overdue timers in %s", (_name, catchUp) => {
-    it("wait for events from before their deadline, behind more backlog than is read at once", async () => {
+    it("wait for events stored before their deadline, even if the backlog is larger than one read", async () => {
       const subjects = Array.from({ length: 20 }, (_subject, n) => `i-${n}`);
       const scene = await open({ subjects });
       const notes = Array.from({ length: HELD_PER_LANE_MAX + 5 }, (_note, n) => `note ${n}`);
@@ -133,7 +136,7 @@ export function timerOrderContract({ makeStores }: EngineContractOptions): void 
       expect(logs.filter((log) => log.join() === "paid")).toHaveLength(subjects.length - 1);
     });
 
-    it("fire before events from after their deadline, even if more are due than are read at once", async () => {
+    it("fire before events stored after their deadline, even if more timers are due than fit in one read", async () => {
       const subjects = Array.from({ length: 20 }, (_subject, n) => `i-${n}`);
       const scene = await open({ subjects });
       await scene.pass(70);
@@ -142,7 +145,7 @@ export function timerOrderContract({ makeStores }: EngineContractOptions): void 
       expect(await scene.logs()).toEqual(subjects.map(() => ["reminded", "expired"]));
     });
 
-    it("release the later events when an earlier one cancels them", async () => {
+    it("stop blocking later events when an earlier event cancels the timers", async () => {
       const scene = await open();
       await scene.send(event("PAY"));
       await scene.pass(70);
@@ -179,7 +182,7 @@ export function timerOrderContract({ makeStores }: EngineContractOptions): void 
       expect(await scene.logs()).toEqual([["reminded", "paid", "late"]]);
     });
 
-    it("wait for a scheduled event that is published behind a later event", async () => {
+    it("wait for a scheduled event that was due before them, even if it is published after a later event", async () => {
       const scene = await open();
       await scene.under.schedule([{ topic: "in", envelope: event("PAY"), delayMs: MINUTE_MS }]);
       await scene.pass(70);
@@ -200,7 +203,7 @@ export function timerOrderContract({ makeStores }: EngineContractOptions): void 
   });
 
   describe("overdue timers", () => {
-    it("fire in the run of a handle call, after earlier events and before its envelope", async () => {
+    it("fire during a handle call, after earlier events and before the envelope passed to it", async () => {
       const scene = await open();
       await scene.send(event("NOTE", "early"));
       await scene.pass(70);
@@ -212,7 +215,7 @@ export function timerOrderContract({ makeStores }: EngineContractOptions): void 
     it.each([
       ["are retried after a failed write", 1, ["reminded", "expired", "late"], 0],
       ["are dead-lettered if they cannot be written", Number.POSITIVE_INFINITY, ["late"], 2],
-    ])("%s, and later events follow", async (_title, failures, log, letters) => {
+    ])("%s, and later events are then handled", async (_title, failures, log, letters) => {
       const scene = await open();
       await scene.pass(70);
       let failed = 0;

@@ -16,7 +16,7 @@ const TRACEPARENT = `00-${TRACE}-${PARENT}-01`;
 
 const exporter = new InMemorySpanExporter();
 
-it("does no work when tracing is off", async () => {
+it("spans do not compute their attributes when tracing is off", async () => {
   expect(isTracing()).toBe(false);
   const factsOf = () => {
     throw new Error("must not be called");
@@ -25,7 +25,7 @@ it("does no work when tracing is off", async () => {
   expect(openSpan(factsOf)).toBeUndefined();
 });
 
-describe("with an SDK", () => {
+describe("tracing with an OpenTelemetry SDK", () => {
   beforeAll(() => {
     const provider = new BasicTracerProvider({
       spanProcessors: [new SimpleSpanProcessor(exporter)],
@@ -59,7 +59,7 @@ describe("with an SDK", () => {
     },
   );
 
-  it("records only a failure's name, and rethrows it", async () => {
+  it("records only the name of an error on the span, and rethrows the error", async () => {
     exporter.reset();
     const fail = inSpan(
       () => facts(undefined),

@@ -6,7 +6,7 @@ import { tillProject } from "../testing/fixtures/till-project.ts";
 it.each([
   ["a NUL", "a\0b", "coin a\\u0000b is refused"],
   ["an emoji where it is truncated", `${"x ".repeat(497)}😀`, `coin ${"x ".repeat(497)}\uFFFD`],
-])("keeps an error message with %s", async (_what, n, message) => {
+])("a dead letter stores an error message with %s", async (_what, n, message) => {
   const database = await createTestDatabase();
   const engine = await startTestEngine(database, tillProject({ isBroken: true }));
   onTestFinished(() => engine.stop().then(database.drop));

@@ -6,9 +6,15 @@ import type { LetterRetention } from "../projects/project.ts";
 
 /** Interval for aggregating counts. Reads include the counts that are not aggregated yet. */
 const FOLD_MS = 5_000;
-/** One sample is kept per minute; three attempts let a delayed worker still record it. */
+/**
+ * Interval for recording queue statistics. One sample is kept per minute; three attempts per minute let a delayed
+ * worker still record it.
+ */
 const RECORD_MS = 20_000;
-/** Interval for aggregating tallies. Reads add the changes since then, a few thousand rows at most. */
+/**
+ * Interval for aggregating dead-letter tallies. Reads add the changes since the last aggregation, a few thousand rows
+ * at most.
+ */
 const TALLY_MS = 15_000;
 /** How soon a changed searchable field is indexed. */
 const FIELDS_MS = 1_000;

@@ -7,7 +7,7 @@ import { BEFORE, WAIT_MS } from "../testing/fixtures/stranded-timers.ts";
 import { createTestDatabase } from "../testing/fixtures/test-database.ts";
 import { eventually, publish, startTestEngine } from "../testing/fixtures/test-engine.ts";
 
-it("explains a timer that waits for a retried event, and does not report it as stalled", async () => {
+it("the diagnosis explains that a timer is waiting for a retried event, and the timer is not reported as stalled", async () => {
   const database = await createTestDatabase();
   onTestFinished(() => database.drop());
   const { pool } = database;

@@ -6,7 +6,10 @@ import type { ChartRecord } from "../ports/records.ts";
 export interface Registration {
   register(): Promise<void>;
   reportSession(backendPid: number): void;
-  /** Report that this version's instances are held, both in the log and in the store for the console and clients. */
+  /**
+   * Report that the instances of a chart version are held because its code is missing. The report goes to the log, and
+   * to the store for the console and clients.
+   */
   reportMissing(chartId: number, why: string): void;
 }
 

@@ -2,8 +2,8 @@ import type { Chart } from "../charts/chart.ts";
 import { mapReferences } from "../charts/xstate/map-references.ts";
 
 /**
- * The step options in a saga's chart that a stored chart lacks. They are compiled into the chart, so they do not apply
- * to instances of the stored one.
+ * The step options that a saga's current chart has and its stored chart lacks. These options are compiled into the
+ * chart, so they do not apply to instances that run on the stored chart.
  */
 export function addedOptionsOf(stored: Chart, chart: Chart): readonly string[] {
   if (!("results" in chart.context && "compensated" in chart.context)) return [];

@@ -54,7 +54,10 @@ function cancellingChart(chart: Chart, saga: SagaOutline): Chart {
   ];
   const steps = [...saga.steps.values()];
   const requests = requestsOf(chart).filter(({ isCompensation }) => !isCompensation);
-  /** A guard runs before its transition records the step's result, so `undoLatest` alone would miss this step. */
+  /**
+   * The transitions that start compensation after `step` succeeds. `undoLatest` alone would miss this step, because
+   * guards run before the transition records the step's result.
+   */
   const undoAfter = (step: string, succeeded: ChartTransition | undefined) => {
     const isCompensable = saga.compensations.some((one) => one.step === step);
     const targets = isCompensable ? [{ target: undo(step) }] : undoLatest;
@@ -70,7 +73,8 @@ function cancellingChart(chart: Chart, saga: SagaOutline): Chart {
       return { ...state, always: choices.slice(-1) };
     }
     if (path === "idle") return { ...state, always: undoLatest };
-    // Wait for a command's reply, as for a call's result. Otherwise its compensation could overtake it.
+    // Keep waiting for the command's reply, as for a call's result. Otherwise the compensating command could overtake
+    // the original one.
     const { step, success } = requests.find(({ waiting }) => waiting === path) ?? {};
     if (step !== undefined && success !== undefined)
       return {

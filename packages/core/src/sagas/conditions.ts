@@ -5,7 +5,7 @@ import { markPureLogic } from "../charts/pure-logic.ts";
 import type { JsonObject } from "../kernel/json.ts";
 import { InvalidSagaError } from "./errors.ts";
 
-/** A user's function of the context, which runs inside the step. */
+/** A user-supplied function of the saga's context. It runs synchronously, inside the engine's step. */
 export type FromContext = (args: Pick<LogicArgs, "context">) => unknown;
 
 /** The key under which a guard holds the user's `when`, so that `verify` can read its source. */
@@ -26,8 +26,8 @@ export function choiceState(stage: string): string {
 }
 
 /**
- * A transient state that evaluates a condition exactly once. On the step's own state, the guard would be re-evaluated
- * after every transition, and could abandon a call in flight.
+ * A transient state that evaluates a step's `when` condition exactly once. If the guard were on the step's own state,
+ * it would be re-evaluated after every transition, and could abandon a call in flight.
  */
 export function choice(saga: string, step: string, run: string, skip: string): JsonObject {
   return {

@@ -28,7 +28,7 @@ interface CommonOptions<Input, Results, Item, Result>
    * to compensation.
    */
   readonly concurrency?: number;
-  /** Called for each item, as the service named after the step. */
+  /** The function called for each item. It is registered as a service with the step's name. */
   readonly invoke: (call: ItemCall<Input, Results, Item>) => Promise<Result>;
 }
 
@@ -45,12 +45,17 @@ export type ForEachOptions<Input, Results, Item, Result> = CommonOptions<
 > &
   (
     | {
-        /** Called for each item that succeeded, with its `result`, as the service `compensate_<step>`. */
+        /**
+         * Called for each item that succeeded, with its `result`. It is registered as the service `compensate_<step>`.
+         */
         readonly compensate?: ItemCompensation<Input, Results, Item, Stored<NoInfer<Result>>>;
         readonly compensateOnFailure?: false;
       }
     | {
-        /** Also compensate the items that failed, without a `result`: find what to undo by `stepIdempotencyKey`. */
+        /**
+         * Also compensate the items that failed. They have no `result`, so use `stepIdempotencyKey` to find what to
+         * undo.
+         */
         readonly compensateOnFailure: true;
         readonly compensate: ItemCompensation<
           Input,

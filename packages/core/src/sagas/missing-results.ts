@@ -8,8 +8,8 @@ export interface MissingResult {
 }
 
 /**
- * Find the first step that is preceded by a result that no earlier chart had produced by that point, because a step was
- * added or moved before it. Undefined if there is none, or if the chart is not a saga.
+ * Find the first step that could read a result that instances of the earlier charts lack when they reach it, because
+ * another step was added or moved before it. Undefined if there is none, or if the chart is not a saga.
  */
 export function findMissingResult(
   earlier: readonly Chart[],

@@ -10,7 +10,10 @@ interface Targets {
   readonly failed: string;
 }
 
-/** The state of a request step. The planner gives its command an id, and lets only the reply with that id reach the chart. */
+/**
+ * Build the chart state of a request step. The planner gives the step's command an id, and lets only the reply with
+ * that id reach the chart.
+ */
 export function requestState(
   saga: string,
   { name: step, request }: RequestStage,
@@ -33,9 +36,9 @@ export function requestState(
 }
 
 /**
- * The state that compensates a request step.
+ * Build the chart state that compensates a request step.
  *
- * @param passes - transitions that bypass it when the step has nothing to compensate
+ * @param passes - transitions that bypass the compensation when the step has nothing to compensate
  */
 export function undoRequestState(
   saga: string,
@@ -106,7 +109,7 @@ export function requestLogic(stage: RequestStage): MachineLogic {
   return { actions: { ...Object.fromEntries(setters), sagaFailRequest: assign(recordFailure) } };
 }
 
-/** A promise would be stored, and sent, as `{}`. */
+/** Check that a command's data is not a promise, which would be stored and sent as `{}`. */
 function commandData(step: string, data: unknown = {}): unknown {
   if (isPromise(data)) throw new TypeError(`data of step '${step}' must be synchronous`);
   return data;

@@ -31,7 +31,7 @@ interface CommandDeclaration extends Omit<RequestTypes, "service"> {
   readonly timeoutMs?: number;
 }
 
-/** The options of `request`, without their types. */
+/** The options of `request`, without their generic type parameters. */
 export interface RequestDeclaration extends CommandDeclaration {
   readonly service: string;
   readonly compensate?: CommandDeclaration | null;

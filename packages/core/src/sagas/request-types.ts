@@ -12,7 +12,10 @@ interface CommandOptions<Input, Results> {
 
 /** The command that undoes a request. Its attribute `compensates` holds the `requestid` to undo. */
 interface CompensatingCommand<Input, Results> extends CommandOptions<Input, Results> {
-  /** The type of the reply that confirms it. Without one, the step counts as compensated once the command is published. */
+  /**
+   * The type of the reply that confirms the compensation. If omitted, the step counts as compensated once the command
+   * is published.
+   */
   readonly success?: string;
   /** Defaults to the step's `timeoutMs`. */
   readonly timeoutMs?: number;
@@ -27,7 +30,7 @@ export interface RequestOptions<Input, Results, Name extends string, Success ext
   readonly success: Success;
   /** If no reply arrives within this time, the step fails with an unknown outcome. */
   readonly timeoutMs: number;
-  /** The step's own result is absent if its reply never came. */
+  /** The command that undoes this step. In its context, the step's own result is absent if the reply never came. */
   readonly compensate?: CompensatingCommand<
     Input,
     Results & { readonly [Key in Name]?: Result }

@@ -6,7 +6,7 @@ import { seededDraw } from "./seeded-draw.ts";
 
 /** The names that a retry policy uses in a chart. */
 export interface RetryNames {
-  /** `reserveRetry` gives `reserveRetryBump`, `…Reset`, `…CanRetry` and `…Delay`. */
+  /** The prefix of the generated names: `reserveRetry` gives `reserveRetryBump`, `…Reset`, `…CanRetry` and `…Delay`. */
   readonly prefix: string;
   /** Context field that counts failures. */
   readonly counter: string;

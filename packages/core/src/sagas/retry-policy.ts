@@ -64,7 +64,7 @@ export class RetryPolicy {
   }
 
   /**
-   * Milliseconds to wait after the failed attempt, which counts from 1.
+   * Milliseconds to wait after the given attempt has failed. Attempts are numbered from 1.
    *
    * @throws {InvalidRetryPolicyError} if `attempt` is below 1, or `rng` returns a value outside 0 to 1
    */

@@ -125,24 +125,24 @@ describe("an invalid saga", () => {
     },
   );
 
-  it("has no steps [SAG-05, ERR-02, TRB-24]", () => {
+  it("is rejected if it has no steps [SAG-05, ERR-02, TRB-24]", () => {
     expect(() => sagaBuilder("s").build()).toThrow("a saga needs at least one step");
   });
 
-  it("has a step named like the retry state of a later one [SAG-02]", () => {
+  it("is rejected if a step has the same name as the retry state of a later step [SAG-02]", () => {
     const saga = sagaBuilder("s").step("aRetrying", { invoke: "A" });
 
     expect(() => saga.step("a", { invoke: "A", retry: new RetryPolicy() })).toThrow("collides");
   });
 
-  it("has two steps whose retry logic would have the same names", () => {
+  it("is rejected if the retry logic of two steps would have the same names", () => {
     const retry = new RetryPolicy();
     const saga = sagaBuilder("s").step("a_b", { invoke: "A", retry });
 
     expect(() => saga.step("aB", { invoke: "A", retry })).toThrow("both retry as 'aBRetry'");
   });
 
-  it("has a compensateRetry without a compensation, or conflicting ones for the same service", () => {
+  it("is rejected if it has a compensateRetry without a compensation, or conflicting ones for the same service", () => {
     const compensateRetry = new RetryPolicy();
     expect(() => step("a", { compensateRetry })).toThrow(
       "has a compensateRetry, but no compensate",
@@ -156,7 +156,7 @@ describe("an invalid saga", () => {
     );
   });
 
-  it("has a retry that is not a RetryPolicy, or a blank failure action [SAG-03]", () => {
+  it("is rejected if its retry is not a RetryPolicy, or its failure action is blank [SAG-03]", () => {
     expect(() => step("a", { retry: { maxAttempts: 3 } as never })).toThrow(
       "must be a RetryPolicy",
     );
