@@ -8,7 +8,10 @@ import { simulatedClock } from "../testing/kit/simulated-clock.ts";
 
 const key: NonNullable<ServicePolicy["perKey"]>["key"] = ({ context }) => context.input.tenant;
 
-/** A saga of one step, and a provider that records each request. `answer` returns how long it takes, or throws. */
+/**
+ * A one-step saga, and a fake provider that records each request. `answer` returns a request's duration in
+ * milliseconds, or throws to fail it.
+ */
 function billing(answer: (subject: string, attempt: number) => number = () => 0, step = {}) {
   const clock = simulatedClock();
   const startMs = clock.now().getTime();
@@ -20,7 +23,7 @@ function billing(answer: (subject: string, attempt: number) => number = () => 0,
         requests.push(`${subject} at ${clock.now().getTime() - startMs}`);
         const takesMs = answer(subject, attempt);
         seen.most = Math.max(seen.most, ++seen.inFlight);
-        await clock.sleep(takesMs); // ignores its signal
+        await clock.sleep(takesMs); // deliberately ignores the call's abort signal
         seen.inFlight -= 1;
       },
       compensate: async () => undefined,
@@ -55,7 +58,7 @@ async function outcomes(engine: MemoryEngine): Promise<string[]> {
 }
 
 describe("a rate limit", () => {
-  it("counts every attempt", async () => {
+  it("counts retries as well as first attempts", async () => {
     const retry = new RetryPolicy({ maxAttempts: 2, baseMs: 1, jitter: "none" });
     const { deploy, requests } = billing(
       (subject, attempt) => {
@@ -71,7 +74,7 @@ describe("a rate limit", () => {
     expect(await outcomes(engine)).toEqual(["completed"]);
   });
 
-  it("counts a slow call from one second after its start", async () => {
+  it("counts a slow call as if it had finished one second after it started", async () => {
     const { deploy, requests } = billing(() => 20_000);
     const engine = deploy({ rate: { limit: 1, perMs: 5_000 } });
     await start(engine, "a1", "a2");
@@ -81,7 +84,7 @@ describe("a rate limit", () => {
 });
 
 describe("a step's timeout", () => {
-  it("does not run while its call waits for a limit", async () => {
+  it("does not run while the call waits for a rate limit", async () => {
     const { deploy } = billing(() => 500, { timeoutMs: 1_000 });
     const engine = deploy({ rate: { limit: 1, perMs: 60_000 } });
     await start(engine, "a1", "a2", "a3");
@@ -89,7 +92,7 @@ describe("a step's timeout", () => {
     expect(await outcomes(engine)).toEqual(["completed"]);
   });
 
-  it("starts with the call, which holds its slot until it returns", async () => {
+  it("starts when the call starts, and a call that times out holds its concurrency slot until it returns", async () => {
     const { deploy, requests, seen } = billing(() => 5_000, { timeoutMs: 1_000 });
     const engine = deploy({ concurrency: 1 });
     await start(engine, "a1", "a2");
@@ -102,7 +105,7 @@ describe("a step's timeout", () => {
     expect([requests, seen.most]).toEqual([["a1 at 0", "a2 at 5000"], 1]);
   });
 
-  it("frees the slot of a service that never returns", async () => {
+  it("eventually frees the concurrency slot of a call that never returns", async () => {
     const { deploy, requests } = billing((subject) => (subject === "a1" ? 1e9 : 0));
     const engine = deploy({ concurrency: 1, timeoutMs: 2_000 });
     await start(engine, "a1", "a2");
@@ -111,7 +114,7 @@ describe("a step's timeout", () => {
   });
 });
 
-it("does not start a queued call after its saga is cancelled", async () => {
+it("a call that waits for a rate limit never starts once its saga is cancelled", async () => {
   const { deploy, requests } = billing();
   const engine = deploy({ rate: { limit: 1, perMs: 1_000 } });
   await start(engine, "a1", "a2");
@@ -130,7 +133,7 @@ describe("limits per key", () => {
     expect(requests).toEqual(["a1 at 0", "b1 at 0", "a2 at 1000", "a3 at 2000"]);
   });
 
-  it("apply to calls that were stored before they were declared, until they are removed", async () => {
+  it("apply to calls stored before the limits were declared, and stop applying when the limits are removed", async () => {
     const { deploy, requests } = billing(
       (_subject, attempt) => {
         if (attempt === 1) throw new Error("declined");
@@ -149,7 +152,7 @@ describe("limits per key", () => {
     expect([requests.length, await outcomes(engine)]).toEqual([5, ["completed"]]);
   });
 
-  it("apply to the stored items of a forEach, whose key comes from the context", async () => {
+  it("apply to the stored items of a forEach, with a key taken from the context", async () => {
     const clock = simulatedClock();
     const paid: string[] = [];
     const saga = sagaBuilder("bill")
@@ -181,7 +184,7 @@ describe("limits per key", () => {
     ],
     ["returned undefined instead of a string or number", () => undefined],
     ["returned a promise instead of a string or number", async () => "a"],
-  ])("fail a call without making it if its key function %s", async (problem, broken) => {
+  ])("fail a call without invoking the service if the key function %s", async (problem, broken) => {
     const { deploy, requests } = billing();
     const engine = deploy({ perKey: { key: broken as never, concurrency: 1 } });
     await start(engine, "a1");
@@ -198,6 +201,6 @@ it.each([
   [{ rate: { limit: 5 } }, "rate.perMs must be an integer of at least 1"],
   [{ perKey: { key: "tenant" } }, "perKey.key must be a function"],
   [{ perKey: { key, limit: 2 } }, "not 'limit'"],
-])("rejects the policy %j", (policy, message) => {
+])("defineProject rejects the service policy %j", (policy, message) => {
   expect(() => billing().deploy(policy as never)).toThrow(message);
 });

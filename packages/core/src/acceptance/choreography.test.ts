@@ -92,7 +92,7 @@ describe("machines that react to each other", () => {
     expect(keys.sort()).toEqual(["order:a", "order:b", "payment:a", "payment:b"]);
   });
 
-  it("advance one hop per round across all topics, until a round finds no work [CHO-04]", async () => {
+  it("advance one hop per engine round across all topics, until a round finds no work [CHO-04]", async () => {
     const engine = createMemoryEngine(shop);
     await engine.publish("commands", place());
     expect(await engine.runOnce()).toMatchObject({ processed: 1, steps: 0 });
@@ -164,7 +164,7 @@ describe("machines that trigger each other in a cycle", () => {
     });
   });
 
-  it("cause a warning at engine creation, and a dead letter once the chain is too long [CHO-07] [LIM-09]", async () => {
+  it("cause a warning at engine creation, and a dead letter once the causation chain is too long [CHO-07] [LIM-09]", async () => {
     const warnings: LogFields[] = [];
     const logger = {
       ...silentLogger,
@@ -187,7 +187,7 @@ describe("machines that trigger each other in a cycle", () => {
   });
 
   it.each([0, -1, 1.5, Number.NaN, true, "5"])(
-    "reject %s as maxRounds [CHO-05] [TRB-30]",
+    "runUntilQuiet rejects %s as maxRounds [CHO-05] [TRB-30]",
     async (maxRounds) => {
       const engine = createMemoryEngine(shop);
       await expect(engine.runUntilQuiet({ maxRounds: maxRounds as number })).rejects.toMatchObject({

@@ -31,14 +31,14 @@ function undoing(retry: RetryPolicy, release: FakeService) {
 }
 
 describe("a compensation with its own retry policy", () => {
-  // The in-memory engine always uses the maximum jittered delay.
+  // The in-memory engine always picks the longest delay that the jitter allows.
   it.each<[Jitter, readonly number[]]>([
     ["none", [0, 1_000, 3_000, 7_000]],
     ["full", [0, 1_000, 3_000, 7_000]],
     ["equal", [0, 1_000, 3_000, 7_000]],
     ["decorrelated", [0, 3_000, 12_000, 21_000]],
   ])(
-    "is retried with its policy's attempts and delays before the saga stops retrying: jitter %s",
+    "is retried with that policy's attempts and delays, then dead-lettered (jitter: %s)",
     async (jitter, tries) => {
       const policy = new RetryPolicy({ maxAttempts: MAX, baseMs: 1_000, maxMs: 9_000, jitter });
       const { engine, triedAtMs } = undoing(policy, failing("warehouse down"));

@@ -11,7 +11,10 @@ import {
   type MemoryEngineOptions,
 } from "../testing/kit/memory-engine.ts";
 
-/** The machine of `dispatcher_vectors`: ADD appends `payload.n` to `context.seen`; POISON always throws. */
+/**
+ * The machine used by the golden file `dispatcher_vectors`. ADD appends `payload.n` to `context.seen`; POISON always
+ * throws.
+ */
 export const counter: MachineDefinition = {
   chart: {
     id: "counter",

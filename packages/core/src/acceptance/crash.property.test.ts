@@ -15,11 +15,11 @@ import {
 import { createMortalEngine, type Death, type MortalEngine } from "./mortal-engine.ts";
 
 const SUBJECTS = ["a", "b", "c"] as const;
-/** More than the failures and crashes combined, so that only POISON is dead-lettered. */
+/** The attempt limit. It exceeds the failures and crashes combined, so that only POISON is dead-lettered. */
 const ATTEMPTS_MAX = 12;
 const FAILURES_MAX = 3;
 const DEATHS_MAX = 5;
-/** More than the total attempts of all published envelopes. */
+/** The most turns allowed for draining the backlog; more than the total attempts of all published envelopes. */
 const TURNS_MAX = 600;
 
 /** One step of a scenario: publish, redeliver, or let a worker run for some time and possibly crash. */
@@ -60,7 +60,7 @@ const deadly: fc.Arbitrary<Action> = fc.record({
   ms: fc.integer({ min: 0, max: 20_000 }),
   death,
 });
-/** Crashes inserted at random positions among the other actions. */
+/** A random scenario: actions without a crash, with crashes inserted at random positions. */
 const actions = fc
   .tuple(
     fc.array(quiet, { minLength: 1, maxLength: 40 }),
@@ -89,13 +89,13 @@ function createCluster(failuresLeft: Map<number, number>, options: MemoryEngineO
       if (dying !== undefined) worker.dieAt(dying);
       if (!(await worker.live((engine) => engine.advance(ms)))) workers[at] = spawnWorker();
     },
-    /** Used only to inspect and publish; it never runs work. */
+    /** An engine used only to inspect and publish; it never runs work. */
     bystander: createMortalEngine(project, { clock, database, workerId: "bystander" }).engine,
   };
 }
 
-describe("any interleaving of envelopes, redeliveries, failures and worker crashes", () => {
-  it("handles each envelope once, in order per subject, and matches the model", async () => {
+describe("the engine, under any interleaving of envelopes, redeliveries, failures and worker crashes", () => {
+  it("handles each envelope once, in order per subject, and matches the reference model", async () => {
     await fc.assert(
       fc.asyncProperty(actions, async (played) => {
         const failuresLeft = new Map<number, number>();

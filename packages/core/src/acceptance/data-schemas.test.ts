@@ -35,7 +35,7 @@ const pay = (id: string, amount: unknown) =>
     data: { amount } as never,
   });
 
-describe("a route that validates", () => {
+describe("a route with schema validation", () => {
   it("delivers valid events in order, and dead-letters invalid ones with the field name", async () => {
     const engine = createMemoryEngine(project(true));
     await engine.publish("commands", pay("e1", 5), pay("e2", "4111 1111 1111 1111"), pay("e3", 7));

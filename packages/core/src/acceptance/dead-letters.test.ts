@@ -12,7 +12,7 @@ import {
 } from "../testing/kit/memory-engine.ts";
 
 /**
- * Failure switches: stamping throws while the stamp is lost, and the relay fails while the courier is away. The signing
+ * Failure switches: `stampIsLost` makes the stamp action throw, and `courierIsAway` makes the relay fail. The signing
  * service always fails.
  */
 const desk = { stampIsLost: false, courierIsAway: true };
@@ -116,7 +116,7 @@ async function requestReplay(
 }
 
 describe("a dead letter", () => {
-  it("has the same shape for an envelope and for a chart state [DLQ-01] [DLQ-04]", async () => {
+  it("has the same shape whether it comes from a failed envelope or from a chart's dead-letter state [DLQ-01] [DLQ-04]", async () => {
     const engine = office();
     await createDeadLetter(engine);
     await engine.publish("in", paper("sign", { pin: "7788" }, { subject: "p-2" }));
@@ -141,8 +141,8 @@ describe("a dead letter", () => {
       "the stamp is lost",
       "the stamp is lost",
     ]);
-    // The step into the state commits first. The dead letter shows the redacted snapshot at that point, and the errors
-    // that led there.
+    // The transition into the dead-letter state is committed first. The dead letter shows the redacted snapshot at that
+    // point, and the errors that led there.
     expect(ofState).toMatchObject({
       source: "state",
       reason: "dead_letter_state",
@@ -221,7 +221,8 @@ describe("a dead letter", () => {
   });
 
   it("is written atomically with the removal of its delivery, whichever write fails [DLQ-16]", async () => {
-    // Fail each write of the run in turn, until a run has fewer writes and succeeds.
+    // Make the first database write fail, then the second, and so on, until a run finishes without reaching the failing
+    // write.
     for (let failing = 1, hasFailed = true; hasFailed; failing += 1) {
       let writes = Number.NEGATIVE_INFINITY;
       const onWrite = () => {
@@ -254,7 +255,7 @@ describe("a dead letter", () => {
     expect(reported).toEqual(["max_attempts e-1"]);
   });
 
-  it("of a relay is never retried automatically [DLQ-18]", async () => {
+  it("is never retried automatically if it comes from a relay [DLQ-18]", async () => {
     const engine = office();
     await engine.handle(paper("stamp"));
     await engine.advance(HOUR_MS);
@@ -270,7 +271,7 @@ describe("a dead letter", () => {
 });
 
 describe("a replay", () => {
-  it("as a dry run reports the outcome, and changes neither the dead letter nor the audit log [RPL-01] [RPL-02] [AUD-04]", async () => {
+  it("reports the outcome in a dry run, without changing the dead letter or the audit log [RPL-01] [RPL-02] [AUD-04]", async () => {
     const engine = office();
     const id = await createDeadLetter(engine);
     const report = await requestReplay(engine, id, true);
@@ -309,7 +310,7 @@ describe("a replay", () => {
     expect((await engine.findInstance("desk", "p-1"))?.context.stamps).toBe(1);
   });
 
-  it("is refused without a reason or for an unknown dead letter, and the latter is audited [RPL-04] [AUD-04]", async () => {
+  it("is refused without a reason, and is refused and audited for an unknown dead letter [RPL-04] [AUD-04]", async () => {
     const engine = office();
     const id = await createDeadLetter(engine);
     expect(() =>

@@ -29,7 +29,7 @@ import { sagaBuilder } from "../sagas/saga-builder.ts";
 
 const PAGE = new URL("../../../../docs/reference/defaults.md", import.meta.url);
 
-/** Sections of the page, each a table of `Setting | Sagascope | xstate-statemachine`. */
+/** The sections of docs/reference/defaults.md, each a table of `Setting | Sagascope | xstate-statemachine`. */
 const sections: ReadonlyMap<string, ReadonlyMap<string, string>> = new Map(
   readFileSync(PAGE, "utf8")
     .split("\n## ")
@@ -75,7 +75,7 @@ const ofError = toErrorRecord(new Error("x".repeat(5_000)), {
 });
 const servers = Object.values(systemDocumentOf(project).servers as Record<string, object>);
 
-/** The code's actual defaults, keyed by the page's wording. */
+/** The code's actual defaults, keyed by the setting's description on the defaults page. */
 const CODE: Readonly<Record<string, readonly [string, Readonly<Record<string, number | string>>]>> =
   {
     "CFG-01": [
@@ -115,7 +115,7 @@ const CODE: Readonly<Record<string, readonly [string, Readonly<Record<string, nu
       {
         "recent errors kept per dead letter": LETTER_ERRORS_MAX,
         "characters of an error's message": ofError.message.length,
-        "rows that `dlq list` shows": 1_000, // checked by the command's own test
+        "rows that `dlq list` shows": 1_000, // hard-coded here; the CLI command's own test checks it
         "`letterRetention` of a project": project.letterRetention === undefined ? "forever" : "",
       },
     ],
@@ -142,7 +142,7 @@ describe("the defaults page", () => {
     expect(Object.fromEntries(sections.get(section) ?? [])).toEqual(Object.fromEntries(code));
   });
 
-  it("has no section that is left unchecked", () => {
+  it("has no section that this test does not compare with the code", () => {
     expect([...sections.keys()]).toEqual(Object.values(CODE).map(([section]) => section));
   });
 });

@@ -10,8 +10,8 @@ import { ANY_WAIT_MS, command, counter, counterProject } from "./counter.ts";
 type LaneCommit = Parameters<NonNullable<MemoryEngineOptions["wrapStores"]>>[0]["lanes"]["commit"];
 
 /**
- * A counter that publishes an event for each ADD. For comparison, `relayed` collects what a relay, which has an outbox,
- * delivers.
+ * A counter that publishes an event for each ADD. `relayed` collects the events that a relay delivers through its
+ * outbox, for comparison with the direct sink.
  */
 function announcing(): { readonly project: Project; readonly relayed: unknown[] } {
   const relayed: unknown[] = [];
@@ -63,7 +63,7 @@ function bench(
   return { engine, sink, told, lines, relayed, add };
 }
 
-describe("a sink without an outbox", () => {
+describe("a direct sink (no outbox)", () => {
   it("is called after the commit, in order per subject, and only for its topics [OBX-15]", async () => {
     let stored = 0;
     const storedWhenReceived: number[] = [];
@@ -114,7 +114,7 @@ describe("a sink without an outbox", () => {
       const effects = await commit(steps);
       if (isDying && steps.some(({ events }) => events.length > 0)) {
         isDying = false;
-        throw new StoreUnavailableError("commit steps"); // committed, but the worker never learns that
+        throw new StoreUnavailableError("commit steps"); // the commit succeeded, but the worker sees a failure
       }
       return effects;
     });
@@ -124,7 +124,7 @@ describe("a sink without an outbox", () => {
     expect(relayed).toEqual([{ seen: [1] }, { seen: [1, 2] }]);
   });
 
-  it("drops and logs an event when its function throws, then continues [LIM-04]", async () => {
+  it("drops and logs an event when the publish function throws, then delivers later events [LIM-04]", async () => {
     const received: unknown[] = [];
     const { add, lines, relayed } = bench({
       publish: ({ envelope }) => {
@@ -171,7 +171,7 @@ describe("a sink without an outbox", () => {
   });
 });
 
-describe("a sink that a project declares", () => {
+describe("a direct sink declared in a project", () => {
   const declared = (
     sinks: Project["directSinks"] = [],
     options: Omit<MemoryEngineOptions, "wrapStores"> = {},

@@ -10,7 +10,7 @@ import { go, jobProject } from "./jobs.ts";
 
 const upTo = (count: number) => Array.from({ length: count }, (_n, index) => index);
 
-describe("order and load", () => {
+describe("dispatcher ordering and load", () => {
   it("blocks only the subject that is being retried, and keeps its order [DSP-08]", async () => {
     let broken = true;
     const engine = counterEngine({
@@ -51,7 +51,7 @@ describe("order and load", () => {
     expect(await seenBy(engine)).toEqual([1, 3]);
   });
 
-  it("handles at most 1,000 envelopes per run, or deliveriesMax [DSP-06]", async () => {
+  it("handles at most 1,000 envelopes per runOnce, or deliveriesMax if that is set [DSP-06]", async () => {
     const envelopes = upTo(1_003).map((n) => command("ADD", n, `k-${n % 40}`));
     const engine = counterEngine();
     await engine.publish("in", ...envelopes);
@@ -161,7 +161,7 @@ describe("order and load", () => {
     expect(most).toBe(16);
   });
 
-  it("finishes a run only after its calls and side effects have finished [DSP-29]", async () => {
+  it("resolves runOnce only after the service calls and side effects that it started have finished [DSP-29]", async () => {
     const ended: string[] = [];
     const slowly = (name: string) => async () => {
       await new Promise((resolve) => setImmediate(resolve));
@@ -235,7 +235,7 @@ describe("the attempt count", () => {
     expect(await engine.inspect.deliveries()).toEqual([]);
   });
 
-  it("does not multiply with workers and restarts [DSP-12][LIM-11][SEC-07]", async () => {
+  it("is shared across workers and restarts, so the attempt limit is not multiplied [DSP-12] [LIM-11] [SEC-07]", async () => {
     let tries = 0;
     const project = counterProject({
       logic: {
@@ -331,7 +331,7 @@ describe("a store outage", () => {
     expect(await engine.inspect.deliveries()).toEqual([]);
   });
 
-  it("on a single write rolls back the whole commit, and the work is still done exactly once [INB-11] [OBX-13] [LIM-06]", async () => {
+  it("that hits a single write rolls back the whole commit, and the work is still done exactly once [INB-11] [OBX-13] [LIM-06]", async () => {
     for (let failing = 1; failing < 200; failing += 1) {
       let writes = 0;
       let isArmed = false;

@@ -75,7 +75,7 @@ describe("the outcome of an envelope", () => {
     expect(await engine.openLetters()).toMatchObject([{ reason: "instance_done", attempts: 1 }]);
   });
 
-  it("is an immediate dead letter without a subject, or if its data is not an object [DSP-14]", async () => {
+  it("is an immediate dead letter if the subject is missing or the data is not an object [DSP-14]", async () => {
     const engine = counterEngine();
     const listData = createEnvelope({
       type: "xsm.counter.ADD",
@@ -88,7 +88,7 @@ describe("the outcome of an envelope", () => {
     expect((await engine.openLetters()).map(({ attempts }) => attempts)).toEqual([1, 1]);
   });
 
-  it("is independent for two sources that use the same id [SEC-03]", async () => {
+  it("is decided separately for each source when two sources use the same id [SEC-03]", async () => {
     const engine = counterEngine();
     const from = (source: string) => command("ADD", 1, "k", { id: "same-id", source });
     expect(await engine.handle(from("/tenant-a"))).toBe("processed");
@@ -97,7 +97,7 @@ describe("the outcome of an envelope", () => {
     expect(await engine.handle(from("/tenant-b"))).toBe("duplicate");
   });
 
-  it("is a dead letter for another service's type, unless the topic is shared [SEC-08]", async () => {
+  it("is a dead letter for an event type addressed to another service, unless the topic is shared [SEC-08]", async () => {
     const type = "xsm.somebody-else.ADD";
     const theirs = createEnvelope({ type, source: "/a", subject: "k", data: { n: 1 } });
     const strict = counterEngine();
@@ -149,7 +149,7 @@ describe("the outcome of an envelope", () => {
     expect(await seenBy(engine)).toEqual([1]);
   });
 
-  it("is summarised in five counts and one ordered entry per envelope [DSP-03]", async () => {
+  it("is reported by runOnce, as five counts and one entry per envelope, in order [DSP-03]", async () => {
     const engine = createMemoryEngine(counterProject({}, "ignore"));
     const first = command("ADD", 1);
     const unknown = createEnvelope({ type: "never.heard.of", source: "/a", subject: "k" });
@@ -186,7 +186,7 @@ describe("the outcome of an envelope", () => {
     ({ op, text, max_bytes }) => op === "from_json" && text !== null && max_bytes === null,
   );
 
-  /** The parsed text if it is a JSON object or array, even if not a valid envelope. */
+  /** The parsed text if it is a JSON object or array, even if it is not a valid envelope; otherwise undefined. */
   const objectIn = (text: string): object | undefined => {
     try {
       const value: unknown = JSON.parse(text);
@@ -197,7 +197,7 @@ describe("the outcome of an envelope", () => {
   };
 
   it.each(malformed)(
-    "never throws: $name becomes a corrupt dead letter that shows the redacted input [DSP-04] [TRB-03]",
+    "is a corrupt dead letter that shows the redacted input, never an exception, for the malformed input $name [DSP-04] [TRB-03]",
     async ({ text }) => {
       const engine = counterEngine();
       expect(await engine.handle(text ?? "", "in")).toBe("dead_lettered:corrupt");
@@ -239,7 +239,7 @@ describe("the outcome of an envelope", () => {
     expect(({} as { n?: unknown }).n).toBeUndefined();
   });
 
-  it("shows no credential of a corrupt envelope in its dead letter [TRB-03] [TRB-04]", async () => {
+  it("is a dead letter that hides the credential, for a corrupt envelope that contains one [TRB-03] [TRB-04]", async () => {
     const engine = counterEngine();
     const text = JSON.stringify({
       ...JSON.parse(encodeEnvelope(command("ADD"))),
@@ -252,7 +252,7 @@ describe("the outcome of an envelope", () => {
     expect(JSON.stringify(letter)).not.toContain("hunter2");
   });
 
-  it("is a corrupt dead letter for text over the size limit, which is checked first [TRB-05]", async () => {
+  it("is a corrupt dead letter for text over the size limit, which is checked before parsing [TRB-05]", async () => {
     const engine = counterEngine();
     const big = encodeEnvelope(command("ADD", "x".repeat(1_000)));
     const padded = `${big.slice(0, -1)}${" ".repeat(1_048_576)}`;

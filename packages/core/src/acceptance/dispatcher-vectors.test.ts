@@ -29,7 +29,7 @@ async function sequenceOf(engine: MemoryEngine, envelope = command("POISON")): P
   return outcomes;
 }
 
-/** An engine whose commits fail when `refuses` returns true for their number of dead letters. */
+/** An engine whose commit fails whenever `refuses`, given the number of dead letters in that commit, returns true. */
 function refusing(refuses: (letters: number) => boolean): MemoryEngine {
   return counterEngine(
     {},
@@ -55,12 +55,15 @@ const throwing = {
   },
 };
 
-/** Outcomes that differ from the table. We detect over-deep data while decoding the envelope, before routing. */
+/**
+ * Rows where our outcome differs from the golden table. We detect over-deep data while decoding the envelope, before
+ * routing.
+ */
 const OUTCOME_OVERRIDES: Readonly<Record<string, string>> = {
   "redactor cannot walk payload": "dead_lettered:corrupt",
 };
 
-/** How to run each row of the table on this engine. The expected results come from the table. */
+/** How to run each row of the golden table on this engine. The expected results come from the table. */
 const RUNS: Readonly<Record<string, (row: DispatcherCase) => Promise<unknown>>> = {
   processed: async () => {
     const engine = counterEngine();
@@ -243,12 +246,12 @@ const RUNS: Readonly<Record<string, (row: DispatcherCase) => Promise<unknown>>> 
   },
 };
 
-describe("the dispatcher's outcome table", () => {
+describe("the golden table of dispatcher outcomes", () => {
   it("has exactly one runner per row", () => {
     expect(Object.keys(RUNS).sort()).toEqual(cases.map(({ name }) => name).sort());
   });
 
-  it.each(cases)("$name", async (row) => {
+  it.each(cases)("matches the engine's outcome for: $name", async (row) => {
     const found = await RUNS[row.name]?.(row);
 
     expect(found).toEqual(OUTCOME_OVERRIDES[row.name] ?? row.outcome ?? row.sequence);

@@ -12,7 +12,7 @@ import {
 
 const SUBJECTS = ["a", "b", "c"] as const;
 const ATTEMPTS_MAX = 4;
-/** More than the total attempts of all published envelopes. */
+/** The most turns allowed for draining the backlog; more than the total attempts of all published envelopes. */
 const TURNS_MAX = 250;
 
 /** One step of a scenario: publish, redeliver, run a worker or advance time. */
@@ -52,8 +52,8 @@ const action: fc.Arbitrary<Action> = fc.oneof(
   },
 );
 
-describe("any interleaving of envelopes, redeliveries, failures, workers and time", () => {
-  it("handles each envelope once, in order per subject, and matches the model", async () => {
+describe("the engine, under any interleaving of envelopes, redeliveries, failures, workers and time", () => {
+  it("handles each envelope once, in order per subject, and matches the reference model", async () => {
     await fc.assert(
       fc.asyncProperty(fc.array(action, { minLength: 1, maxLength: 60 }), async (actions) => {
         const failuresLeft = new Map<number, number>();
@@ -103,7 +103,11 @@ function note(
   }
 }
 
-/** @returns the published envelopes, without redeliveries */
+/**
+ * Run the scenario's actions against the engines.
+ *
+ * @returns the published envelopes, without redeliveries
+ */
 async function play(
   actions: readonly Action[],
   engines: readonly MemoryEngine[],

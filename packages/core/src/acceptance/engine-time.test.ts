@@ -30,7 +30,7 @@ describe.each<[string, () => MachineDefinition]>([
   ["a JSON chart", () => ({ chart, logic })],
   ["an XState machine", () => fromXState(createMachine(chart, logic as never))],
 ])("engineNow in %s", (_kind, declare) => {
-  it("follows the simulated clock in guards, assigns and delays, and is recorded", async () => {
+  it("follows the simulated clock in guards, assigns and delays, and is recorded in the history", async () => {
     const bench = sagaBench(declare);
     const startMs = bench.clock.now().getTime();
     await bench.client.start("order", "o-1");

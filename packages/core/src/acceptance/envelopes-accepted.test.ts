@@ -37,7 +37,7 @@ const project = defineProject({
 
 describe("a well-formed envelope", () => {
   it.each(valid)(
-    "is processed if the dispatcher accepts it: $name, $dispatcher_accepts [DSP-03]",
+    "is processed or dead-lettered as the golden file specifies: $name (accepted: $dispatcher_accepts) [DSP-03]",
     async ({ input, dispatcher_accepts }) => {
       const engine = createMemoryEngine(project);
       const outcome = await engine.handle(parseEnvelope(input), "in");

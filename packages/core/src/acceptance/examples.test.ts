@@ -177,13 +177,13 @@ describe("the documentation's examples", () => {
 describe("a command without a route", () => {
   const saga = sagaBench(fulfil());
 
-  it("on a shared topic is recorded and counted as ignored [TRB-31]", async () => {
+  it("is recorded and counted as ignored on a shared topic [TRB-31]", async () => {
     const engine = createMemoryEngine(saga.project);
     await engine.publish("events", startOf("fulfil"), startOf("fulfil"));
     expect(await engine.runOnce()).toMatchObject({ processed: 0, ignored: 2 });
   });
 
-  it("on a topic that is not shared is dead-lettered, unless a route matches it [TRB-02] [TRB-31]", async () => {
+  it("is dead-lettered on a topic that is not shared, and is processed once a route matches it [TRB-02] [TRB-31]", async () => {
     const unrouted = createMemoryEngine({ ...saga.project, routes: [] });
     expect(await unrouted.handle(startOf("fulfil"), "commands")).toBe(
       "dead_lettered:unknown_event",

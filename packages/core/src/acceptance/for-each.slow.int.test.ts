@@ -46,7 +46,7 @@ const outcomeOf = (subject: string) =>
   );
 
 it(
-  "exchanges the same number of bytes per item with the database, however long the list is",
+  "forEach exchanges the same number of bytes per item with the database, however long the list is",
   async () => {
     const bank = createBank();
     bank.beforeReport = () => Promise.reject(new Error("no printer"));
@@ -79,7 +79,7 @@ it(
   PATIENCE_MS,
 );
 
-it("shows its progress, and continues after a restart without paying anyone twice", async () => {
+it("forEach shows its progress, and continues after a worker restart without paying anyone twice", async () => {
   const bank = createBank();
   const names = namesOf(30);
   bank.afterPay = (name) => (names.indexOf(name) < 12 ? Promise.resolve() : new Promise(() => {}));
@@ -102,7 +102,7 @@ it("shows its progress, and continues after a restart without paying anyone twic
   expect(bank.requests).toHaveLength(33);
 });
 
-it("shares a service's limit among workers, and compensates each item once", async () => {
+it("forEach shares a service's concurrency limit among workers, and compensates each item once", async () => {
   const bank = createBank();
   bank.beforePay = failFor(["payee-80"]);
   const { machine, project } = payroll(bank, {

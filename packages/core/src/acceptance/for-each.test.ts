@@ -66,7 +66,7 @@ describe("forEach", () => {
     expect(await engine.openLetters()).toEqual([]);
   });
 
-  it("starts no item after a failure, waits for those in flight, and compensates those that succeeded", async () => {
+  it("starts no item after a failure, waits for the items in flight, and compensates the items that succeeded", async () => {
     const { bank, engine, after } = await startPayroll("abcdef");
     bank.beforePay = (name) => (name === "a" ? after(5_000) : failFor(["d"])(name));
 
@@ -87,7 +87,7 @@ describe("forEach", () => {
     expect(bank.reversed()).toEqual([..."abc"]);
   });
 
-  it("retries an item with the same key, without repeating the others", async () => {
+  it("retries an item with the same idempotency key, without repeating the other items", async () => {
     const { bank, engine } = await startPayroll("abc", { retry: hourly });
     bank.afterPay = failFor(["a"], lostAnswer);
     await engine.advance(1_000);
@@ -114,7 +114,7 @@ describe("forEach", () => {
     expect([bank.paid(), bank.reversed()]).toEqual([[], [..."bcd"]]);
   });
 
-  it("does not start the items that wait for a service limit once one has failed", async () => {
+  it("does not start items that are waiting for a service limit once another item has failed", async () => {
     const services = { pay: { rate: { limit: 1, perMs: 1_000 } } };
     const { bank, engine } = await startPayroll("abcdef", { concurrency: 6, services });
     bank.beforePay = failFor(["c"]);
@@ -140,7 +140,7 @@ describe("forEach", () => {
     expect(bank.inFlightMax).toBe(2);
   });
 
-  it("names a failed compensation, continues with the others, and repeats only the failed one when resumed", async () => {
+  it("reports which item's compensation failed, compensates the other items, and repeats only the failed compensation on resume", async () => {
     const { bank, engine } = await startPayroll("abcd", { concurrency: 1 });
     bank.beforeReport = () => Promise.reject(new Error("no printer"));
     bank.beforeReverse = failFor(["c"], new Error("account closed"));
@@ -177,7 +177,7 @@ describe("forEach", () => {
     expect([bank.paid(), await engine.openLetters()]).toEqual([[], []]);
   });
 
-  it("compensates a failed item too with compensateOnFailure, and reports one that succeeds after that", async () => {
+  it("also compensates a failed item with compensateOnFailure, and dead-letters an item that succeeds after its compensation", async () => {
     const options = { compensateOnFailure: true, timeoutMs: 1_000 };
     const { bank, engine, after } = await startPayroll("abc", options);
     bank.beforePay = (name) => after(name === "a" ? 20_000 : 500);
@@ -190,7 +190,7 @@ describe("forEach", () => {
     expect(await engine.openLetters()).toMatchObject([{ errors: [{ name: "LateSuccess" }] }]);
   });
 
-  it("waits for an operator to supply a result that cannot be stored, and refuses to skip the whole step", async () => {
+  it("waits for an operator to supply an item's result that cannot be stored, and refuses to skip the whole step", async () => {
     const { bank, engine } = await startPayroll("abc");
     bank.afterPay = async (name) => (name === "a" ? new Map() : undefined);
     expect(await stateOf(engine)).toMatchObject({ state: "steps.pay" });
@@ -205,7 +205,7 @@ describe("forEach", () => {
     expect(await engine.openLetters()).toEqual([]);
   });
 
-  it("pauses an item for pauseOn, and continues when it is resumed", async () => {
+  it("pauses an item whose error matches pauseOn, and continues when the instance is resumed", async () => {
     const { bank, engine } = await startPayroll("abc", { pauseOn: "programming-error" });
     bank.beforePay = failFor(["a"], new TypeError("x is not a function"));
     expect(await stateOf(engine)).toMatchObject({ state: "steps.pay" });
@@ -217,7 +217,7 @@ describe("forEach", () => {
     expect([bank.paid(), await engine.openLetters()]).toEqual([[..."abc"], []]);
   });
 
-  it("keeps running items when the instance is resumed from its current position", async () => {
+  it("does not interrupt the items in flight when the instance is resumed from its current position", async () => {
     const { bank, engine, after } = await startPayroll("abcd");
     bank.beforePay = () => after(5_000);
     await engine.advance(1_000);
@@ -240,7 +240,7 @@ describe("forEach", () => {
     expect(bank.requests).toEqual(["pay a", "pay b"]);
   });
 
-  it("continues its list after a migration, and refuses one that would interrupt it", async () => {
+  it("continues its list after a migration, and refuses a migration that would interrupt the list", async () => {
     const { bank, engine, machine } = await startPayroll("abcd", { concurrency: 1, retry: hourly });
     bank.beforePay = failFor(["b"]);
     await engine.advance(1_000);
@@ -296,7 +296,7 @@ describe("forEach", () => {
   });
 
   it.each([true, false])(
-    "reverses every transfer, wherever its worker crashes (write applied: %s)",
+    "compensates every item, at whichever store call the worker crashes (that call takes effect: %s)",
     async (isCarriedOut) => {
       let isAlive = false;
       for (let atCall = 1; !isAlive; atCall += 1) {
@@ -316,7 +316,7 @@ describe("forEach", () => {
     },
   );
 
-  it("is explored by verify, which reports that its compensation needs a retry policy", () => {
+  it("is explored by verify, which reports a compensation without a retry policy", () => {
     const findingsOf = (options: PayrollOptions) => {
       const [report] = verifyProject(payroll(createBank(), options).project);
       return report?.findings
@@ -331,7 +331,7 @@ describe("forEach", () => {
     expect(findingsOf({ services })).toEqual([["effect_left:pay", "dead_letter"]]);
   });
 
-  it("types the item, its result and the step's results, and rejects invalid options", () => {
+  it("infers the types of the item, the item's result and the step's results, and rejects invalid options", () => {
     const options = { items: () => [new Date(0)], invoke: async () => ({ id: 1 }) };
     sagaBuilder("typed")
       .forEach("each", {

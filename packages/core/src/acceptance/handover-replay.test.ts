@@ -102,7 +102,7 @@ describe.each([
     expect(await engine.inspect.audit()).toEqual([]);
   });
 
-  it("is resent on its own, once, and audited", async () => {
+  it("is resent exactly once by a replay, which is audited", async () => {
     const { ask, far, engine, letterId } = await deadLettered(makeProject);
 
     expect(await ask(REAL)).toMatchObject({ dryRun: false, outcome: "processed" });
@@ -139,7 +139,7 @@ describe.each([
     expect(await ask(REAL)).toMatchObject({ outcome: "processed" });
   });
 
-  it("gains no occurrence from an outage of the destination", async () => {
+  it("gains no occurrence when a replay meets an outage of the destination", async () => {
     const { ask, far, engine } = await deadLettered(makeProject);
     far.problem = new StoreUnavailableError("publish");
 

@@ -18,7 +18,7 @@ describe("the inbox", () => {
     expect(await seenBy(engine)).toEqual([1, 1]);
   });
 
-  it("reads and writes the same key when the source contains special characters [INB-05]", async () => {
+  it("still detects duplicates when the source or subject contains special characters [INB-05]", async () => {
     const engine = counterEngine();
     const close = command("CLOSE", 1, "a/b", { source: "https://shop.example/orders/100%" });
     await engine.handle(close);
@@ -138,31 +138,34 @@ describe("the inbox", () => {
     ["not printable", "a\u0000b"],
     ["half a character", "\ud83d"],
     ["no text", 17],
-  ])("rejects a key that is %s, without blocking other subjects [INB-06]", async (_what, key) => {
-    const engine = counterEngine({
-      dedupKey: ({ id, subject }) => (subject === "bad" ? (key as string) : id),
-    });
-    await engine.publish("in", command("ADD", 1, "bad"), command("ADD", 1, "good"));
-    await engine.advance(ANY_WAIT_MS);
-    expect(await seenBy(engine, "good")).toEqual([1]);
-    expect(await seenBy(engine, "bad")).toBeUndefined();
-    expect(await engine.openLetters()).toMatchObject([
-      {
-        subject: "bad",
-        reason: "max_attempts",
-        errors: Array(3).fill({ name: "InvalidDedupKeyError" }),
-      },
-    ]);
-  });
+  ])(
+    "rejects a deduplication key that is %s, without blocking other subjects [INB-06]",
+    async (_what, key) => {
+      const engine = counterEngine({
+        dedupKey: ({ id, subject }) => (subject === "bad" ? (key as string) : id),
+      });
+      await engine.publish("in", command("ADD", 1, "bad"), command("ADD", 1, "good"));
+      await engine.advance(ANY_WAIT_MS);
+      expect(await seenBy(engine, "good")).toEqual([1]);
+      expect(await seenBy(engine, "bad")).toBeUndefined();
+      expect(await engine.openLetters()).toMatchObject([
+        {
+          subject: "bad",
+          reason: "max_attempts",
+          errors: Array(3).fill({ name: "InvalidDedupKeyError" }),
+        },
+      ]);
+    },
+  );
 
-  it("accepts any key that would be a valid id [INB-06]", async () => {
+  it("accepts any deduplication key that would be a valid event id [INB-06]", async () => {
     const longest = "é".repeat(1_024);
     const engine = counterEngine({ dedupKey: () => longest });
     expect(await engine.handle(command("ADD", 1))).toBe("processed");
     expect(await engine.handle(command("ADD", 1))).toBe("duplicate");
   });
 
-  it("does not deduplicate an envelope without a key [DSP-25] [INB-02] [TRB-11]", async () => {
+  it("does not deduplicate an envelope for which dedupKey returns undefined [DSP-25] [INB-02] [TRB-11]", async () => {
     const engine = counterEngine({ dedupKey: () => undefined });
     const envelope = command("ADD", 1);
     await engine.handle(envelope);
@@ -170,7 +173,7 @@ describe("the inbox", () => {
     expect(await seenBy(engine)).toEqual([1, 1]);
   });
 
-  it("fails an envelope whose key function throws, without blocking other subjects [DSP-18] [TRB-06]", async () => {
+  it("fails an envelope for which dedupKey throws, without blocking other subjects [DSP-18] [TRB-06]", async () => {
     const engine = counterEngine({
       attemptsMax: 2,
       dedupKey: ({ id, subject }) => {
@@ -218,7 +221,7 @@ describe("the inbox", () => {
       await engine.advance(ANY_WAIT_MS);
       expect(await engine.handle(close)).toBe("duplicate");
       expect(await engine.findInstance("counter", "k")).toMatchObject({ revision: 1 });
-      if (writes < crashesAt) return; // every write has had its crash
+      if (writes < crashesAt) return; // a crash has been simulated at every write
     }
     throw new Error("more writes than looked at");
   });
@@ -265,7 +268,7 @@ describe("the inbox", () => {
 });
 
 describe("a timer", () => {
-  it("is set once per state: a repeated event changes nothing, and it can be set again after firing [INB-21]", async () => {
+  it("is set once per state entry: a repeated event leaves it unchanged, and it can be set again after firing [INB-21]", async () => {
     const engine = createMemoryEngine(
       defineProject({
         name: "reminders",

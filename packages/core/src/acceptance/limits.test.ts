@@ -54,7 +54,7 @@ describe("a saga in its dead-letter state", () => {
   });
 });
 
-describe("a call that takes too long", () => {
+describe("a service call that takes too long", () => {
   it("is aborted, and does not change the instance if it completes anyway [LIM-07]", async () => {
     const clock = simulatedClock();
     const heard: string[] = [];

@@ -7,7 +7,10 @@ import {
   type MemoryEngineOptions,
 } from "../testing/kit/memory-engine.ts";
 
-/** When an engine crashes: on its n-th store call from now, either before or after the call takes effect. */
+/**
+ * The point at which an engine crashes: its `atCall`-th store call from now, after the call takes effect if
+ * `isCarriedOut`, otherwise before.
+ */
 export interface Death {
   readonly atCall: number;
   readonly isCarriedOut: boolean;

@@ -9,7 +9,7 @@ import { createMemoryEngine } from "../testing/kit/memory-engine.ts";
 import { ANY_WAIT_MS, command, counter, counterProject, seenBy } from "./counter.ts";
 
 describe("observing an engine", () => {
-  it("in process can lose events, whereas an outbox consumer misses none [EXA-16]", async () => {
+  it("through an in-process observer can lose events, whereas an outbox consumer misses none [EXA-16]", async () => {
     const taken: string[] = [];
     const { topics, machines, routes, name } = counterProject();
     const project = defineProject({

@@ -27,7 +27,7 @@ describe("a step with a timeout longer than the default call timeout", () => {
     expect((await find())?.states).toEqual(["completed"]);
   });
 
-  it("fails with the reason timeout when its timeout expires [SAG-19]", async () => {
+  it("fails with the reason 'timeout' when the step's timeout expires [SAG-19]", async () => {
     const { engine, find } = await chargedIn(3_600);
     await engine.advance(60 * SECOND_MS - 1);
     expect((await find())?.states).toEqual(["steps.charge"]);

@@ -16,7 +16,7 @@ export interface PayrollOptions extends SagaOptions {
   readonly services?: Readonly<Record<string, ServicePolicy>>;
 }
 
-/** A bank that applies each idempotency key once. Its hooks delay or fail a request. */
+/** A fake bank that applies each idempotency key once. Tests replace its hooks to delay or fail a request. */
 export function createBank() {
   const transfers = new Map<string, { readonly name: string; isReversed: boolean }>();
   const namesOf = (isReversed: boolean) =>
@@ -27,7 +27,7 @@ export function createBank() {
     requests: [] as string[],
     inFlightMax: 0,
     beforePay: async (_name: string): Promise<unknown> => undefined,
-    /** Its return value is added to the result. */
+    /** Runs after the transfer is made. Its return value is added to the payment's result. */
     afterPay: async (_name: string): Promise<unknown> => undefined,
     beforeReverse: async (_name: string): Promise<unknown> => undefined,
     beforeReport: async (): Promise<unknown> => undefined,
@@ -57,7 +57,7 @@ export function createBank() {
 
 export type Bank = ReturnType<typeof createBank>;
 
-/** Pays each payee, then reports the names in the order of the results. */
+/** A saga that pays each payee, then reports their names in the order of the payment results. */
 export function payroll(bank: Bank, options: PayrollOptions = {}) {
   const { concurrency = 2, retry, timeoutMs, compensateOnFailure, services, ...saga } = options;
   const machine = sagaBuilder<{ readonly payees: readonly Payee[] }>("payroll", saga)
@@ -85,7 +85,7 @@ export function payees(names: Iterable<string>): { readonly payees: readonly Pay
   return { payees: [...names].map((name) => ({ name, amount: 100 })) };
 }
 
-/** A hook that throws for these payees. */
+/** Create a bank hook that throws for the payees in `names`. */
 export function failFor(names: readonly string[], error: Error = new Error("declined")) {
   return async (name: string): Promise<void> => {
     if (names.includes(name)) throw error;

@@ -9,7 +9,7 @@ import { createMemoryOutbox } from "../stores/memory/outbox/memory-outbox.ts";
 const { storage } = createMemoryOutbox();
 
 describe("an event destination", () => {
-  it("is determined by the setting, not by an object's methods: a store that can also publish is used as a store [OBX-12]", async () => {
+  it("gets its role from the setting that it is passed to: a store that also has a publish method is still used as a store [OBX-12]", async () => {
     const outbox = createMemoryOutbox();
     outbox.add([{ topic: "t", payload: new TextEncoder().encode("x"), headers: {} }]);
     const calls: string[] = [];
@@ -26,7 +26,7 @@ describe("an event destination", () => {
     ["relays[0].publish must be a function", { relays: [{ name: "r", topic: "t" }] }],
     ["feeds[0].sink must be a function, or have", { feeds: [{ name: "f", topic: "t", sink: {} }] }],
     ["feeds[0].sink must be a function, or have", { feeds: [{ name: "f", topic: "t" }] }],
-  ])("is rejected when the project is declared: %s [OBX-12]", (problem, fields) => {
+  ])("is rejected by defineProject with the error: %s [OBX-12]", (problem, fields) => {
     const places = fields as { relays?: RelayDefinition[]; feeds?: FeedDefinition[] };
     expect(() =>
       defineProject({ name: "p", topics: ["t"], machines: [], routes: [], ...places }),
@@ -47,7 +47,7 @@ describe("a custom outbox store", () => {
     ["relay", () => createOutboxRelay({ storage: unclaimed as typeof storage, publish: () => {} })],
     ["queue", () => createOutboxQueue({ storage: unclaimed as typeof storage })],
   ])(
-    "is rejected for a %s if it cannot claim, because concurrent consumers would deliver duplicates [LIM-03]",
+    "is rejected for a %s if it lacks claim and renew, because concurrent consumers would deliver duplicates [LIM-03]",
     (_what, make) => {
       expect(make).toThrow("storage lacks claim, renew");
     },

@@ -45,7 +45,7 @@ interface NameRow {
   readonly door: string;
 }
 
-/** The rows of the docs page that maps those names to ours. */
+/** The rows of the docs page that maps xstate-statemachine's names to ours. */
 const rows: readonly NameRow[] = read("docs/reference/xstate-statemachine-api.md")
   .split("\n")
   .filter((line) => line.startsWith("| `"))
@@ -78,18 +78,21 @@ const namesIn = (here: string) =>
   [...here.matchAll(/`([A-Za-z_]+)`/g)].map(([, name = ""]) => name);
 
 describe("the public names of xstate-statemachine", () => {
-  it.each(Object.entries(PUBLIC_NAMES))("have their equivalents here [%s]", (_id, names) => {
-    for (const name of names.split(" ")) {
-      const row = rows.find(({ there }) => there === name);
-      expect(row, name).toBeDefined();
-      const isDocumented =
-        row?.here.startsWith(NOT_NEEDED) === true || namesIn(row?.here ?? "").length > 0;
-      expect(isDocumented, name).toBe(true);
-    }
-  });
+  it.each(Object.entries(PUBLIC_NAMES))(
+    "each have a documented equivalent, or are documented as not needed [%s]",
+    (_id, names) => {
+      for (const name of names.split(" ")) {
+        const row = rows.find(({ there }) => there === name);
+        expect(row, name).toBeDefined();
+        const isDocumented =
+          row?.here.startsWith(NOT_NEEDED) === true || namesIn(row?.here ?? "").length > 0;
+        expect(isDocumented, name).toBe(true);
+      }
+    },
+  );
 
   it.each(rows.filter(({ here }) => !here.startsWith(NOT_NEEDED)))(
-    "$there is $here of $door",
+    "map $there to $here, which $door exports",
     ({ here, door }) => {
       const sources = [sourceOf(door), sourceOf("@sagascope/core")];
       for (const name of namesIn(here)) {

@@ -22,7 +22,7 @@ function relayProject(publish: RelayPublish): Project {
 const upTo = (count: number) => Array.from({ length: count }, (_n, index) => index);
 
 describe("a relay whose worker is killed in the middle of a batch", () => {
-  it("leaves the remaining events until its lease expires, then another worker delivers them in order [TRB-21] [LIM-01]", async () => {
+  it("leaves the remaining events pending until the worker's lease expires, then another worker delivers them in order [TRB-21] [LIM-01]", async () => {
     const arrived: number[] = [];
     const tries: number[] = [];
     let isDead = false;

@@ -34,7 +34,7 @@ describe("an envelope whose step throws", () => {
 
     await engine.advance(ANY_WAIT_MS);
 
-    // The in-memory engine always uses the maximum jittered delay: 200, 400 and 800 ms.
+    // The in-memory engine always picks the longest delay that the jitter allows: 200, 400 and 800 ms.
     expect(triedAtMs).toEqual([0, 200, 600, 1_400]);
     expect(await engine.openLetters()).toMatchObject([{ reason: "max_attempts", attempts: 4 }]);
   });
@@ -68,12 +68,12 @@ describe("a commit conflict", () => {
   };
 
   it.each([1, 2, 3, 5, 20])(
-    "replans from the stored state after each of %i conflicts, using no attempt and making each call once [RTY-05]",
+    "causes a new plan from the stored state, without using an attempt or repeating a service call (%i conflicts) [RTY-05]",
     async (conflicts) => {
       const { engine, calls, left } = contested(conflicts);
       await engine.publish("in", go("s-1"));
-      // A run retries a conflict only a few times, then leaves the work to the next run. A real worker polls again by
-      // itself.
+      // The in-memory engine retries a conflict only a few times per run, so run it repeatedly. A real worker polls
+      // again by itself.
       for (let run = 0; run < conflicts; run += 1) await engine.advance(ANY_WAIT_MS);
 
       expect(left()).toBe(0);
@@ -84,7 +84,7 @@ describe("a commit conflict", () => {
     },
   );
 
-  it("may run an action again, and discards its first result [RTY-05]", async () => {
+  it("may cause an action to run again, and the action's first result is discarded [RTY-05]", async () => {
     let runs = 0;
     let isContested = true;
     const engine = counterEngine(

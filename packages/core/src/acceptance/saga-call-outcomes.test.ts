@@ -11,7 +11,10 @@ const MINUTE_MS = 60_000;
 const retry = new RetryPolicy({ maxAttempts: 3, baseMs: 100, jitter: "none" });
 const failure = (fields: object) => Object.assign(new Error("request failed"), fields);
 
-/** Deduplicates charges by idempotency key. `answers` lists the outcome of each request; the last one repeats. */
+/**
+ * A fake bank that deduplicates charges by idempotency key. `answers` lists the outcome of each request in turn; the
+ * last outcome repeats.
+ */
 function fakeBank(...answers: ("ok" | "refuse" | "late" | "silent" | "reset")[]) {
   const charges = new Set<string>();
   const requests: Pick<ServiceCall, "idempotencyKey" | "attempt">[] = [];
@@ -53,7 +56,7 @@ describe("a result that cannot be stored", () => {
     return request.response;
   };
 
-  it("is neither retried nor timed out, and an operator supplies the result", async () => {
+  it("is neither retried nor timed out, but waits for an operator to supply the result", async () => {
     let calls = 0;
     const invoke = async () => ++calls && response();
     const bench = await run(fakeBank(), { invoke, retry, timeoutMs: 1_000 });
@@ -74,12 +77,12 @@ describe("a result that cannot be stored", () => {
     [{ limits: [1, Number.POSITIVE_INFINITY] }, "result.limits[1]: "],
     [{ headers: new Map() }, "result.headers: "],
     [Number.NaN, "(result: "],
-  ])("is named by its path: %o", async (value, path) => {
+  ])("is reported with the path of the offending value: %o", async (value, path) => {
     const bench = await run(fakeBank(), { invoke: async () => value });
     expect(await bench.reported()).toEqual([expect.stringContaining(path)]);
   });
 
-  it("keeps the status of a fetch Response, and is a dead letter if that is not ok", async () => {
+  it("is reduced to its status if it is a fetch Response, and is a dead letter if the Response is not ok", async () => {
     const returning = (status: number) => async () => new Response("{}", { status });
     const created = await run(fakeBank(), { invoke: returning(201) });
     expect(await created.client.result("order", "o-1")).toEqual({
@@ -93,7 +96,7 @@ describe("a result that cannot be stored", () => {
     ]);
   });
 
-  it("does not matter for a compensation or an onFailure action", async () => {
+  it("is ignored if it comes from a compensation or an onFailure action", async () => {
     const called: string[] = [];
     const post = (name: string) => async () => called.push(name) && response();
     const bench = sagaBench(() =>
@@ -124,7 +127,7 @@ describe("the retries of a step", () => {
     await assertReplayConsistent(bench, "order", "o-1");
   });
 
-  it("report an abandoned attempt when each has its own key, and its replay compensates only that attempt", async () => {
+  it("dead-letter an abandoned attempt with keyPerAttempt, and the replay compensates only that attempt", async () => {
     const bank = fakeBank("late", "ok");
     const bench = await run(bank, { retry, timeoutMs: 1_000, keyPerAttempt: true });
     const { charge } = (await bench.client.result("order", "o-1")) as { charge: { id: string } };
@@ -135,7 +138,7 @@ describe("the retries of a step", () => {
     expect([[...bank.charges], await bench.reported()]).toEqual([[charge.id], []]);
   });
 
-  it("get a new key after a rewind, even to the wait between attempts", async () => {
+  it("get a new idempotency key after a rewind, even a rewind to the backoff between attempts", async () => {
     const bank = fakeBank("refuse", "ok");
     const bench = await run(bank, { retry });
     await bench.act({ kind: "rewind", revision: 2 });
@@ -152,7 +155,7 @@ describe("a compensable step that the saga stops retrying", () => {
     ["loses its connection", ["reset"], {}],
     ["lost an answer before its retries were refused", ["reset", "refuse"], { retry }],
   ] as const)(
-    "is reported when it %s, and the replay compensates it",
+    "is dead-lettered when it %s, and the replay compensates it",
     async (_, answers, options) => {
       const bank = fakeBank(...answers);
       const bench = await run(bank, options);
@@ -181,13 +184,13 @@ describe("a compensable step that the saga stops retrying", () => {
       [],
       { invoke: () => Promise.reject(failure({ status: 504, outcomeUnknown: false })) },
     ],
-  ] as const)("is not reported when it %s", async (_, answers, options) => {
+  ] as const)("is not dead-lettered when it %s", async (_, answers, options) => {
     const bench = await run(fakeBank(...answers), options);
     expect((await bench.client.get("order", "o-1"))?.value).toBe("failed");
     expect(await bench.reported()).toEqual([]);
   });
 
-  it("gives the compensation a late result, and warns in the dry run when there is none", async () => {
+  it("passes a late result to the compensation, and the dry run warns while no result has arrived", async () => {
     const seen: unknown[] = [];
     const compensate = async ({ context }: ServiceCall) => void seen.push(context.results);
     const bench = await run(fakeBank("late"), { timeoutMs: 1_000, compensate }, 2_000);
@@ -200,7 +203,7 @@ describe("a compensable step that the saga stops retrying", () => {
     expect(seen).toEqual([{ charge: { id: "order/o-1/charge/1" } }]);
   });
 
-  it("is reported again when it takes effect after its compensation was replayed", async () => {
+  it("is dead-lettered again when it takes effect after a replay has compensated it", async () => {
     const bank = fakeBank("late");
     const bench = await run(bank, { timeoutMs: 1_000 }, 2_000);
     await bench.replay();
@@ -212,7 +215,7 @@ describe("a compensable step that the saga stops retrying", () => {
     expect([bank.charges.size, await bench.reported()]).toEqual([0, []]);
   });
 
-  it("is compensated with a new key after a late success whose result cannot be stored", async () => {
+  it("is compensated with a new idempotency key after a late success whose result cannot be stored", async () => {
     const keys: string[] = [];
     const compensate = async (call: { idempotencyKey: string }) =>
       void keys.push(call.idempotencyKey);
@@ -233,7 +236,7 @@ describe("a compensable step that the saga stops retrying", () => {
     expect([new Set(keys).size, await bench.reported()]).toEqual([2, []]);
   });
 
-  it("stays reported when it takes effect while its compensation is being replayed", async () => {
+  it("keeps an open dead letter when it takes effect while a replay is compensating it", async () => {
     const bank = fakeBank("late");
     const compensate = (call: ServiceCall) =>
       bank.refund(call).then(() => bench.clock.sleep(5_000));
@@ -243,7 +246,7 @@ describe("a compensable step that the saga stops retrying", () => {
     expect([bank.charges.size, (await bench.reported()).length]).toEqual([1, 1]);
   });
 
-  it("has its compensation attempted once per replay, as in the saga", async () => {
+  it("has its compensation attempted once per replay, the same number of attempts as inside the saga", async () => {
     let attempts = 0;
     const compensate = () => Promise.reject(new Error(`attempt ${++attempts}`));
     const bench = await run(fakeBank("reset"), { compensate });
@@ -270,7 +273,7 @@ describe("a compensable step that the saga stops retrying", () => {
     expect([bank.charges.size, await bench.reported()]).toEqual([0, []]);
   });
 
-  it("is compensated at once with compensateOnFailure, and reported only if it succeeds later", async () => {
+  it("is compensated at once with compensateOnFailure, and dead-lettered only if it succeeds later", async () => {
     const silent = fakeBank("silent");
     const options = { timeoutMs: 1_000, compensateOnFailure: true };
     expect([await (await run(silent, options)).reported(), silent.charges.size]).toEqual([[], 0]);
@@ -281,7 +284,7 @@ describe("a compensable step that the saga stops retrying", () => {
     ]);
   });
 
-  it("is reported or compensated as a branch of a parallel step", async () => {
+  it("is also dead-lettered or compensated when it is a branch of a parallel step", async () => {
     const [card, voucher] = [fakeBank("reset"), fakeBank("reset")];
     const bench = sagaBench((clock) =>
       sagaBuilder("order")
@@ -309,7 +312,7 @@ describe("a compensable step that the saga stops retrying", () => {
 });
 
 describe("a failed call", () => {
-  it("is logged with its stack, code and cause, masked, and once per minute", async () => {
+  it("is logged with its stack trace, code and cause, with secrets masked, at most once per minute", async () => {
     const lines: string[] = [];
     const invoke = async ({ context }: { context: { input: { password: string } } }) => {
       const cause = failure({ code: 28 });
@@ -358,14 +361,14 @@ describe("a failed call", () => {
 describe("step options", () => {
   const invoke = async () => 1;
 
-  it("that are unknown do not compile, and are logged for untyped callers", () => {
+  it("that are unknown are a type error, and are logged at run time for untyped callers", () => {
     const lines: string[] = [];
     const saga = sagaBuilder("order")
-      // @ts-expect-error misspelled
+      // @ts-expect-error misspelling of `timeoutMs`
       .step("a", { invoke, timeout: 5 })
-      // @ts-expect-error misspelled
+      // @ts-expect-error misspelling of `retry`
       .parallel("b", { c: { invoke, retries: 3 } })
-      // @ts-expect-error only steps have it
+      // @ts-expect-error `retry` applies to steps, not to waits
       .waitFor("d", { event: "PAID", retry });
     sagaBench(
       () => saga.machine(),

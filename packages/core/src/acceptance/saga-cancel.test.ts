@@ -11,7 +11,7 @@ import { assertReplayConsistent } from "../testing/kit/replay-instance.ts";
 
 const HOUR_MS = 3_600_000;
 
-/** Each call takes a second, and logs its name once it has taken effect. */
+/** Start an order saga in which each call takes a second, and logs its name once it has taken effect. */
 async function startOrder({
   failing = [] as string[],
   startEvent = undefined as string | undefined,
@@ -62,7 +62,7 @@ describe("cancelling a saga", () => {
     ],
     ["the last step", 3_500, [], "reserve, pack, label, ship, void, unpack, refund p1, release"],
   ])(
-    "during %s lets calls settle, compensates in reverse and ends as cancelled",
+    "during %s waits for the calls in flight, compensates in reverse order and ends as cancelled",
     async (_, atMs, failing, log) => {
       const order = await startOrder({ failing, startEvent: "PLACED" });
       await order.advance(Math.min(atMs, 2_000));
@@ -90,7 +90,7 @@ describe("cancelling a saga", () => {
     },
   );
 
-  it("does not ship after an early payment, which becomes a dead letter", async () => {
+  it("prevents shipping even if the payment arrived early, and dead-letters the unused payment event", async () => {
     const order = await startOrder();
     await order.pay();
     await order.client.cancel("order", "o-1");
@@ -125,7 +125,7 @@ describe("cancelling a saga", () => {
     await expect(engine.client.result(saga, "o-1")).rejects.toMatchObject({ reason: "cancelled" });
   });
 
-  it("again, or after it has compensated, changes nothing", async () => {
+  it("changes nothing if the saga is already cancelled or compensated", async () => {
     const order = await startOrder();
     for (const waitMs of [500, 100, 1_000, HOUR_MS, 0]) {
       await order.client.cancel("order", "o-1");
@@ -154,7 +154,7 @@ describe("cancelling a saga", () => {
     ]);
   });
 
-  it("ends as cancelled only after a failed compensation is resumed", async () => {
+  it("does not end as cancelled while a compensation has failed, but does after a resume", async () => {
     const order = await startOrder({ failing: ["release"] });
     await order.client.cancel("order", "o-1");
     await order.advance(HOUR_MS);
@@ -169,7 +169,7 @@ describe("cancelling a saga", () => {
     ]);
   });
 
-  it("by an operator has a dry run that lists what is and is not compensated", async () => {
+  it("as an operator offers a dry run that lists which steps will and will not be compensated", async () => {
     const order = await startOrder();
     await order.pay();
     await order.advance(2_500);
@@ -216,7 +216,7 @@ describe("cancelling an XState machine", () => {
     },
   });
 
-  it("sends it an event, which is a dead letter in a state that does not handle it", async () => {
+  it("sends it the event sagascope.cancel, and dead-letters the event if the current state does not handle it", async () => {
     const bench = sagaBench(() => fromXState(machine));
     for (const subject of ["o-1", "o-2"]) await bench.client.start(machine, subject);
     await bench.client.send(machine, "o-2", { type: "SHIP" });
@@ -234,10 +234,10 @@ describe("cancelling an XState machine", () => {
   });
 });
 
-describe("a deferred event that is never used becomes a dead letter", () => {
+describe("a deferred event that is never used", () => {
   const UNUSED = expect.stringMatching(/^unused_event: event 'PAID' was deferred and never used/);
 
-  it("when it arrives during compensation, with its data and the id of its envelope", async () => {
+  it("becomes a dead letter with its data and envelope id if it arrives during compensation", async () => {
     const order = await startOrder();
     await order.advance(HOUR_MS + 1_500);
     await order.client.send("order", "o-1", { type: "PAID", id: "p1" }, { id: "payment-7" });
@@ -250,7 +250,7 @@ describe("a deferred event that is never used becomes a dead letter", () => {
     expect(await order.openLetters()).toHaveLength(1);
   });
 
-  it("when it repeats an event that a completed saga has used", async () => {
+  it("becomes a dead letter if it repeats an event that the completed saga has used", async () => {
     const order = await startOrder();
     await order.pay("p1");
     await order.pay("p2");
@@ -258,7 +258,7 @@ describe("a deferred event that is never used becomes a dead letter", () => {
     expect([(await order.state())?.value, await order.reported()]).toEqual(["completed", [UNUSED]]);
   });
 
-  it("once, although its saga is resumed and ends again", async () => {
+  it("becomes only one dead letter, even if its saga is resumed and ends again", async () => {
     const order = await startOrder({ failing: ["release"] });
     await order.pay();
     await order.client.cancel("order", "o-1");
@@ -269,7 +269,7 @@ describe("a deferred event that is never used becomes a dead letter", () => {
     expect(await order.reported()).toEqual([UNUSED]);
   });
 
-  it("when an operator terminates the saga", async () => {
+  it("becomes a dead letter when an operator terminates the saga", async () => {
     const order = await startOrder();
     await order.pay();
     await order.runUntilQuiet();
@@ -278,7 +278,7 @@ describe("a deferred event that is never used becomes a dead letter", () => {
     expect([order.log, await order.reported()]).toEqual([["reserve"], [UNUSED]]);
   });
 
-  it("when a rewind drops it, and its replay delivers it again", async () => {
+  it("becomes a dead letter when a rewind drops it, and a replay delivers it again", async () => {
     const order = await startOrder({ failing: ["reserve"] });
     await order.pay();
     await order.advance(1_500);

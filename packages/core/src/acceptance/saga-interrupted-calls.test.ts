@@ -22,7 +22,7 @@ const shop = (invoke: () => Promise<unknown>) =>
   });
 
 it.each(["stops", "crashes"])(
-  "reports an unknown outcome if a worker %s during a call, and the repeated call is refused",
+  "a saga reports an unknown outcome if a worker %s during a call and the service then refuses the repeated call",
   async (how) => {
     const clock = simulatedClock();
     const database = createMemoryDatabase({ clock });

@@ -11,7 +11,10 @@ const RUNS = 10_000;
 const BATCH = 500;
 /** Enough runs for caches and compiled code to reach their steady-state size. */
 const WARM_UP_RUNS = 2_000;
-/** A leak of 130 bytes per run, which is less than any object that a run creates, would exceed this. */
+/**
+ * The allowed heap growth. A leak of 130 bytes per saga run would exceed it, and every object that a run creates is
+ * larger than that.
+ */
 const GROWTH_BYTES_MAX = 1_024 * 1_024;
 const TEST_TIMEOUT_MS = 300_000;
 const HOUR_MS = 3_600_000;

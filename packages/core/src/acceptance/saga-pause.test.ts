@@ -9,7 +9,7 @@ const PAUSING: SagaOptions = { pauseOn: "programming-error" };
 const bug = () => new TypeError("Cannot read properties of undefined (reading 'id')");
 const retry = new RetryPolicy({ maxAttempts: 2, baseMs: 100, jitter: "none" });
 
-/** The charge takes effect, then throws the next of `errors`, if there is one. */
+/** Run a saga whose charge step takes effect and then throws the next of `errors`, if any is left. */
 async function run(errors: Error[], { saga = PAUSING, step = {} } = {}) {
   const world = { reserved: false, charges: new Set() };
   const bench = sagaBench(() =>
@@ -56,7 +56,7 @@ describe("a saga that pauses on programming errors", () => {
     expect([await bench.reasons(), bench.world.reserved]).toEqual([["paused"], true]);
   });
 
-  it("uses the step's attempts first", async () => {
+  it("pauses only after the step has used all its attempts", async () => {
     const recovered = await run([new SyntaxError("Unexpected token '<'")], { step: { retry } });
     expect([await recovered.reasons(), await recovered.state()]).toEqual([[], "completed"]);
 
@@ -66,7 +66,7 @@ describe("a saga that pauses on programming errors", () => {
     expect([await paused.state(), paused.world.charges.size]).toEqual(["completed", 1]);
   });
 
-  it("reports the first attempt's unknown outcome if the replay is refused", async () => {
+  it("reports the first attempt's unknown outcome if the service refuses the replayed call", async () => {
     const bench = await run([bug(), new NonRetryableError("declined")]);
     await bench.replay();
     expect([await bench.reasons(), bench.world.reserved]).toEqual([["unknown_outcome"], false]);
@@ -75,7 +75,7 @@ describe("a saga that pauses on programming errors", () => {
     expect([await bench.reasons(), bench.world.charges.size]).toEqual([[], 0]);
   });
 
-  it("compensates once it is cancelled and replayed, although the bug remains", async () => {
+  it("compensates once it is cancelled and its dead letter is replayed, even if the bug remains", async () => {
     const bench = await run([bug(), bug()]);
     await bench.client.cancel("order", "o-1");
     await bench.runUntilQuiet();
@@ -86,12 +86,12 @@ describe("a saga that pauses on programming errors", () => {
   it.each([
     new Error("card declined"),
     new TypeError("fetch failed", { cause: Object.assign(new Error(), { code: "ECONNREFUSED" }) }),
-  ])("still fails on %s", async (error) => {
+  ])("fails instead of pausing on %s", async (error) => {
     const bench = await run([error]);
     expect([await bench.state(), bench.world.reserved]).toEqual(["failed", false]);
   });
 
-  it("takes a function, and pauses if that function throws", async () => {
+  it("accepts a predicate as pauseOn, and also pauses if the predicate throws", async () => {
     const saga = {
       pauseOn: (error: unknown) => (error as { response: Response }).response.status === 401,
     };
@@ -101,7 +101,7 @@ describe("a saga that pauses on programming errors", () => {
     expect(await (await run([new Error()], { saga })).reasons()).toEqual(["paused"]);
   });
 
-  it("is off by default, leaves the chart unchanged, and refuses an unknown policy", async () => {
+  it("needs pauseOn to be set, has the same chart as without it, and rejects an unknown value", async () => {
     expect(await (await run([bug()], { saga: {} })).state()).toEqual("failed");
     const chart = (options: object) =>
       sagaBuilder("order", options).step("a", { invoke: "a" }).build();

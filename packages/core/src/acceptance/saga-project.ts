@@ -4,7 +4,7 @@ import type { JsonValue } from "../kernel/json.ts";
 import { defineProject, type Project } from "../projects/define-project.ts";
 import type { SagaBuilder } from "../sagas/saga-builder.ts";
 
-/** A fake service. `n` is the zero-based call count. The default returns `<service>-ok`. */
+/** A fake service. `n` is the zero-based call count. A service without a fake returns `<service>-ok`. */
 export type FakeService = (call: ServiceCall, n: number) => Promise<JsonValue> | JsonValue;
 
 /** A project with one event-driven saga, whose fake services record each call. */

@@ -43,7 +43,7 @@ function saga(options: object = {}, name = "order") {
     });
 }
 
-/** Starts `o-1`, and lets the test act as the payment service. */
+/** Start the saga for subject `o-1`, and return helpers with which the test acts as the payment service. */
 async function start(
   machine = saga().machine(),
   input: Input = { cents: 500 },
@@ -59,7 +59,11 @@ async function start(
   return {
     bench,
     commands,
-    /** @param at - the command to answer; default the last */
+    /**
+     * Publish the payment service's reply to a command.
+     *
+     * @param at - the index of the command to answer; defaults to the last
+     */
     async reply(type: string, data: JsonObject = {}, at = -1, changes: object = {}) {
       const { subject, extensions } = commands.at(at) as Envelope;
       const requestid = String(extensions.requestid);
@@ -107,7 +111,7 @@ describe("a request step", () => {
     });
   });
 
-  it("is compensated by a command that refers to it, and waits for the confirmation", async () => {
+  it("is compensated by a command that refers to the original request, and waits for the confirmation", async () => {
     const { bench, commands, reply, state } = await start();
     await reply("charged", CH_1);
     expect(commands[1]).toMatchObject({
@@ -123,7 +127,7 @@ describe("a request step", () => {
     expect([await state(), await bench.reported()]).toEqual(["failed", []]);
   });
 
-  it("counts a compensation without a reply as done once it is published", async () => {
+  it("counts a compensation that expects no reply as done once its command is published", async () => {
     const { commands, reply, state } = await start(
       saga({ compensate: { command: "refund" } }).machine(),
     );
@@ -132,7 +136,7 @@ describe("a request step", () => {
   });
 
   it.each(["is refused", "times out"])(
-    "sends a compensation that %s again on resume, with its id",
+    "resends a compensation that %s on resume, with the same request id",
     async (how) => {
       const { bench, commands, reply, state } = await start();
       await reply("charged", CH_1);
@@ -186,7 +190,7 @@ describe("a reply", () => {
       "a request of another instance",
     ],
     ["refunded", {}, "does not answer the command"],
-  ])("%s with %o is a dead letter", async (type, changes, problem) => {
+  ])("of type %s with the changes %o is a dead letter", async (type, changes, problem) => {
     const { bench, reply, state } = await start();
     await reply(type, CH_1, 0, changes);
     expect(await bench.reported()).toEqual([expect.stringContaining(problem)]);
@@ -201,7 +205,7 @@ describe("a reply", () => {
     expect([await state(), await bench.reported()]).toEqual(["failed", []]);
   });
 
-  it("does not answer a new request that was sent after a rewind", async () => {
+  it("to an earlier request does not answer the new request that was sent after a rewind", async () => {
     const { bench, commands, reply, state } = await start();
     await reply("declined");
     await bench.act({ kind: "rewind", revision: 1 });
@@ -212,7 +216,7 @@ describe("a reply", () => {
 });
 
 describe("a request that times out", () => {
-  it("is a dead letter, whose replay sends the compensation and whose reply resolves it", async () => {
+  it("is a dead letter; a replay sends the compensation, and the compensation's reply resolves the dead letter", async () => {
     const { bench, commands, reply } = await start();
     await bench.advance(TIMEOUT_MS);
     const open = [expect.stringMatching(/^unknown_outcome: .*payments did not reply to 'charge'/)];
@@ -251,7 +255,7 @@ describe("a request that times out", () => {
   it.each([
     ["gives it to the compensation", CH_1, [CH_1]],
     ["refuses the replay if it is masked", { ...CH_1, password: "hunter2" }, []],
-  ])("has a late result but no seal key: %s", async (_title, result, refunds) => {
+  ])("handles a late result when no seal key is available: %s", async (_title, result, refunds) => {
     const { bench, commands, reply } = await start();
     await bench.advance(TIMEOUT_MS);
     await reply("charged", result);
@@ -262,7 +266,7 @@ describe("a request that times out", () => {
     expect(JSON.stringify(report).includes("has masked fields")).toBe(refunds.length === 0);
   });
 
-  it("is settled by a late failure, unless a success arrives too", async () => {
+  it("has its dead letter resolved by a late failure reply, unless a success reply arrives too", async () => {
     const { bench, reply } = await start();
     await bench.advance(TIMEOUT_MS);
     await reply("declined");
@@ -284,7 +288,7 @@ describe("a request that times out", () => {
     expect(commands[2]?.extensions.requestid).not.toBe(commands[1]?.extensions.requestid);
   });
 
-  it("reports a late success if the step has no compensation", async () => {
+  it("dead-letters a late success if the step has no compensation", async () => {
     const { bench, reply } = await start(saga({ compensate: null }).machine());
     await bench.advance(TIMEOUT_MS);
     await reply("charged", CH_1);
@@ -313,7 +317,9 @@ describe("a failed compensation", () => {
     expect(await bench.reported()).toEqual([expect.stringContaining("release refused")]);
   });
 
-  /** Set up a saga with two compensations of the same types, of which the first has timed out. */
+  /**
+   * Set up a saga with two compensations that use the same event types. The first compensation to run has timed out.
+   */
   async function timedOut() {
     const request = { ...CHARGE, compensate: REFUND };
     const twice = sagaBuilder("order").request("deposit", request).request("rest", request);
@@ -324,7 +330,7 @@ describe("a failed compensation", () => {
     return started;
   }
 
-  it("reports a late confirmation, and a resume continues with the next compensation", async () => {
+  it("has its late confirmation reported, and a resume continues with the next compensation", async () => {
     const { bench, commands, reply, state, error } = await timedOut();
     await reply("refunded");
     await reply("notRefunded");
@@ -428,7 +434,7 @@ describe("declaring a request", () => {
     );
   });
 
-  it("gives each command an AsyncAPI operation with its replies, unless they use several channels", () => {
+  it("gives each command an AsyncAPI operation that lists its replies, unless the replies use several channels", () => {
     const chart = parseChart(saga().build());
     const routes = ["charged", "declined", "refunded", "notRefunded"].map((event) => ({
       topic: event === "notRefunded" ? "errors" : "replies",
@@ -451,7 +457,7 @@ describe("declaring a request", () => {
       ]);
   });
 
-  it("rejects a wait for one of its replies", () => {
+  it("rejects a waitFor on one of the request's reply types", () => {
     expect(() => saga().waitFor("again", { event: "charged" })).toThrow(
       "is the reply to a request",
     );

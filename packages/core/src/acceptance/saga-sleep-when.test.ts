@@ -7,7 +7,7 @@ import { assertReplayConsistent } from "../testing/kit/replay-instance.ts";
 
 const DAY_MS = 86_400_000;
 
-/** Steps that write to one ledger. */
+/** A ledger, and a factory for saga steps that record their calls and compensations in it. */
 function ledger() {
   const lines: string[] = [];
   const write = (line: string) => async () => lines.push(line);
@@ -17,7 +17,7 @@ function ledger() {
 
 const fail = () => Promise.reject(new Error("declined"));
 
-describe("sleep", () => {
+describe("a sleep step", () => {
   async function subscribe(inputOf: (nowMs: number) => unknown) {
     const { lines, step } = ledger();
     const bench = sagaBench(() =>
@@ -59,7 +59,7 @@ describe("sleep", () => {
     ["2099-01-01T09:00", "has no time zone"],
     [1_900_000_000, "looks like seconds"],
     ["9999-12-31", "more than 100 years"],
-  ])("fails the saga on the date %s", async (date, problem) => {
+  ])("fails the saga on the invalid date %s", async (date, problem) => {
     const { bench, lines } = await subscribe(() => date);
     expect(lines).toEqual(["trial", "undo trial"]);
     expect((await bench.findInstance("order", "o-1"))?.context.error).toMatchObject({
@@ -78,7 +78,7 @@ describe("sleep", () => {
     expect(await bench.inspect.timers()).toEqual([]);
   });
 
-  it("keeps its date when an operator rewinds to it", async () => {
+  it("keeps its wake-up date when an operator rewinds to it", async () => {
     const { bench } = await subscribe(inDays(30));
     await bench.advance(10 * DAY_MS);
     await bench.act({ kind: "send", event: "sagascope.cancel" });
@@ -117,7 +117,7 @@ describe("sleep", () => {
   });
 });
 
-describe("when", () => {
+describe("a step's `when` condition", () => {
   type Input = { readonly wants: boolean; readonly fails: boolean };
   const when = ({ context }: { context: { input: Input } }) => context.input.wants;
 
@@ -154,7 +154,7 @@ describe("when", () => {
     expect((await order({ wants: false, fails: true })).lines).toEqual(["always", "undo always"]);
   });
 
-  it("runs and compensates the steps whose condition holds", async () => {
+  it("runs and compensates the steps for which it is true", async () => {
     expect((await order({ wants: true, fails: true })).lines).toEqual([
       ...["first", "always", "gift", "wrap"],
       ...["undo paid", "undo wrap", "undo gift", "undo always", "undo first"],
@@ -177,12 +177,12 @@ describe("when", () => {
     expect(await bench.client.result("order", "o-1")).toEqual({ charge: "charged" });
   });
 
-  it("rejects a step whose name collides with a condition's state", () => {
+  it("reserves the state name `<step>If`, so a step with that name is rejected", () => {
     const saga = sagaBuilder("order").step("pay", { invoke: "pay", when: () => true });
     expect(() => saga.step("payIf", { invoke: "pay" })).toThrow("duplicate step 'payIf'");
   });
 
-  it("types only the results of conditional steps as possibly absent", () => {
+  it("makes only the results of conditional steps optional in the output type", () => {
     const saga = sagaBuilder<Input, { type: "PAID"; amount: number }>("order")
       .step("a", { invoke: async () => 1 })
       .step("b", {

@@ -94,7 +94,7 @@ describe("a saga run by the engine", () => {
     ]);
   });
 
-  it("ignores a second START, while it runs or after it has finished [SAG-18]", async () => {
+  it("ignores a second START, both while it is running and after it has finished [SAG-18]", async () => {
     const clock = simulatedClock();
     const bench = sagaBench(fulfil(), { ship: () => clock.sleep(1_000).then(() => "parcel") });
     const engine = createMemoryEngine(bench.project, { clock });

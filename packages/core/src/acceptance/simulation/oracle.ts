@@ -4,15 +4,15 @@ import type { Entry, Request } from "./providers.ts";
 import { type Message, type Saga, type Stage, type Step, TICK_MS } from "./scenario.ts";
 import type { Report, Run } from "./simulate.ts";
 
-/** A failure is logged at most once per minute. */
+/** The minimum interval between log lines for the same failure: one minute, in ticks. */
 const LOG_THROTTLE_TICKS = 60_000 / TICK_MS;
 
-/** One order: what the product reports, and what the providers and consumers saw. */
+/** The evidence about one order: what Sagascope reports, and what the providers and consumers saw. */
 interface Case extends Report, Pick<Run, "requests" | "published" | "log" | "healthyTicks"> {
   readonly context: SagaContext<unknown, Record<string, { readonly id: string } | undefined>>;
 }
 
-/** Yields a description of each violation. */
+/** A rule checks one order, and yields a description of each violation. */
 type Rule = (one: Case) => Iterable<string>;
 
 const BEFORE_OPERATOR: readonly Rule[] = [everyEffectIsAccountedFor, resultsAreTrue, noFalseAlarm];
@@ -31,7 +31,10 @@ const AFTER_OPERATOR: readonly Rule[] = [
   failuresAreVisible,
 ];
 
-/** Compare the ledgers with what the product reports. Each returned line starts with the violated rule. */
+/**
+ * Compare the providers' ledgers with what Sagascope reports. Each returned line starts with the name of the violated
+ * rule.
+ */
 export function findViolations(run: Run): readonly string[] {
   const apply = (rules: readonly Rule[], when: string) => (report: Report) =>
     rules.flatMap((rule) =>
@@ -98,7 +101,7 @@ function itemsOf({ stages }: Saga): readonly Step[] {
   return stages.flatMap(({ kind, steps }) => (kind === "forEach" ? steps : []));
 }
 
-/** The context as if each item were a step. */
+/** The saga's context, rewritten so that each `forEach` item appears as a step of its own. */
 function withItemsAsSteps(saga: Saga, context: Case["context"]): Case["context"] {
   const items = itemsOf(saga);
   const results = items.flatMap(({ name, group = "" }, at) => {
@@ -159,8 +162,8 @@ function* everyEffectIsAccountedFor({ entries, result, context, letters }: Case)
 }
 
 /**
- * The request took effect after its compensation ran, and no worker learned of it in time to record that. No engine
- * could report it.
+ * Whether the request took effect after its compensation ran, and no worker learned of that in time to record it. No
+ * engine could report such an effect.
  */
 function isUnknowable({ followsCompensation, request }: Entry): boolean {
   return (
@@ -200,8 +203,8 @@ function* noFalseAlarm(one: Case): Iterable<string> {
 }
 
 /**
- * A worker was running throughout, and every request either succeeded promptly or was a step request that was promptly
- * refused.
+ * Whether the order met no faults: a worker was running throughout, and every request either succeeded promptly or was
+ * a step request that was promptly refused.
  */
 function isUneventful({ order, requests, published, healthyTicks, result }: Case): boolean {
   const endTick = Math.max(...published.map(({ tick }) => tick));
@@ -218,8 +221,8 @@ function isUneventful({ order, requests, published, healthyTicks, result }: Case
 }
 
 /**
- * Together with this rule, `everyEffectIsAccountedFor` requires the ledgers to match the outcome, except for payments
- * in dead letters.
+ * Require the saga to have ended, with no open dead letters except those of envelopes. Together with
+ * `everyEffectIsAccountedFor`, this means that the ledgers match the outcome, except for dead-lettered payments.
  */
 function* nothingIsLeftToDo({ result, letters }: Case): Iterable<string> {
   if (!["completed", "failed", "cancelled"].includes(result)) yield `the result is '${result}'`;
@@ -227,7 +230,10 @@ function* nothingIsLeftToDo({ result, letters }: Case): Iterable<string> {
     if (source !== "envelope") yield `dead letter '${reason}' is open`;
 }
 
-/** With `keyPerAttempt`, the other rules require each additional effect to be reported and then compensated. */
+/**
+ * Require each step to take effect at most once. Steps with `keyPerAttempt` are exempt: the other rules require each of
+ * their additional effects to be reported and then compensated.
+ */
 function* stepsTakeEffectOnce({ entries }: Case): Iterable<string> {
   const steps = entries
     .filter(({ request, step }) => request && !step.keyPerAttempt)
@@ -248,7 +254,9 @@ function* stepsRunInOrder(one: Case): Iterable<string> {
   if (`${inReverse}` !== `${context.compensated}`) yield `compensated ${context.compensated}`;
 }
 
-/** `everyEffectIsAccountedFor` checks the converse. */
+/**
+ * Require that a `forEach` item is compensated only if it was called. `everyEffectIsAccountedFor` checks the converse.
+ */
 function* onlyCalledItemsAreCompensated(one: Case): Iterable<string> {
   for (const { step } of one.requests.filter((request) => request.isCompensation)) {
     if (step.group === undefined) continue;
@@ -273,7 +281,7 @@ function* conditionsDecideSteps({ order, requests, context, result }: Case): Ite
   for (const name of skipped) if (!order.skips.includes(name)) yield `${name} was skipped`;
 }
 
-/** `stepsRunInOrder` checks that the next stage waits for the sleep. */
+/** Require each sleep to end when it is due. `stepsRunInOrder` checks that the next stage waits for the sleep. */
 function* sleepsLastTheirDuration(one: Case): Iterable<string> {
   const {
     saga: { stages },
@@ -288,7 +296,10 @@ function* sleepsLastTheirDuration(one: Case): Iterable<string> {
   }
 }
 
-/** The tick at which the saga published a stage's last result or skip; infinity if any is missing. */
+/**
+ * The tick by which the saga had published a completed or skipped event for every step of the stage; infinity if any is
+ * missing.
+ */
 function completedTick({ order, published }: Case, stage: Stage | undefined): number {
   const ticks = (stage?.steps ?? []).map(
     ({ name, group = name }) =>
@@ -314,7 +325,8 @@ function* everyEventIsHandledOrDeadLettered({
         : results[wait]?.id === id ||
           (isFirst && error?.step === wait && error.reason === "rejected");
     const count = letters.filter(({ envelopeId }) => envelopeId === id).length;
-    // While a failed compensation has stopped the saga, any event is a dead letter, even a cancellation or a redelivery.
+    // Allow one dead letter per delivery unless the saga completed: while a failed compensation has stopped the saga,
+    // every event is dead-lettered, even a cancellation or a redelivery.
     const countMax =
       result === "completed" ? 1 : order.messages.filter((other) => other.id === id).length;
     const isMoot = kind === "cancel" && result === "failed";
@@ -323,7 +335,10 @@ function* everyEventIsHandledOrDeadLettered({
   }
 }
 
-/** The first message stored before the deadline decides a wait, regardless of when a worker handles it. */
+/**
+ * Require each wait to be decided by the first message stored before its deadline, regardless of when a worker handles
+ * that message.
+ */
 function* deadlinesDecideWaits(one: Case): Iterable<string> {
   const { results, error } = one.context;
   for (const { name, messages, deadlineTick } of enteredWaits(one)) {
@@ -364,7 +379,10 @@ function enteredWaits(one: Case): readonly Wait[] {
   );
 }
 
-/** A worker that takes over a running call repeats it, which is not a new attempt. */
+/**
+ * Require that a cancellation stops the saga from starting new attempts. A worker that takes over a running call
+ * repeats it, which does not count as a new attempt.
+ */
 function* cancelStopsTheSaga({
   order,
   requests,
@@ -408,7 +426,8 @@ function* failuresAreVisible({ order, requests, log, context: { error } }: Case)
   if (error?.reason !== "error") return;
   const lastOf = (name: string) =>
     requests.findLast(({ step, isCompensation }) => step.name === name && !isCompensation);
-  // The error of a `forEach` names its failed items. One of them used all its attempts, which stopped the others.
+  // Find the last request of the step that failed. The error of a `forEach` names several failed items, so pick the
+  // item that used all its attempts and thereby stopped the others.
   const last =
     itemsOf(order.saga)
       .filter(({ name }) => error.message.includes(name))

@@ -12,7 +12,7 @@ export const PROJECT = "shop";
 
 export interface Release {
   readonly version: number;
-  /** If false, instances of earlier versions are held. */
+  /** Whether the release lists its earlier versions under `previous`. If not, their instances are held. */
   readonly listsPrevious: boolean;
 }
 
@@ -53,7 +53,10 @@ export function stepOfLetter(letter: {
   return abandonedCallOf(letter)?.step ?? stepNameOf(letter.callRef ?? letter.eventType);
 }
 
-/** Each version renames the service of the last call, so that no version can run on the code of another. */
+/**
+ * Build one version of the saga. Each version renames the service of the last call, so that no version can run on the
+ * code of another.
+ */
 function buildMachine(saga: Saga, version: number, serviceOf: ServiceOf): MachineDefinition {
   const builder = sagaBuilder(saga.name, { version: `${version}.0.0` });
   const renamed = saga.stages.findLast(({ kind }) => kind === "step" || kind === "parallel")

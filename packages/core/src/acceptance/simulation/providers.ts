@@ -9,7 +9,7 @@ import {
   TICK_MS,
 } from "./scenario.ts";
 
-/** Whether a request takes effect, and what its caller receives. */
+/** The ways in which a provider can treat a request: whether it takes effect, and what the caller receives. */
 export const BEHAVIOURS = {
   succeeds: { takesEffect: true, answer: "result" },
   returnsUnstorable: { takesEffect: true, answer: "cycle" },
@@ -26,7 +26,7 @@ const FAULTS = (Object.keys(BEHAVIOURS) as Behaviour[]).filter((name) => name !=
 
 /** A worker, as seen by the providers. */
 export interface Caller {
-  /** The tick in which it crashed or stopped. */
+  /** The tick in which the worker crashed or stopped. */
   endTick?: number;
 }
 
@@ -40,18 +40,20 @@ export interface Request {
   readonly caller: Caller;
   readonly behaviour: Behaviour;
   readonly timing: "prompt" | "lateAnswer" | "lateEffect";
-  /** Absent if no response reached the caller. `isLate` means that the call's signal had already been aborted. */
+  /**
+   * The response; absent if none reached the caller. `isLate` means that the call's signal had already been aborted.
+   */
   answer?: { readonly tick: number; readonly error?: string; readonly isLate: boolean };
 }
 
-/** A charge, reservation, shipment or incoming payment. */
+/** A ledger entry: a charge, reservation, shipment or incoming payment. */
 export interface Entry {
   /** The request's idempotency key, or the id of the payment's event. */
   readonly id: string;
   readonly order: Order;
   readonly step: Step;
   readonly request?: Request;
-  /** Its compensation ran before it took effect. */
+  /** Whether the request took effect only after its compensation had run. */
   readonly followsCompensation: boolean;
   isUndone: boolean;
 }
@@ -66,7 +68,7 @@ export interface Providers {
     call: ServiceCall,
   ): Promise<unknown>;
   receivePayment(order: Order, step: Step, id: string): void;
-  /** From now on every request succeeds promptly. */
+  /** Stop injecting faults: every later request succeeds promptly. */
   recover(): void;
   readonly requests: readonly Request[];
   /** A copy of all ledgers. */
@@ -102,7 +104,8 @@ export function createProviders(seed: number, timers: Timers, tickNow: () => num
   };
 
   /**
-   * Does not depend on the order in which different steps are called. Half of the faults persist for three requests.
+   * Pick a request's behaviour from the seed, independently of the order in which different steps are called. Half of
+   * the faults persist for three requests.
    */
   const drawBehaviour = (order: Order, step: Step, isCompensation: boolean) => {
     const seeds = [seed, order.subject, step.name, isCompensation];
@@ -113,7 +116,7 @@ export function createProviders(seed: number, timers: Timers, tickNow: () => num
       ...seeds,
       createDice(...seeds).chance(0.5) ? Math.floor(earlier / 3) : earlier,
     );
-    // Items fail less often, because otherwise few lists would succeed completely.
+    // Lower the fault rate for `forEach` items, because otherwise few lists would succeed completely.
     const faultRate = order.faultRate / (step.group !== undefined && !isCompensation ? 3 : 1);
     const isFaulty = !hasRecovered && dice.chance(faultRate);
     const isSlow = !hasRecovered && order.isSlow && !isCompensation;
@@ -151,7 +154,7 @@ export function createProviders(seed: number, timers: Timers, tickNow: () => num
         };
         requests.push(request);
         const does = BEHAVIOURS[behaviour];
-        // Aborting a request does not prevent the provider from applying it.
+        // An abort only rejects the caller's promise; the provider still applies the request.
         if (obeysSignal) signal.addEventListener("abort", () => reject(signal.reason));
         after(timing === "lateEffect" ? delayTicks : 0, () => {
           if (!does.takesEffect) return;

@@ -5,10 +5,10 @@ import { stepNameOf } from "./project.ts";
 import type { Providers } from "./providers.ts";
 import type { Order, Step } from "./scenario.ts";
 
-/** The providers behind a broker, used by request steps. It outlives every worker. */
+/** A service that offers the providers through a broker, for request steps. It outlives every worker. */
 export interface RemoteService {
   readonly receive: RelayPublish;
-  /** The replies that were sent since the last call. */
+  /** The replies that were sent since `takeReplies` was last called. */
   takeReplies(): readonly Envelope[];
 }
 
