@@ -51,7 +51,7 @@ describe("a pool's notifier", () => {
 
   const commitOf = (ms: number) => () => new Promise((resolve) => setTimeout(resolve, ms));
 
-  it("allows one inline notification at a time, then waits nine times its duration", async () => {
+  it("allows one notifying commit at a time, and the next only after nine times that commit's duration", async () => {
     const { ifQuiet } = notifierOf(listeningPool().pool);
     expect(ifQuiet(commitOf(10))).toBeDefined();
     expect(ifQuiet(commitOf(10))).toBeUndefined();
@@ -61,7 +61,7 @@ describe("a pool's notifier", () => {
     expect(ifQuiet(commitOf(10))).toBeDefined();
   });
 
-  it("allows inline notification after a failed commit, but not while notifications are pending", async () => {
+  it("allows a notifying commit after one has failed, but not while notifications are pending", async () => {
     const { ifQuiet, notify } = notifierOf(listeningPool().pool);
     await expect(ifQuiet(() => Promise.reject(new Error("refused")))).rejects.toThrow("refused");
     notify("work", "a");

@@ -7,7 +7,10 @@ import { sleep } from "../../kernel/wait.ts";
  */
 export type Notify = (channel: string, payload: string) => void;
 
-/** Commits that contain NOTIFY are serialized, so this one skips the wait for the disk. */
+/**
+ * Makes the notifying transaction commit without waiting for the disk, because the server serializes commits that
+ * contain NOTIFY.
+ */
 const ASYNC_COMMIT = "set_config('synchronous_commit', 'off', true)";
 
 const SEND = `
@@ -22,9 +25,9 @@ const PAUSE_MS = 2;
 const PAUSE_MAX_MS = 8;
 
 /**
- * After a commit that notified inline, the pool makes no other for this multiple of that commit's duration. The server
- * serializes such commits, so a pool spends at most a tenth of its time in that queue, and joins it less often as the
- * queue grows.
+ * After a commit that contained NOTIFY, the pool starts no other such commit for that commit's duration times this
+ * factor. The server serializes these commits, so a pool spends at most a tenth of its time in that queue, and joins it
+ * less often as the queue grows.
  */
 const COOLDOWN_FACTOR = 9;
 
@@ -32,7 +35,8 @@ const COOLDOWN_FACTOR = 9;
 export interface PoolNotifier {
   readonly notify: Notify;
   /**
-   * Run a commit that notifies inline, if no notification is pending and the last such commit was long enough ago.
+   * Run a commit that contains its own NOTIFY, but only if no notification is pending and the cooldown after the last
+   * such commit has passed.
    *
    * @returns undefined if the commit was not started
    */
@@ -42,7 +46,8 @@ export interface PoolNotifier {
 const notifiers = new WeakMap<Pool, PoolNotifier>();
 
 /**
- * A pool has one notifier however often it is bound, so an application that binds it per request still gets batching.
+ * The pool's notifier. It is shared by every `Sql` created from the pool, so an application that calls `fromPg(pool)`
+ * per request still gets batching.
  */
 export function notifierOf(pool: Pool): PoolNotifier {
   const notifier = notifiers.get(pool) ?? createPoolNotifier(pool);
@@ -51,9 +56,9 @@ export function notifierOf(pool: Pool): PoolNotifier {
 }
 
 /**
- * Sends notifications in separate transactions. Inside the publishing commit, they would make the database's commits
- * wait for each other, including their disk writes, because the server serializes them. Notifications from one event
- * loop turn, or queued during a send, are batched and deduplicated.
+ * Create a notifier that sends notifications in separate transactions. The server serializes commits that contain
+ * NOTIFY, so notifying inside the publishing transactions would make them wait for each other's disk writes.
+ * Notifications from one event loop turn, or queued during a send, are batched and deduplicated.
  */
 function createPoolNotifier(pool: Pool): PoolNotifier {
   let waiting = new Map<string, readonly [channel: string, payload: string]>();

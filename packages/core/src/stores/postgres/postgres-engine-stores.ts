@@ -19,10 +19,10 @@ import { postgresWorkerStore } from "./workers/postgres-worker-store.ts";
 
 export interface PostgresEngineSettings {
   readonly pools: Pick<EnginePools, "work" | "relaxed">;
-  /** For the LISTEN connection. */
+  /** The database URL for the dedicated LISTEN connection. */
   readonly connectionString: string;
   readonly project: string;
-  /** Unique to this run of the process: a restarted worker has a new id. */
+  /** An id that is unique to this process: a restarted worker has a new id. */
   readonly workerId: string;
   /** How long a shard is held without renewal. */
   readonly leaseMs: number;

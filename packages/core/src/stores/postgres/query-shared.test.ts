@@ -17,7 +17,7 @@ function heldPool() {
 
 const turn = () => new Promise(setImmediate);
 
-it("runs concurrent equal calls once, and different ones separately", async () => {
+it("queryShared runs identical concurrent calls once, and different calls separately", async () => {
   const { sent, ask } = heldPool();
   const answers = Promise.all([ask("a"), ask("b"), ask("a"), ask("a", "touch")]);
   await turn();
@@ -26,7 +26,7 @@ it("runs concurrent equal calls once, and different ones separately", async () =
   expect(await answers).toEqual([[{ at: 0 }], [{ at: 1 }], [{ at: 0 }], [{ at: 2 }]]);
 });
 
-it("never answers a call with a statement that began before it", async () => {
+it("queryShared never answers a call with a statement that began before the call", async () => {
   const { sent, ask } = heldPool();
   const early = ask("token");
   await turn();
@@ -38,7 +38,7 @@ it("never answers a call with a statement that began before it", async () => {
   expect([await early, await late]).toEqual([[{ valid: true }], []]);
 });
 
-it("fails only the calls that shared the failed statement", async () => {
+it("queryShared fails only the calls that shared the failed statement", async () => {
   const { sent, ask } = heldPool();
   const answers = Promise.allSettled([ask("a"), ask("a"), ask("b")]);
   await turn();
@@ -51,7 +51,7 @@ it("fails only the calls that shared the failed statement", async () => {
   ]);
 });
 
-it("runs the next execution after a failed one", async () => {
+it("queryShared runs a waiting statement after the previous one fails", async () => {
   const { sent, ask } = heldPool();
   const early = ask("a").catch(() => "failed");
   await turn();

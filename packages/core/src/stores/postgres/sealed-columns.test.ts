@@ -27,7 +27,7 @@ describe("the list of sealed columns", () => {
     expect(binary.sort()).toEqual([...PLAIN, ...TABLES.map((table) => `${table}.sealed`)].sort());
   });
 
-  it("has the table of every caller of seal", () => {
+  it("includes the table of every file that calls `seal`", () => {
     const callers = ["packages/core/src", "apps/worker/src", "apps/web/src"]
       .flatMap((folder) =>
         readdirSync(path.join(ROOT, folder), { recursive: true, encoding: "utf8" }).map(

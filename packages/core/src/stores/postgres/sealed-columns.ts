@@ -5,13 +5,13 @@ import type { Sql } from "./sql.ts";
 /** The `sealed` column of a table with a text `id`. */
 export interface SealedColumn {
   readonly table: string;
-  /** The name of its count in reports. */
+  /** The name under which reports count this column's values. */
   readonly kind: SealedKind;
   /** The additional authenticated data that binds a sealed value to its row. */
   readonly aadOf: (id: string) => string;
-  /** SQL for the id of a row's key. */
+  /** An SQL expression for the id of the key that sealed a row. */
   readonly keyId: string;
-  /** SQL: whether the loss of a row's key was accepted. */
+  /** An SQL condition: whether an operator has accepted the loss of a row's key. */
   readonly isLost: string;
   /** Additional SQL assignments to make when resealing. */
   readonly onReseal: string;
@@ -78,7 +78,10 @@ export interface UnusableKey {
   readonly kind: SealedKind;
 }
 
-/** Decrypt two values per column and key id, because different secrets may have been used under one id. Accepted losses are ignored. */
+/**
+ * Find unusable keys by decrypting a sample. Two values are tried per column and key id, because different secrets may
+ * have been used under one id. Rows whose key loss was accepted are ignored.
+ */
 export async function sampleSealed(
   sql: Sql,
   ring: SealKeyRing,

@@ -6,7 +6,7 @@ const WRITE = `
   INSERT INTO sagascope.setting (key, value) VALUES ($1, $2::json)
   ON CONFLICT (key) DO UPDATE SET value = excluded.value, updated_at = excluded.updated_at`;
 
-/** Whether a stored setting is `true`. A missing one is not. */
+/** Whether a stored setting is `true`. A missing setting counts as false. */
 export async function isSettingEnabled(sql: Sql, key: string): Promise<boolean> {
   const [row] = await sql.query<{ value: unknown }>("read setting", READ, [key]);
   return row?.value === true;

@@ -24,7 +24,8 @@ export interface Sql {
   ): Promise<Row[]>;
 
   /**
-   * Set only when each statement is its own transaction. Otherwise a notification is sent inside the open transaction.
+   * The pool's notifier, set only when each statement is its own transaction. Without it, notifications are sent inside
+   * the open transaction.
    */
   readonly notifier?: PoolNotifier;
 }
@@ -185,7 +186,8 @@ async function withClient<Result>(
 }
 
 /**
- * An unhandled error event would crash the process. If the session ends between statements, the next one reports it.
+ * A no-op error listener, because an unhandled error event would crash the process. If the session ends between
+ * statements, the next statement reports the error.
  */
 function ignore(): void {}
 
@@ -210,7 +212,7 @@ export interface PrismaTransaction {
 /** Bind to an open Prisma transaction, so that an application's own writes commit or roll back together with ours. */
 export function fromPrisma(transaction: PrismaTransaction): Sql {
   return {
-    notifier: undefined, // marks it as a Sql for `joinTransaction`
+    notifier: undefined, // the property's presence lets `joinTransaction` recognise a Sql
     async query<Row extends object>(
       operation: string,
       text: string,

@@ -3,8 +3,8 @@ import { hasSharedSession } from "./connections/configured-client.ts";
 import { type Statement, statementName, type TextRow, toWireText } from "./statement.ts";
 
 /**
- * A connection's prepared statements. `unsure`: sent in a batch that failed at or before it, so the server may or may
- * not have prepared it.
+ * The state of each prepared statement on a connection. `unsure` means that its batch failed at or before that
+ * statement, so the server may or may not have prepared it.
  */
 type Prepared = Map<string, "known" | "unsure">;
 const preparedOn = new WeakMap<Connection, Prepared>();
@@ -98,12 +98,15 @@ export function createStatementBatch(
   return batch;
 }
 
-/** Sends no Describe: rows are returned as text, and the caller parses them. */
+/**
+ * Send one prepared statement. No Describe message is sent, so rows are returned as text and the caller parses them.
+ */
 function send(connection: Connection, prepared: Prepared, { text, values }: Statement): void {
   const name = statementName(text);
   const state = prepared.get(name);
   if (state !== "known") {
-    // Closing a missing statement is harmless, but preparing an existing one is an error.
+    // Close an `unsure` statement before preparing it again: closing a missing statement is harmless, but preparing an
+    // existing one is an error.
     if (state === "unsure") connection.close({ type: "S", name }, true);
     connection.parse({ name, text, types: [] }, true);
     prepared.set(name, "unsure");

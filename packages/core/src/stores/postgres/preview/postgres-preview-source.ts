@@ -14,7 +14,7 @@ import { readSteps } from "./read-steps.ts";
 
 const PAGE_LETTERS = 100;
 
-/** Rounded up, because a `Date` has no microseconds. */
+/** Reads the database's time, rounded up because a `Date` has no microseconds. */
 const READ_TIME = "SELECT clock_timestamp() + interval '1 millisecond' AS now";
 
 const LIST_VERSIONS = `

@@ -23,7 +23,10 @@ import { readOnly } from "./read-only.ts";
 import { savePreview } from "./saved-previews.ts";
 
 const DAY_MS = 86_400_000;
-/** More steps than the first pages hold, with snapshots that are stored as patches. */
+/**
+ * The number of `note` events to send. They produce more steps than the first history pages hold, with snapshots that
+ * are stored as patches.
+ */
 const NOTES = 30;
 
 let database: TestDatabase;
@@ -67,7 +70,7 @@ beforeAll(async () => {
   await send("order", "broken-twice");
   for (const fault of ["none", "bug", "full", "down", "declined", "busy", "cancelled"]) {
     await send("trip", `trip-${fault}`, { fault });
-    // Sent while the first step runs, so the saga defers it.
+    // `confirm` arrives while the first step runs, so the saga defers it.
     if (["none", "bug", "full"].includes(fault)) await send("confirm", `trip-${fault}`);
   }
   for (const amount of [5, 6, 7]) await send("tree", `tree-${amount}`, { amount });
@@ -102,7 +105,7 @@ describe("a preview of the history", () => {
     const onCall = vi.fn();
     const report = await history({ onCall });
     expect(report.groups).toEqual([]);
-    // The guard of tree-7 tests the class of an error.
+    // One step of tree-7 cannot be evaluated, because its guard tests the class of an error, which is not recorded.
     expect(report.notEvaluated).toEqual({ operator_action: 1, error_not_recorded: 1 });
     expect(report.steps).toMatchObject({ total: recorded.steps, reproduced: recorded.steps - 2 });
     expect(Object.keys(report.notCompared)).toEqual(["delay_not_recorded"]);
@@ -191,7 +194,7 @@ describe("a preview of the history", () => {
     expect(renamed.notEvaluated.state_removed).toBe(4);
   });
 
-  it("reports a changed secret without showing it, and applies the stored rules too", async () => {
+  it("reports a changed secret without showing it, and also applies the redaction rules stored in the database", async () => {
     const report = await history({ password: "new-secret" });
     expect(report.groups).toMatchObject([
       { changes: [{ path: "context.password", before: "***", after: "***" }] },
@@ -220,7 +223,7 @@ describe("a preview of the history", () => {
 });
 
 describe("a preview of the dead letters", () => {
-  it("predicts which would succeed, applying their subject's earlier ones first", async () => {
+  it("predicts which would succeed on replay, applying earlier dead letters of the same subject first", async () => {
     const report = await letters({ isFixed: true }, TEST_SEAL_KEYS);
     // The second event of broken-twice finds its order placed already.
     expect(report).toMatchObject({
@@ -246,14 +249,14 @@ describe("a preview of the dead letters", () => {
     });
   });
 
-  it("counts those that need force because the chart has changed", async () => {
+  it("counts the dead letters that need a forced replay because the chart has changed", async () => {
     const report = await letters({ isFixed: true, chargingState: "paying" }, TEST_SEAL_KEYS);
     expect(report).toMatchObject({ wouldSucceed: 4, needForce: 4 });
   });
 });
 
 describe("a preview after retention, replays and erasure", () => {
-  it("counts the gaps, and reports no difference because of them", async () => {
+  it("counts steps whose records are missing, and does not report them as differences", async () => {
     await query(`
       DELETE FROM sagascope.event WHERE subject = 'order-10';
       DELETE FROM sagascope.history WHERE subject = 'order-85' AND revision = 1;
@@ -322,7 +325,7 @@ describe("a preview after retention, replays and erasure", () => {
     expect(JSON.stringify(await historyOf(deploy))).not.toContain("tree-5");
   });
 
-  it("starts from a predecessor that is older than the period", async () => {
+  it("evaluates a step whose previous step is older than the previewed period", async () => {
     const { steps } = await history();
     await query(`
       UPDATE sagascope.instance SET started_at = started_at - interval '2 days' WHERE subject = 'trip-none';

@@ -1,6 +1,6 @@
 import type { SqlPool, SqlSession } from "../sql.ts";
 
-/** JIT-compiling a statement over many partitions takes longer than running it. */
+/** Disables JIT, because compiling a statement over many partitions takes longer than running it. */
 const NO_JIT = "SET LOCAL jit = off";
 
 /** Run reads on one snapshot, in a transaction in which the server refuses any write. */

@@ -21,8 +21,9 @@ const LIST_CALLS = `
   ORDER BY e.id`;
 
 /**
- * A step's events are written after its cause, and well within an hour of its history row. Both bounds keep a page of a long-lived
- * instance from scanning all events of its subject.
+ * Lists the events that the steps published. A step's events are written after the event that caused it, and well
+ * within an hour of its history row. Both bounds keep a page of a long-lived instance from scanning all events of its
+ * subject.
  */
 const LIST_PUBLISHED = `
   SELECT k.subject, e.revision, e.envelope::text AS text
@@ -37,7 +38,10 @@ const LIST_PUBLISHED = `
       AND recorded_at >= $6::timestamptz AND recorded_at < $7::timestamptz + interval '1 hour' OFFSET 0) e
   ORDER BY e.seq`;
 
-/** Retention deletes a subject's events oldest first, so all events after its oldest one are still stored. */
+/**
+ * Finds the time of each subject's oldest stored event. Retention deletes a subject's events oldest first, so all later
+ * events are still stored.
+ */
 const LIST_OLDEST_EVENTS = `
   SELECT k.subject, (extract(epoch FROM e.recorded_at) * 1000)::float8 AS "atMs"
   FROM unnest($1::text[]) AS k (subject), LATERAL (
@@ -53,10 +57,10 @@ interface Position {
 }
 
 interface Step extends Position, Pick<RecordedStep, "atMs" | "causeKind" | "causeId"> {
-  /** When its instance started, in the server's text format. */
+  /** When the step's instance started, in the server's text format. */
   readonly startedAt: string;
   readonly causeSeq: string | null;
-  /** The envelope that caused it, if that is still stored. */
+  /** The envelope that caused the step, if it is still stored. */
   readonly envelope: string | null;
 }
 
@@ -113,7 +117,8 @@ export async function readStepResults(
     Object.assign(toEffect(row), { output: row.output, itemCount: row.itemCount }),
   );
   const causes = new Map(effects.map((effect) => [effect.id, effect]));
-  // The replay of a dead letter adds its compensation to the instance's latest step.
+  // Exclude compensations started by a dead-letter replay. They are recorded under the instance's latest step, which
+  // did not make them.
   const own = effects.filter(({ call }) => call.replays === undefined);
   const calls = groupBy(
     own.filter(({ call }) => call.forEach === undefined),

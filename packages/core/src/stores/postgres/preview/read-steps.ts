@@ -17,12 +17,14 @@ import { keyOf, readStepResults } from "./read-step-results.ts";
 
 const PAGE_STEPS_MIN = 16;
 const PAGE_STEPS_MAX = 1_000;
-/** Pages shrink to about this many characters of snapshots and envelopes. */
+/** The target size of a page, in characters of snapshots and envelopes. Pages of large steps get fewer rows. */
 const PAGE_CHARACTERS = 8_000_000;
 
 /**
- * A subject can be used again after its instance has expired, so a row belongs to the instance only if it is not older. A replayed
- * dead letter and a release before 0.3 record no `cause_seq`, and an edited envelope is recorded after its step.
+ * Lists a page of steps with their instances and causing envelopes. A subject can be reused after its instance has
+ * expired, so a history row belongs to the current instance only if it is not older than that instance. Steps of
+ * replayed dead letters, and steps written by releases before 0.3, have no `cause_seq`. An edited envelope is recorded
+ * after its step.
  */
 const LIST_STEPS = `
   SELECT h.subject, h.revision, h.at::text, (extract(epoch FROM h.at) * 1000)::float8 AS "atMs", h.time_ms::float8 AS "timeMs",
@@ -67,7 +69,7 @@ interface StepRow
   readonly at: string;
   readonly timeMs: number | null;
   readonly causeSeq: string | null;
-  /** Null if its instance has expired. */
+  /** When the step's instance started; null if the instance has expired. */
   readonly startedAt: string | null;
   readonly topic: string | null;
   readonly envelope: string | null;
@@ -91,7 +93,7 @@ export async function* readSteps(
     const page = readOnly(sql, "read steps", async (tx) =>
       completePage(tx, machineId, await tx.query<StepRow>("list steps", LIST_STEPS, values), limit),
     );
-    page.catch(() => undefined); // reported when it is awaited
+    page.catch(() => undefined); // avoids an unhandled rejection; the error is thrown when the page is awaited
     return page;
   };
   let pending: Promise<ReadPage> | undefined = read({

@@ -4,7 +4,9 @@ import type { FoundGroup } from "../../../operations/preview/difference-groups.t
 import { LONG_STATEMENT } from "../replay-jobs/long-statement.ts";
 import type { Sql, SqlPool } from "../sql.ts";
 
-/** The description is stored as the filter, which an erasure clears. */
+/**
+ * The group's description (event and title) is stored in the `filter` column, because an erasure clears that column.
+ */
 const SAVE = `
   WITH made AS (
     INSERT INTO sagascope.letter_selection
@@ -24,7 +26,7 @@ const FIND = `
 /** A group of instances that `project check --save` stored. */
 export interface SavedPreview {
   readonly machineId: string;
-  /** Both are absent after one of its subjects was erased. */
+  /** `event` and `title` are absent after one of the group's subjects was erased. */
   readonly event?: string;
   readonly title?: string;
   readonly instances: number;
@@ -33,8 +35,8 @@ export interface SavedPreview {
 }
 
 /**
- * Store the instances of a group as a selection without an action, which lists and bulk actions accept as a filter. It expires like
- * any selection. An instance that was erased since the preview read it is left out.
+ * Store the instances of a group as a selection without an action. Instance lists and bulk actions accept its id as a
+ * filter, and it expires like any selection. An instance that was erased since the preview read it is left out.
  *
  * @returns the selection's id
  */

@@ -8,7 +8,7 @@ import type { SqlPool } from "../sql.ts";
 import { DEFAULT_ROLLBACK_MS, registerRevision } from "./register-project.ts";
 import { releaseRevision, renewRevision } from "./revisions.ts";
 
-/** Lease renewals per rollback delay. */
+/** How many times the revision lease is renewed within `rollbackMs`. */
 const RENEWALS = 12;
 
 /** A worker's registration of its project. */
@@ -21,9 +21,15 @@ export interface Registration {
 
 export interface RegistrationOptions {
   readonly logger: Logger;
-  /** How long no worker of a newer revision must have run before this one becomes current; default 30 s. */
+  /**
+   * How long all workers of newer revisions must have been gone before this worker's revision becomes current; default
+   * 30 s.
+   */
   readonly rollbackMs?: number;
-  /** The process registers again after a database outage, when the leases of newer workers only look abandoned. */
+  /**
+   * Whether the process is registering again after a database outage. The leases of newer workers then look abandoned
+   * although they are not, so they do not trigger a rollback.
+   */
   readonly isReconnect?: boolean;
 }
 
@@ -58,7 +64,8 @@ export async function keepRegistered(
   );
   report(first.isCurrent);
 
-  // Counted in consecutive renewals, not in time: after a database outage every lease looks abandoned.
+  // The number of consecutive renewals that saw no live worker of a newer revision. Renewals are counted instead of
+  // elapsed time, because after a database outage every lease looks abandoned.
   let unopposed = 0;
   const renew = async (): Promise<void> => {
     const before = unopposed;

@@ -18,7 +18,7 @@ const LIST = `
   JOIN sagascope.machine_version v ON v.id = u.chart_id
   ORDER BY v.machine_id, v.id`;
 
-/** The chart versions of a project that instances still need code for. */
+/** The project's chart versions whose code is still needed by unfinished instances. */
 export async function listVersionsInUse(
   sql: Sql,
   project: string,

@@ -110,7 +110,7 @@ describe("registering a project's redaction rules", () => {
     (await readDisplayRedaction(fromPg(database.pool))).of(machineId).redact(value).value;
   const DATA = { lot: "L-1", bin: "B-1", password: "p" };
 
-  it("makes them available to any database client, and replaces the previous rules", async () => {
+  it("makes the rules available to any database client, and replaces the previous rules", async () => {
     await registerMasked({
       machines: [machine("stock", { redactKeys: ["lot"] }), machine("bins")],
     });

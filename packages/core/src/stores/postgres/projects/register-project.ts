@@ -20,7 +20,10 @@ import { recordRevision, renewRevision, setCurrentRevision } from "./revisions.t
 
 const SHARDS = 64;
 
-/** Long enough for a crashed worker to be restarted without its revision being rolled back. */
+/**
+ * How long the workers of newer revisions must be gone before an older revision becomes current. Long enough for a
+ * crashed worker to restart without its revision being rolled back.
+ */
 export const DEFAULT_ROLLBACK_MS = 30_000;
 
 const INSERT_SHARDS = `
@@ -66,7 +69,7 @@ export async function registerProject(
   return (await registerRevision(pool, project, { rollbackMs: DEFAULT_ROLLBACK_MS })).charts;
 }
 
-/** {@link registerProject}, taking the lease of `holder` in the same transaction. */
+/** Like {@link registerProject}, but also takes a revision lease for `holder` in the same transaction. */
 export function registerRevision(
   pool: SqlPool,
   project: Project,

@@ -1,14 +1,14 @@
 import type { Sql } from "../sql.ts";
 
-/** One declaration of a project; see `revisionHashOf`. */
+/** One version of a project's configuration, identified by its hash; see `revisionHashOf`. */
 export interface Revision {
   readonly project: string;
   readonly hash: string;
 }
 
-/** A revision compared with the others of its project. */
+/** The status of a revision relative to the project's other revisions. */
 export interface RevisionStatus {
-  /** Its routes, relays, feeds and chart versions are the registered ones. */
+  /** Whether this revision's routes, relays, feeds and chart versions are the registered ones. */
   readonly isCurrent: boolean;
   /** Time since a worker of a newer revision last renewed its lease; null if none holds one. */
   readonly newerSeenMs: number | null;

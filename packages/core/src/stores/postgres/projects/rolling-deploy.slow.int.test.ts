@@ -108,7 +108,7 @@ describe("a rolling deploy", () => {
     expect(await rows("TABLE sagascope.dead_letter")).toEqual([]);
   });
 
-  it("registers again after a restore to before the deploy", async () => {
+  it("registers the project again after the database is restored to a time before the deploy", async () => {
     await register(2, 120);
     await rows("DELETE FROM sagascope.project_revision; DELETE FROM sagascope.subscription");
     await expect.poll(registered, { timeout: 50_000 }).toEqual(V2);
@@ -125,7 +125,7 @@ describe("a rollback", () => {
     expect(await registered()).toEqual(V2);
   });
 
-  it("applies after the last new worker stops, if the old ones started first", async () => {
+  it("applies after the last new worker stops, if the old workers started while it was running", async () => {
     await (await register(1)).release();
     const newer = await register(2);
     await rows("UPDATE sagascope.revision_lease SET renewed_at = now() + interval '1 hour'");

@@ -3,7 +3,10 @@ import type { VersionInUse } from "../../../operations/check-deploy.ts";
 import { isOnlyCandidate } from "../outbox/event-identity.ts";
 import type { Sql } from "../sql.ts";
 
-/** Instances of one chart may have started on several builds, so both the oldest and the newest are read. */
+/**
+ * How many of the oldest, and how many of the newest, instances are sampled. Both ends are read because instances of
+ * one chart may have started on different builds.
+ */
 const EACH_END = 10;
 
 const endOf = (order: string): string => `

@@ -9,11 +9,14 @@ import { endItems } from "./end-items.ts";
 import { JOB_COLUMNS, type JobRow, toJobRecord } from "./job-columns.ts";
 import { writeJob } from "./write-job.ts";
 
-/** Jobs with work in progress, and any whose messages have failed again, even after it ended. */
+/**
+ * Matches jobs that need attention: those with work in progress, and any job, even a finished one, with sent messages
+ * that have failed again.
+ */
 const IS_DUE = `j.project = $1 AND j.id <> ALL ($2::text[]) AND (j.state = 'running' OR j.open > 0
   OR j.id = ANY (ARRAY(SELECT DISTINCT sent_job_id FROM sagascope.dead_letter WHERE ${UNCOUNTED})))`;
 
-/** Usually no job is due. This check then avoids starting a transaction. */
+/** A cheap check before `TAKE_JOB`. Usually no job is due, and then no transaction is started. */
 const HAS_JOBS = `
   SELECT 1 FROM sagascope.replay_job j
   WHERE ${IS_DUE} LIMIT 1`;

@@ -12,8 +12,9 @@ const BATCH = 2_000;
 export const UNCOUNTED = "sent_job_id IS NOT NULL AND occurrences > sent_occurrence";
 
 /**
- * The cost depends on the failures, not on the job's size. A dead letter that is locked, or whose item is still open, is left for the
- * next poll. One command may have sent the message of several dead letters.
+ * Marks a job's items whose messages failed again. The cost depends on the number of failures, not on the job's size. A
+ * dead letter that is locked, or whose item is still open, is left for the next poll. One command may have sent the
+ * message of several dead letters.
  */
 const COUNT = `
   WITH taken AS (
@@ -50,7 +51,7 @@ export async function countFailedAgain(
   const held =
     job.state === "running" || job.state === "paused" ? await holdBack(sql, jobNo, rows) : 0;
   const counted = withFailedAgain(job, rows, held);
-  // Some may have been left for the next poll, so the canary must not pass on this one.
+  // Reset `watchedMs` so that the canary cannot pass in this poll: some failures may have been left for the next poll.
   return {
     job: { ...counted, sends: counted.sends && { ...counted.sends, watchedMs: 0 } },
     failed: rows.length,

@@ -6,7 +6,10 @@ import { COMMAND_LEASE_MS } from "../operations/claim-commands.ts";
 import type { Sql } from "../sql.ts";
 import { releaseNextItems, type Turn } from "./pass-turns.ts";
 
-/** A dead letter that was resolved or deleted meanwhile is skipped. */
+/**
+ * Selects the job's next ready dead letters. Any that was resolved or deleted meanwhile is skipped (`is_open` is
+ * false).
+ */
 const PICK_LETTERS = `
   SELECT i.ctid AS address, i.ordinal, i.lane, i.turn, l.subject, coalesce(l.machine_id, l.consumer) AS machine_id,
          l.id IS NOT NULL AND l.resolved_at IS NULL AS is_open,
@@ -15,8 +18,9 @@ const PICK_LETTERS = `
   WHERE i.job_no = $1 AND i.state = 'ready' ORDER BY i.ordinal LIMIT $2`;
 
 /**
- * An instance that took a step since it was selected may no longer match the filter, so it is skipped; `ifRevision` covers a step
- * after this statement. The parameters are joined as text, because jsonb would reorder a payload's keys.
+ * Selects the job's next ready instances. An instance that took a step since it was selected may no longer match the
+ * filter, so it is skipped; `ifRevision` guards against a step after this statement. The parameters are concatenated as
+ * text, because jsonb would reorder a payload's keys.
  */
 const PICK_INSTANCES = `
   SELECT i.address, i.ordinal, i.lane, i.turn, i.subject, s.machine_id,

@@ -6,7 +6,10 @@ import { judgeRestarts } from "./judge-restarts.ts";
 import { holdBack, releaseNextItems } from "./pass-turns.ts";
 import { updateItems } from "./update-items.ts";
 
-/** If a command was deleted, its outcome is unknown and is recorded as `lost`. */
+/**
+ * Lists the in-flight items whose commands have ended. If a command was deleted, its outcome is unknown and is recorded
+ * as `lost`.
+ */
 const LIST_ENDED = `
   SELECT i.ordinal, i.lane, i.turn, coalesce(c.status, 'failed') AS status,
          coalesce(c.result ->> 'outcome', c.status, 'lost') AS outcome, ${WITHOUT_CONSUMER} AS "withoutConsumer",
@@ -28,7 +31,7 @@ interface EndedRow {
   readonly turn: number;
   readonly status: string;
   readonly outcome: string;
-  /** Set only for an imported message. */
+  /** The name of the dead-letter source; set only for an imported message. */
   readonly source: string | null;
   readonly withoutConsumer: number;
 }
@@ -42,7 +45,7 @@ export async function endItems(
   readonly job: ReplayJobRecord;
   readonly ended: number;
   readonly sources: readonly string[];
-  /** Everything in flight is a restarted saga that has been undecided for some time. */
+  /** Whether every in-flight item is a restarted saga whose outcome has been unknown for several seconds. */
   readonly isWaiting?: boolean;
 }> {
   const found =

@@ -4,7 +4,7 @@ import { GROUPED_SAMPLE } from "../dead-letters/cause-sql.ts";
 import { type CauseSample, titleCauses } from "../dead-letters/title-causes.ts";
 import type { Sql } from "../sql.ts";
 
-/** Summarizing a larger selection would make its preview too slow. */
+/** The largest selection that is broken down by kind. Scanning a larger one would make its preview too slow. */
 const DESCRIBED_MAX = 100_000;
 const KINDS_MAX = 50;
 const SAMPLE_MAX = 5;
@@ -23,7 +23,10 @@ const FIND_SELECTION = `
          ${named(`s.excluded_ids[1:${EXCLUDED_MAX}]`)} AS excluded
   FROM sagascope.letter_selection s WHERE id = $1 AND machine_id IS NULL`;
 
-/** Dead letters deleted since the freeze are not counted in any kind. */
+/**
+ * Groups a selection's dead letters by cause, consumer and source. Dead letters deleted since the selection was frozen
+ * are not counted.
+ */
 const LIST_KINDS = `
   SELECT l.fingerprint, ${GROUPED_SAMPLE} AS sample, l.consumer,
          l.source, count(*)::int AS letters
@@ -45,7 +48,7 @@ export interface SelectionKind {
   readonly letters: number;
 }
 
-/** Enough of a dead letter to recognise it. */
+/** The fields by which an operator recognises a dead letter. */
 export interface NamedLetter {
   readonly id: string;
   readonly subject: string;
@@ -57,14 +60,14 @@ export interface SelectionView extends LetterSelection {
   /** The filter that selected the dead letters. */
   readonly filter: JsonObject;
   readonly createdBy: string;
-  /** Its oldest dead letters. */
+  /** The selection's oldest dead letters. */
   readonly sample: readonly NamedLetter[];
-  /** The first of the dead letters that were excluded by id. */
+  /** The first `EXCLUDED_MAX` dead letters that were excluded by id. */
   readonly excluded: readonly NamedLetter[];
   readonly excludedCount: number;
-  /** Most frequent first; undefined if the selection is too large to scan. */
+  /** The selection's dead letters by kind, most frequent first; undefined if the selection is too large to scan. */
   readonly kinds: readonly SelectionKind[] | undefined;
-  /** There are more kinds than are listed. */
+  /** Whether there are more kinds than `kinds` lists. */
   readonly moreKinds: boolean;
 }
 

@@ -18,7 +18,10 @@ const FIND_INSTANCE_JOB = `
   FROM sagascope.replay_job j JOIN sagascope.letter_selection s ON s.no = j.selection_no
   WHERE j.id = $1 AND s.machine_id IS NOT NULL AND NOT j.dry_run`;
 
-/** The instances that failed in job `$1`, except those for which a retry of it, or a retry of that retry, has succeeded. */
+/**
+ * The instances that failed in job `$1`, except those that have since succeeded in a retry job, including a retry of a
+ * retry.
+ */
 const FAILED_INSTANCES = `
   FROM sagascope.replay_job j JOIN sagascope.letter_selection s ON s.no = j.selection_no
   JOIN sagascope.replay_item i ON i.job_no = j.no
@@ -49,7 +52,7 @@ export async function countLeftToRetry(sql: Sql, jobId: string): Promise<number>
 }
 
 /**
- * Freeze for another replay the dead letters that failed or were held back in a job, and are still open.
+ * Create a selection for another replay, from the still open dead letters that failed or were held back in a job.
  *
  * @throws {OperationRefusedError} if the job is not a real replay
  */
@@ -65,7 +68,8 @@ export async function freezeFailedLetters(
 }
 
 /**
- * Freeze the instances for which a job failed and no retry has succeeded, at their current revisions, with the job's action.
+ * Create a selection, with the job's action, of the instances that failed in a job and have not succeeded in a retry.
+ * They are frozen at their current revisions.
  *
  * @throws {OperationRefusedError} if the job is not a real job on instances
  */

@@ -23,17 +23,17 @@ export interface InstanceSelection {
   readonly project: string;
   readonly machineId: string;
   readonly purpose: BulkActionKind;
-  /** Masked. */
+  /** The action, with secrets masked. */
   readonly action: JsonObject;
   readonly instances: number;
-  /** The first subjects. */
+  /** The subjects of the first few instances. */
   readonly sample: readonly string[];
   readonly cutOffAt: Date;
   /** SHA-256 in hex over the machine, the masked action, and each subject with its revision. */
   readonly hash: string;
 }
 
-/** Each instance gets its own lane. */
+/** Writes the selection and its items. Each instance gets its own lane, so the items do not wait for each other. */
 const FREEZE = `
   WITH made AS (
     INSERT INTO sagascope.letter_selection
@@ -109,7 +109,10 @@ export async function freezeInstances(
   return selection;
 }
 
-/** The step and error of the filter's group of failed sagas. They are stored because a restart empties the group. */
+/**
+ * The failed step and error of the saga failure group that the filter names. They are stored with the selection,
+ * because restarting the sagas empties the group.
+ */
 async function describeFailure(sql: Sql, machine: string, filter: object): Promise<JsonObject> {
   if (!("failure" in filter) || typeof filter.failure !== "string") return {};
   const { groups } = await listFailureGroups(sql, { machine, fingerprints: [filter.failure] });
@@ -119,7 +122,10 @@ async function describeFailure(sql: Sql, machine: string, filter: object): Promi
   return { [stepKey]: group.step, failedWith: group.title };
 }
 
-/** A frozen selection of instances; undefined also for one of dead letters, and for a saved preview, which has no action. */
+/**
+ * Find a frozen selection of instances. Returns undefined if the id is unknown, or names a selection of dead letters or
+ * a saved preview, which has no action.
+ */
 export async function findInstanceSelection(
   sql: Sql,
   id: string,

@@ -11,9 +11,9 @@ import { LONG_STATEMENT } from "./long-statement.ts";
 import { wouldSucceedIn } from "./would-succeed.ts";
 
 /**
- * One statement uses one snapshot, so the count, hash and ids describe the same set. `captured_at` is also compared
- * with the cut-off. A dead letter that was captured before this statement but commits later is simply not included.
- * Imported messages without a subject are unrelated, so each gets its own lane.
+ * Writes the selection in one statement, so that its count, hash and ids come from one snapshot. `captured_at` is also
+ * compared with the cut-off. A dead letter that was captured before this statement but commits later is not included.
+ * Imported messages without a subject are unrelated to each other, so each gets its own lane.
  */
 const FREEZE = `
   WITH found AS MATERIALIZED (
@@ -65,7 +65,9 @@ export async function freezeSelection(
   sql: SqlPool,
   request: {
     readonly project: string;
-    /** `failedIn` is the id of a job: only the dead letters that failed or were held back in it. */
+    /**
+     * `failedIn` is a job id. It limits the selection to the dead letters that failed or were held back in that job.
+     */
     readonly filter: LetterFilter & { readonly failedIn?: string };
     readonly actor: string;
     readonly purpose?: SelectionPurpose;

@@ -5,7 +5,10 @@ import type { JobSettings } from "../../../ports/replay-jobs.ts";
 import { type Approved, claimApproval } from "../approvals/claim-approval.ts";
 import type { Sql } from "../sql.ts";
 
-/** A real job changes what a later one would do, so a dry run from before it ended does not count. */
+/**
+ * Lists a selection's completed dry runs that are still valid. A real job changes what a later job would do, so dry
+ * runs that started before a real job ended are excluded.
+ */
 const LIST_DRY_RUNS = `
   SELECT d.id FROM sagascope.replay_job d JOIN sagascope.letter_selection s ON s.no = d.selection_no
   WHERE s.id = $1 AND d.dry_run AND d.state = 'done' AND d.force = $2
@@ -13,7 +16,10 @@ const LIST_DRY_RUNS = `
                     WHERE j.selection_no = s.no AND NOT j.dry_run AND coalesce(j.finished_at, 'infinity') > d.created_at)
   ORDER BY d.created_at DESC`;
 
-/** {@link claimApproval} for a real job. The selection's id fixes its action. A resolution has no dry run. */
+/**
+ * {@link claimApproval} for a job that is not a dry run. The selection's id determines the action being approved. A job
+ * that resolves dead letters has no dry run.
+ */
 export function claimJobApproval(
   sql: Sql,
   request: JobRequest & ApprovalRequester,

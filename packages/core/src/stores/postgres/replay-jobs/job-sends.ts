@@ -5,7 +5,10 @@ import type { Sql } from "../sql.ts";
 import { UNCOUNTED } from "./count-failed-again.ts";
 import { fromStoredOutcomes } from "./stored-outcomes.ts";
 
-/** Columns of `replay_job j`. `hasUncounted` covers the gap between an import and the job's next poll. */
+/**
+ * Columns of `replay_job j` about the messages it sent. `hasUncounted` is true between the import of a message that
+ * failed again and the job's next poll, which counts it.
+ */
 export const SEND_COLUMNS = `
   j.canary_wait_ms AS "canaryWaitMs", j.sent, j.failed_again AS "failedAgain", j.last_sent_at AS "lastSentAt",
   j.sent_sources AS "sentSources",
@@ -14,16 +17,20 @@ export const SEND_COLUMNS = `
 /** The status of the imported messages that a job sent. */
 export interface JobSends {
   readonly canaryWaitMs?: number;
-  /** The imported messages among `succeeded`, which for them means only that the broker confirmed them. */
+  /**
+   * How many of the `succeeded` items are imported messages. For these, success means only that the broker confirmed
+   * the send.
+   */
   readonly sent?: number;
-  /** Those of `sent` that were imported again. */
+  /** How many sent messages failed again and were imported again. */
   readonly failedAgain?: number;
-  /** Those of `sent` whose destination had no consumer at that moment; absent if there are none. */
+  /** How many messages were sent to a destination that had no consumer at that moment; absent if there are none. */
   readonly withoutConsumer?: number;
-  /** The status of those of `sent` that have not failed again. */
+  /** The status of the sent messages that have not failed again. */
   readonly replay?: SendStatus;
   /**
-   * Set while the job watches for failures of its canary or last messages: the earliest time at which that wait ends.
+   * Set while the job waits to see whether its canary or last messages fail again: the earliest time at which that wait
+   * ends.
    */
   readonly waitsUntil?: Date;
 }
@@ -43,13 +50,14 @@ export interface SendRow extends Required<Pick<JobSends, "canaryWaitMs" | "sent"
   readonly outcomes: Readonly<Record<string, number>>;
 }
 
-/** Read jobs, and add the status of what they sent. */
+/** Read jobs, and add the status of the imported messages that each job sent. */
 export async function readWithSends<Job>(
   sql: Sql,
   read: () => Promise<readonly (Job & SendRow)[]>,
 ): Promise<readonly (Job & JobSends)[]> {
   const first = await read();
-  // Read again after the sources, so that everything they had imported by then is counted.
+  // The jobs are read again after the state of the dead-letter sources, so that the counts include everything that the
+  // sources had imported by then.
   const judge = first.some(({ sent, dryRun }) => sent > 0 && !dryRun)
     ? await readSendJudge(sql)
     : undefined;

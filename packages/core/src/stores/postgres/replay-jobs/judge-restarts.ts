@@ -4,10 +4,15 @@ import {
 } from "../../../operations/failures/restart-outcome.ts";
 import type { Sql } from "../sql.ts";
 
-/** A saga that is undecided for this long is probably waiting, so its job need not be polled often. */
+/**
+ * A restarted saga without an outcome after this many seconds is probably waiting, so its job need not be polled often.
+ */
 const RECENT_SECONDS = 5;
 
-/** The history shows a failure even if the saga has been restarted once more since. */
+/**
+ * Reads each restarted saga's outcome from the history, which shows a failure even if the saga has been restarted again
+ * since.
+ */
 const LIST_RUNS = `
   SELECT i.ordinal, n.snapshot, c.result ->> 'failedStep' AS "failedStep",
          c.finished_at > clock_timestamp() - interval '${RECENT_SECONDS} seconds' AS "isRecent",
@@ -25,11 +30,11 @@ interface RunRow extends RestartedRun {
 }
 
 /**
- * Filter the items whose restart command has ended to those whose outcome is known. A saga that was only restarted
- * stays in flight, like a replayed service call, so the canary, the failure limit and the concurrency limit all wait
- * for it.
+ * Of the items whose restart command has ended, keep those whose saga has an outcome. A saga that was restarted but is
+ * still running stays in flight, like a replayed service call, so the canary, the failure limit and the concurrency
+ * limit all wait for it.
  *
- * @returns the items, and whether all the sagas have been undecided for some time
+ * @returns the items, and whether all the sagas have had no outcome for `RECENT_SECONDS`
  */
 export async function judgeRestarts<
   Item extends { readonly ordinal: number; readonly outcome: string },

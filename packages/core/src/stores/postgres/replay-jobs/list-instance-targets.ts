@@ -12,10 +12,10 @@ import type { Sql } from "../sql.ts";
 export interface InstanceTargetFilter {
   readonly machine: string;
   readonly version?: string;
-  /** Includes its child states. */
+  /** Only instances in this state or one of its child states. */
   readonly state?: string;
   readonly phase?: InstancePhase;
-  /** A searchable field, and its whole value. */
+  /** The name of a searchable field, whose whole value must match `value`. */
   readonly field?: string;
   readonly value?: string;
   readonly subjects?: readonly string[];
@@ -27,7 +27,7 @@ export interface InstanceTargetFilter {
   readonly from?: string;
 }
 
-/** Reads one more than a selection can hold, so that freezing can detect the overflow. */
+/** Reads one instance more than a selection can hold, so that `freezeInstances` can detect that there are too many. */
 const LIST_TARGETS = `
   SELECT i.subject, i.revision FROM sagascope.instance i
   WHERE i.chart_id = ANY (ARRAY(

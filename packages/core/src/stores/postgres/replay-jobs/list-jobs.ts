@@ -50,12 +50,18 @@ const NOTES = `
   SELECT string_agg(k ->> 'detail', '; ') FROM json_array_elements(c.result -> 'checks') k
   WHERE i.state = 'succeeded' AND (k ->> 'name' = 'Compensation' OR k ->> 'ok' = 'false')`;
 
-/** True even before the job has counted the failure, and for a duplicate whose message another item sent. */
+/**
+ * Whether an item's message has failed again. True even before the job has counted the failure, and also for a
+ * duplicate item whose message was sent by another item.
+ */
 const HAS_FAILED_AGAIN = `(i.failed_again_at IS NOT NULL OR i.sent_at IS NOT NULL AND NOT c.dry_run
   AND (l.sent_command_id = i.command_id OR i.outcome = 'duplicate')
   AND (l.occurrences > l.sent_occurrence OR ${COVERING_REPLAY_FAILED})) IS TRUE`;
 
-/** In the order of the selection. The failure is in the command's report or, for a retried service call, in the occurrence that followed. */
+/**
+ * Lists a job's items in the order of the selection. An item's failure comes from its command's report or, for a
+ * retried service call, from the dead letter's next occurrence.
+ */
 const itemsText = (condition: string) => `
   SELECT i.ordinal, coalesce(i.letter_id, '') AS "letterId", coalesce(l.subject, i.subject) AS subject, l.consumer,
          coalesce(l.machine_id, CASE WHEN i.subject IS NOT NULL THEN (${MACHINE_OF_JOB}) END) AS "machineId",
@@ -100,7 +106,7 @@ export interface ReplayJobView extends JobSends {
   readonly force: boolean;
   readonly reason: string | null;
   readonly actor: string;
-  /** The second person, if approval was required. */
+  /** The person who approved the job, if approval was required. */
   readonly approvedBy?: string | null;
   readonly canary: number;
   readonly canaryPassed: boolean;
@@ -127,16 +133,16 @@ export interface ReplayJobView extends JobSends {
   /** For a job on instances, where `letters` counts instances: their machine and the masked action. */
   readonly machineId?: string | null;
   readonly action?: JsonObject | null;
-  /** Set when a stopped dry run of dead letters is read by id. */
+  /** Set only by `findReplayJob`, for a dry run of dead letters that is no longer running. */
   readonly summary?: DryRunSummary;
 }
 
 /** One dead letter or instance of a job. */
 export interface ReplayItemView {
   readonly ordinal: number;
-  /** Empty for an instance. */
+  /** The dead letter's id; empty if the item is an instance. */
   readonly letterId: string;
-  /** This and the following fields of the dead letter are null once it is deleted. */
+  /** This field and the following ones that describe the dead letter are null once the dead letter is deleted. */
   readonly subject: string | null;
   readonly consumer: string | null;
   readonly machineId: string | null;
@@ -145,7 +151,7 @@ export interface ReplayItemView {
   readonly state: string;
   readonly outcome: string | null;
   readonly commandId: string | null;
-  /** Why it was refused or failed. */
+  /** Why the item was refused or failed. */
   readonly why: string | null;
   /** The dead letter's reason. */
   readonly reason?: string | null;
@@ -155,7 +161,10 @@ export interface ReplayItemView {
   readonly notes?: string | null;
   /** For an imported message: when it was sent or, in a dry run, checked. */
   readonly sentAt?: Date | null;
-  /** Set for an imported message that was sent. Its `state` stays `succeeded`. */
+  /**
+   * The status of an imported message that was sent. The item's `state` stays `succeeded` even if the message fails
+   * again.
+   */
   readonly replay?: SendStatus;
 }
 

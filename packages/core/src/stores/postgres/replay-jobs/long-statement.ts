@@ -1,5 +1,5 @@
 /**
- * For statements over a whole selection, which may hold a million dead letters, on connections whose statement timeout
- * may be only seconds. Lasts until the transaction ends.
+ * Raises the statement timeout until the transaction ends. Needed for statements over a whole selection, which may hold
+ * a million dead letters, because the connection's timeout may be only seconds.
  */
 export const LONG_STATEMENT = "SET LOCAL statement_timeout = '10min'";

@@ -28,7 +28,7 @@ describe("statements over a whole selection", () => {
     await database.drop();
   });
 
-  it("get a longer timeout than the console's, which does not leak to later statements", async () => {
+  it("get a longer timeout than the console's, and later statements keep the console's timeout", async () => {
     const sql = fromPgPool(pool);
     const request = { project: "shop", filter: {}, actor: "mara" };
     const { id: selectionId, hash } = await freezeSelection(sql, request);

@@ -16,7 +16,7 @@ export interface Turn {
   readonly turn: number;
 }
 
-/** Mark the item that follows each of these as ready. */
+/** For each given item, mark the next item of the same subject as ready. */
 export async function releaseNextItems(
   sql: Sql,
   jobNo: number,

@@ -21,7 +21,10 @@ import { LONG_STATEMENT } from "./long-statement.ts";
 
 const FIND_SELECTION = `
   SELECT project, purpose, letters, hash, machine_id AS "machineId", action, filter FROM sagascope.letter_selection WHERE id = $1`;
-/** Retention also changes a selection's hash when it starts deleting the selection. */
+/**
+ * The error for a hash mismatch. Retention also causes one, because it changes a selection's hash when it starts
+ * deleting the selection.
+ */
 const ANOTHER_HASH = "replay-job: the selection's hash does not match: preview it again";
 /** The selection's unfinished job, excluding dry runs. */
 const FIND_RUNNING = `

@@ -1,6 +1,9 @@
 type Counts = Readonly<Record<string, number>>;
 
-/** Not an outcome: it shares the `outcomes` column so that reading a job never scans its items. */
+/**
+ * A key in the `outcomes` column that is not an outcome. The count is stored there so that reading a job never scans
+ * its items.
+ */
 const WITHOUT_CONSUMER_KEY = "sent_without_consumer";
 
 /** A job's `outcomes` column, split into the outcomes and the number of messages sent to a destination without a consumer. */

@@ -4,7 +4,7 @@ import type { Sql } from "../sql.ts";
 
 const ITEMS_MAX = 2_000;
 const WARNINGS_MAX = 10;
-/** Replaces warnings that differ only in the ids that they name. */
+/** One text for all warnings about a shared message, which otherwise differ only in the ids that they name. */
 const SAME_MESSAGE =
   "the same message failed in other consumers: one send resolves all of its dead letters";
 
@@ -26,9 +26,12 @@ export interface DryRunSummary {
   readonly letters: number;
   /** Warnings of the dead letters that passed, most frequent first. */
   readonly warnings: readonly { readonly text: string; readonly count: number }[];
-  /** Distinct warnings that are not listed. */
+  /** The number of distinct warnings that `warnings` omits. */
   readonly moreWarnings: number;
-  /** Dead letters that need no send of their own, because another in the job has the same message. */
+  /**
+   * The number of dead letters that need no send of their own, because another dead letter in the job has the same
+   * message.
+   */
   readonly covered: number;
 }
 

@@ -4,7 +4,7 @@ import type { OldPartition } from "./list-old-partitions.ts";
 import { lockFeeds } from "./lock-feeds.ts";
 import { PARTITIONED, type Partitioned } from "./needed.ts";
 
-/** If more rows than this are still needed, the partition is kept instead of moving them. */
+/** The most rows that are moved out of an expired partition. If more are still needed, the partition is kept. */
 const KEPT_MAX = 100_000;
 /** Partition names come from the server's catalog. Only names that match this are interpolated into SQL. */
 const NAME = /^[a-z0-9_]+$/;
@@ -13,15 +13,15 @@ const NAME = /^[a-z0-9_]+$/;
 export type DroppedPartition =
   | { readonly outcome: "dropped"; readonly rows: number; readonly kept: number }
   | { readonly outcome: "held"; readonly heldBy: string }
-  /** Another process dropped it. */
+  /** Another process has already dropped the partition. */
   | { readonly outcome: "gone" };
 
 /**
  * Drop a partition, moving the rows that are still needed to the default partition.
  *
- * The partition lock waits for all its writers before the needed rows are selected, and no feed cursor can move back
- * until the drop commits. The parent table is locked last, only while those few rows are moved; readers and publishers
- * wait for that.
+ * The partition is locked first, which waits for its writers, and only then are the needed rows selected. No feed
+ * cursor can move back until the drop commits. The parent table is locked last, only while those few rows are moved;
+ * readers and publishers wait for that lock.
  */
 export async function dropPartition(
   sql: Sql,
@@ -57,8 +57,8 @@ export async function dropPartition(
 }
 
 /**
- * Queries `pg_class` with the statement's snapshot, because the session's catalog cache may predate the lock it has
- * just acquired.
+ * Queries `pg_class` with the statement's snapshot, because the session's catalog cache may be older than the lock that
+ * the session has just acquired.
  */
 const PARTITION_EXISTS = `
   SELECT EXISTS (SELECT 1 FROM pg_class WHERE relname = $1 AND relnamespace = 'sagascope'::regnamespace) AS found`;
@@ -73,7 +73,11 @@ export function feedText({ project, feed }: LowestFeedCursor): string {
   return `feed ${project}/${feed}`;
 }
 
-/** @returns the number of rows still needed, capped at `KEPT_MAX + 1` */
+/**
+ * Copy the partition's rows that are still needed to a temporary table.
+ *
+ * @returns the number of rows still needed, capped at `KEPT_MAX + 1`
+ */
 async function setAside(sql: Sql, leaf: string, isNeeded: string): Promise<number> {
   await sql.query(
     "copy retained rows",

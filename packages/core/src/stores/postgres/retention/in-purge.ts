@@ -1,8 +1,8 @@
 import type { Sql, SqlPool } from "../sql.ts";
 
 /**
- * The engine's sessions are tuned for key lookups, but a purge scans many rows. Its lock timeout is short because later
- * lock requests queue behind it; the next purge retries.
+ * Re-enables scans and joins for a purge, which reads many rows; the engine's sessions are tuned for key lookups. The
+ * lock timeout is short because other lock requests queue behind the purge's. After a timeout, the next purge retries.
  */
 const SETTINGS = `
   SELECT set_config('enable_seqscan', 'on', true), set_config('enable_hashjoin', 'on', true),
@@ -13,7 +13,7 @@ const LEAD = "SELECT pg_try_advisory_xact_lock(727075, 2) AS leads";
 
 const LOCK_NOT_AVAILABLE_SQLSTATE = "55P03";
 const DEADLOCK_SQLSTATE = "40P01";
-/** A row to be deleted has just gained a reference. */
+/** Raised when a row that is being deleted has just gained a reference. */
 const FOREIGN_KEY_SQLSTATE = "23503";
 
 /**

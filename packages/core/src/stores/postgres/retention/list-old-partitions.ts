@@ -13,7 +13,7 @@ export interface OldPartition {
   readonly name: string;
   readonly startsAt: Date;
   readonly endsAt: Date;
-  /** An estimate from the server's statistics. */
+  /** The number of rows, estimated from the server's statistics. */
   readonly rows: string;
   readonly bytes: string;
 }

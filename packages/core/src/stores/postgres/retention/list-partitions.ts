@@ -7,7 +7,7 @@ export interface PartitionView extends OldPartition {
   readonly what: Retained;
 }
 
-/** Later than any partition begins. */
+/** A time after the end of every partition, used to list them all. */
 const EVER = new Date("9999-01-01T00:00:00Z");
 
 /** All time partitions of the partitioned tables, with their size on disk. */

@@ -1,6 +1,6 @@
 /**
- * True if event `e` is still needed by a delivery, a running instance, an open dead letter or a pending call. Feeds
- * hold whole time ranges instead.
+ * True if event `e` is still needed by a delivery, a running instance, an open dead letter or a pending call. Feeds are
+ * not checked here, because they block retention by time range.
  */
 export const EVENT_IS_NEEDED = `(
     EXISTS (SELECT 1 FROM sagascope.delivery d WHERE d.event_seq = e.seq)

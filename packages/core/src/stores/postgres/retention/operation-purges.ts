@@ -20,7 +20,7 @@ const ITEM_IS_EXPIRED = `
 const SELECTED_IS_EXPIRED = `
   EXISTS (SELECT 1 FROM sagascope.letter_selection s WHERE s.no = e.selection_no AND ${selectionIsExpired("s")})`;
 
-/** Jobs or selections per statement: enough to fill a batch when they are small. */
+/** Maximum jobs or selections whose items one statement deletes: enough to fill a batch when each has few items. */
 const PARENTS_MAX = 200;
 
 const REMOVE_ITEMS = `
@@ -51,8 +51,8 @@ const REMOVE_JOBS = `
   SELECT count(*)::int AS count, $3::text AS place FROM gone`;
 
 /**
- * A partly deleted selection is no longer the one that the operator saw. The first batch therefore clears its hash,
- * which every action on it must present.
+ * Deletes a batch of selection items. A partly deleted selection is no longer what the operator saw, so the first batch
+ * clears the selection's hash. Every action must present that hash, and is therefore refused.
  */
 const REMOVE_SELECTED = `
   WITH selection AS MATERIALIZED (
@@ -93,8 +93,8 @@ const REMOVE_COMMANDS = `
   SELECT count(*)::int AS count, (SELECT max(finished_at)::text FROM old) AS place FROM gone`;
 
 /**
- * Purges for the records of operator actions. A job's or selection's items are deleted before it, so that no statement
- * deletes a million rows at once.
+ * Purges for the records of operator actions. Items are deleted in batches before their job or selection, so that no
+ * statement deletes a million rows at once.
  */
 export const OPERATION_PURGES: readonly RowPurge[] = [
   operations("replay_item", ITEM_IS_EXPIRED, REMOVE_ITEMS),

@@ -21,7 +21,10 @@ export interface NotedRetention extends RetentionNote {
   readonly notedAt: Date;
 }
 
-/** Record a worker's retention policy for display. It is configured in the worker's environment and the project's code. */
+/**
+ * Store a worker's retention policy for display only. The policy itself is configured in the worker's environment and
+ * the project's code.
+ */
 export async function noteRetention(sql: Sql, project: string, note: RetentionNote): Promise<void> {
   await writeSetting(sql, KEY_PREFIX + project, note);
 }

@@ -9,11 +9,11 @@ import { appendAudit } from "../audit/append-audit.ts";
 import type { SqlPool } from "../sql.ts";
 import { purge } from "./purge.ts";
 
-/** The actor and reason of a purge. */
+/** An operator's request for a purge. */
 export interface PurgeRequest {
   readonly policy: RetentionPolicy;
   readonly actor: string;
-  /** Recorded in the audit log. */
+  /** Why the operator purges; recorded in the audit log. */
   readonly reason: string;
 }
 

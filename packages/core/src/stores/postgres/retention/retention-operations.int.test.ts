@@ -106,7 +106,7 @@ describe("retention of operations", () => {
       ["operations", "letter_selection_item", 4],
       ["operations", "letter_selection", 2],
     ]);
-    // Selections become unreferenced only after their jobs are deleted.
+    // The preview lists no selections, because they become unreferenced only after their jobs are deleted.
     expect(foreseen.purged.map(({ name, rows }) => [name, rows])).toEqual([
       ["replay_item", 4],
       ["replay_job", 2],

@@ -8,7 +8,10 @@ import { fromPgPool } from "../sql.ts";
 import { purgeBefore } from "./purge.ts";
 
 const PARTITION_MS = 200;
-/** More than the producers need on any machine. Later events go to the default partition. */
+/**
+ * The number of short partitions to create: more than the producers fill on any machine. Later events go to the default
+ * partition.
+ */
 const PARTITIONS = 200;
 const STALLED_SUBJECTS = 3;
 

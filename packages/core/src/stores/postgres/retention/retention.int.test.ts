@@ -254,7 +254,7 @@ describe("retention of events", () => {
   });
 });
 
-describe("retention of everything else", () => {
+describe("retention of data other than events", () => {
   it("deletes finished instances and their calls, unless they have pending work or open dead letters", async () => {
     await putInstance("over", "done", 40);
     await putInstance("young", "done", 1);
@@ -325,7 +325,7 @@ describe("retention of everything else", () => {
     expect(await count("inbox")).toBe(1);
   });
 
-  it("deletes instances in batches, even after many that must be kept", async () => {
+  it("deletes expired instances in batches, even when many instances that must be kept precede them", async () => {
     await run(
       `INSERT INTO sagascope.instance (machine_id, subject, project, chart_id, revision, status, phase, states, snapshot,
          correlation_id, finished_at)
@@ -354,7 +354,7 @@ describe("retention of everything else", () => {
     ["less than a day", { events: 3_600_000 }],
     ["no number", { events: Number.NaN }],
     ["an unknown name", { evnets: 30 * DAY_MS }],
-  ])("refuses %s", (_case, policy) => {
+  ])("refuses a policy with %s", (_case, policy) => {
     expect(() => checkRetention(policy as RetentionPolicy)).toThrow(InvalidConfigError);
   });
 });

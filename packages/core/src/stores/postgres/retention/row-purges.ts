@@ -3,7 +3,10 @@ import { EVENT_IS_NEEDED, STEP_IS_NEEDED } from "./needed.ts";
 import { OPERATION_PURGES } from "./operation-purges.ts";
 import type { RowPurge } from "./row-purge.ts";
 
-/** Only a purge changes these rows, so their `ctid` identifies them. */
+/**
+ * A statement that deletes a batch of expired rows by `ctid`. The `ctid` is stable, because only a purge changes these
+ * rows.
+ */
 function removeByCtid(table: string, isExpired: string): string {
   return `
     WITH old AS MATERIALIZED (
@@ -14,7 +17,10 @@ function removeByCtid(table: string, isExpired: string): string {
     SELECT count(*)::int AS count, (SELECT max(place)::text FROM old) AS place FROM gone`;
 }
 
-/** Keeps an instance that may still get work: a delivery, a call's result, or the replay of an open dead letter. */
+/**
+ * Whether instance `e` has expired. An instance is kept while it may still get work: a delivery, a call's result, or
+ * the replay of an open dead letter.
+ */
 const INSTANCE_IS_EXPIRED = `
   e.finished_at < $1 AND e.status <> 'active'
   AND NOT EXISTS (SELECT 1 FROM sagascope.delivery d WHERE d.sink = e.machine_id AND d.subject = e.subject)
@@ -36,12 +42,15 @@ const REMOVE_INSTANCES = `
   SELECT count(*)::int AS count, (SELECT max(finished_at)::text FROM old) AS place FROM gone`;
 
 const EVENT_IS_EXPIRED = `e.recorded_at < $1 AND NOT ${EVENT_IS_NEEDED}`;
-/** Later steps of the same week may be patches against a large snapshot, so those expire by whole weeks. */
+/**
+ * Whether history step `e` has expired. Steps with a large snapshot expire by whole weeks, because later steps of the
+ * same week may be stored as patches against that snapshot.
+ */
 const STEP_IS_EXPIRED = `
   e.at < $1 AND (e.snapshot_hash IS NULL OR e.at < date_trunc('week', $1::timestamptz, 'UTC')) AND NOT ${STEP_IS_NEEDED}`;
 const RECEIPT_IS_EXPIRED = "e.recorded_at < $1";
 
-/** In execution order, so that no remaining row needs one that an earlier purge deleted. */
+/** The row purges in execution order, chosen so that no remaining row needs a row that an earlier purge deleted. */
 export const ROW_PURGES: readonly RowPurge[] = [
   {
     what: "instances",

@@ -4,10 +4,13 @@ import type { PastCall } from "../../../ports/records.ts";
 import { readDisplayRedaction } from "../projects/read-redaction.ts";
 import type { Sql } from "../sql.ts";
 
-/** Each snapshot is read into memory. */
+/** Failed sagas grouped per batch; limited because each snapshot is read into memory. */
 const BATCH = 200;
 
-/** Newest first, so that failures from a current outage do not wait behind an upgrade's backlog. */
+/**
+ * Lists ungrouped failures newest first, so that failures from a current outage do not wait behind the backlog left by
+ * an upgrade.
+ */
 const LIST_UNGROUPED = `
   SELECT f.machine_id AS "machineId", f.subject, f.revision, i.snapshot,
          (SELECT coalesce(json_agg(c), '[]') FROM (
@@ -18,8 +21,8 @@ const LIST_UNGROUPED = `
   JOIN sagascope.instance i USING (machine_id, subject)`;
 
 /**
- * Skips locked rows, so that it cannot deadlock with a commit or a purge. A row without a fingerprint does not belong
- * to a saga.
+ * Stores each failure's group. Locked rows are skipped, so that the statement cannot deadlock with a commit or a purge.
+ * A row that is given no fingerprint does not belong to a saga.
  */
 const WRITE_GROUPS = `
   WITH free AS MATERIALIZED (
@@ -45,9 +48,9 @@ interface Row {
 }
 
 /**
- * Assign one batch of failed sagas to their groups. It needs no project code, so any worker may run it at any time.
+ * Assign one batch of failed sagas to their groups. This needs no project code, so any worker may run it at any time.
  *
- * @returns whether more are ready
+ * @returns whether another batch may be waiting
  */
 export async function groupFailures(sql: Sql): Promise<boolean> {
   const rows = await sql.query<Row>("list ungrouped failures", LIST_UNGROUPED);

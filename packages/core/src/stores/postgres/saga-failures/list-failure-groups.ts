@@ -29,7 +29,7 @@ export interface FailureGroups {
   readonly groups: readonly FailureGroup[];
   readonly groupCount: number;
   readonly sagaCount: number;
-  /** Sagas that no worker has grouped yet. They are in no other count. */
+  /** The number of failed sagas that no worker has grouped yet. The other counts exclude them. */
   readonly ungrouped: number;
 }
 

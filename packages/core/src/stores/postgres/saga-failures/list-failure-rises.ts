@@ -9,18 +9,18 @@ import type { Sql } from "../sql.ts";
 export interface FailureRise {
   readonly fingerprint: string;
   readonly machineId: string;
-  /** Its sagas that failed within that hour. */
+  /** How many of the group's sagas failed within the last hour. */
   readonly count: number;
   readonly minutesAgo: number;
 }
 
 const SINCE = `(date_trunc('minute', statement_timestamp(), 'UTC') - interval '${RISE_MINUTES - 1} minutes')`;
 const BEFORE = `(${SINCE} - interval '1 day')`;
-/** The whole previous day is counted as minute -1. */
+/** SQL for the minute of the last hour in which `time` falls. The whole preceding day counts as minute -1. */
 const minuteOf = (time: string): string =>
   `greatest(-1, floor(extract(epoch FROM ${time} - ${SINCE}) / 60))::int`;
 
-/** One statement, so that both counts cover the same minutes. */
+/** Counts failed and finished sagas per minute in one statement, so that both counts cover the same minutes. */
 const LIST_COUNTS = `
   WITH candidates AS MATERIALIZED (
     SELECT fingerprint, machine_id FROM sagascope.saga_failure
@@ -46,7 +46,10 @@ interface Row extends Pick<FailureRise, "fingerprint" | "machineId"> {
   readonly ended: ByMinute;
 }
 
-/** See `minutesSinceRise`. Restarted sagas no longer count, so restarting a group ends its rise. */
+/**
+ * List the groups whose failure rate has risen, as defined by `minutesSinceRise`. Restarted sagas no longer count, so
+ * restarting a group ends its rise.
+ */
 export async function listFailureRises(sql: Sql): Promise<readonly FailureRise[]> {
   const rows = await sql.query<Row>("list failure counts", LIST_COUNTS);
   const spread = (counts: ByMinute) =>

@@ -64,7 +64,8 @@ function planAction(
   }
   const isPaused = action === "pause";
   if (state.isPaused === isPaused) refuse(isPaused ? "is already paused" : "is not paused");
-  // It is possible that no worker ran during the pause. Its occurrences must not count as missed.
+  // Skip the occurrences that came due during the pause, so that they do not count as missed. No worker may have been
+  // running to skip them.
   const skipped = planDueRuns({ ...state, isPaused: true }, facts).state;
   return { state: { ...skipped, isPaused }, events: [] };
 }

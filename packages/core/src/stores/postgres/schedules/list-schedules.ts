@@ -25,9 +25,9 @@ export interface ScheduleView extends Omit<Schedule, "input"> {
   readonly project: string;
   readonly isPaused: boolean;
   readonly nextAt: Date;
-  /** The same time, in the schedule's time zone. */
+  /** `nextAt` in the schedule's time zone. */
   readonly nextLocal: string;
-  /** The database's time, which decides when it is due. */
+  /** The database's current time, which decides when the schedule is due. */
   readonly now: Date;
   /** Newest first. `displayStatus` and `phase` are null unless the run has an instance. */
   readonly runs: readonly (ScheduleRun & {

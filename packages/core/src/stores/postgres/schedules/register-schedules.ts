@@ -4,7 +4,10 @@ import { declareSchedule } from "../../../schedules/schedule-state.ts";
 import type { Sql } from "../sql.ts";
 import { lockSchedules, readScheduleFacts, writeSchedule } from "./schedule-rows.ts";
 
-/** Locks all rows in the order in which workers lock them. */
+/**
+ * Ends the schedules that the project no longer declares. All rows are first locked in the order that workers use, to
+ * avoid deadlocks.
+ */
 const END_UNDECLARED = `
   WITH locked AS MATERIALIZED (SELECT name FROM sagascope.schedule WHERE project = $1 ORDER BY name FOR UPDATE)
   UPDATE sagascope.schedule SET next_at = NULL

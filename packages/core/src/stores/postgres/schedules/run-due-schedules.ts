@@ -7,7 +7,10 @@ const NEXT_DUE = `
   SELECT extract(epoch FROM min(next_at) - clock_timestamp())::float8 * 1000 AS "dueInMs"
   FROM sagascope.schedule WHERE project = $1`;
 
-/** An occurrence's event and the schedule's next time commit together under its row lock, so each occurrence fires once. */
+/**
+ * Fire the project's due schedules. An occurrence's event and the schedule's next time commit together under the
+ * schedule's row lock, so each occurrence fires once.
+ */
 export async function runDueSchedules(pool: SqlPool, project: string): Promise<DueSchedules> {
   const [next] = await pool.query<{ dueInMs: number | null }>("find next schedule", NEXT_DUE, [
     project,

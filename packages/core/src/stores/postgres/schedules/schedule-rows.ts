@@ -5,7 +5,7 @@ import type { Sql } from "../sql.ts";
 
 const epochMs = (time: string): string => `floor(extract(epoch FROM ${time}) * 1000)::float8`;
 
-/** Without a name, only the schedules that are due. */
+/** Locks the schedules named in `$2` or, if it is null, the schedules that are due. */
 const LOCK = `
   SELECT definition AS schedule, ${epochMs("next_at")} AS "nextAtMs", ${epochMs("floor_at")} AS "floorMs",
          is_paused AS "isPaused", last_subject AS "lastSubject", runs
@@ -13,7 +13,10 @@ const LOCK = `
   WHERE project = $1 AND CASE WHEN $2::text[] IS NULL THEN next_at <= clock_timestamp() ELSE name = ANY ($2) END
   ORDER BY name FOR UPDATE`;
 
-/** One statement, because a worker ends the start's delivery and creates the instance in one commit. */
+/**
+ * Checks whether the last run is still active. Its instance and its pending start are checked in one statement, because
+ * a worker deletes the start's delivery and creates the instance in one commit.
+ */
 const FACTS = `
   SELECT ${epochMs("clock_timestamp()")} AS "nowMs",
          EXISTS (SELECT FROM sagascope.instance WHERE machine_id = $1 AND subject = $2 AND status = 'active')
@@ -46,7 +49,10 @@ export async function lockSchedules(
   }));
 }
 
-/** Call this after {@link lockSchedules}, so that it sees the run that the previous holder of the lock started. */
+/**
+ * Read the database's time and whether the last run is active. Call this after {@link lockSchedules}, so that it sees a
+ * run that the previous lock holder started.
+ */
 export async function readScheduleFacts(
   sql: Sql,
   project: string,

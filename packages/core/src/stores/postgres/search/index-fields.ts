@@ -4,9 +4,12 @@ import { type IndexedField, writeFieldValues } from "./write-field-values.ts";
 /** Instances per statement: each snapshot is read into memory. */
 const BATCH = 200;
 const DELETED_MAX = 5_000;
-/** A call returns after this many transactions, so that a long backfill does not delay a worker's shutdown. */
+/** Maximum transactions per `indexFields` call, so that a long backfill does not delay a worker's shutdown. */
 const ROUNDS_MAX = 25;
-/** Steps that were in flight when a field was declared queued no change. The backfill waits for them to commit. */
+/**
+ * How long after a field is declared its backfill starts. Steps that were in flight at that moment did not queue an
+ * index update, so the backfill waits for them to commit.
+ */
 const SETTLE = "2 seconds";
 
 const HAS_WORK = `
@@ -15,7 +18,7 @@ const HAS_WORK = `
     OR EXISTS (SELECT FROM sagascope.instance_field_change c WHERE c.machine_id = f.machine_id))
   LIMIT 1`;
 
-/** One indexer per project, so that an older snapshot never overwrites a newer one. */
+/** Allows one indexer per project, so that values from an older snapshot never overwrite newer ones. */
 const TRY_LOCK = "SELECT pg_try_advisory_xact_lock(727081, hashtext($1)) AS locked";
 
 const LIST_FIELDS = `
@@ -44,7 +47,7 @@ const DELETE_FIELD = "DELETE FROM sagascope.searchable_field WHERE id = $1";
 
 interface FieldRow extends IndexedField {
   readonly retired: boolean;
-  /** Null when the backfill is complete or not yet due. */
+  /** The position at which the backfill resumes; null when it is complete or not yet due. */
   readonly backfillFrom: string | null;
 }
 
@@ -72,7 +75,8 @@ async function indexBatch(sql: Sql, project: string): Promise<boolean> {
     const fields = own.filter(({ retired }) => !retired);
     const hasChanges = await indexChanges(sql, machineId, fields);
     more.push(hasChanges, await backfill(sql, machineId, fields));
-    // A machine's last field is kept until its change queue is empty, because the queue is found only through a field.
+    // Do not delete retired fields while the machine has queued changes. The queue is found only through a field, so
+    // deleting the last field would orphan it.
     if (hasChanges) continue;
     for (const { id } of own.filter(({ retired }) => retired)) more.push(await remove(sql, id));
   }

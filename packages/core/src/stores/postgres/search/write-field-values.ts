@@ -62,7 +62,9 @@ export async function writeFieldValues(
   await sql.query("write field values", WRITE_VALUES, [machineId, ids, distinct, ...columns]);
 }
 
-/** A context that cannot be redacted is not shown, so none of it is indexed. */
+/**
+ * The redacted context, or undefined if redaction fails. Such a context is never displayed, so none of it is indexed.
+ */
 function maskedOrNothing(context: unknown, redactor: Redactor): unknown {
   try {
     return redactor.redact(context).value;
