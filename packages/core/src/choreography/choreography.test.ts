@@ -14,7 +14,10 @@ const route = (type: string, machineId: string, event: string, topic = "events")
   event,
 });
 
-/** order.placed → payment.captured → order.completed: the chain returns to the order but does not repeat. */
+/**
+ * The events run order.placed → payment.captured → order.completed: the chain returns to the order machine, but does
+ * not repeat.
+ */
 const order = machine("order", {
   open: { on: { PLACE: { target: "placed", meta: { publish: "order.placed" } } } },
   placed: { on: { PAID: { target: "done", meta: { publish: "order.completed" } } } },
@@ -51,18 +54,18 @@ const pingPong = (pongTarget?: string) => ({
 });
 
 describe("choreographyOf", () => {
-  it("links a machine that publishes a type to the machine that it is routed to [CHO-06]", () => {
+  it("links the machine that publishes an event type to the machine that the type is routed to [CHO-06]", () => {
     expect(choreographyOf(shop).links).toEqual([
       { from: "order", to: "payment", topic: "events", type: "order.placed", event: "ORDERED" },
       { from: "payment", to: "order", topic: "events", type: "payment.captured", event: "PAID" },
     ]);
   });
 
-  it("does not report a cycle for a conversation that advances at each step", () => {
+  it("does not report a cycle when two machines exchange events but change state with each one", () => {
     expect(choreographyOf(shop).cycles).toEqual([]);
   });
 
-  it("lists types without a consumer, routes without a producer, and routes that their machine does not handle", () => {
+  it("lists event types without a consumer, routes without a producer, and routes whose event the machine does not handle", () => {
     const found = choreographyOf({
       ...shop,
       routes: [...shop.routes, route("order.placed", "order", "NEVER")],
@@ -84,7 +87,7 @@ describe("choreographyOf", () => {
     ]);
   });
 
-  it("distinguishes a cycle that a final state ends from an endless one [TRB-29]", () => {
+  it("reports a cycle as not endless when a final state ends it [TRB-29]", () => {
     expect(choreographyOf(pingPong("off")).cycles).toMatchObject([{ isEndless: false }]);
   });
 
@@ -129,7 +132,7 @@ describe("choreographyOf", () => {
     ]);
   });
 
-  it("follows a machine's own calls, timers and tagged states", () => {
+  it("finds a cycle that passes through a machine's service calls, timers and states tagged 'publish'", () => {
     const slow = machine("slow", {
       idle: { on: { HEARD: "waiting" } },
       waiting: { after: { 1000: "checking" } },

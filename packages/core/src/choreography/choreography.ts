@@ -9,7 +9,7 @@ import { handles, type Response, responseTo } from "./responses.ts";
 /** A machine's chart and outbound topic. */
 export interface ChoreographyMachine {
   readonly chart: Chart;
-  /** The topic that it publishes to. */
+  /** The topic that the machine publishes to. */
   readonly topic: string;
 }
 
@@ -19,7 +19,7 @@ export interface ChoreographyRoute {
   readonly type: string;
   /** Machine id. */
   readonly machine: string;
-  /** The chart's event; by default derived from the type. */
+  /** The event's name in the chart; by default derived from the envelope's type. */
   readonly event?: string;
 }
 
@@ -27,13 +27,13 @@ export interface ChoreographyRoute {
 export interface ChoreographyObserver {
   readonly name: string;
   readonly topic: string;
-  /** The types that it publishes; default any. */
+  /** The event types that the service publishes; by default any type. */
   readonly types?: readonly string[];
 }
 
 /** An event type that flows from a producer to a consumer. */
 export interface ChoreographyLink {
-  /** A machine, or an observed service. */
+  /** The producer: a machine or an observed service. */
   readonly from: string;
   readonly to: string;
   readonly topic: string;
@@ -51,8 +51,8 @@ export interface ChoreographyCycle {
   /** In order: each link is triggered by the previous one, and the first by the last. */
   readonly links: readonly ChoreographyLink[];
   /**
-   * True if nothing in the charts ends the cycle, because every machine on it can handle its event again; guards may
-   * still end it. If false, each instance goes round a limited number of times.
+   * Whether the cycle can repeat forever according to the charts, because every machine on it can handle its event
+   * again. Guards may still end it. If false, each instance repeats the cycle a limited number of times.
    */
   readonly isEndless: boolean;
 }
@@ -160,7 +160,10 @@ function matchesRoute(
   return route.topic === what.topic && route.type === what.type;
 }
 
-/** A service without declared types is assumed to publish the types that no machine publishes. */
+/**
+ * Whether an observed service may publish a route's event type. A service without declared types is assumed to publish
+ * the types that no machine publishes.
+ */
 function mayPublish(
   { topic, types }: ChoreographyObserver,
   route: ChoreographyRoute,

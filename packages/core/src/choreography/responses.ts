@@ -5,9 +5,12 @@ import { PUBLISH_TAG } from "../charts/publish-declaration.ts";
 
 /** How a machine may respond to an event, according to its chart. */
 export interface Response {
-  /** The types that it may publish before any other event arrives: immediately, or after its own calls and timers. */
+  /**
+   * The event types that the machine may publish before any other event arrives: immediately, or after its own service
+   * calls and timers.
+   */
   readonly publishes: readonly string[];
-  /** Whether it may be able to handle the event again. */
+  /** Whether the machine can later reach a state in which it handles the same event again. */
   readonly repeats: boolean;
 }
 
@@ -58,7 +61,10 @@ function enteredBy(
   );
 }
 
-/** In a top-level final state an instance handles no more events, not even at the root. */
+/**
+ * Whether `path` is a top-level final state. There an instance handles no more events, not even through the root's
+ * transitions.
+ */
 function endsInstance(graph: ChartGraph, path: string): boolean {
   return graph.states.some(
     (state) => state.path === path && state.kind === "final" && state.parent === "",

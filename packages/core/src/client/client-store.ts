@@ -10,12 +10,13 @@ export interface LetterSummary {
   readonly message: string;
 }
 
-/** An instance, if it exists, and what blocks it. */
+/** The result of reading an instance: its record, if it exists, and the dead letter that blocks it, if any. */
 export interface InstanceReading {
   readonly instance: Pick<InstanceRecord, "status" | "phase" | "states" | "snapshot"> | undefined;
   /**
-   * A dead letter that blocks the instance until it is replayed: that of its start, of a service call or timer that it
-   * waits for, or of a state. For a saga that has ended, it may also be that of a step whose outcome is unknown.
+   * A dead letter that blocks the instance until it is replayed. It stems from the instance's start, from a service
+   * call or timer that the instance waits for, or from a dead-letter state. For a saga that has ended, it may also stem
+   * from a step whose outcome is unknown.
    */
   readonly blocker: LetterSummary | undefined;
 }
@@ -25,10 +26,10 @@ export interface PendingWork {
   readonly events: number;
   readonly calls: readonly PendingCall[];
   readonly timers: readonly string[];
-  /** Its newest open dead letter, blocking or not. */
+  /** The instance's newest open dead letter, whether or not it blocks the instance. */
   readonly letter: LetterSummary | undefined;
   readonly hasWorker: boolean;
-  /** Why the worker of its shard cannot run its version. */
+  /** Why the worker that owns the instance's shard cannot run the instance's chart version. */
   readonly heldBecause: string | undefined;
 }
 
@@ -36,9 +37,9 @@ export interface PendingWork {
 export interface PendingCall {
   readonly src: string;
   readonly error?: string | null;
-  /** It is due, and only its service's limits hold it back. */
+  /** Whether the call is due, and is held back only by its service's rate or concurrency limit. */
   readonly waitsForLimit: boolean;
-  /** It has a `total` if the call is the group of a `forEach`. */
+  /** The progress of a `forEach` step's items. Has a `total` only if this call represents the whole `forEach`. */
   readonly items?: GroupProgress | null;
 }
 
@@ -50,9 +51,15 @@ export interface ClientStore {
   isKnown(key: InstanceKey, transaction?: object): Promise<boolean>;
   /** Store an envelope on the machine's direct topic. */
   publish(machineId: string, envelope: Envelope, transaction?: object): Promise<void>;
-  /** `isKnown` and then `publish` in one round trip, without a caller's transaction. */
+  /**
+   * Run `isKnown` and then `publish` in one round trip, and return the result of `isKnown`. Cannot join a caller's
+   * transaction.
+   */
   readonly publishStart?: (key: InstanceKey, envelope: Envelope) => Promise<boolean>;
-  /** One reading for each key, in order. With `settledOnly`, an instance that is not settled may be reported as missing. */
+  /**
+   * Read instances, and return one reading per key in the same order. With `settledOnly`, an instance that is not
+   * settled (see {@link isSettled}) may be reported as missing.
+   */
   read(keys: readonly InstanceKey[], settledOnly?: boolean): Promise<readonly InstanceReading[]>;
   findPending(key: InstanceKey): Promise<PendingWork>;
 }
@@ -64,7 +71,10 @@ export interface Settling {
   close(): Promise<void>;
 }
 
-/** Whether waiting longer is pointless without an operator. */
+/**
+ * Whether the instance has ended or is blocked by a dead letter, so that waiting longer is pointless unless an operator
+ * acts.
+ */
 export function isSettled({ instance, blocker }: InstanceReading): boolean {
   return blocker !== undefined || (instance !== undefined && instance.status !== "active");
 }

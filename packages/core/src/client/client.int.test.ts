@@ -89,7 +89,7 @@ afterAll(async () => {
 const found = (machine: string, subject: string) =>
   eventually("the instance", () => client.get(machine, subject));
 
-describe("a client on the database", () => {
+describe("a client connected directly to the database", () => {
   it("keeps a dead letter for each instance that was sent an event with the same id", async () => {
     const subjects = Array.from({ length: 12 }, (_, n) => `absent-${10 + n}`);
     await Promise.all(
@@ -105,7 +105,7 @@ describe("a client on the database", () => {
     for (const { subject, envelope } of letters) expect(envelope.subject).toBe(subject);
   });
 
-  it("starts once, sends once for each id, and awaits a typed result", async () => {
+  it("ignores repeated starts and repeated event ids, and returns a typed result", async () => {
     await Promise.all([2, 2].map((nights) => client.start(booking, "b-1", { nights })));
     await client.start("booking", "b-1", { nights: 9 });
     expect(await found("booking", "b-1")).toEqual({
@@ -135,7 +135,7 @@ describe("a client on the database", () => {
     void (() => client.send(booking, "b-1", { type: "APPROVE" }));
   });
 
-  it("reports whether the subject was already known", async () => {
+  it("reports from start whether the subject already had an instance or a pending start", async () => {
     const start = (subject: string) => client.start(booking, subject, { nights: 1 });
     expect(await start("b-known")).toEqual({ alreadyKnown: false });
     expect(await start("b-known")).toEqual({ alreadyKnown: true });
@@ -147,7 +147,7 @@ describe("a client on the database", () => {
     expectTypeOf(start).returns.toExtend<Promise<void>>();
   });
 
-  it("returns each start's own result when starts and events share a statement", async () => {
+  it("returns the right alreadyKnown for each start when starts and events are batched into one statement", async () => {
     const start = (subject: string) => client.start(booking, subject, { nights: 1 });
     await Promise.all(["b-old-1", "b-old-2"].map(start));
     const answers = await Promise.all([
@@ -159,7 +159,7 @@ describe("a client on the database", () => {
     );
   });
 
-  it("keeps an event behind a start that was not awaited, and takes types without the machine", async () => {
+  it("orders an event after a start that was not awaited, and accepts the machine's types without the machine object", async () => {
     await Promise.all([
       client.start<typeof booking>("booking", "b-eager", { nights: 1 }),
       client.send<typeof booking>("booking", "b-eager", { type: "APPROVE", by: "desk" }),
@@ -167,11 +167,11 @@ describe("a client on the database", () => {
     const result = await client.result<typeof booking>("booking", "b-eager");
     expect(result).toEqual({ total: 90, by: "desk" });
     expectTypeOf(result).toEqualTypeOf<{ total: number; by: string }>();
-    // @ts-expect-error the input has another type
+    // @ts-expect-error `nights` must be a number
     void (() => client.start<typeof booking>("booking", "b", { nights: "1" }));
   });
 
-  it("is woken by a notification, not by its poll", async () => {
+  it("learns of a result from a notification, without polling", async () => {
     const never = vi
       .spyOn(globalThis, "setInterval")
       .mockImplementationOnce(() => undefined as never);
@@ -203,7 +203,7 @@ describe("a client on the database", () => {
     );
   });
 
-  it("explains why there is no result", async () => {
+  it("explains in its error why an instance has no result", async () => {
     await client.start(booking, "b-stuck", { nights: -1 });
     await found("booking", "b-stuck");
     await expect(client.result(booking, "b-stuck", { timeoutMs: 0 })).rejects.toMatchObject({
@@ -247,7 +247,7 @@ describe("a client on the database", () => {
 describe("two workers", () => {
   const subjects = Array.from({ length: 12 }, (_, at) => `s-${at}`);
 
-  it("move callbacks along with their shards, so that events still reach them", async () => {
+  it("move callback actors along with their shards, so that events still reach the callbacks", async () => {
     for (const subject of subjects) await client.start(echo, subject);
     for (const subject of subjects) await found("echo", subject);
     engines.push(await startTestEngine(database, project));

@@ -1,6 +1,6 @@
 import type { MachineRef, TypesOf } from "../projects/machine-types.ts";
 
-/** An instance as it is now. */
+/** The current state of an instance. */
 export interface InstanceState<Ref = string> {
   readonly status: "active" | "done" | "cancelled";
   /** XState's state value: `"open"` or `{ steps: "charge" }`. */
@@ -29,13 +29,16 @@ export interface SendOptions extends WriteOptions {
 
 /** Options of `cancel`. */
 export interface CancelOptions extends SendOptions {
-  /** Why it is cancelled. A saga keeps it in `context.cancellation`; any other machine receives it with the event. */
+  /**
+   * Why the instance is being cancelled. A saga keeps the reason in `context.cancellation`; any other machine receives
+   * it with the event.
+   */
   readonly reason?: string;
 }
 
 /** Options of `result`. */
 export interface ResultOptions {
-  /** Default 30,000. The instance keeps running after a timeout. */
+  /** How long to wait for the result; default 30,000 ms. The instance keeps running after a timeout. */
   readonly timeoutMs?: number;
   readonly signal?: AbortSignal;
 }
@@ -43,8 +46,8 @@ export interface ResultOptions {
 /** What `start` found when it stored its request. */
 export interface StartResult {
   /**
-   * True if the subject had an instance or a pending start, so this input is ignored. False does not prove that this call creates
-   * the instance: a concurrent or uncommitted start may come first.
+   * Whether the subject already had an instance or a pending start, in which case this call's input is ignored. False
+   * does not prove that this call creates the instance: a concurrent or uncommitted start may come first.
    */
   readonly alreadyKnown: boolean;
 }

@@ -53,7 +53,9 @@ export class ClientRequestError extends SagascopeError {
   readonly fault: "caller" | "infrastructure";
   /** The HTTP status; undefined if there was no response. */
   readonly status: number | undefined;
-  /** For an event that is too large or invalid, the `code` that a client on the database throws. */
+  /**
+   * For an event that is too large or invalid: the error `code` that a client with a `databaseUrl` would have thrown.
+   */
   readonly causeCode: string | undefined;
 
   constructor(

@@ -13,7 +13,8 @@ export function answerJson(fields: Readonly<Record<string, unknown>>): object {
     const { json, revive } = storeValue(present, { owner: "the answer" });
     return revive.length === 0 ? present : { ...(json as JsonObject), revive };
   } catch (error) {
-    // A JSON chart's context may be nested more deeply than storeValue allows, and is JSON already.
+    // A JSON chart's context may be nested more deeply than `storeValue` allows. It is JSON already, so return it
+    // unchanged.
     if (error instanceof NotDurableError) return present;
     throw error;
   }

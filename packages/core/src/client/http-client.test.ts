@@ -14,7 +14,7 @@ afterEach(() => {
   vi.unstubAllGlobals();
 });
 
-it("waits for a result through an outage, asking only for the time that is left", async () => {
+it("the HTTP client retries a result request through an outage, each time with the remaining timeout", async () => {
   fetched.mockRejectedValueOnce(refused);
   for (const status of [502, 503, 504])
     fetched.mockResolvedValueOnce(new Response("<html>", { status }));
@@ -27,7 +27,7 @@ it("waits for a result through an outage, asking only for the time that is left"
   ]);
 });
 
-it("names the cause of an outage that outlasts the timeout", async () => {
+it("the HTTP client reports the cause of an outage that outlasts the result timeout", async () => {
   fetched.mockRejectedValue(refused);
   const result = connect()
     .result("order", "o-1", { timeoutMs: 1_000 })
@@ -40,12 +40,15 @@ it("names the cause of an outage that outlasts the timeout", async () => {
   expect(fetched).toHaveBeenCalledTimes(3);
 });
 
-it.each([401, 500])("does not retry status %i", async (status) => {
-  fetched.mockResolvedValue(new Response("", { status }));
-  await expect(connect().result("order", "o-1")).rejects.toMatchObject({ status });
-});
+it.each([401, 500])(
+  "the HTTP client does not retry a result request after status %i",
+  async (status) => {
+    fetched.mockResolvedValue(new Response("", { status }));
+    await expect(connect().result("order", "o-1")).rejects.toMatchObject({ status });
+  },
+);
 
-it("stops retrying at once on abort and on close", async () => {
+it("the HTTP client stops retrying immediately when aborted or closed", async () => {
   fetched.mockRejectedValue(refused);
   const client = connect();
   const controller = new AbortController();

@@ -15,13 +15,16 @@ import {
   requireTimeout,
 } from "./requests.ts";
 
-/** The longest wait of one HTTP request for a result: below the idle timeouts of common proxies. */
+/** The longest time that one HTTP request waits for a result. It is below the idle timeouts of common proxies. */
 export const HTTP_WAIT_MAX_MS = 25_000;
 /** The console's response timeout, in addition to any requested wait. */
 const RESPONSE_TIMEOUT_MS = 30_000;
 /** The delay before `result` retries during an outage. */
 const RETRY_MS = 500;
-/** No response, or that of a proxy or console whose upstream is down. */
+/**
+ * The statuses that count as an outage: no response (`undefined`), or a proxy or console reporting that its upstream is
+ * down.
+ */
 const OUTAGE_STATUSES = [undefined, 502, 503, 504];
 
 /** The console's URL, and an API token with the scopes that the operations need. */
@@ -39,7 +42,8 @@ interface Call {
 }
 
 /**
- * A client that calls the console's HTTP API, and needs only `fetch`. What it reads is masked, unless the token has the scope `unmasked`.
+ * A client that calls the console's HTTP API, and needs only `fetch`. Returned data is masked, unless the token has the
+ * scope `unmasked`.
  *
  * @throws {InvalidConfigError} unless both `url` and `token` are set
  */
@@ -48,7 +52,10 @@ export function createHttpClient(options: HttpClientOptions): Client {
   const inFlight = new Set<() => void>();
   let isClosed = false;
 
-  /** Without `AbortSignal.any` and `AbortSignal.timeout`, which some edge runtimes lack. */
+  /**
+   * Send one request. Aborting is wired up by hand, because some edge runtimes lack `AbortSignal.any` and
+   * `AbortSignal.timeout`.
+   */
   const exchange = async (path: string, { body, signal }: Call) => {
     const controller = new AbortController();
     const abort = () => controller.abort();
@@ -62,13 +69,13 @@ export function createHttpClient(options: HttpClientOptions): Client {
         headers: { authorization: `Bearer ${token}`, "content-type": "application/json" },
         body: body === undefined ? null : stringifyDoubles(body),
         signal: controller.signal,
-        redirect: "manual", // Cloudflare Workers refuse "error"
+        redirect: "manual", // not "error", which Cloudflare Workers reject
       });
       return { response, text: await response.text() };
     } catch (cause) {
       if (signal?.aborted) throw signal.reason;
       const whyAborted = isClosed ? "the client was closed" : "the request timed out";
-      // The error for an invalid header quotes its value.
+      // Mask the token, because the error that `fetch` throws for an invalid header quotes the header's value.
       const why = controller.signal.aborted
         ? whyAborted
         : reasonOf(cause).replaceAll(`Bearer ${token}`.trim(), "***");
@@ -95,7 +102,10 @@ export function createHttpClient(options: HttpClientOptions): Client {
   const waitOnce = (machine: MachineRef, subject: string, waitMs: number, signal?: AbortSignal) =>
     request({ machine, subject, path: `/result?timeoutMs=${Math.ceil(waitMs)}`, signal });
 
-  /** Ends early on abort or close, which the next request then reports. */
+  /**
+   * Sleep between retries. An abort or `close` ends the sleep early, and the next request then throws the matching
+   * error.
+   */
   const pause = (delayMs: number, signal?: AbortSignal) =>
     new Promise<void>((resolve) => {
       const end = () => {
@@ -193,7 +203,10 @@ function originOf(url: string): string | undefined {
   }
 }
 
-/** URLs resolve `.` and `..` however they are encoded, so such a subject would name another instance. */
+/**
+ * Encode a subject as a URL path segment. `.` and `..` are rejected: URLs resolve them however they are encoded, so the
+ * request would address another instance.
+ */
 function pathSegment(subject: string): string {
   if (subject !== "." && subject !== "..") return encodeURIComponent(subject);
   throw new InvalidConfigError(
@@ -220,7 +233,7 @@ function errorOf(
   );
 }
 
-/** Node's `fetch` says only "fetch failed", and has the reason in `cause`. */
+/** The reason why a request failed. Node's `fetch` reports only "fetch failed", and puts the real reason in `cause`. */
 function reasonOf(error: unknown): string {
   const { message, code } = Object(Object(error).cause ?? error) as Error & { code?: string };
   return String(message || code || error);

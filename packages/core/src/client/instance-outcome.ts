@@ -34,7 +34,8 @@ export function failureOf(key: InstanceKey, reading: InstanceReading): NoResultE
     return new NoResultError(message, { reason: "cancelled", ...facts });
   }
   if (instance?.status === "done") {
-    // The name of a final state says nothing about an XState machine, which has its output for that.
+    // Ignore the `compensated` phase for an XState machine: the phase comes from the final state's name, whereas such a
+    // machine reports its outcome in its output.
     const isUndone =
       instance.phase === "compensated" && asTreeSnapshot(instance.snapshot) === undefined;
     if (instance.phase !== "failed" && !isUndone) return undefined;
@@ -76,7 +77,10 @@ export function timeoutOf(
   });
 }
 
-/** Lists each reason once. A `forEach` is described by its progress instead of by its running items. */
+/**
+ * Describe the pending service calls, without duplicates. A `forEach` is described by its progress instead of by its
+ * running items.
+ */
 function callTexts(calls: readonly PendingCall[]): readonly string[] {
   const lists = calls.map(({ src }) => serviceOfGroup(src));
   const texts = calls.flatMap(({ src, error, waitsForLimit, items }) => {
@@ -104,7 +108,10 @@ function sagaFailureOf({ snapshot }: Instance): JsonObject | null {
   return (snapshot as { readonly context: { readonly error: JsonObject | null } }).context.error;
 }
 
-/** Whether the dead letter reports on the failed step itself, as it does once a late reply has confirmed its compensation. */
+/**
+ * Whether the dead letter's message is about the saga's failed step. That is the case once a late reply has confirmed
+ * the step's compensation.
+ */
 function hasNews(instance: Instance, letter: LetterSummary | undefined): boolean {
   const error = sagaFailureOf(instance);
   return error !== null && letter?.message.startsWith(`step '${error.step}' `) === true;
@@ -117,7 +124,10 @@ function sagaErrorOf(instance: Instance): string {
   return `: ${what} '${error.step}' failed: ${error.message}`;
 }
 
-/** A saga that has compensated may have left a step whose outcome is unknown. */
+/**
+ * The message suffix that names an open dead letter, if there is one. Even a saga that has compensated may have a dead
+ * letter for a step whose outcome is unknown.
+ */
 function openOutcomeOf(letter: LetterSummary | undefined): string {
   return letter === undefined ? "" : `; ${letterText(letter)}`;
 }

@@ -7,12 +7,18 @@ import {
   type Settling,
 } from "./client-store.ts";
 
-/** Notifications can be lost, and do not pass a pooler in transaction mode. */
+/**
+ * The fallback polling interval. Polling is needed because notifications can be lost, and do not pass through a
+ * connection pooler in transaction mode.
+ */
 const POLL_MS = 1_000;
 /** The longest delay of a Node timer. */
 const TIMER_MAX_MS = 2 ** 31 - 1;
 
-/** Reports changed instances as `<machine>/<subject>`, or undefined if any may have changed. */
+/**
+ * Subscribe to instance changes. `onChange` receives the changed instances as `<machine>/<subject>`, or undefined if
+ * any instance may have changed.
+ */
 export type Subscribe = (
   onChange: (names?: readonly string[]) => void,
 ) => Promise<{ close(): Promise<void> }>;
@@ -25,8 +31,8 @@ interface Waiter {
 }
 
 /**
- * Waits using notifications. All waiting callers share one subscription and one read at a time. A read that fails
- * because the database is unavailable is retried until the caller's timeout.
+ * A {@link Settling} that is woken by notifications. All waiting callers share one subscription and one read at a time.
+ * A read that fails because the database is unavailable is retried until the caller's timeout.
  */
 export function notifiedSettling(store: Pick<ClientStore, "read">, subscribe: Subscribe): Settling {
   const waiters = new Map<string, Set<Waiter>>();

@@ -21,13 +21,13 @@ export function idOfMachine(machine: MachineRef): string {
   );
 }
 
-/** @throws {InvalidConfigError} unless it is a string that is not blank */
+/** @throws {InvalidConfigError} unless `subject` is a non-blank string */
 export function requireSubject(subject: unknown): void {
   if (typeof subject === "string" && subject.trim() !== "") return;
   throw new InvalidConfigError("subject", "must be a string that is not blank");
 }
 
-/** @throws {InvalidConfigError} if it is negative or not a number */
+/** @throws {InvalidConfigError} if `timeoutMs` is negative or not a number */
 export function requireTimeout(timeoutMs: number): void {
   if (typeof timeoutMs === "number" && timeoutMs >= 0) return;
   throw new InvalidConfigError("timeoutMs", `must be at least 0, got ${timeoutMs}`);

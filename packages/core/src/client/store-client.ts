@@ -20,7 +20,7 @@ import {
 
 /** The `source` of events that clients send, which scopes their idempotency ids. */
 const CLIENT_SOURCE = "sagascope/client";
-/** The longest CloudEvents attribute that is indexed. */
+/** The maximum length of a default correlation id, which is the limit for an indexed CloudEvents attribute. */
 const CORRELATION_MAX = 512;
 
 interface ClientEvent {
@@ -53,7 +53,7 @@ export function createStoreClient(
     );
   };
 
-  // An event that is sent without awaiting the start must not overtake it.
+  // Orders each instance's requests, so that an event cannot overtake a start that the caller did not await.
   const inTurn = createTurns();
 
   const send = async (

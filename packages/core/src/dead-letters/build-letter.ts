@@ -5,7 +5,7 @@ import { parseTagged } from "../kernel/json-text.ts";
 import type { LetterCapture, Redacted } from "./capture.ts";
 import type { DeadLetterReason, DeadLetterSource, ErrorRecord, NewDeadLetter } from "./letter.ts";
 
-/** Only the newest errors are kept; older ones usually repeat them. */
+/** The maximum number of errors in a dead letter. The newest are kept, since older ones usually repeat them. */
 export const LETTER_ERRORS_MAX = 20;
 
 /** The facts about work that is being dead-lettered. */

@@ -28,7 +28,10 @@ export interface LetterCapture {
   omitsSnapshot?(machineId: string | undefined): boolean;
   /** The group that a dead letter belongs to. */
   cause(facts: CauseFacts): Cause;
-  /** Returns undefined if there is no seal key. The masked values are then lost, and cannot be replayed. */
+  /**
+   * Encrypt a dead letter's original for replay. Returns undefined if there is no seal key; the masked values are then
+   * lost, and cannot be replayed.
+   */
   seal(original: Uint8Array, letterId: string): { sealed: Uint8Array; keyId: string } | undefined;
 }
 
@@ -71,7 +74,10 @@ export function toErrorRecord(
   };
 }
 
-/** PostgreSQL refuses NUL in text, and half a surrogate pair in JSON, which truncation can leave. */
+/**
+ * Truncate text and make it safe for PostgreSQL, which rejects NUL in text and a lone surrogate in JSON. Truncation
+ * itself can leave a lone surrogate.
+ */
 function storable(text: string, charactersMax?: number): string {
   return text
     .replaceAll("\0", "\\u0000")
@@ -85,7 +91,10 @@ function rootOf(error: unknown): unknown {
   return isWrapper && error.cause !== undefined ? rootOf(error.cause) : error;
 }
 
-/** The `cause` chain, outermost first. An `AggregateError` continues with its first error. Messages that a wrapper repeats are left out. */
+/**
+ * The `cause` chain, outermost first. For an `AggregateError`, the chain continues with its first error. A cause is
+ * left out if an outer error's message already contains its message.
+ */
 function causesOf(error: unknown, outermost: Thrown): readonly Thrown[] {
   const chain = [outermost];
   let current = error;
@@ -121,7 +130,7 @@ function userFramesOf(stack: string | undefined): string | undefined {
   return frames.length === 0 ? undefined : frames.join("\n");
 }
 
-/** This package's source directory. Its frames are irrelevant to user code. */
+/** This package's source directory. Stack frames from it are dropped, because they do not help to debug user code. */
 const OWN_CODE = new URL("../", import.meta.url).pathname;
 
 function isForeignFrame(line: string): boolean {

@@ -13,7 +13,7 @@ function purityOf(groups: ReadonlyMap<string, ReadonlyMap<number, number>>): num
 }
 
 describe("grouping by cause", () => {
-  it("sorts thousands of dead letters with 50 causes in eight languages into 50 to 60 groups, at least 98% pure", () => {
+  it("sorts thousands of dead letters with 50 causes, from eight programming languages, into 50 to 60 groups that are at least 98% pure", () => {
     const random = seededRandom(42);
     const noise = textNoise(random);
     const groups = new Map<string, Map<number, number>>();
@@ -51,7 +51,7 @@ describe("a project's custom cause rule", () => {
     expect(causeOf(letter, rule).title).toBe("The mailbox is gone");
   });
 
-  it("falls back to the error text if it returns nothing or throws", () => {
+  it("is ignored in favour of the error text if it returns nothing or throws", () => {
     const threw = () => {
       throw new Error("a rule of mine");
     };

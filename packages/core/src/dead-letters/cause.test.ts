@@ -31,7 +31,7 @@ describe("causeOf", () => {
     error: { name: "TemplateNotFound", message: 'no template "a"' },
   };
 
-  it("is the same for dead letters that differ only in values, and differs between consumers", () => {
+  it("gives the same fingerprint to dead letters that differ only in values, but a different one to another consumer's", () => {
     const other = { ...letter, error: { name: "TemplateNotFound", message: 'no template "b"' } };
     expect(causeOf(other).fingerprint).toBe(causeOf(letter).fingerprint);
     expect(causeOf({ ...letter, consumer: "sms" }).fingerprint).not.toBe(
@@ -102,7 +102,7 @@ describe("causeOf", () => {
       "rental 'r' ended in 'compensationFailed': the compensation of step 'deposit' failed: 503",
     ],
   ])(
-    "keeps the group of %j after its rewording, also under a project's rule",
+    "keeps the error %j in the same group after the engine reworded it, also under a project's custom rule",
     (former, current) => {
       expect(of(current)).toBe(of(former));
       const now = { ...letter, error: { name: "Error", message: current } };
@@ -115,12 +115,12 @@ describe("causeOf", () => {
     },
   );
 
-  it("separates status codes, but not durations", () => {
+  it("groups errors separately by status code, but not by duration", () => {
     expect(of("card answered 503 after 120 ms")).toBe(of("card answered 503 after 450 ms"));
     expect(of("card answered 503 after 120 ms")).not.toBe(of("card answered 429 after 120 ms"));
   });
 
-  it("separates event types, unless a relay fails all of them with the same error", () => {
+  it("groups errors separately by event type, unless a relay fails all types with the same error", () => {
     expect(of("no route", { eventType: "a.b" })).not.toBe(of("no route", { eventType: "a.c" }));
     const relay = (eventType: string, message: string) =>
       of(message, { source: "relay", eventType });
@@ -128,11 +128,11 @@ describe("causeOf", () => {
     expect(relay("a.b", "no schema 'a.b'")).not.toBe(relay("a.c", "no schema 'a.c'"));
   });
 
-  it("starts with the fingerprint that earlier releases stored, under which notes are kept", () => {
+  it("starts the fingerprint with the one that earlier releases stored, so that existing notes still apply", () => {
     expect(of("card answered 503")).toMatch(/^d875c1a48a6ac63d4fd219cf29e8b402\.[0-9a-f]{8}$/);
   });
 
-  it("names and separates the errors underneath a generic one", () => {
+  it("uses the underlying error for the title and group of a generic error such as 'fetch failed'", () => {
     const fetching = (message: string) =>
       causeOf({
         ...letter,

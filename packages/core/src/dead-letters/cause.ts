@@ -12,8 +12,9 @@ const VARIANT_DIGITS = 8;
 /** What every error of one cause has in common. */
 export interface Cause {
   /**
-   * `<family>` or `<family>.<variant>`. The family hashes the masked message; the variant hashes the status codes, event type and
-   * underlying error. Stored dead letters may have only a family, whose notes and assignee apply to all its variants.
+   * The group's id: `<family>` or `<family>.<variant>`. The family is a hash of the masked message; the variant is a
+   * hash of the status codes, event type and underlying error. Stored dead letters may have only a family. A family's
+   * notes and assignee apply to all its variants.
    */
   readonly fingerprint: string;
   /** This dead letter's own error, on one line: `TemplateNotFound: no template "welcome"`. */
@@ -48,7 +49,8 @@ export function causeOf(
   const family = fingerprintOf([letter.consumer, letter.reason, pattern]);
   if (error === undefined) return { fingerprint: family, title: truncateTitle(pattern) };
   const root = error.causes?.at(-1);
-  // A destination that is down fails every event type in the same way, which counts as one cause.
+  // For relays and feeds, leave the event type out of the variant unless the error mentions it: a destination that is
+  // down fails every event type in the same way, which is one cause.
   const isOutbound = letter.source === "relay" || letter.source === "feed";
   const variant = [
     ...(isOutbound && !error.message.includes(letter.eventType) ? [] : [letter.eventType]),

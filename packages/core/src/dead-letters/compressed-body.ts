@@ -1,9 +1,15 @@
 import { gunzipSync } from "node:zlib";
 
-/** A few kilobytes of gzip can expand to gigabytes. A body that is larger than this stays opaque. */
+/**
+ * The maximum size of a decompressed body, since a few kilobytes of gzip can expand to gigabytes. A body that would be
+ * larger is left compressed.
+ */
 export const EXPANDED_BYTES_MAX = 4 * 1_024 * 1_024;
 
-/** Detected by magic bytes, because frameworks declare the encoding in different headers, or not at all. */
+/**
+ * Whether a body is gzip. Checks the magic bytes, because frameworks declare the encoding in different headers, or not
+ * at all.
+ */
 export function isGzip(body: Uint8Array): boolean {
   return body[0] === 0x1f && body[1] === 0x8b;
 }

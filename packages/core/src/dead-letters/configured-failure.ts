@@ -4,13 +4,22 @@ import type { RawMessage } from "../envelope/messages/raw-message.ts";
 import type { DeadLetterSourceDefinition } from "../projects/dead-letter-source.ts";
 import { expandedBody } from "./compressed-body.ts";
 
-/** `TypeError: …`, `java.lang.IllegalStateException: …` or `Net::ReadTimeout: …`, but not `Order: …`. */
+/**
+ * Matches a line that starts with an error name: `TypeError: …`, `java.lang.IllegalStateException: …` or
+ * `Net::ReadTimeout: …`, but not `Order: …`.
+ */
 const NAMED_ERROR = /^([\w.$:]{0,200}(?:Error|Exception|Fault|Failure|Timeout)): (.*)$/;
 
-/** A message's parsed body, and its fields as a source's `…From` settings name them. */
+/**
+ * A message's parsed body, and a reader for the fields that a dead-letter source's `…From` settings (such as
+ * `errorFrom`) point to.
+ */
 export interface MessageFields {
   readonly json: unknown;
-  /** Undefined if the field is absent, or if its function throws: the message is still worth keeping. */
+  /**
+   * Read a field. Returns undefined if the field is absent or its extractor function throws, so that the message is
+   * still imported.
+   */
   read(field: MessageField | undefined): string | undefined;
 }
 
@@ -40,12 +49,16 @@ export function configuredFailure(
     ...failed,
     origin: read(source.destinationFrom) ?? failed.origin,
     error: error === undefined ? failed.error : parseError(error),
-    // The marker distinguishes the next failure of a replayed message from a redelivery of this one.
+    // Append the replay marker to the id, so that a replayed message's next failure is not mistaken for a redelivery of
+    // this failure.
     id: failed.id ?? (id && `${id} ${failed.message.headers[MARKER_HEADER] ?? ""}`),
   };
 }
 
-/** Parse one line or a stack trace. A Python trace names the error in its last line, all others in their first. */
+/**
+ * Parse an error given as one line or as a stack trace. A Python traceback names the error in its last line; other
+ * stack traces name it in their first.
+ */
 function parseError(text: string): Failure["error"] {
   const lines = text.trim().split(/\r?\n/);
   const line = (text.startsWith("Traceback (") ? lines.at(-1) : lines[0]) ?? "";

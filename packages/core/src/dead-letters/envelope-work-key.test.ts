@@ -2,7 +2,7 @@ import { describe, expect, it } from "vitest";
 import { envelopeWorkKey } from "./envelope-work-key.ts";
 
 describe("the work key of a dead-lettered envelope", () => {
-  it("combines its id and source, because another source may use the same id", () => {
+  it("combines the envelope's id and source, because another source may use the same id", () => {
     const one = envelopeWorkKey({ id: "1", source: "/orders" });
     expect(envelopeWorkKey({ id: "1", source: "/orders" })).toBe(one);
     expect(envelopeWorkKey({ id: "1", source: "/payments" })).not.toBe(one);
@@ -10,7 +10,8 @@ describe("the work key of a dead-lettered envelope", () => {
   });
 
   it("matches the key that the SQL migration computed for existing dead letters", () => {
-    // SELECT 'envelope:' || 'e-1' || '@' || left(encode(sha256(convert_to('/größe', 'UTF8')), 'hex'), 16)
+    // The expected value comes from: SELECT 'envelope:' || 'e-1' || '@' || left(encode(sha256(convert_to('/größe',
+    // 'UTF8')), 'hex'), 16)
     expect(envelopeWorkKey({ id: "e-1", source: "/größe" })).toBe("envelope:e-1@59e7eb6a9caec45d");
   });
 

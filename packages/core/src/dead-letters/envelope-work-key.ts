@@ -14,8 +14,9 @@ export function envelopeWorkKey({ id, source }: Pick<Envelope, "id" | "source">)
 }
 
 /**
- * Clients may reuse one id for several instances. The first dead letter gets the envelope's work key. A dead letter for
- * any other subject gets this key, so that its event is not merged into the first and lost.
+ * A work key that also includes the subject, because clients may reuse one event id for several instances. The first
+ * dead letter gets the envelope's plain work key. A dead letter for any other subject gets this key, so that its event
+ * is not merged into the first and lost.
  */
 export function subjectWorkKey(workKey: string, subject: string): string {
   const digest = createHash("sha256").update(subject).digest("hex");

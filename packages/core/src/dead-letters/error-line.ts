@@ -1,12 +1,12 @@
-/** The last unindented line of a Python traceback: `KeyError: 'tx'`. */
+/** The first line of a Python traceback. The error itself is on the last unindented line: `KeyError: 'tx'`. */
 const PYTHON_TRACEBACK = "Traceback (most recent call last)";
-/** A Java or Node error chain, innermost last. */
+/** Matches each cause in a Java or Node error chain; the last match is the innermost error. */
 const CAUSED_BY = /^\s*(?:\[cause\]|Caused by):\s*(.+)$/gm;
-/** A .NET error chain, innermost last. */
+/** Matches each inner exception in a .NET error chain; the last match is the innermost error. */
 const INNER_EXCEPTION = /--->\s*([^\n]+)/g;
-/** A Rust panic has the location on one line and the message on the next. */
+/** Matches a Rust panic, which has the location on one line and the message on the next. */
 const RUST_PANIC = /^thread '[^'\n]*' (?:\(\d+\) )?panicked at [^\n]*:\d+:\d+:\n([^\n]+)/;
-/** Ruby puts the source location before the message, and PHP after it. */
+/** These patterns strip source locations: Ruby puts the location before the message, and PHP after it. */
 const RUBY_LOCATION = /^\s*\S+\.rb:\d+:in\s+[`'][^'\n]*':\s*/;
 const PHP_LOCATION = /\s+in\s+\S+\.php(?::\d+|\son line \d+).*$/;
 

@@ -48,7 +48,10 @@ const REWORDED: readonly (readonly [current: RegExp, former: string])[] = [
   [/dead letter (\S+) is open for ('[^']*')/, "$2 is dead letter $1"],
 ];
 
-/** A message as earlier releases worded it. Causes are computed from this, so that rewording an error does not split its group. */
+/**
+ * Translate an error message to the wording of earlier releases. Causes are computed from the result, so that rewording
+ * an error does not split its group.
+ */
 export function formerWording(message: string): string {
   const reworded = REWORDED.find(([current]) => current.test(message));
   return reworded ? message.replace(...reworded) : message;

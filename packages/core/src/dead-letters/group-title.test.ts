@@ -9,11 +9,11 @@ it.each([
   ],
   [["id 0a1b-22c3-9f is gone", "id 77aa-01c4-e0 is gone"], "id … is gone"],
   [['no template "welcome back"', 'no template "bye"'], 'no template "…"'],
-] as const)("titles the cause of %j as %s", (titles, expected) => {
+] as const)("sharedTitle merges the titles %j into %s", (titles, expected) => {
   expect(sharedTitle(titles)).toBe(expected);
 });
 
-it("extends a title only with what distinguishes it from another cause with the same title", () => {
+it("distinctTitle appends only the fields that distinguish causes with the same title", () => {
   const causes = [
     { title: "down", consumer: "payment", eventType: "capture" },
     { title: "down", consumer: "payment", eventType: "refund" },

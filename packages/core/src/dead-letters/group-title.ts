@@ -1,7 +1,10 @@
 const PARTS = /[\p{L}\p{N}]+|[^\p{L}\p{N}]/gu;
 const VARIES = "…";
 
-/** What the titles of one cause's dead letters have in common: `no stock for order-…`. Pass them already masked. */
+/**
+ * The text that the titles of one cause's dead letters have in common: `no stock for order-…`. The caller must mask the
+ * titles first.
+ */
 export function sharedTitle(titles: readonly [string, ...string[]]): string {
   const [first, ...others] = titles;
   return others.reduce(commonText, first);

@@ -38,7 +38,7 @@ function imported(
   );
 }
 
-it("a marker links to its dead letter only with the body and destination that it was created for", () => {
+it("a replay marker links a message to its dead letter only if the body and destination are unchanged", () => {
   const first = imported("a");
   const marked = { [MARKER_HEADER]: markerOf({ ...first, occurrences: 1 }) };
   expect(imported("a", marked).workKey).toBe(first.workKey);
@@ -47,7 +47,7 @@ it("a marker links to its dead letter only with the body and destination that it
   expect(new Set([first, ...others].map(({ workKey }) => workKey)).size).toBe(4);
 });
 
-it("masks secrets from the body, a header or an edit when an exception or the broker quotes them", async () => {
+it("secrets from the body, a header or an edit are masked when an exception or the broker quotes them", async () => {
   const text = "rejected Zq-body and Zq-header";
   const letter = imported(
     '{"password":"Zq-body"}',
@@ -82,7 +82,7 @@ it("masks secrets from the body, a header or an edit when an exception or the br
   expect(JSON.stringify([letter, report, commit])).not.toContain("Zq-");
 });
 
-it("masks a secret of the body where an exception quotes it", () => {
+it("a secret from the message body is masked where an exception quotes it", () => {
   const text = "cannot log in with hunter22";
   const letter = imported(
     '{"password":"hunter22"}',
@@ -103,23 +103,26 @@ it.each([
   ["deep nesting", "[".repeat(20_000) + "]".repeat(20_000)],
   ["no body", ""],
   ["bytes", Buffer.from([0xff, 0])],
-])("seals a message with %s, and shows only what PostgreSQL can store", (_, body) => {
-  const error = { name: "E\0", message: "\ud800" };
-  const { sealed = Buffer.alloc(0), ...shown } = imported(
-    body,
-    { "a\0": "\0" },
-    { error },
-    { subjectFrom: "/id" },
-  );
-  JSON.stringify(shown, (key, value) => {
-    expect(`${key}${typeof value === "string" ? value : ""}`).not.toMatch(/\0|\p{Cs}/u);
-    return value;
-  });
-  expect(Buffer.byteLength(shown.subject)).toBeLessThan(2_048);
-  expect(unpackMessage(unseal(keys, sealed, shown.id)).message.body).toEqual(Buffer.from(body));
-});
+])(
+  "importedLetter seals a message with %s intact, and displays only text that PostgreSQL can store",
+  (_, body) => {
+    const error = { name: "E\0", message: "\ud800" };
+    const { sealed = Buffer.alloc(0), ...shown } = imported(
+      body,
+      { "a\0": "\0" },
+      { error },
+      { subjectFrom: "/id" },
+    );
+    JSON.stringify(shown, (key, value) => {
+      expect(`${key}${typeof value === "string" ? value : ""}`).not.toMatch(/\0|\p{Cs}/u);
+      return value;
+    });
+    expect(Buffer.byteLength(shown.subject)).toBeLessThan(2_048);
+    expect(unpackMessage(unseal(keys, sealed, shown.id)).message.body).toEqual(Buffer.from(body));
+  },
+);
 
-it("reads the subject and correlation id from the configured fields, or from a CloudEvent", () => {
+it("importedLetter reads the subject and correlation id from the configured fields, or from a CloudEvent", () => {
   const settings = {
     subjectFrom: "/id",
     correlationIdFrom: { header: "X-Trace" },
@@ -137,7 +140,7 @@ it("reads the subject and correlation id from the configured fields, or from a C
   });
 });
 
-it("a marker links to its dead letter only with the edited body and configured destination that were sent", () => {
+it("an edited replay's marker links a message to its dead letter only with the body and destination that were sent", () => {
   const first = imported("a", {}, { origin: undefined });
   const sent = { body: Buffer.from("b"), destination: "billing" };
   const marked = { [MARKER_HEADER]: markerOf({ ...first, occurrences: 1 }, sent) };
@@ -146,14 +149,14 @@ it("a marker links to its dead letter only with the edited body and configured d
   expect(imported("b", marked, { origin: "mail" }).workKey).not.toBe(first.workKey);
 });
 
-it("an unchanged replay has the marker that workers of 0.2.0 recognise", () => {
+it("an unedited replay uses the marker format that 0.2.0 workers recognise", () => {
   const letter = { ...imported("a"), occurrences: 3 };
   expect(markerOf(letter, { body: Buffer.from("a"), destination: "billing" })).toMatch(
     /^([0-9a-f]{24}\.){3}3$/,
   );
 });
 
-it("shows and masks JSON in gzip, finds its subject, and seals the compressed bytes", () => {
+it("importedLetter displays and masks gzipped JSON, finds its subject, and seals the compressed bytes", () => {
   const body = gzipSync('{"id":42,"password":"hunter22"}');
   const error = { name: "Error", message: "cannot log in with hunter22" };
   const { sealed = Buffer.alloc(0), ...shown } = imported(
@@ -174,7 +177,7 @@ it.each([
   ["is too large to show", gzipSync(`{"id":42${" ".repeat(300_000)}}`), "42"],
   ["expands beyond the cap", gzipSync(`{"id":42${" ".repeat(EXPANDED_BYTES_MAX)}}`), ""],
   ["is cut off", gzipSync('{"id":42}').subarray(0, 14), ""],
-])("imports a gzip body that %s, fully masked", (_, body, subject) => {
+])("importedLetter fully masks a gzip body that %s", (_, body, subject) => {
   expect(imported(body, {}, {}, { subjectFrom: "/id" })).toMatchObject({
     subject,
     envelope: { body: "***" },
@@ -192,12 +195,12 @@ it.each([
     "Traceback (most recent call last):\n  File \"a.py\", line 1\nKeyError: 'sku'\n",
     { name: "KeyError", message: "'sku'" },
   ],
-])("reads the error %j from the errorFrom field", (text, error) => {
+])("importedLetter reads the error %j from the errorFrom field", (text, error) => {
   const letter = imported("{}", { "x-why": text }, {}, { errorFrom: { header: "x-why" } });
   expect(letter.errors).toMatchObject([error]);
 });
 
-it("keeps the broker's error and origin where the settings find none", () => {
+it("importedLetter keeps the broker's error and origin when errorFrom and destinationFrom find nothing", () => {
   const settings = { errorFrom: "/why", destinationFrom: "/from" };
   expect(imported("{}", {}, {}, settings).errors).toMatchObject([
     { message: "failed", source: "billing" },
@@ -207,7 +210,7 @@ it("keeps the broker's error and origin where the settings find none", () => {
   });
 });
 
-it("recognises a redelivery by idFrom, but not the next failure or another message", () => {
+it("importedLetter uses idFrom to recognise a redelivery, and distinguishes it from a new failure or another message", () => {
   const read = (headers: Record<string, string>) =>
     imported("a", headers, {}, { idFrom: { header: "task" } });
   const first = read({ task: "1" });

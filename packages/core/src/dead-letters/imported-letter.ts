@@ -14,7 +14,10 @@ import { maskedMessageView, storable } from "./message-view.ts";
 import { digest, importWorkKey, markedWorkKey } from "./replay-marker.ts";
 import { type MessageOrigin, packMessage } from "./stored-message.ts";
 
-/** At up to three bytes per character, this fits in an index entry. */
+/**
+ * The maximum length of a name such as the subject or event type. At up to three bytes per character, a name fits in an
+ * index entry.
+ */
 const NAME_CHARACTERS_MAX = 500;
 const STACK_CHARACTERS_MAX = 4_000;
 const ATTEMPTS_MAX = 1_000_000_000;

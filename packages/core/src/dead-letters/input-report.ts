@@ -9,7 +9,7 @@ export interface InputReport {
   readonly broker: string;
   /** The queue, topic or stream. */
   readonly queue: string;
-  /** `unknown` until the first attempt has ended. */
+  /** The reader's state; `unknown` until its first attempt to read has ended. */
   readonly state: "reading" | "paused" | "failing" | "missing" | "unknown";
   readonly isOptional?: boolean;
   /** Whether `depth` includes messages that are already imported. */
@@ -18,7 +18,7 @@ export interface InputReport {
   readonly readAgoMs?: number;
   /** Time since the reader last had nothing left to import. */
   readonly caughtUpAgoMs?: number;
-  /** How long it has been failing or missing. */
+  /** How long the input has been `failing` or `missing`. */
   readonly failingMs?: number;
   /** The last error, with secrets masked. It is kept after recovery. */
   readonly error?: { readonly message: string; readonly agoMs: number };

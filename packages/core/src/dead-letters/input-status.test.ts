@@ -46,11 +46,11 @@ it.each<[string, WorkerInputs[], object]>([
     [worker({ state: "missing", isOptional: true, failingMs: 9, readAgoMs: 20 })],
     { state: "missing", failingMs: 9 },
   ],
-])("combines %s", (_, workers, expected) => {
+])("inputStatusesOf derives the status from %s", (_, workers, expected) => {
   expect(statusOf(...workers)).toMatchObject(expected);
 });
 
-it("lists a stopped project's intakes, and drops one that the live workers no longer have", () => {
+it("inputStatusesOf lists a stopped project's intakes, but omits an intake that the live workers no longer have", () => {
   const stopped = worker({ kind: "intake" }, false);
   expect(inputStatusesOf([], [stopped])).toMatchObject([{ kind: "intake", state: "no-worker" }]);
   expect(inputStatusesOf([], [worker(null), stopped])).toEqual([]);

@@ -1,26 +1,29 @@
 import type { InputReport } from "./input-report.ts";
 
-/** A dead-letter source or an intake, across all workers. */
+/** The status of an input (a dead-letter source or an intake), combined across all workers. */
 export interface InputStatus extends Pick<InputReport, "kind" | "name" | "isOptional"> {
   readonly project: string;
-  /** Null until a worker has reported it. */
+  /** The kind of broker; null until a worker has reported on the input. */
   readonly broker: string | null;
   readonly queue: string | null;
-  /** `reading` if any live worker reads it. `unknown` while its workers are starting, or are too old to report. */
+  /**
+   * `reading` if any live worker reads the input. `unknown` while its workers are starting, or run a version too old to
+   * report.
+   */
   readonly state: InputReport["state"] | "no-worker";
   readonly lastSuccessAt: Date | null;
-  /** Kept after recovery. */
+  /** The last read error. It is kept after the input recovers. */
   readonly lastError: { readonly message: string; readonly at: Date } | null;
   /**
-   * How long no worker has been able to read it. Null unless it is `failing` or `missing`; also null for an optional
-   * queue that has never existed.
+   * How long no worker has been able to read the input. Null unless the state is `failing` or `missing`; also null for
+   * an optional queue that has never existed.
    */
   readonly failingMs: number | null;
   /** Messages in the queue; null if currently unknown. */
   readonly depth: number | null;
-  /** The depth, if it counts only messages that are still to be imported. */
+  /** The number of messages still to be imported. Null if `depth` is unknown or also counts imported messages. */
   readonly backlog: number | null;
-  /** The numbers of live workers that can and cannot read it. */
+  /** The numbers of live workers that can and cannot read the input. */
   readonly workers: { readonly reading: number; readonly failing: number };
 }
 
@@ -28,14 +31,14 @@ export interface InputStatus extends Pick<InputReport, "kind" | "name" | "isOpti
 export interface WorkerInputs {
   readonly project: string;
   readonly isAlive: boolean;
-  /** Null if it has not reported. */
+  /** The worker's report on each input; null if the worker has not reported. */
   readonly inputs: readonly InputReport[] | null;
   readonly at: Date;
   /** The database's time. */
   readonly now: Date;
 }
 
-/** A source of a project's current revision. */
+/** A dead-letter source that a project's current revision declares. */
 export interface DeclaredSource {
   readonly project: string;
   readonly name: string;
@@ -46,8 +49,8 @@ type Identity = Pick<InputStatus, "project" | "kind" | "name">;
 type Seen = InputReport & Omit<WorkerInputs, "inputs">;
 
 /**
- * The first state that any worker reports wins: one reading worker is enough, and a worker that should be reading
- * outranks a paused one.
+ * When workers report different states, the earliest in this list wins: one reading worker is enough, and a worker that
+ * should be reading outranks a paused one.
  */
 const PRECEDENCE = ["reading", "missing", "failing", "unknown", "paused"] as const;
 

@@ -41,7 +41,7 @@ describe("letterTopic", () => {
 });
 
 describe("letterEnvelope", () => {
-  it("describes the dead letter, redacted, with its subject and causation id", () => {
+  it("builds a redacted announcement with the dead letter's subject, and the failed envelope as causation id", () => {
     const announced = letterEnvelope(letter);
 
     expect(announced).toMatchObject({
@@ -62,7 +62,7 @@ describe("letterEnvelope", () => {
     expect(dataOf({})).not.toHaveProperty("sealKeyId");
   });
 
-  it("uses the machine id as the subject if there is none", () => {
+  it("uses the machine id as the subject if the dead letter has no subject", () => {
     expect(letterEnvelope({ ...letter, subject: "" }).subject).toBe("order");
   });
 

@@ -36,7 +36,7 @@ function partsOf(parts: Readonly<Record<string, JsonValue | undefined>>): JsonOb
   let roomBytes = DEFAULT_MAX_BYTES - FRAME_BYTES;
   const fitting = Object.entries(parts).flatMap(([name, part]): [string, JsonValue][] => {
     if (part === undefined) return [];
-    // The part is nested one level deep in the announcement's data.
+    // Allow one level less than the limit, because the part is nested inside the announcement's data.
     if (jsonDepthExceeds(part, MAX_DATA_DEPTH - 1)) return [[name, unsent("nested too deeply")]];
     const bytes = utf8Bytes(JSON.stringify(part));
     if (bytes > roomBytes) return [[name, unsent("too large")]];

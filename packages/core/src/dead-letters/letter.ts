@@ -46,7 +46,7 @@ export interface ErrorRecord {
   readonly stack?: string;
   /** The `error.cause` chain, outermost first; absent if there is none. */
   readonly causes?: readonly Pick<ErrorRecord, "name" | "message" | "code">[];
-  /** The service call that failed may have taken effect. */
+  /** Set if the failed service call may still have taken effect. */
   readonly outcomeUnknown?: true;
   /** The delay that the service asked for before its next attempt. */
   readonly retryAfterMs?: number;
@@ -83,11 +83,11 @@ export interface NewDeadLetter {
   readonly snapshot?: JsonValue;
   readonly sealed?: Uint8Array;
   readonly sealKeyId?: string;
-  /** Shared by the imported dead letters of one message. A further occurrence does not change it. */
+  /** A key shared by all imported dead letters of the same message. It stays unchanged when an occurrence is added. */
   readonly messageKey?: string;
   /**
-   * Imported messages only. A delivery that the dead letter already lists is ignored, unless it is known to be a first
-   * delivery.
+   * The broker delivery of an imported message, used for deduplication. If the dead letter already lists this id, the
+   * message is ignored, unless it is known to be a first delivery (`isFirst`).
    */
   readonly delivery?: { readonly id: string; readonly isFirst: boolean };
   /** Set for an imported message that can arrive both as a copy and as the original. */

@@ -8,7 +8,7 @@ import { isBytes } from "../kernel/realm.ts";
 import type { LetterCapture, Redacted } from "./capture.ts";
 import { expandedBody } from "./compressed-body.ts";
 
-/** A larger or deeper JSON body is shown only when it is unsealed. */
+/** Size and depth limits for displaying a JSON body. A larger or deeper body is shown only after unsealing. */
 const SHOWN_BYTES_MAX = 256 * 1_024;
 const SHOWN_DEPTH_MAX = 32;
 const MASK = "***";
@@ -55,7 +55,10 @@ export function maskedMessageView(message: RawMessage, capture: LetterCapture): 
   });
 }
 
-/** An exception in a header may quote the secrets of the body or of another header. */
+/**
+ * Redact the headers, and also scrub their text: an exception stored in a header may quote secrets from the body or
+ * from another header.
+ */
 function maskedHeaders(headers: JsonObject, body: unknown, capture: LetterCapture): Redacted {
   const masked = capture.redact(headers, undefined);
   if ((body === undefined && masked.paths.length === 0) || !isJsonObject(masked.value))
@@ -88,7 +91,7 @@ function bytesView(bytes: Uint8Array): JsonValue {
     : text;
 }
 
-/** The values of a repeated name become a list. */
+/** Convert header entries to an object. The values of a repeated name become a list. */
 function tableView(entries: RawHeaders): JsonObject {
   const byName = new Map<string, JsonValue[]>();
   for (const [name, value] of entries) {
@@ -110,7 +113,7 @@ function valueView(value: HeaderValue): JsonValue {
   return Object.fromEntries(Object.entries(value).map(([name, one]) => [name, valueView(one)]));
 }
 
-/** PostgreSQL accepts neither NUL nor half a surrogate pair. Both become U+FFFD; the sealed original keeps them. */
+/** Replace NUL and lone surrogates with U+FFFD, because PostgreSQL rejects both. The sealed original keeps them. */
 export function storable<Value>(value: Value): Value {
   const escapes = /\\(?:\\|u0000|ud[89a-f][0-9a-f]{2})/g;
   return JSON.parse(

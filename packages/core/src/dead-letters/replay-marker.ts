@@ -5,8 +5,8 @@ import { newId } from "../kernel/ids.ts";
 const KEY_PREFIX = "import:";
 const DIGEST = "([0-9a-f]{24})";
 /**
- * A marker holds the dead letter's work key (digests of the first failure, the body and the destination) and the
- * occurrence number. If the replay sent a different body or destination, their digests follow.
+ * Matches a replay marker. A marker holds the dead letter's work key (digests of the first failure, the body and the
+ * destination) and the occurrence number. If the replay sent a different body or destination, their digests follow.
  */
 const MARKER = new RegExp(
   `^${DIGEST}\\.${DIGEST}\\.${DIGEST}\\.\\d+(?:\\.${DIGEST}\\.${DIGEST})?$`,
@@ -27,8 +27,8 @@ export function markerOf(
 }
 
 /**
- * Services copy headers to the messages that they publish, so a marker is honoured only with the body and destination
- * that it was created for.
+ * The work key of an imported message: the key in its replay marker, or else a new one. Services copy headers to the
+ * messages that they publish, so a marker is honoured only with the body and destination that it was created for.
  *
  * @param destination - where a replay of this message would go, ignoring the source's fallback
  */

@@ -10,14 +10,17 @@ it.each<[string, SourceWatch["state"], number, string, string | null]>([
   ["no worker imports it", "no-worker", 119, "Sent", "source 'billing' has no worker"],
   ["the broker is unreachable", "failing", 119, "Sent", "source 'billing' cannot be read"],
   ["the source was removed", undefined, 119, "Sent", "source 'billing' is no longer declared"],
-])("two minutes after a replay, when %s", (_what, state, caughtUp, label, unwatched) => {
-  const facts = {
-    sentAt: at(0),
-    now: at(120),
-    sources: [{ name: "billing", state, caughtUpAt: at(caughtUp) }],
-  };
+])(
+  "sendStatusOf reports the right status two minutes after a replay, when %s",
+  (_what, state, caughtUp, label, unwatched) => {
+    const facts = {
+      sentAt: at(0),
+      now: at(120),
+      sources: [{ name: "billing", state, caughtUpAt: at(caughtUp) }],
+    };
 
-  expect(sendStatusOf({ ...facts, hasFailedAgain: false })).toMatchObject({ label, unwatched });
-  expect(sendStatusOf({ ...facts, hasFailedAgain: false, waitMs: 120_000 }).state).toBe("sent");
-  expect(sendStatusOf({ ...facts, hasFailedAgain: true }).state).toBe("failed-again");
-});
+    expect(sendStatusOf({ ...facts, hasFailedAgain: false })).toMatchObject({ label, unwatched });
+    expect(sendStatusOf({ ...facts, hasFailedAgain: false, waitMs: 120_000 }).state).toBe("sent");
+    expect(sendStatusOf({ ...facts, hasFailedAgain: true }).state).toBe("failed-again");
+  },
+);

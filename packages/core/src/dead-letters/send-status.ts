@@ -2,15 +2,15 @@ import type { InputStatus } from "./input-status.ts";
 
 /** How long to watch for a replayed message to fail again, unless a job overrides it. */
 export const DEFAULT_RETURN_WAIT_MS = 30_000;
-/** A source that has not been drained for this long is behind. */
+/** A dead-letter source counts as behind if it has not been drained for this long. */
 const CAUGHT_UP_VALID_MS = 60_000;
 
 /** The state of a source, which determines whether a repeated failure would be detected. */
 export interface SourceWatch {
   readonly name: string;
-  /** Absent if the project no longer declares it. */
+  /** The source's state; absent if the project no longer declares the source. */
   readonly state?: InputStatus["state"];
-  /** When it last had nothing left to import. */
+  /** When the source last had nothing left to import. */
   readonly caughtUpAt: Date | null;
 }
 
@@ -25,18 +25,21 @@ export interface SendStatus {
   readonly watchedMs: number;
   /** Why a failure would currently go undetected; null if it would be detected. */
   readonly unwatched: string | null;
-  /** Such as `Not seen again in 5 min`. */
+  /** The status as display text, such as `Not seen again in 5 min`. */
   readonly label: string;
   readonly detail: string;
 }
 
-/** A single replay or a job's last one, and the sources in which a failure would appear. */
+/**
+ * The facts about one replay (for a replay job, its last), and the dead-letter sources in which a new failure would
+ * appear.
+ */
 export interface SendFacts {
   readonly sentAt: Date;
   readonly hasFailedAgain: boolean;
   readonly sources: readonly SourceWatch[];
   readonly now: Date;
-  /** 0 or absent for the default. */
+  /** How long to watch for a new failure; 0 or absent for {@link DEFAULT_RETURN_WAIT_MS}. */
   readonly waitMs?: number;
   /** How many of the messages were sent while their destination had no consumer. */
   readonly withoutConsumer?: number;
@@ -52,7 +55,7 @@ const UNWATCHED = {
   unknown: "has not reported yet",
 } as const;
 
-/** The one place that decides between sent, failed again and not seen again. */
+/** Decide whether a replay counts as sent, failed again or not seen again. No other code makes this decision. */
 export function sendStatusOf(facts: SendFacts): SendStatus {
   const { sentAt, sources, now } = facts;
   const untilMs = sources.map(({ caughtUpAt }) => caughtUpAt?.getTime() ?? 0);
@@ -96,7 +99,7 @@ function problemOf({ name, state, caughtUpAt }: SourceWatch, now: Date): string 
   return isBehind ? `source '${name}' is behind` : undefined;
 }
 
-/** Rounded down, so that it never claims more than was watched. */
+/** Format a duration, rounded down so that the label never overstates how long the source was watched. */
 function elapsedText(ms: number): string {
   const units = [
     ["d", 86_400_000],

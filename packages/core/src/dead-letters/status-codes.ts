@@ -1,6 +1,9 @@
 import { errorLineOf } from "./error-line.ts";
 
-/** What may follow a status code. Any other lowercase word makes the number a quantity, as in `returned 500 rows`. */
+/**
+ * A lookahead for the text that may follow a status code. A lowercase word that is not listed here makes the number a
+ * quantity, as in `returned 500 rows`.
+ */
 const END = String.raw`(?![\w%]|[.,:-]\d| (?!(?:from|for|after|on|in|at|to|when|while|and|with)\b)[a-z])`;
 
 /** Contexts in which a number is a status code. Each pattern captures the code and runs in linear time. */

@@ -8,13 +8,16 @@ export interface MessageOrigin {
   readonly broker: string;
   /** The topic or queue. */
   readonly from: string;
-  /** For an imported dead letter, the queue, topic or subject where it failed. */
+  /** For an imported dead letter, the queue, topic or subject where the message failed. */
   readonly failedIn?: string;
 }
 
 type StoredBytes = { readonly utf8: string } | { readonly base64: string };
 
-/** Types that JSON lacks are tagged. Every table is tagged too, so that no header can imitate a tag. */
+/**
+ * A header or property value as JSON. Types that JSON lacks are tagged. Every table (nested map) is tagged too, so that
+ * no header can imitate a tag.
+ */
 type StoredValue =
   | string
   | boolean

@@ -19,6 +19,6 @@ it.each([
   expect(matches(text, subject)).toBe(expected);
 });
 
-it("matches every subject that contains the text as written", () => {
+it("a subject filter matches every subject that contains its text literally", () => {
   fc.assert(fc.property(fc.string(), (text) => matches(text, `a${text}b`)));
 });

@@ -6,10 +6,10 @@ const QUOTES = /^[\s"'`‘’“”„«»#]+|[\s"'`‘’“”„«»]+$/g;
 const WORDS = /\d+|[^ -@[-`{-~]+/g;
 
 /**
- * A regular expression, to be used case-insensitively, for the subjects that contain a text. As in the console's
- * search, a phrase ignores quotes and separators: `Order #42` finds `order-42`. Adjacent numbers are never joined. A
- * single word is matched literally, because scripts use it to select dead letters to replay or purge, and `order-42`
- * must not select those of `order_42`.
+ * Build a regular expression that matches the subjects containing `text`; use it case-insensitively. As in the
+ * console's search, a phrase ignores quotes and separators: `Order #42` finds `order-42`. Adjacent numbers are never
+ * joined. A single word is matched literally, because scripts use it to select dead letters to replay or purge, and
+ * `order-42` must not select the dead letters of `order_42`.
  */
 export function subjectPattern(text: string): string {
   const plain = text.replace(QUOTES, "").replace(/\s+/g, " ");

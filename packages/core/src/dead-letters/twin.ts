@@ -1,11 +1,17 @@
-/** A failure that a source can read twice: as a copy in copy mode, and as the original when it drains. Each is the other's twin. */
+/**
+ * A failed message that a dead-letter source can read twice: as a copy in copy mode, and as the original when the
+ * source drains the queue. The copy and the original are each other's twin.
+ */
 export interface Twin {
   /** A digest of the whole message. */
   readonly content: string;
   readonly isCopy: boolean;
-  /** Whether it has an id or a failure time. Without either, a later failure could have the same content. */
+  /**
+   * Whether the message has an id or a failure time. Without either, a later failure could have the same content and be
+   * mistaken for the twin.
+   */
   readonly isCertain: boolean;
-  /** The work key that its replay marker names. */
+  /** The work key in the message's replay marker, if it has one. */
   readonly markedWorkKey?: string;
 }
 
