@@ -10,7 +10,10 @@ export interface ParseJsonOptions {
   readonly maxDepth?: number;
 }
 
-/** Anchored to the end of the parser's message, because a match elsewhere could come from the quoted input. */
+/**
+ * Extracts the position from a `JSON.parse` error message. Anchored to the end, because a match elsewhere could come
+ * from the input that the message quotes.
+ */
 const POSITION_AT_END = /at position (\d+)(?: \(line \d+ column \d+\))?$/;
 
 const utf8 = new TextDecoder("utf-8", { fatal: true });
@@ -79,7 +82,9 @@ function parseText(text: string): JsonValue {
   }
 }
 
-/** The parser's own message quotes the input, which may hold secrets; only the position is kept. */
+/**
+ * Build a syntax error that keeps only the position. The parser's own message quotes the input, which may hold secrets.
+ */
 function syntaxError(text: string, error: unknown): InvalidJsonError {
   if (error instanceof RangeError) {
     return new InvalidJsonError("depth", "the text is nested too deeply");

@@ -33,26 +33,29 @@ async function runSaga(input: object, output: object): Promise<unknown> {
   return engine.client.result(order, "o-1");
 }
 
-it.each(VALUES)("treats %s from another realm like a value from this realm", async (source) => {
-  const uses = [
-    (value: object) => runSaga(value, {}),
-    (value: object) => runSaga({}, value),
-    (value: object) => toJsonValue(value),
-    (value: object) => createRedactor().redact(value),
-  ];
-  for (const use of uses) {
-    expect(await outcomeOf(() => use(runInNewContext(source)))).toEqual(
-      await outcomeOf(() => use(runInThisContext(source))),
-    );
-  }
-});
+it.each(VALUES)(
+  "sagas, toJsonValue and redaction treat %s from another realm (vm context) like a value from this realm",
+  async (source) => {
+    const uses = [
+      (value: object) => runSaga(value, {}),
+      (value: object) => runSaga({}, value),
+      (value: object) => toJsonValue(value),
+      (value: object) => createRedactor().redact(value),
+    ];
+    for (const use of uses) {
+      expect(await outcomeOf(() => use(runInNewContext(source)))).toEqual(
+        await outcomeOf(() => use(runInThisContext(source))),
+      );
+    }
+  },
+);
 
-it("a saga runs with another realm's plain input and output", async () => {
+it("a saga runs with plain input and output objects from another realm", async () => {
   const value = runInNewContext("({ amount: 5 })");
   expect(await runSaga(value, value)).toMatchObject({ save: { amount: 5 } });
 });
 
-it("another realm's socket error is an outage", () => {
+it("a socket error from another realm counts as an outage", () => {
   expect(
     isDestinationOutage(runInNewContext("Object.assign(new Error(), { code: 'ECONNREFUSED' })")),
   ).toBe(true);

@@ -1,14 +1,15 @@
-// Type tests that also hold for values of another realm. Jest runs tests in a vm context, so whatever Node itself creates
-// (`structuredClone`, `Response.json()`, a socket's error) fails `instanceof` there. `node:util` is not available on edge runtimes.
+// Type checks that also work on values from another realm (vm context). Jest runs tests in a vm context, where values
+// created by Node itself (`structuredClone`, `Response.json()`, a socket's error) fail `instanceof`. `node:util` is not
+// used, because edge runtimes lack it.
 
-/** Whether this is the prototype of object literals in any realm, or null. */
+/** Whether `prototype` is null or the `Object.prototype` of any realm. */
 export function isPlainPrototype(prototype: object | null): boolean {
   return (
     prototype === Object.prototype || prototype === null || isNativePrototype(prototype, "Object")
   );
 }
 
-/** Whether this is the prototype of the built-in class of that name in any realm. */
+/** Whether `prototype` belongs to the built-in class called `name`, in any realm. */
 export function isNativePrototype(prototype: object, name: string): boolean {
   const owner: unknown = Object.getOwnPropertyDescriptor(prototype, "constructor")?.value;
   return (
@@ -50,8 +51,8 @@ export function isPromise(value: unknown): value is Promise<unknown> {
 }
 
 /**
- * Applies only to values from other realms. For values from this realm `instanceof` is authoritative, whatever their
- * tag.
+ * Whether a value from another realm has the given `Object.prototype.toString` tag. Always false for values from this
+ * realm, for which `instanceof` decides, whatever their tag.
  */
 function hasTag(value: unknown, tag: string): boolean {
   if (typeof value !== "object" || value === null || value instanceof Object) return false;

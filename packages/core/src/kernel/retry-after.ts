@@ -1,11 +1,14 @@
 import { isDate } from "./realm.ts";
 
-/** A longer delay more likely indicates a wrong unit or clock. */
+/** The longest retry delay that is honoured. A longer one more likely indicates a wrong unit or clock. */
 const RETRY_AFTER_MAX_MS = 7 * 86_400_000;
 const SECONDS = /^\d+(\.\d+)?$/;
-/** HTTP dates begin with the day of the week; `Date.parse` alone would accept almost any text with a number. */
+/**
+ * Matches the start of an HTTP date (a weekday) or an ISO 8601 date. `Date.parse` alone would accept almost any text
+ * with a number.
+ */
 const DATE = /^((Mon|Tue|Wed|Thu|Fri|Sat|Sun)[a-z]*,? |\d{4}-\d\d-\d\dT)/;
-/** The obsolete asctime format is implicitly in GMT. */
+/** Matches the obsolete asctime date format, which has no time zone and means GMT. */
 const ASCTIME = /^\w{3} \w{3} [ \d]\d \d\d:\d\d:\d\d \d{4}$/;
 
 interface RetryAfterOptions extends ErrorOptions {
@@ -22,7 +25,10 @@ interface RetryAfterOptions extends ErrorOptions {
 export class RetryAfterError extends Error {
   override readonly name: string = "RetryAfterError";
   readonly retryAfterMs: number | undefined;
-  /** Set instead of `retryAfterMs` for a date, which the engine compares with its own clock. */
+  /**
+   * The time of the next attempt, set instead of `retryAfterMs` when a date was given. The engine compares it with its
+   * own clock.
+   */
   readonly retryAt: Date | undefined;
 
   constructor(message: string, { retryAfter, retryAfterMs, ...options }: RetryAfterOptions) {
@@ -33,7 +39,7 @@ export class RetryAfterError extends Error {
   }
 }
 
-/** The delay that a thrown value asks for, if any. */
+/** The retry delay in milliseconds that a thrown value requests, if any. */
 export function retryAfterMsOf(error: unknown, now: Date): number | undefined {
   try {
     const { retryAfterMs, retryAt } = error as Partial<RetryAfterError>;

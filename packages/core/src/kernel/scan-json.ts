@@ -21,7 +21,10 @@ export function rewrite(text: string, replace: (number: string) => string | unde
   return rewritten + text.slice(from);
 }
 
-/** Visit each match outside strings. `tokens` must also match a quote. */
+/**
+ * Call `visit` for each match of `tokens` outside JSON strings. `tokens` must also match a double quote, so that
+ * strings can be skipped.
+ */
 export function scan(
   text: string,
   tokens: RegExp,

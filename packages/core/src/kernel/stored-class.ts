@@ -2,24 +2,26 @@ import { isError, isNativePrototype, isPlainPrototype, isPromise } from "./realm
 
 /** The information that JSON loses about an error, a class instance, or an object with omitted fields. */
 export interface StoredClass {
-  /** The names of its class and that class's ancestors, without `Error` and `Object`. Empty for a plain object. */
+  /** The names of the value's class and its ancestors, without `Error` and `Object`. Empty for a plain object. */
   readonly names: readonly string[];
-  /** Its methods, and its getters whose values were not stored. */
+  /** The names of the class's methods, and of getters whose values were not stored. */
   readonly inherited?: readonly string[];
-  /** Its own fields that could not be stored. */
+  /** The names of the value's own fields that could not be stored. */
   readonly omitted?: readonly string[];
   /**
-   * Set if the class's methods cannot work on the stored data, because it came from `toJSON` or lacks private state.
+   * Set if the class's methods cannot work on the stored data, because the data came from `toJSON` or lacks private
+   * state.
    */
   readonly isSummary?: true;
 }
 
 /**
- * Called when code uses a part of a value that was not restored. If it returns, the code continues without that part.
+ * Called when code uses a part of a value that was not restored. If the reporter returns instead of throwing, the code
+ * continues without that part.
  *
- * - `class`: it used a method of an unknown class, or tested for that class.
- * - `field`: it read a field that was left out.
- * - `suspected`: it may have tested for an unknown class.
+ * - `class`: the code used a method of an unknown class, or tested for that class.
+ * - `field`: the code read a field that was left out.
+ * - `suspected`: the code may have tested for an unknown class.
  */
 export type LossReporter = (loss: "class" | "field" | "suspected", message: string) => void;
 
@@ -41,11 +43,11 @@ const BUILT_IN = [
   URIError,
 ];
 const INSPECT = Symbol.for("nodejs.util.inspect.custom");
-/** Loggers, serializers and `await` probe any object for these. */
+/** Properties that loggers, serializers and `await` read on any object. Reading them is never reported as a loss. */
 const PROBED = new Set(["constructor", "toJSON", "then", "inspect", "cause", "errors"]);
 /** Matches constants, such as the 25 codes of `DOMException`. */
 const CONSTANT = /^[A-Z_]+$/;
-/** Bounds what each instance adds to a snapshot. */
+/** The maximum number of member names recorded for a class instance, to limit the size of snapshots. */
 const MEMBERS_MAX = 40;
 
 /** The original class of each restored object, so that it is kept when the object is stored again. */
@@ -54,11 +56,14 @@ const restored = new WeakMap<object, StoredClass>();
 const unresolved = new WeakMap<object, ClassRestoring & { readonly isError: boolean }>();
 let isErrorHookInstalled = false;
 
-/** The classes of one machine's values that this process can restore: those that were listed, and those it has stored since it started. */
+/**
+ * The classes that this process can restore for one machine's values: the classes passed to the constructor, and the
+ * class of every value that the process has stored since it started.
+ */
 export class KnownClasses {
-  /** Names that follow `instanceof` in the machine's source. */
+  /** The class names that the machine's source tests with `instanceof`. */
   readonly tested = new Set<string>();
-  /** Null where two classes have the same names. */
+  /** Prototypes by their joined class and ancestor names. The value is null if two classes have the same names. */
   readonly #prototypes = new Map<string, object | null>();
   readonly #listed: ReadonlySet<object>;
 
@@ -67,7 +72,11 @@ export class KnownClasses {
     for (const { prototype } of [...BUILT_IN, ...listed]) this.learn(prototype);
   }
 
-  /** @returns the names under which {@link find} returns the prototype */
+  /**
+   * Register a prototype, so that stored values of its class can be restored.
+   *
+   * @returns the names under which {@link find} returns the prototype
+   */
   learn(prototype: object): readonly string[] {
     const names = ancestryOf(prototype).map(nameOf);
     const known = this.#prototypes.get(names.join());
@@ -80,7 +89,9 @@ export class KnownClasses {
     return names;
   }
 
-  /** Null if the names are ambiguous, undefined if they are unknown. */
+  /**
+   * The prototype registered under these class names. Null if the names are ambiguous, undefined if they are unknown.
+   */
   find(names: readonly string[]): object | null | undefined {
     return this.#prototypes.get(names.join());
   }
@@ -156,8 +167,8 @@ export function restoreClass(value: object, stored: StoredClass, restoring: Clas
 }
 
 /**
- * Hides the class's serializers, which may need private state that the copy lacks and would then throw when it is
- * logged.
+ * Give a restored object its class's prototype. The class's serializers are hidden, because they may need private state
+ * that the restored object lacks, and would then throw when the object is logged.
  */
 function adopt(value: object, prototype: object): void {
   for (const key of [INSPECT, "toJSON"]) {
@@ -167,12 +178,13 @@ function adopt(value: object, prototype: object): void {
 }
 
 /**
- * A getter may throw in the object's current state. That must not fail the call, since the machine may never read it.
+ * Read a property, or return undefined if its getter throws. A getter may throw in the object's current state, and that
+ * must not fail the service call, since the machine may never read the property.
  */
 export function readMember(value: object, key: string): unknown {
   try {
     const part: unknown = Reflect.get(value, key);
-    if (isPromise(part)) part.catch(() => undefined); // not stored, and no one else awaits it
+    if (isPromise(part)) part.catch(() => undefined); // avoid an unhandled rejection: the promise is not stored, and nothing else awaits it
     return part;
   } catch {
     return undefined;
@@ -185,7 +197,7 @@ function hasPrivateState(value: object, ancestry: readonly object[]): boolean {
   return Object.getOwnPropertySymbols(value).length > 0 || ancestry.some(isPrivate);
 }
 
-/** The prototype of an object whose class is unknown, or whose methods cannot be used. */
+/** Create a substitute prototype for an object whose class is unknown, or whose methods cannot be used. */
 function standIn(value: object, stored: StoredClass, { classes, report }: ClassRestoring): object {
   const { names, inherited = [], isSummary } = stored;
   const known = classes.find(names);
@@ -202,7 +214,8 @@ function standIn(value: object, stored: StoredClass, { classes, report }: ClassR
   }
   if (isErrorValue) return base;
   defineHidden(base, INSPECT, () => ({ ...value }));
-  // `instanceof` triggers this trap without identifying the class it tests for. So do `for...in` and many libraries.
+  // `instanceof` triggers the `getPrototypeOf` trap, but the trap cannot see which class is being tested. `for...in`
+  // and many libraries trigger it too, so a loss may only be suspected.
   return new Proxy(base, {
     getPrototypeOf() {
       if (known) return known;
@@ -215,9 +228,9 @@ function standIn(value: object, stored: StoredClass, { classes, report }: ClassR
 }
 
 /**
- * Make `instanceof` work on restored errors whose class is unknown. Only the right-hand class can distinguish
- * `instanceof Error`, which is already correct, from `instanceof CardDeclined`, and every error class inherits this
- * method. Other values get the default behaviour.
+ * Make `instanceof` work on restored errors whose class is unknown, by overriding `Error[Symbol.hasInstance]`, which
+ * every error class inherits. The override is needed because only the right-hand class of `instanceof` can distinguish
+ * `instanceof Error`, which is already correct, from `instanceof CardDeclined`. Other values get the default behaviour.
  */
 function installErrorHook(): void {
   if (isErrorHookInstalled) return;
@@ -270,7 +283,10 @@ function nameOf(prototype: object): string {
   return String((prototype.constructor as { readonly name?: unknown } | undefined)?.name ?? "");
 }
 
-/** Not enumerable, so that copying or serializing the object does not read it. */
+/**
+ * Define a getter that calls `onRead` when code reads a member that was not restored. The getter is not enumerable, so
+ * copying or serializing the object does not trigger it.
+ */
 function defineMissing(target: object, key: string, onRead: () => void): void {
   if (Object.hasOwn(target, key)) return;
   Reflect.defineProperty(target, key, {

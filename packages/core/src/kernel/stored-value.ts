@@ -26,17 +26,17 @@ export type Revival =
   | readonly [path: ValuePath, kind: PartKind | "actor", serial?: number]
   | readonly [path: ValuePath, kind: "object", facts: ObjectFacts];
 
-/** The class of an object, or the earlier path that refers to the same object. */
+/** The class of a stored object, or the earlier path at which the same object was stored. */
 interface ObjectFacts {
   readonly path: ValuePath;
-  /** A number is the index of an earlier entry with the same class. */
+  /** The object's class, or the index of an earlier entry with the same class. */
   readonly class?: StoredClass | number;
   readonly sameAs?: ValuePath;
 }
 
 /**
- * The placeholder path of `object` entries. The previous release erases the value at the path of an entry whose kind it
- * does not know, but skips a path that does not resolve.
+ * The placeholder path of `object` entries, for compatibility with the previous release. For an entry of an unknown
+ * kind, that release erases the value at the entry's path, but it skips a path that does not resolve.
  */
 const NOWHERE: ValuePath = ["", ""];
 /**
@@ -68,7 +68,7 @@ export interface StoreOptions {
 /** The dependencies that {@link reviveValue} needs to restore actors and classes. */
 export interface ReviveOptions {
   readonly actorOf?: (serial: number, id: string) => unknown;
-  /** Without it, class instances come back as plain objects and errors as `Error`. */
+  /** How to restore classes. If omitted, class instances are revived as plain objects and errors as `Error`. */
   readonly restoring?: ClassRestoring;
 }
 
@@ -82,7 +82,7 @@ export class NotDurableError extends SagascopeError {
 interface Walk extends StoreOptions {
   readonly path: (string | number)[];
   readonly revive: Revival[];
-  /** Where each object was first stored; undefined inside a repeated object. */
+  /** The path at which each object was first stored; undefined while walking inside a repeated object. */
   readonly places: Map<object, ValuePath> | undefined;
   /** The errors that contain the current part. */
   readonly errors: readonly object[];
@@ -101,7 +101,10 @@ export function storeValue(value: unknown, options: StoreOptions): StoredValue {
   return { json, revive: withSharedClasses(walk.revive) };
 }
 
-/** A list of rows would otherwise repeat the members of their class for each row. */
+/**
+ * Replace each repeated class description with the index of its first occurrence. Otherwise a list of rows would repeat
+ * the members of the row class for every row.
+ */
 function withSharedClasses(revive: readonly Revival[]): readonly Revival[] {
   const firsts = new Map<string, number>();
   return revive.map((revival, at) => {
@@ -126,7 +129,7 @@ export function reviveValue(
     const keys = ["root", ...path];
     const last = String(keys.pop());
     const parent = partAt(holder, keys);
-    if (!isObject(parent)) return; // masked, or edited by an operator
+    if (!isObject(parent)) return; // the parent was masked, or edited by an operator
     const part = revived(ownPart(parent, last) as JsonValue);
     setProperty(parent as Record<string, JsonValue>, last, part as JsonValue);
   };
@@ -141,7 +144,8 @@ export function reviveValue(
     const part = partAt(holder.root, path);
     if (!isObject(part)) continue;
     if (stored && restoring && !restoredClassOf(part)) restoreClass(part, stored, restoring);
-    // An operator may have edited one of the two copies.
+    // Restore a shared reference only if the two stored copies are still equal, because an operator may have edited one
+    // of them.
     if (sameAs && JSON.stringify(partAt(json, path)) === JSON.stringify(partAt(json, sameAs))) {
       replace(path, () => partAt(holder.root, sameAs));
     }
@@ -196,7 +200,10 @@ function reviveError({ name, message, ...fields }: JsonObject): Error {
   return Object.defineProperty(error, "name", { value: name, writable: true, configurable: true });
 }
 
-/** For a result of `undefined`, an object omits the key and an array holds null. */
+/**
+ * Convert one part of a value to JSON. If the result is `undefined`, a containing object omits the key and a containing
+ * array holds null.
+ */
 function storePart(value: unknown, walk: Walk): JsonValue | undefined {
   switch (typeof value) {
     case "string":
@@ -204,7 +211,7 @@ function storePart(value: unknown, walk: Walk): JsonValue | undefined {
       return value;
     case "number":
       if (!Number.isFinite(value)) return noted(walk, "number", String(value));
-      // `readEnvelope` would turn an unsafe integer into a string.
+      // Record a number beyond the safe integer range for revival, because `readEnvelope` would turn it into a string.
       return walk.classes && Math.abs(value) > Number.MAX_SAFE_INTEGER
         ? noted(walk, "number", value)
         : value + 0;
@@ -293,7 +300,8 @@ function storeInstance(value: object, walk: Walk): JsonValue | undefined {
   if (isObject(data) && !Array.isArray(data)) {
     return described(walk, value, storeFields(data, walk), isSummary);
   }
-  // A string or number has no prototype through which an `instanceof` test could be detected.
+  // Reject an instance that serializes to a string or number if the machine tests its class with `instanceof`. A
+  // primitive has no prototype through which that test could be detected later.
   if (walk.classes?.tested.has(name)) {
     return refuse(
       walk,
@@ -315,7 +323,7 @@ function withGetters(value: object): object {
     for (const [key, { get, value: shared }] of Object.entries(
       Object.getOwnPropertyDescriptors(prototype),
     )) {
-      // Libraries mark their classes with flags on the prototype, such as `isAxiosError`.
+      // Also keep booleans on the prototype, because libraries mark their classes with flags such as `isAxiosError`.
       if ((get === undefined && typeof shared !== "boolean") || Object.hasOwn(fields, key))
         continue;
       const part = readMember(value, key);
@@ -325,7 +333,10 @@ function withGetters(value: object): object {
   return fields;
 }
 
-/** HTTP client errors hold sockets and whole requests, so only fields that can be stored completely are kept. */
+/**
+ * Convert an error to JSON. HTTP client errors hold sockets and whole requests, so only fields that can be stored
+ * completely are kept.
+ */
 function storeError(error: Error, outer: Walk): JsonObject {
   const walk = { ...outer, isLenient: false, errors: [...outer.errors, error] };
   const data: Record<string, JsonValue> = { name: error.name, message: error.message };

@@ -4,7 +4,7 @@ import { isTracing, openSpan } from "./tracing.ts";
 
 afterAll(() => trace.disable());
 
-it("propagates no traceparent when the registered provider creates only no-op spans", () => {
+it("openSpan gives no traceparent when the registered provider creates only no-op spans", () => {
   const nothing = new ProxyTracerProvider();
   trace.setGlobalTracerProvider({
     getTracer: (name, version, options) => nothing.getTracer(name, version, options),

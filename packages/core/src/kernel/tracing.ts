@@ -15,7 +15,7 @@ import { isError } from "./realm.ts";
 const TRACEPARENT = /^00-([0-9a-f]{32})-([0-9a-f]{16})-([0-9a-f]{2})$/;
 
 export interface SpanDescription {
-  /** Keep cardinality low: use the kind of work and its type, never an id. */
+  /** The span's name. Keep its cardinality low: use the kind of work and its type, never an id. */
   readonly name: string;
   readonly kind: "consumer" | "producer" | "client";
   /** The parent trace context. Without one, the span joins the active trace or starts a new one. */

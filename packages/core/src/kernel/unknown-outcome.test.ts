@@ -4,7 +4,7 @@ import type { AddressInfo } from "node:net";
 import { expect, it } from "vitest";
 import { isOutcomeUnknown } from "./unknown-outcome.ts";
 
-it("distinguishes a request that fetch could not send from one whose response was lost", async () => {
+it("isOutcomeUnknown distinguishes a request that fetch could not send from a request whose response was lost", async () => {
   const aborted = new AbortController();
   const server = createServer((request) => {
     if (request.url === "/reset") request.socket.destroy();
@@ -40,6 +40,6 @@ it.each([
   [{ outcomeUnknown: false, cause: { code: "ECONNRESET" } }, false],
   [new TypeError("x is undefined"), true],
   [null, false],
-])("classifies %o as unknown: %s", (error, isUnknown) => {
+])("isOutcomeUnknown(%o) is %s", (error, isUnknown) => {
   expect(isOutcomeUnknown(error)).toBe(isUnknown);
 });

@@ -4,13 +4,19 @@
  */
 const LOST_RESPONSE_CODE =
   /^(ECONN(RESET|ABORTED)|E(SOCKET)?TIMEDOUT|EPIPE|ERR_(CANCELED|BAD_RESPONSE)|UND_ERR_(SOCKET|HEADERS_TIMEOUT|BODY_TIMEOUT)|CALL_TIMEOUT|CALL_KILLS_WORKER|WORKER_STOPPING)$/;
-/** Without a status, an `APIError` is a response that its SDK could not read. */
+/**
+ * Error names that indicate a lost response. An `APIError` without an HTTP status means that its SDK could not read the
+ * response.
+ */
 const LOST_RESPONSE_NAME = /(Timeout|Abort|Connection|API)Error$/;
-/** A bug in the step, or a failure to parse the response, may occur after the request was sent. */
+/**
+ * Names of programming errors. Their outcome is unknown, because a bug in the step or a failure to parse the response
+ * may occur after the request was sent.
+ */
 const PROGRAMMING_ERROR_NAME = /^(Type|Reference|Syntax|Range)Error$/;
 /** 5xx statuses that mean the request was not processed; 52x come from a proxy that could not reach the origin. */
 const UNPROCESSED_STATUSES: readonly number[] = [501, 503, 505, 511, 521, 522, 523, 525, 526];
-/** Bounds the walk through `cause`, which may be cyclic. */
+/** How many levels of an error's `cause` chain are examined. Limited because the chain may be cyclic. */
 const CAUSES_MAX = 5;
 
 interface HasStatus {
@@ -70,7 +76,10 @@ function httpStatusOf({ status, statusCode, response, $metadata }: Failure): num
   ].find((value): value is number => typeof value === "number" && value >= 200 && value < 600);
 }
 
-/** An error with a success status means that the body was lost. */
+/**
+ * Whether an HTTP status on an error leaves the outcome unknown. An error with a success status means that the response
+ * body was lost.
+ */
 function isUndecided(status: number): boolean {
   return status < 300 || (status >= 500 && !UNPROCESSED_STATUSES.includes(status));
 }
@@ -80,7 +89,7 @@ function isLostAnswer(failure: Failure): boolean {
   if (code === "UND_ERR_CONNECT_TIMEOUT") return false;
   return (
     LOST_RESPONSE_CODE.test(String(code)) ||
-    // Many SDKs leave `name` at "Error" in their error classes.
+    // Check the class name too, because many SDKs leave `name` as "Error" in their error classes.
     [name, failure.constructor?.name].some((text) => LOST_RESPONSE_NAME.test(String(text))) ||
     // fetch reports every network error as a TypeError with a `cause`; a bug has no `cause`.
     (cause === undefined && PROGRAMMING_ERROR_NAME.test(String(name)))

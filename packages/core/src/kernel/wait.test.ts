@@ -28,7 +28,7 @@ describe("sleep", () => {
 });
 
 describe("waitAtMost", () => {
-  it("passes on a timely result or error and cancels its timer", async () => {
+  it("returns the result or error of a task that finishes in time, and cancels its timer", async () => {
     expect(await waitAtMost(100, Promise.resolve(1))).toBe(1);
     await expect(waitAtMost(100, Promise.reject(new Error("no")))).rejects.toThrow("no");
     expect(vi.getTimerCount()).toBe(0);

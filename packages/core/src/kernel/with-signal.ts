@@ -6,8 +6,8 @@ export interface SignalSource {
 const SOURCE = Symbol("source of the signal");
 
 /**
- * One shared getter. V8 allocates an object literal's getter in the old generation, where it would keep the whole call
- * alive until the next full garbage collection.
+ * A single getter shared by all calls. V8 allocates an object literal's getter in the old generation, where it would
+ * keep the whole call alive until the next full garbage collection.
  */
 const SIGNAL: PropertyDescriptor = {
   enumerable: true,

@@ -33,7 +33,7 @@ describe("withinTime", () => {
     expect(heard).toMatchObject({ name: "TimeoutError" });
   });
 
-  it("returns an aborted signal when it is first read after the timeout", async () => {
+  it("gives the call an already aborted signal if the call first reads it after the timeout", async () => {
     const timers = manualClock();
     let known: { readonly signal: AbortSignal } | undefined;
     const call = withinTime({ timeoutMs: 100, timers }, (self) => {

@@ -5,7 +5,7 @@ export interface TimeLimit {
   /** Undefined means no timeout. */
   readonly timeoutMs: number | undefined;
   readonly timers?: Timers;
-  /** Aborts the call before the timeout. */
+  /** An external signal that aborts the call before the timeout. */
   readonly signal?: AbortSignal;
 }
 

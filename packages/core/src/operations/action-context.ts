@@ -24,12 +24,12 @@ export interface ActionContext<Action extends InstanceAction = InstanceAction> {
   readonly work: InstanceWork;
 }
 
-/** A command's report and, for a real command, its commit. */
+/** A command's report and, unless the command is a dry run, its commit. */
 export interface InstancePlan {
   readonly report: InstanceReport;
   /** Absent if only the report needs to be stored. */
   readonly commit: StepCommit | undefined;
-  /** The command was already executed and is waiting for its service call, so there is no result yet. */
+  /** Set if the command was already executed and is waiting for its service call, so there is no result yet. */
   readonly isUnderWay?: true;
 }
 
@@ -81,7 +81,7 @@ export function reportOf(
   };
 }
 
-/** A refused real command is audited; a refused dry run only returns its report. */
+/** The plan for a command that was refused or failed. A real command is audited; a dry run only returns its report. */
 export function refusedPlan(
   command: CommandRecord,
   report: InstanceReport,
@@ -97,7 +97,10 @@ export function refusedPlan(
   return { report: reported, commit: { ...commit, audit: [audit] } };
 }
 
-/** A real command is settled and audited in its commit; a dry run only returns its report. */
+/**
+ * The plan for a command that succeeded. A real command is settled and audited in its commit; a dry run only returns
+ * its report.
+ */
 export function donePlan(
   command: CommandRecord,
   report: InstanceReport,
@@ -154,7 +157,7 @@ export function auditOf(
   };
 }
 
-/** Open calls and timers whose states a step leaves. */
+/** The open service calls and timers that a step stops by exiting their states. */
 export function endedBy(step: StepResult, work: InstanceWork): WaitedFor {
   const { stoppedEffects, stoppedTimers } = step;
   return {
@@ -167,7 +170,10 @@ export function endedBy(step: StepResult, work: InstanceWork): WaitedFor {
   };
 }
 
-/** The error of a step that threw, without the secrets of the instance, of the operator's payload, or of a restored step. */
+/**
+ * The error of a step that threw. Secrets from the instance, the operator's payload or a restored step are masked in
+ * it.
+ */
 export function failureOf(
   { env, command, instance }: Pick<ActionContext, "env" | "command" | "instance">,
   error: unknown,
@@ -201,7 +207,7 @@ export function causeOf(
     id: command.id,
     event,
     causeEventId: work.causeEventId ?? instance.correlationId,
-    causeDepth: 0, // Reset because an operator started this chain, so it is not a loop between machines.
+    causeDepth: 0, // Reset because an operator started this chain of events, so it is not a loop between machines.
     correlationId: instance.correlationId,
   };
 }

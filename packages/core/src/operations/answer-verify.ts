@@ -7,7 +7,10 @@ import type { OperationDependencies } from "./operation-dependencies.ts";
 /** The command kind that the console uses to request a machine's `verify` findings. */
 export const VERIFY_COMMAND = "verify";
 
-/** Bounded because a worker has other work and its claim on a command lasts 15 s. The CLI has no time limit. */
+/**
+ * Limits on the verification, because a worker has other work and its claim on a command lasts 15 s. The CLI has no
+ * time limit.
+ */
 const LIMITS = { statesMax: 10_000, timeMaxMs: 10_000 };
 const PAUSE_MS = 2;
 

@@ -4,7 +4,7 @@ import { OperationRefusedError } from "./errors.ts";
 /** How long an approval request can be approved and used. */
 export const APPROVAL_TTL_MS = 24 * 60 * 60 * 1000;
 
-/** The permission that an action needs. Its approver needs the same one. */
+/** The permission that an action needs. The approver needs the same permission. */
 export type ApprovalPermission = "replay" | "resolve" | "operate" | "erase";
 
 /** A signed-in user, or an API token. */
@@ -16,9 +16,12 @@ export interface ConsoleAccount {
 /** The fields of a real bulk job or erasure request that approval depends on. */
 export interface ApprovalRequester {
   readonly actor: string;
-  /** Absent with direct database access. */
+  /** The requester's console account. Absent when the request is made through direct database access. */
   readonly account?: ConsoleAccount;
-  /** Only request approval. Nothing starts, even if the action is already approved or needs no approval. */
+  /**
+   * Whether to only request approval. The action is then not started, even if it is already approved or needs no
+   * approval.
+   */
   readonly requestOnly?: boolean;
 }
 

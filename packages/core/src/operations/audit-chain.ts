@@ -20,7 +20,7 @@ export interface AuditRowFields {
 /** Extra fields of a row that has erasable parts. */
 export interface ErasableParts {
   readonly value?: AuditValue | "erased" | null;
-  /** The texts that the hash covers, if the row's own have been replaced by those of `value`. */
+  /** The texts that the hash covers. Set when the row's own texts have been replaced by the texts in `value`. */
   readonly chained?: AuditTexts;
 }
 

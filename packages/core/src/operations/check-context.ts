@@ -17,7 +17,7 @@ import { atEngineTime } from "../kernel/engine-time.ts";
 import type { JsonValue } from "../kernel/json.ts";
 import { describeThrown } from "../kernel/thrown.ts";
 
-/** A running instance, and its first step unless that has expired. */
+/** A running instance, with its first step unless that step's history has expired. */
 export interface SampledInstance {
   readonly subject: string;
   readonly snapshot: JsonValue;
@@ -30,7 +30,9 @@ export interface SampledInstance {
   } | null;
 }
 
-/** Both texts are sentence fragments that follow "machine 'm' version 1". */
+/**
+ * The result of `checkContext`. `lacking` and `unchecked` are sentence fragments that follow "machine 'm' version 1".
+ */
 export interface ContextCheck {
   readonly lacking?: string;
   readonly unchecked?: string;
@@ -40,8 +42,9 @@ export interface ContextCheck {
 type Repeated = readonly JsonValue[] | string;
 
 /**
- * Whether running instances lack a field that a context function now sets. Their first step is run again on the new code, which calls
- * no service. Where that is impossible, only the keys in the function's source text can be compared.
+ * Check whether running instances lack a field that the new code's context function sets. Each instance's first step is
+ * run again on the new code; no service is called. Where the step cannot be run again, only the keys in the function's
+ * source text are compared.
  */
 export function checkContext(
   compiled: CompiledMachine,
@@ -100,7 +103,7 @@ function repeatStart(compiled: CompiledMachine, { subject, start }: SampledInsta
     const run = () => takeStep(compiled, undefined, event, subject).snapshot;
     return atEngineTime(start.timeMs, () => [run(), run()]);
   } catch (error) {
-    // Only the name, because the message may quote the input.
+    // Report only the error's name, because its message may quote the input.
     const { name } = describeThrown((error as Error | undefined)?.cause ?? error);
     return `this code throws ${name} on the input that they started with`;
   }

@@ -79,7 +79,7 @@ describe("a deploy with inline code", () => {
     expect(await edited.inspect.effects()).toMatchObject([{ status: "pending", attempts: 1 }]);
   });
 
-  it("applies a fix of a function's body, unless the version was raised", async () => {
+  it("runs a fixed function body on existing instances, but reports a problem if the version was raised", async () => {
     const ran: string[] = [];
     const fixed = deploy(fromXState(inline(ran, "fixed")), await running(inline(ran, "old")));
     await fixed.client.send("m", "s", { type: "GO" });
@@ -90,7 +90,7 @@ describe("a deploy with inline code", () => {
     ]);
   });
 
-  it("runs the pending one of two inline actions that were swapped", async () => {
+  it("runs the right pending action after two inline actions were swapped", async () => {
     const ran: string[] = [];
     let isUp = false;
     const withEntry = (reverse: boolean) => {
@@ -133,7 +133,7 @@ describe("a deploy with inline code", () => {
     expect(problemsOf(swapped)).toEqual([expect.stringContaining("its inline code belongs to")]);
   });
 
-  it("migrates a waiting instance, and refuses one whose inline actor runs", async () => {
+  it("migrates a waiting instance, but refuses to migrate an instance with a running inline actor", async () => {
     const ran: string[] = [];
     const edited = deploy(
       fromXState(inline(ran, "new", EDITED)),
@@ -173,7 +173,7 @@ describe("a deploy with named code only", () => {
       },
     } as never);
 
-  it("continues an instance on its own chart while the names exist", async () => {
+  it("continues an instance on its original chart as long as the names in that chart are implemented", async () => {
     const ran: string[] = [];
     const next = named(ran, "second").provide({
       actions: { first: () => void ran.push("first, fixed") },
@@ -208,7 +208,7 @@ describe("a deploy with named code only", () => {
   });
 });
 
-it("runs an instance of a JSON chart on the logic that is listed with its version", async () => {
+it("after a deploy, an instance of a JSON chart runs the logic that is listed with its own version", async () => {
   const ran: string[] = [];
   const version = (name: string) => ({
     chart: { id: "m", version: name, on: { GO: { actions: "note" } } },

@@ -9,7 +9,7 @@ import { checkContext, type SampledInstance } from "./check-context.ts";
 
 /** A chart version with unfinished work, and some example subjects. */
 export interface VersionInUse extends ChartRecord {
-  /** Running instances, and finished ones with side effects that are still pending. */
+  /** The number of running instances, plus finished instances whose side effects are still pending. */
   readonly instances: number;
   readonly examples: readonly string[];
   readonly sample?: readonly SampledInstance[];
@@ -37,8 +37,8 @@ export interface VersionVerdict
 }
 
 /**
- * Resolve each version as a worker of this project would when one of its instances has work, and also look for risks
- * that a worker would not notice.
+ * Check each version in use the way a worker of this project would when one of the version's instances has work. Also
+ * look for risks that a worker would not notice.
  */
 export function checkDeploy(
   project: Project,
@@ -51,8 +51,8 @@ export function checkDeploy(
     const verdict = { machineId, version, chartId, instances, examples };
     if (lookup.kind === "missing") return { ...verdict, problem: lookup.why };
     const { unchecked, ...objections } = objectionsTo(record, lookup);
-    // A definition under `previous` is declared to be the old code, so it is flagged only for proven problems, not
-    // unverifiable ones.
+    // A definition under `previous` is declared to be the old code, so only proven problems are reported for it.
+    // Unverifiable problems are reported only for the current definition.
     const isDoubtful = unchecked !== undefined && lookup.runtime.definition === current;
     return { ...verdict, problem: undefined, ...objections, ...(isDoubtful && { unchecked }) };
   });

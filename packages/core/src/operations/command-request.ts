@@ -15,9 +15,9 @@ const REASON_CHARACTERS_MAX = 1_000;
 
 interface Request {
   readonly project: string;
-  /** Defaults to true in every operator interface. */
+  /** Whether this is a dry run. Defaults to true in every operator interface. */
   readonly dryRun: boolean;
-  /** Required unless this is a dry run. Stored in the audit log. */
+  /** The operator's reason, which is stored in the audit log. Required unless this is a dry run. */
   readonly reason?: string;
   readonly actor: string;
 }
@@ -28,7 +28,10 @@ export interface LetterRequest extends Request {
   readonly target: { readonly letterId: string };
   /** Proceed even if the chart's structure or version changed, or only the redacted form is stored. */
   readonly force?: boolean;
-  /** Replay edited data, as a new envelope caused by the original; or an imported message with an edited body or fewer headers. */
+  /**
+   * Changes to apply before the replay. An envelope is replayed with the edited data, as a new envelope caused by the
+   * original. An imported message is replayed with an edited body or fewer headers.
+   */
   readonly edit?: readonly EditStep[];
 }
 
@@ -66,7 +69,8 @@ export function checkedRequest(request: CommandRequest): CheckedRequest {
   if (request.kind !== "instance") {
     const { kind, target, force = false, edit } = request;
     if (edit !== undefined && kind !== "replay") throw refused(request, "there is nothing to edit");
-    // The worker knows which kind of dead letter it is, and narrows the paths further.
+    // Accept the paths of both envelopes and imported messages. The worker knows the dead letter's kind, and restricts
+    // the paths further.
     const roots = [...ENVELOPE_ROOTS, ...MESSAGE_ROOTS];
     const parameters: JsonObject =
       edit === undefined ? {} : { edit: jsonOf(parseLetterEdit(edit, roots)) };

@@ -9,8 +9,8 @@ export interface CutCalls {
 }
 
 /**
- * Abort open calls: late results no longer affect the instance, any replay command that retried one of them is
- * concluded, and their dead letters are resolved.
+ * Abort open service calls. Their late results no longer affect the instance, their dead letters are resolved, and any
+ * replay command that retried one of the calls is settled.
  */
 export function cutCalls(
   calls: readonly OpenCall[],

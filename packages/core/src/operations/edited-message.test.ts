@@ -16,24 +16,24 @@ function edit(body: string | Buffer, ...steps: object[]) {
 const replace = (path: string, value: unknown) => ({ op: "replace", path, value });
 const remove = (path: string) => ({ op: "remove", path });
 
-it("changes only the named field, and keeps other numbers digit for digit", () => {
+it("editedMessage changes only the named field, and keeps other numbers digit for digit", () => {
   const body = '{"id":12345678901234567890,"price":1.50,"currency":"CHF","password":"hunter22"}';
   const { message, changes } = edit(body, replace("/body/currency", "EUR"));
   expect(Buffer.from(message.body).toString()).toBe(body.replace("CHF", "EUR"));
   expect(changes).toEqual([{ op: "replace", path: "/body/currency", before: "CHF", after: "EUR" }]);
 });
 
-it("masks secrets in the list of changes", () => {
+it("editedMessage masks secrets in the list of changes", () => {
   const { changes } = edit('{"password":"hunter22"}', replace("/body/password", "hunter23"));
   expect(changes).toMatchObject([{ before: "***", after: "***" }]);
 });
 
-it("compresses an edited gzip body again", () => {
+it("editedMessage recompresses an edited gzip body", () => {
   const { message } = edit(gzipSync("[1,2]"), replace("/body/0", 3));
   expect(gunzipSync(message.body).toString()).toBe("[3,2]");
 });
 
-it("removes every value of a header, and leaves the body's bytes unchanged", () => {
+it("editedMessage removes every value of a header, and leaves the body's bytes unchanged", () => {
   const body = Buffer.from([0xff, 0, 0x20]);
   expect(edit(body, remove("/headers/a~1b"))).toMatchObject({
     isBodyEdited: false,
@@ -53,6 +53,6 @@ it.each([
     [replace("/body", {})],
     /^edit: the body is not JSON, so only headers can be removed$/,
   ],
-])("refuses to edit %j with %j", (body, steps, problem) => {
+])("editedMessage refuses to edit the body %j with the steps %j", (body, steps, problem) => {
   expect(() => edit(body, ...steps)).toThrow(problem);
 });

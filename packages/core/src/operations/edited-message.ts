@@ -23,13 +23,14 @@ export interface EditedMessage {
   readonly message: RawMessage;
   readonly isBodyEdited: boolean;
   readonly removedHeaders: readonly string[];
-  /** Masked. */
+  /** The changes that the edit made, with secrets masked. */
   readonly changes: readonly EditChange[];
 }
 
 /**
- * Apply steps below `/body` to a JSON body, and `remove` steps at `/headers/<name>` to the headers. An edit of headers alone leaves
- * the body's bytes as they are; a gzip body is compressed again.
+ * Apply an edit to a message. Steps with paths under `/body` change a JSON body, and `remove` steps at
+ * `/headers/<name>` remove headers. An edit of headers alone leaves the body's bytes unchanged. An edited gzip body is
+ * compressed again.
  *
  * @throws {ReplayRefusedError} naming the step that cannot be applied
  */
@@ -73,7 +74,7 @@ function editedBody(
   steps: readonly EditStep[],
   removedHeaders: readonly string[],
 ): Uint8Array {
-  // Include the headers, so that an error gives the step's position in the whole edit.
+  // Apply the header steps too, so that an error reports the failing step's position in the whole edit.
   const headers = Object.fromEntries(removedHeaders.map((name) => [name, null]));
   const { body } = applyEdit({ body: parsedBody(stored.body), headers }, steps);
   if (body === undefined) throw new ReplayRefusedError("edit: the body cannot be removed");

@@ -14,7 +14,7 @@ import type { ReplayTarget } from "./replay-target.ts";
 /** A dead letter's edited envelope: a new envelope, caused by the original. */
 export interface LetterEdit {
   readonly envelope: Envelope;
-  /** Masked. */
+  /** The changes that the edit made, with secrets masked. */
   readonly changes: readonly EditChange[];
 }
 
@@ -58,7 +58,10 @@ export function editedOriginal(
   }
 }
 
-/** Both envelopes share a correlation id, and the original is the cause of the edited one. */
+/**
+ * The attributes that link an edited envelope to its original: both share a correlation id, and the original is the
+ * cause.
+ */
 function causationLinkTo({ id, correlationid }: JsonObject): JsonObject {
   const own = id ?? null;
   return { causationid: own, correlationid: correlationid || own };

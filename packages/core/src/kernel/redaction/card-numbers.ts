@@ -10,13 +10,16 @@ const CARD_DIGITS_MIN = 13;
 const CARD_DIGITS_MAX = 19;
 
 /**
- * Prefixes and lengths of active card issuers. One in ten timestamps and counters passes the Luhn check, but they have
- * other prefixes.
+ * Matches the prefixes and lengths that active card issuers use. Needed because one in ten timestamps and counters
+ * passes the Luhn check; those have other prefixes.
  */
 const ISSUED =
   /^(?:4(?:\d{12}|\d{15}|\d{18})|(?:5[1-5]|2[2-7]|35)\d{14}|3[47]\d{13}|3(?:0[0-5]|[689]\d)\d{11}|6\d{15,18}|5[06-9]\d{14,17})$/;
 
-/** Whether digits are a payment card number: issuer's range and length, and the Luhn checksum (ISO/IEC 7812-1). */
+/**
+ * Whether digits are a payment card number: they must match an issuer's range and length, and pass the Luhn checksum
+ * (ISO/IEC 7812-1).
+ */
 export function isCardNumber(digits: string): boolean {
   return ISSUED.test(digits) && passesLuhn(digits);
 }
@@ -30,7 +33,8 @@ export function maskCardNumbers(text: string, field = ""): string {
   return text.replace(DIGITS_OR_UUID, (match, at: number) => {
     if (match.length < CARD_DIGITS_MIN || /[a-z]/i.test(match) || isAllDigitUuid(match))
       return match;
-    // The subject of an email is a sentence, not an id.
+    // A field named like an id counts as one only if its text has no whitespace: the `subject` of an email, for
+    // example, is a sentence.
     isIdField ??= isIdentifierName(field) && !/\s/.test(text);
     const isId = isIdField || isIdentifierName(text.slice(Math.max(0, at - LABEL_LENGTH_MAX), at));
     return isId && /^\d+$/.test(match) ? match : maskInRun(match);
@@ -44,8 +48,8 @@ function isAllDigitUuid(match: string): boolean {
 }
 
 /**
- * A run may contain more than the card number ("7 4111 1111 …"), so every range of whole groups is tried, longest
- * first.
+ * Mask card numbers within a run of digit groups. The run may contain more than the card number ("7 4111 1111 …"), so
+ * every range of whole groups is tried, longest first.
  */
 function maskInRun(run: string): string {
   const parts = run.split(/([ -])/);

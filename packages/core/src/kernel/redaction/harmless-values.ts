@@ -12,12 +12,18 @@ const CAUSE =
 
 const phraseOf = memoizeByName((key: string) => wordsOf(key).join(" "));
 
-/** Booleans and counts describe a secret without revealing it: `emailVerified`, `tokenCount`. */
+/**
+ * Whether a value is a boolean or a count, which describes a secret without revealing it: `emailVerified`,
+ * `tokenCount`.
+ */
 export function isFlagOrCount(key: string, value: unknown): boolean {
   return typeof value === "boolean" || (typeof value === "number" && QUANTITY.test(phraseOf(key)));
 }
 
-/** Whether a name labels an id or a barcode. One such number in ten passes the Luhn check. */
+/**
+ * Whether a name labels an id or a barcode. One in ten such numbers passes the Luhn check, and would otherwise risk
+ * being masked as a card number.
+ */
 export function isIdentifierName(name: string): boolean {
   const phrase = phraseOf(name);
   return IDENTIFIER.test(phrase) && !CARD_WORD.test(phrase);

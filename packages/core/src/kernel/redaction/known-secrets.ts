@@ -3,7 +3,10 @@ import { MASK } from "./mask.ts";
 import { namesOfProperty } from "./named-values.ts";
 import { wordsOf } from "./secret-keys.ts";
 
-/** Shorter values would also match ordinary words and numbers. */
+/**
+ * The minimum length of a secret that is searched for in error messages. Shorter values would also match ordinary words
+ * and numbers.
+ */
 const SECRET_LENGTH_MIN = 4;
 const PARTS_MAX = 200_000;
 const ERROR_WORD = /^(err|error|exception|failure|fault|stack|stacktrace|traceback)s?$/;
@@ -48,8 +51,8 @@ export function collectSecrets(
 }
 
 /**
- * Mask every occurrence, including JSON-escaped and URL-encoded ones. Longer secrets are masked first, since one may
- * contain another.
+ * Mask every occurrence of the given secrets in a text, including JSON-escaped and URL-encoded forms. Longer secrets
+ * are masked first, since one secret may contain another.
  */
 export function maskKnownSecrets(text: string, secrets: ReadonlySet<string>): string {
   const quoted = [...secrets].flatMap(spellingsOf).filter((secret) => text.includes(secret));
@@ -59,7 +62,7 @@ export function maskKnownSecrets(text: string, secrets: ReadonlySet<string>): st
 
 function spellingsOf(secret: string): readonly string[] {
   if (/^[\w.-]+$/.test(secret)) return [secret];
-  // `encodeURIComponent` throws on a lone surrogate.
+  // Replace lone surrogates first, because `encodeURIComponent` throws on them.
   const inUrl = encodeURIComponent(secret.replace(/\p{Cs}/gu, "\uFFFD"));
   return [secret, JSON.stringify(secret).slice(1, -1), inUrl];
 }

@@ -41,11 +41,14 @@ describe("substringRedactor", () => {
 });
 
 describe("substringRedactor on error messages", () => {
-  /** xstate-statemachine looks only at the top level of the context, and leaves this secret in the message. */
+  /**
+   * Cases in which our output differs from the golden file. xstate-statemachine looks only at the top level of the
+   * context, so it leaves this nested secret in the message.
+   */
   const STRICTER: Readonly<Record<string, string>> = { "nested s3cr3t": `nested ${MASK}` };
 
   it.each(readGolden<ScrubCase[]>("error_message_scrub"))(
-    "masks what xstate-statemachine does, and nested secrets: $message [RED-03]",
+    "masks the same secrets as xstate-statemachine, plus nested ones: $message [RED-03]",
     ({ message, context, out }) => {
       expect(substringRedactor().redactErrorText(message, context)).toBe(STRICTER[message] ?? out);
     },

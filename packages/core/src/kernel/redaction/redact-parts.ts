@@ -35,8 +35,8 @@ export interface PartRules {
   /** Like `maskText`, for error messages. */
   readonly maskMessage: (text: string) => string;
   /**
-   * Masks secrets from elsewhere in the value that an error message quotes. Called for each string at or below a key
-   * that names an error.
+   * Masks secret values that appear elsewhere in the redacted value and are quoted by an error message. Called for each
+   * string at or below a key that names an error.
    */
   readonly maskQuoted?: (text: string) => string;
   readonly isSecretNumber: (number: number, field?: string) => boolean;
@@ -197,7 +197,10 @@ function redactProperty(
   return redactPart(part, isErrorKey(key) ? { ...walk, isInError: true } : walk);
 }
 
-/** Two keys may collide once masked. Later ones get a numeric suffix, continuing from the last one used. */
+/**
+ * Create a function that keeps keys unique, since two keys may be equal once masked. A duplicate gets a numeric suffix,
+ * continuing from the last suffix used.
+ */
 function createKeyDeduplicator(taken: ReadonlyMap<string, JsonValue>): (name: string) => string {
   const counts = new Map<string, number>();
   return (name) => {

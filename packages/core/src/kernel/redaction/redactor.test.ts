@@ -33,7 +33,7 @@ describe("redact by key", () => {
     "oauth",
     "auth",
     "OAuthState",
-  ])("masks everything but a boolean under %s [RED-04]", (key) => {
+  ])("masks any value except a boolean under the key %s [RED-04]", (key) => {
     expect(redact({ [key]: true }).paths).toEqual([]);
     for (const value of ["v", 7, null, { a: 1 }, [1]]) {
       expect(redact({ [key]: value })).toEqual({ value: { [key]: "***" }, paths: [`/${key}`] });
@@ -57,7 +57,7 @@ describe("redact by key", () => {
     "monkey",
     "subject",
     "machineid",
-  ])("leaves %s alone [RED-04]", (key) => {
+  ])("does not mask the value under the key %s [RED-04]", (key) => {
     expect(redact({ [key]: "v" })).toEqual({ value: { [key]: "v" }, paths: [] });
   });
 
@@ -275,7 +275,7 @@ describe("redact on unusual input", () => {
 });
 
 describe("redactErrorText", () => {
-  it("masks secrets from any depth of the context, and those that match a pattern", () => {
+  it("masks secret values found at any depth of the context, and secrets that match a pattern", () => {
     const context = { order: { card_token: "tok_live_123", auth: { key: "s3cr3t" } }, pin: "12" };
     const message = `declined tok_live_123, s3cr3t, pin 12, Authorization: Basic dXNlcjpwdw==, ${CARD}`;
 
@@ -299,7 +299,7 @@ describe("redactErrorText", () => {
 });
 
 describe("an error stored as data", () => {
-  it("has secrets from the surrounding value masked, while other strings are left alone", () => {
+  it("has the secrets that it quotes from the surrounding value masked, while other strings are left alone", () => {
     const quote = "account 55779911 is closed";
     const context = { accountNumber: "55779911", lastError: { message: quote }, label: quote };
     expect(createRedactor().redact(context)).toEqual({

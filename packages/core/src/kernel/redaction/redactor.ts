@@ -19,8 +19,8 @@ export interface RedactionRules extends SecretKeyRules {
 /** Masks secrets in data that will be displayed. Never mutates its input. */
 export interface Redactor {
   /**
-   * Copy a value with its secrets masked. The whole subtree under a secret key is masked, as are its values wherever an
-   * error in the same value quotes them. Idempotent.
+   * Copy a value with its secrets masked. The whole subtree under a secret key is masked. If an error elsewhere in the
+   * value quotes a secret from that subtree, the quote is masked too. Idempotent.
    *
    * Cycles become `"[circular]"`, properties that throw become `"[unreadable]"`, and bytes are replaced by their
    * length.
@@ -41,7 +41,8 @@ export interface Redactor {
 export function createRedactor(rules: RedactionRules = {}): Redactor {
   const { values = true, emails = false } = rules;
   const isSecretName = createKeyTest(rules);
-  // Under a name that the project chose, even a boolean may be sensitive.
+  // Tests for key names that the project configured. Under those, even a boolean or count is masked, because it may be
+  // sensitive.
   const isOwnName = createKeyTest({ ...rules, keys: rules.keys ?? [] });
   const isSecretKey = (key: string, value?: unknown) =>
     isSecretName(key) && (isOwnName(key) || !isFlagOrCount(key, value));

@@ -17,7 +17,7 @@ export const DEFAULT_SECRET_KEYS: readonly string[] = `${CREDENTIALS} ${PAYMENT}
   " ",
 );
 
-/** Secret only when they are the whole key: `routingKey` and `passCount` are not secret. */
+/** Names that are secret only when they are the whole key: `routingKey` and `passCount` are not secret. */
 const WHOLE_KEYS = ["pass", "routing"];
 
 /** Abbreviations that are secret at the end of a key: `DB_PASS`, but not `boardingPass`. */

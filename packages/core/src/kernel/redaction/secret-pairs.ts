@@ -2,7 +2,8 @@ import { isCauseWord } from "./harmless-values.ts";
 import { MASK } from "./mask.ts";
 import type { SecretTextRules } from "./secret-text-rules.ts";
 
-// The patterns for names are bounded and a value is consumed once, so the time is linear in the text's length.
+// Matches the name and sign of an assignment. The name patterns here are bounded and each value is consumed once, so
+// masking takes time linear in the text's length.
 const ASSIGNMENT =
   /(?:(?<![\w%])|(?<=%[0-9A-F]{2}))(?<key>[A-Za-z_][\w.-]{0,63})(?<quote>\\{0,15}["']|&quot;|%22)?(?:\]|%5D)?\s{0,8}(?<sign>=>|:=|->|[=:]|%3[AD])\s{0,8}/g;
 const FLAG = /(?<![\w-])--(?<key>[A-Za-z][\w-]{0,63}) {1,8}(?![ -])/g;
@@ -17,7 +18,7 @@ const FORM_PART = /\bname="(?<key>[^"\r\n]{1,64})"\r?\n\r?(?<sign>\n)/g;
 /** Headers whose values contain spaces and commas. */
 const WHOLE_HEADER = /(?:authorization|^cookie|^set-cookie)$/i;
 const HEADER_NAME = /^(?:x-[\w-]+|api-key)$|password$/i;
-/** Real values of these keys always contain a digit or an `@`, so a plain word after one is prose. */
+/** Keys whose real values always contain a digit or an `@`. A plain word after such a key is prose, not a secret. */
 const NEVER_A_WORD = /^(?:card|e?mail|phone|iban|cv[vc]|ssn)$/i;
 
 const OPENING_QUOTE = /(?:[bu]|Some\()?(\\{0,15}["'`]|&quot;|%22)/y;
@@ -33,7 +34,7 @@ type Span = readonly [start: number, end: number];
 interface Pair {
   readonly key: string;
   readonly sign: string;
-  /** `key: value` without quotes, which is also how sentences are written. */
+  /** Whether the pair has the unquoted form `key: value`, which also occurs in ordinary sentences. */
   readonly isProse: boolean;
   readonly followsSemicolon: boolean;
   readonly valueAt: number;
@@ -56,7 +57,7 @@ function maskAfter(pattern: RegExp, text: string, rules: SecretTextRules): strin
     const { key = "", sign = "", quote } = match.groups ?? {};
     const isProse = pattern === ASSIGNMENT && quote === undefined && [":", "->"].includes(sign);
     const pair: Pair = {
-      key: isProse ? key.slice(key.lastIndexOf(".") + 1) : key, // not "auth.example.com:443"
+      key: isProse ? key.slice(key.lastIndexOf(".") + 1) : key, // use only the last segment, so that "auth.example.com:443" is not taken for a secret
       sign,
       isProse,
       followsSemicolon: text.slice(Math.max(0, match.index - 2), match.index).includes(";"),
@@ -70,7 +71,7 @@ function maskAfter(pattern: RegExp, text: string, rules: SecretTextRules): strin
   return out + text.slice(copied);
 }
 
-/** `key` and `sig` are credentials in a query string only. */
+/** Whether a pair's key names a secret. `key` and `sig` count only in a query string. */
 function isSecretName({ key }: Pair, before: string | undefined, rules: SecretTextRules): boolean {
   const isQueryKey = (before === "?" || before === "&") && (key === "key" || key === "sig");
   return rules.isSecretKey(isQueryKey ? "apikey" : key);
@@ -104,7 +105,7 @@ function isHarmless(head: string, { key, sign, isProse }: Pair, rules: SecretTex
   if (/^\d{1,12}$/.test(word) && rules.isSecretKey(key))
     return !rules.isSecretKey(key, Number(word));
   if (!isProse && sign !== "") return false;
-  if (word.startsWith(`${MASK}@`)) return true; // the host of a URL
+  if (word.startsWith(`${MASK}@`)) return true; // the password of a URL is already masked, and the rest is its host
   // A project-defined key masks even booleans, so the exemptions below do not apply to it.
   if (rules.isSecretKey(key, true)) return false;
   return isCauseWord(word) || (NEVER_A_WORD.test(key) && /^[A-Za-z_]+[.:]?$/.test(word));
@@ -115,7 +116,10 @@ function spanOf(pattern: RegExp, text: string, start: number): Span | undefined 
   return pattern.test(text) ? [start, pattern.lastIndex] : undefined;
 }
 
-/** The inside of a string at any level of escaping. A truncated string runs to the end of the text. */
+/**
+ * The span of a quoted string's content, at any level of escaping. If the string is truncated, the span runs to the end
+ * of the text.
+ */
 function quotedSpan(text: string, at: number): Span | undefined {
   OPENING_QUOTE.lastIndex = at;
   const quote = OPENING_QUOTE.exec(text)?.[1];
@@ -142,7 +146,10 @@ function bracketSpan(text: string, at: number): Span | undefined {
   return [at + 1, text.length];
 }
 
-/** The content of an element, child elements included. A placeholder such as "<token> is missing" has none. */
+/**
+ * The span of an XML element's content, including child elements. Undefined for a placeholder such as "<token> is
+ * missing".
+ */
 function elementSpan(text: string, { valueAt }: Pair): Span | undefined {
   const tag = text.slice(text.lastIndexOf("<", valueAt - 1) + 1, valueAt).split(/[\s>]/, 1)[0];
   const closing = `</${tag}>`;

@@ -6,6 +6,9 @@ export interface SecretTextRules {
   readonly isSecretKey: (key: string, value?: unknown) => boolean;
   /** The field that holds the text, if any. */
   readonly field?: string | undefined;
-  /** `value`: only `key=value` and `"key": …` count as pairs. `message`: `key: value` does too, as in error texts. */
+  /**
+   * Which syntax counts as a key-value pair. With `value`, only `key=value` and `"key": …` do. With `message`, which is
+   * for error texts, `key: value` does too.
+   */
   readonly pairs: "value" | "message";
 }

@@ -11,7 +11,10 @@ const PRIVATE_KEY =
   /-----BEGIN [A-Z0-9 ]{0,40}PRIVATE KEY(?: BLOCK)?-----[\s\S]*?(?:-----END [A-Z0-9 ]{0,40}PRIVATE KEY(?: BLOCK)?-----|$)/g;
 const JWT = /(?<![A-Za-z0-9_-])eyJ[A-Za-z0-9_-]{5,}\.[A-Za-z0-9_-]{5,}(?:\.[A-Za-z0-9_-]*){0,3}/g;
 const AUTH_SCHEME = /(?<![\w-])(bearer|basic)(\s{1,8})([A-Za-z0-9._~+/-]{8,}={0,2})/gi;
-/** The user name may be an email address. The password may contain a slash, unless it starts like a port and a path. */
+/**
+ * Matches the password in a URL. The user name may be an email address. The password may contain a slash, unless the
+ * text looks like a port followed by a path.
+ */
 const URL_PASSWORD =
   /(:(?:\\?\/){2}[^\s/:[]{0,256}:)(?:[^\s/]{1,2048}|(?!\d{1,5}[/,])[^\s@"]{1,256})@/g;
 const URL_TOKEN =
@@ -31,7 +34,10 @@ const POSITIONAL = [
 const EMAIL =
   /(?<![A-Za-z0-9._%+-])[A-Za-z0-9._%+-]{1,64}@(?:[A-Za-z0-9-]{1,63}\.){1,8}[A-Za-z]{2,24}(?![A-Za-z0-9-])/g;
 
-/** "bearer authentication" is prose; a credential contains a digit, a symbol or an inner capital, or is long. */
+/**
+ * Distinguishes a credential from prose such as "bearer authentication": a credential contains a digit, a symbol or an
+ * inner capital, or is long.
+ */
 const LOOKS_RANDOM = /\d|[_+=]|[a-z][A-Z]|^.{24,}$/;
 
 /** Fast path for most keys and many values: no secret pattern matches a short run of letters. */

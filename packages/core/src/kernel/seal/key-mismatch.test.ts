@@ -27,14 +27,17 @@ describe("findKeyMismatch", () => {
     ["the earlier key alone", A, [A, A, B], [], true],
     ["a rotation that dropped a key of open dead letters", NEXT, [A, A, NEXT], [], true],
     ["a key that no running worker has", B, [], [A], true],
-  ])("classifies %s", (_what, keys, [oldest, oldestOpen, newest], workers, isWrongKey) => {
-    const mismatch = findKeyMismatch(parseSealKeys(keys), {
-      oldest: sampleOf(oldest),
-      oldestOpen: sampleOf(oldestOpen),
-      newest: sampleOf(newest),
-      workers: workers.map((text) => fingerprintsOf(parseSealKeys(text))),
-    });
+  ])(
+    "detects whether the key ring is wrong, given %s",
+    (_what, keys, [oldest, oldestOpen, newest], workers, isWrongKey) => {
+      const mismatch = findKeyMismatch(parseSealKeys(keys), {
+        oldest: sampleOf(oldest),
+        oldestOpen: sampleOf(oldestOpen),
+        newest: sampleOf(newest),
+        workers: workers.map((text) => fingerprintsOf(parseSealKeys(text))),
+      });
 
-    expect(mismatch?.isWrongKey).toBe(isWrongKey);
-  });
+      expect(mismatch?.isWrongKey).toBe(isWrongKey);
+    },
+  );
 });

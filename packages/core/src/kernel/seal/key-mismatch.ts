@@ -1,7 +1,7 @@
 import { findOpeningKey } from "./seal.ts";
 import { fingerprintsOf, type KeyFingerprint, type SealKeyRing } from "./seal-key-ring.ts";
 
-/** A stored original, sealed with its dead letter's id as the associated data. */
+/** The sealed original of a stored dead letter. The dead letter's id is the seal's associated data. */
 export interface SealedSample {
   readonly id: string;
   readonly keyId: string;
@@ -22,8 +22,8 @@ export interface KeyMismatch {
   readonly problem: string;
   readonly fix: string;
   /**
-   * False if the ring merely lacks a key, as during or after a rotation. If true, the ring must not be used to seal the
-   * only copy of a message.
+   * Whether the ring holds the wrong key, in which case it must not be used to seal the only copy of a message. False
+   * if the ring merely lacks a key, as during or after a rotation.
    */
   readonly isWrongKey: boolean;
 }
@@ -53,8 +53,9 @@ function mismatchWithStored(
   }
   const [missing] = failing;
   if (missing === undefined) return undefined;
-  // During a rotation, a worker without the new key can still unseal the oldest original. After one, a ring without the
-  // retired key can unseal the originals that are still needed.
+  // A missing key is explained by a rotation in two cases. During a rotation, a worker without the new key can still
+  // unseal the oldest original. After a rotation, a ring without the retired key can still unseal the originals that
+  // are needed.
   const isRotation = [oldest, oldestOpen ?? newest].some(
     (sample) => sample && !failing.includes(sample),
   );

@@ -18,7 +18,7 @@ export interface SealKeyRing {
   readonly keyIds: readonly string[];
 }
 
-/** One key of a ring. Several may share an id. */
+/** One key of a ring. Several keys may share an id. */
 interface RingKey {
   readonly keyId: string;
   readonly secret: KeyObject;

@@ -37,7 +37,7 @@ describe("seal", () => {
     expect(unseal(ring, sealed, "letter-1")).toEqual(text);
   });
 
-  it("names the key that is missing", () => {
+  it("names the missing key when the ring cannot unseal the data", () => {
     const sealed = seal(ring, text, "letter-1");
 
     expect(() => unseal(parseSealKeys(`k1:${oldKey}`), sealed, "letter-1")).toThrow(

@@ -5,7 +5,7 @@ import { sealKeysOf } from "./seal-key-ring.ts";
 
 const ALGORITHM = "aes-256-gcm";
 const VERSION = 1;
-/** Random nonces of this size are safe for 2^32 seals under one key (NIST SP 800-38D). */
+/** The nonce size. Random nonces of this size are safe for 2^32 seals under one key (NIST SP 800-38D). */
 const NONCE_BYTES = 12;
 const TAG_BYTES = 16;
 const KEY_ID_AT = 2;
@@ -80,7 +80,7 @@ function decrypt(
         position,
       };
     } catch {
-      // Another key may share the id.
+      // Try the next key, because several keys may share the id.
     }
   }
   throw new SealBrokenError(
@@ -89,9 +89,9 @@ function decrypt(
 }
 
 /**
- * The id of the key that bytes were sealed with, readable without the key.
+ * The id of the key that sealed the bytes. Reading it does not need the key.
  *
- * @throws {SealBrokenError} if they are not sealed bytes
+ * @throws {SealBrokenError} if the bytes are not sealed data
  */
 export function sealedKeyId(sealed: Uint8Array): string {
   return unpack(sealed).keyId;

@@ -21,7 +21,7 @@ export function initialStatesOf(chart: Chart, path = ""): string[] {
   return regions.length === 0 ? [path] : regions.flatMap((one) => initialStatesOf(chart, one.path));
 }
 
-/** Whether a chart declares anywhere that it publishes a type. */
+/** Whether any transition or state of the chart publishes the event type. */
 export function declaresType(chart: Chart, type: string): boolean {
   const { states, transitions } = graphOf(chart);
   return (
@@ -30,7 +30,7 @@ export function declaresType(chart: Chart, type: string): boolean {
   );
 }
 
-/** Whether an instance in these states may still publish a type. Guards are assumed to pass. */
+/** Whether an instance in these states may still publish the event type. Guards are assumed to pass. */
 export function canPublish(chart: Chart, states: readonly string[], type: string): boolean {
   const { unreachable, reachable, possibleNext } = reachabilityOf(chart, states);
   if (possibleNext.length === 0 && reachable.length === 0) return false;
@@ -42,9 +42,9 @@ export function canPublish(chart: Chart, states: readonly string[], type: string
 }
 
 /**
- * The events that move an instance out of these states, those of the innermost state first.
+ * The events that move an instance out of these states. Events of the innermost state come first.
  *
- * @param wanted - keep only events after which this type is, or can still be, published
+ * @param wanted - an event type; keep only events that publish it, or after which it can still be published
  */
 export function awaitedEvents(chart: Chart, states: readonly string[], wanted?: string): string[] {
   const events = reachabilityOf(chart, states)

@@ -9,8 +9,8 @@ const UNITS = [
 ] as const;
 
 /**
- * Describe the limits that block a call, as text to follow "is waiting for". Between two claims no limit may be
- * exhausted; in that case all limits are listed.
+ * Describe the limits that block a call, as text to follow "is waiting for". Between two claims, it is possible that
+ * none of the limits is exhausted; in that case all limits are listed.
  */
 export function awaitedLimits({ declared, used }: LimitFacts): string {
   const limits = (["keyConcurrency", "keyRate", "concurrency", "rate"] as const).flatMap((name) => {

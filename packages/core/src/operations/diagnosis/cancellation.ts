@@ -6,8 +6,8 @@ interface InstanceState {
 }
 
 /**
- * Whether an operator ended an instance without compensation. A saga cancelled with compensation has the same status,
- * but it is in its final state `failed`, where a terminated instance cannot be.
+ * Whether an operator ended an instance without compensation. A saga cancelled with compensation also has the status
+ * `cancelled`, but it ends in the final state `failed`, which a terminated instance never does.
  */
 export function isTerminated(graph: ChartGraph, { status, states }: InstanceState): boolean {
   return status === "cancelled" && !(states.join() === "failed" && hasSagaShape(graph));

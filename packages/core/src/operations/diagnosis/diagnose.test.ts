@@ -120,7 +120,7 @@ const WAITS = "order is waiting for payment.captured.";
 const CANNOT = "payment cannot publish it: capturePayment failed 4 times (503).";
 
 describe("diagnose", () => {
-  it("follows the wait to the producer's dead letter, and reports it once for all machines", () => {
+  it("traces an awaited event to its producer's dead letter, and reports that cause once for all waiting machines", () => {
     const { diagnosis, instances } = diagnosed([PAYING, FAILED, at("warehouse", "announced")], {
       letters: [LETTER],
     });
@@ -145,7 +145,7 @@ describe("diagnose", () => {
     });
   });
 
-  it("follows a chain through a machine that only waits", () => {
+  it("follows a chain of waiting machines to the failed producer", () => {
     const instances = [at("order", "packing"), FAILED, at("warehouse", "announced")];
     expect(diagnosed(instances, { letters: [LETTER] }).diagnosis?.summary).toBe(
       `order is waiting for parcel.packed. warehouse is waiting for payment.captured. ${CANNOT}`,
@@ -196,7 +196,7 @@ describe("diagnose", () => {
     );
   });
 
-  it("names the event and the machine of a failed step once", () => {
+  it("mentions the event and the machine of a failed step only once", () => {
     const error = "step 'pay' of machine 'payment' failed: no card";
     const letter = { ...LETTER, source: "envelope", eventType: "pay", effectId: undefined, error };
     expect(diagnosed([at("payment", "idle")], { letters: [letter] }).diagnosis?.summary).toBe(
@@ -211,15 +211,18 @@ describe("diagnose", () => {
       { ...DEAD, isDead: false, error: undefined },
       "the call to capturePayment is in flight.",
     ],
-  ])("reports a producer that is %s", (status, call, clause) => {
-    const { diagnosis } = diagnosed([PAYING, at("payment", "capturing", { calls: [call] })]);
-    expect(diagnosis).toMatchObject({
-      status,
-      summary: `${WAITS} payment has not published it yet: ${clause}`,
-    });
-  });
+  ])(
+    "reports the status %s for an instance whose producer is in that status",
+    (status, call, clause) => {
+      const { diagnosis } = diagnosed([PAYING, at("payment", "capturing", { calls: [call] })]);
+      expect(diagnosis).toMatchObject({
+        status,
+        summary: `${WAITS} payment has not published it yet: ${clause}`,
+      });
+    },
+  );
 
-  it("attributes pending work to the missing worker", () => {
+  it("reports that no worker is running when work is pending without a worker", () => {
     const pending = at("payment", "capturing", { calls: [{ ...DEAD, isDead: false }] });
     expect(diagnosed([PAYING, pending], {}, false).diagnosis?.summary).toContain(
       "no worker is running",
@@ -259,7 +262,7 @@ describe("diagnose", () => {
     expect(diagnosed([again, done], { events }).diagnosis?.status).toBe("waiting");
   });
 
-  it("names an external producer, and does not guess why it is silent", () => {
+  it("names the external service that produces an awaited event, and does not guess why the event has not arrived", () => {
     const observers = [{ name: "checkout", topic: "events", types: ["pay"] }];
     expect(diagnosed([at("payment", "idle")], { observers }).diagnosis?.summary).toBe(
       "payment is waiting for pay. It comes from the external service checkout, so the reason it has not arrived is unknown.",
@@ -280,7 +283,7 @@ describe("diagnose", () => {
     expect(instances).toHaveLength(1);
   });
 
-  it("terminates when machines wait for each other", () => {
+  it("does not loop forever when machines wait for each other", () => {
     const waiting = (id: string, needs: string, gives: string) =>
       parseChart({
         id,
@@ -319,7 +322,7 @@ describe("diagnose", () => {
     expect(diagnosed([{ ...stuck, timers: ["after.5"] }]).diagnosis?.status).toBe("waiting");
   });
 
-  it("reports a dead letter without a machine, and nothing for an unknown subject", () => {
+  it("reports a dead letter that belongs to no machine, and gives no diagnosis for an unknown subject", () => {
     const letter = {
       ...LETTER,
       machineId: undefined,

@@ -16,7 +16,7 @@ export interface DiagnosedInstance
 export interface SubjectDiagnosis {
   /** Undefined if the subject has no instance, open dead letter or pending delivery. */
   readonly diagnosis: Diagnosis | undefined;
-  /** Oldest first. */
+  /** The subject's instances, oldest first. */
   readonly instances: readonly DiagnosedInstance[];
   /** The subject's open dead letters, whether or not they block anything. */
   readonly letters: readonly LetterFacts[];
@@ -41,7 +41,7 @@ export function diagnose(facts: SubjectFacts): SubjectDiagnosis {
       return { ...shown, diagnosis: diagnoseInstance(facts, instance) };
     });
   const causes = instances.flatMap(({ diagnosis }) => diagnosis.causes);
-  // A dead letter that blocks no instance is the headline only when nothing is blocked.
+  // Report a dead letter that blocks no instance as a cause only if no instance is blocked.
   const isBlocked = causes.some(({ status }) => status === "blocked");
   const [first, ...others] = [
     ...causes,

@@ -1,7 +1,7 @@
 /**
- * The status of an instance or subject. `blocked`: it needs an operator. `retrying`: work failed and will be retried.
- * `running`: work is in flight. `waiting`: for an external event, a timer or a service's limit. `unknown`: the stored
- * data does not show why it is not moving.
+ * The possible statuses of a diagnosed instance or subject. `blocked`: it needs an operator. `retrying`: work failed
+ * and will be retried. `running`: work is in flight. `waiting`: it waits for an external event, a timer or a service's
+ * limit. `unknown`: the stored data does not show why it is not advancing.
  */
 export const DIAGNOSIS_STATUSES = [
   "blocked",
@@ -18,14 +18,14 @@ export type DiagnosisStatus = (typeof DIAGNOSIS_STATUSES)[number];
 /** One explanation: a chain from the waiting instance to the root cause. */
 export interface DiagnosedCause {
   readonly status: DiagnosisStatus;
-  /** Whole sentences, masked. */
+  /** The explanation in whole sentences, with secrets masked. */
   readonly text: string;
   /** The machine at the end of the chain; absent for a dead letter without a machine. */
   readonly machineId?: string;
   readonly subject: string;
   /** The dead letter to dry-run and replay. */
   readonly letterId?: string;
-  /** The machine is a saga that failed. If it has compensated, the status is still `finished`. */
+  /** Set if the machine is a saga that failed. If the saga has compensated, the status is still `finished`. */
   readonly isFailedSaga?: true;
   /** Identifies the root cause: equal for chains that end at the same fact, however they reached it. */
   readonly root: string;
@@ -36,9 +36,9 @@ export interface Diagnosis {
   readonly status: DiagnosisStatus;
   /** The whole diagnosis as text. */
   readonly summary: string;
-  /** Several independent failures, any of which may be the cause. */
+  /** Whether there are several independent failures, any of which may be the cause. */
   readonly isAmbiguous: boolean;
-  /** At least one; several only if it is ambiguous. */
+  /** At least one cause; several only if `isAmbiguous` is set. */
   readonly causes: readonly DiagnosedCause[];
 }
 
@@ -56,7 +56,7 @@ export function toDiagnosis(found: readonly [DiagnosedCause, ...DiagnosedCause[]
   return { status, summary: isAmbiguous ? listed(texts) : texts.join(" "), isAmbiguous, causes };
 }
 
-/** The space after each link of a chain: `order is waiting for payment.captured.` */
+/** Matches the space after each sentence of a chain, such as `order is waiting for payment.captured.` */
 const AFTER_LINK = /(?<= waiting for \S+\.) /;
 
 /** Format several causes as a numbered list. The prefix that all their chains share is stated once. */

@@ -17,17 +17,17 @@ import type { InstanceFacts, Position, RouteFacts, SubjectFacts } from "./subjec
 export interface FollowedCause extends DiagnosedCause {
   readonly hops: number;
   /**
-   * The producer can never publish the event. That is normal for a branch not taken, so it is reported only if there is
-   * no other cause.
+   * Set if the producer can never publish the event. That is normal for a branch not taken, so this cause is reported
+   * only if there is no other.
    */
   readonly isDeadEnd?: true;
 }
 
 interface Visit extends Position {
   readonly instance: InstanceFacts | undefined;
-  /** The type that the previous instance in the chain waits for. */
+  /** The event type that the previous instance in the chain waits for. */
   readonly wanted: string | undefined;
-  /** The sentences so far. */
+  /** The sentences that describe the chain up to this instance. */
   readonly before: readonly string[];
 }
 
@@ -71,7 +71,8 @@ function examine(facts: SubjectFacts, visit: Visit): Examined {
   const types = events.flatMap(routesOf).map(({ type }) => type);
   const isPossible = wanted === undefined || (!isOver && canPublish(chart, states, wanted));
   const own = ownCauses(facts, visit, instance, types)
-    // A dead-letter state explains why the producer ended; its other work has no bearing on a type that it cannot publish.
+    // If the producer cannot publish the wanted type, its own work is irrelevant. The exception is a dead-letter state,
+    // which explains why the producer ended.
     .filter(({ status }) => isPossible || (isOver && status === "blocked"))
     .map((cause) => fromOwn(facts, visit, cause));
   if (own.length > 0 || (isOver && wanted === undefined)) return { causes: own, producers: [] };
@@ -103,7 +104,10 @@ function examine(facts: SubjectFacts, visit: Visit): Examined {
   };
 }
 
-/** Call it only for an active instance without work of its own. */
+/**
+ * Whether an instance has no timer and no event that could move it. Call this only for an active instance without
+ * pending work of its own.
+ */
 function isStuck({ chart, states, timers }: InstanceFacts): boolean {
   return timers.length === 0 && awaitedEvents(chart, states).length === 0;
 }
@@ -134,7 +138,10 @@ function examineRoute(facts: SubjectFacts, visit: Visit, route: RouteFacts): Exa
   return { causes: [causeOf(visit, "waiting", text)], producers };
 }
 
-/** The instances that could publish a route's type for this one, including those that have not started. */
+/**
+ * The instances that could publish the route's event type for the visited instance, including instances that have not
+ * started.
+ */
 function producersOf(facts: SubjectFacts, visit: Visit, route: RouteFacts) {
   return facts.machines
     .filter(({ topic }) => topic === undefined || topic === route.topic)

@@ -21,8 +21,8 @@ export interface OwnCause {
 /**
  * The failed and in-flight work of one instance.
  *
- * @param instance - undefined if it has not started
- * @param awaitedTypes - event types that would move it; a dead letter of another type does not block it
+ * @param instance - undefined if the instance has not started
+ * @param awaitedTypes - event types that would advance the instance; a dead letter of another type does not block it
  */
 export function ownCauses(
   facts: SubjectFacts,
@@ -53,7 +53,7 @@ export function ownCauses(
 /** Dead-letter reasons that do not mean the work failed. Their error text describes what happened instead. */
 const SELF_EXPLAINING: readonly unknown[] = ["unstorable_result", "unused_event"];
 
-/** A dead letter as a clause. */
+/** Describe a dead letter as a cause, with a clause for the diagnosis. */
 export function letterCause(letter: LetterFacts): OwnCause {
   const { id, source, eventType, attempts, error } = letter;
   const cause = { status: "blocked", root: `letter ${id}`, letterId: id } as const;
@@ -68,7 +68,10 @@ export function letterCause(letter: LetterFacts): OwnCause {
   return { ...cause, clause };
 }
 
-/** The engine's own error names the step. After a failed replay, the last error is that of the compensation. */
+/**
+ * The clause for a call with an unknown outcome. The engine's own error already names the step and is used as it is.
+ * Any other error comes from a compensation that failed during a replay.
+ */
 function unknownOutcomeClause(src: string, error: string): string {
   const what = error.startsWith("step '")
     ? error
@@ -76,16 +79,22 @@ function unknownOutcomeClause(src: string, error: string): string {
   return `${what}. A replay of the dead letter runs the compensation`;
 }
 
-/** A dead letter of a chart: a timer that ran out of attempts, or a state tagged `dead-letter`. */
+/**
+ * The clause for a dead letter that a chart caused: a timer that ran out of attempts, or a state tagged `dead-letter`.
+ */
 function stateClause({ reason, eventType, attempts, error }: LetterFacts): string {
   if (reason === "max_attempts")
     return `its timer ${eventType} ${failed(attempts, withoutStep(error))}`;
-  // Without an error of its own, a dead letter's title only repeats its reason and event.
+  // If the dead letter has no error of its own, its error text only repeats its reason and event, so name just the
+  // event.
   const detail = error.startsWith("dead_letter_state") ? `on ${eventType}` : `(${error})`;
   return `it entered a dead-letter state ${detail}`;
 }
 
-/** Dead letters of calls are reported with their call. */
+/**
+ * Whether a dead letter blocks the instance. False for dead letters of service calls, which are reported with their
+ * call instead.
+ */
 function isBlocking(
   { source, eventType, revision }: LetterFacts,
   instance: InstanceFacts | undefined,
@@ -97,7 +106,10 @@ function isBlocking(
   return isTimer ? revision === instance?.revision : awaitedTypes.includes(eventType);
 }
 
-/** While a `forEach` runs, the other calls are its items: one of them stands for all with its status. */
+/**
+ * The causes for an instance's service calls. While a `forEach` runs, the other calls are its items, and one item
+ * represents all items with the same status.
+ */
 function callCauses(calls: readonly CallFacts[], letters: readonly LetterFacts[]): OwnCause[] {
   const group = calls.find(({ items, isDead }) => items?.total !== undefined && !isDead);
   const causes = calls.filter((call) => call !== group).map((call) => callCause(call, letters));

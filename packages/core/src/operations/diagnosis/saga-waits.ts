@@ -4,7 +4,7 @@ import { graphOf } from "./awaited-events.ts";
 import { letterCause, type OwnCause } from "./own-causes.ts";
 import type { InstanceFacts, SubjectFacts } from "./subject-facts.ts";
 
-/** The request whose reply an instance waits for. */
+/** The saga request for which the instance is awaiting a reply, if any. */
 export function awaitedRequest({ chart, states, status }: InstanceFacts): ChartRequest | undefined {
   return status === "active"
     ? requestsOf(chart).find(({ waiting }) => states.includes(waiting))

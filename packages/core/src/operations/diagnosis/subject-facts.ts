@@ -20,22 +20,25 @@ export interface InstanceFacts extends Position {
   readonly correlationId: string;
   readonly startedAt: Date;
   readonly updatedAt: Date;
-  /** Its pending and dead-lettered service calls. */
+  /** The instance's pending and dead-lettered service calls. */
   readonly calls: readonly CallFacts[];
-  /** Labels of its running timers: `after.5000`. */
+  /** The labels of the instance's running timers, such as `after.5000`. */
   readonly timers: readonly string[];
   /** When the earliest timer is due. */
   readonly timerDueAt?: Date | undefined;
   /**
-   * The wake time that a sleeping saga computed. Its timer is due slightly later, because the delay is counted from the
-   * commit.
+   * The wake time that a sleeping saga computed. The saga's timer is due slightly later, because its delay is counted
+   * from the commit.
    */
   readonly wakeAt?: Date | undefined;
-  /** The events that caused a transition, as `<seq> <id>` or else by id; undefined if part of its history has expired. */
+  /**
+   * The events that caused a transition, each as `<seq> <id>` or just its id; undefined if part of the instance's
+   * history has expired.
+   */
   readonly consumed: readonly string[] | undefined;
-  /** Why the worker that owns it has no code for its version. */
+  /** Why the worker that owns the instance has no code for the instance's version. */
   readonly heldBecause?: string | undefined;
-  /** Whether it is an active saga that has accepted a cancellation. */
+  /** Whether the instance is an active saga that has accepted a cancellation. */
   readonly isCancelling?: boolean | undefined;
   /** Set for a saga that has ended because a step or a compensation failed. */
   readonly failure?: FailureFacts | undefined;
@@ -43,11 +46,11 @@ export interface InstanceFacts extends Position {
 
 /** Why a saga failed, and what it undid. Errors are masked and include their causes. */
 export interface FailureFacts extends FailureReview {
-  /** Absent if a compensation failed after a cancellation, or if the history has expired. */
+  /** The step that failed. Absent if a compensation failed after a cancellation, or if the history has expired. */
   readonly step?: string;
   readonly error?: string;
   readonly failedCompensation?: { readonly step: string; readonly error: string };
-  /** The steps without a compensation, which a restart can be allowed to repeat. */
+  /** The steps that have no compensation. An operator can allow a restart to repeat them. */
   readonly repeatable: readonly string[];
 }
 
@@ -58,9 +61,9 @@ export interface CallFacts {
   readonly isDead: boolean;
   readonly attempts: number;
   readonly error: string | undefined;
-  /** Set while it is due and waits for its service's limits. */
+  /** Set while the call is due but blocked by its service's limits. */
   readonly waiting?: LimitFacts | undefined;
-  /** Has a `total` if the call represents the items of a `forEach`. */
+  /** The progress of a `forEach`. Has a `total` if this call represents the whole group of items. */
   readonly items?: GroupProgress | undefined;
 }
 
@@ -80,7 +83,7 @@ export interface LetterFacts {
   readonly subject: string;
   readonly consumer: string;
   readonly source: string;
-  /** Such as `max_attempts`. */
+  /** The dead-letter reason, such as `max_attempts`. */
   readonly reason?: string | undefined;
   readonly eventType: string;
   readonly effectId: string | undefined;
@@ -92,7 +95,7 @@ export interface LetterFacts {
 
 /** An event that a machine has not processed yet. */
 export interface DeliveryFacts extends Position {
-  /** Undefined if the reader may not see the event. */
+  /** The event's type; undefined if the user's role may not see the event. */
   readonly type: string | undefined;
   readonly attempts: number;
   readonly error: string | undefined;
@@ -107,7 +110,7 @@ export interface RouteFacts {
   readonly machineId: string;
   /** The chart's name for the event. */
   readonly event: string;
-  /** The instance key comes from `keyFrom`, so a producer may run under another subject. */
+  /** Whether the instance key comes from `keyFrom`, in which case a producer may run under another subject. */
   readonly isKeyed: boolean;
 }
 
@@ -115,7 +118,7 @@ export interface RouteFacts {
 export interface MachineFacts {
   readonly machineId: string;
   readonly chart: Chart;
-  /** The topic that it publishes to; undefined if an old worker registered it. */
+  /** The topic that the machine publishes to; undefined if an older worker registered the machine. */
   readonly topic: string | undefined;
   readonly hasWorker: boolean;
 }
@@ -123,11 +126,14 @@ export interface MachineFacts {
 /** A consistent snapshot of everything that the diagnosis of one subject depends on. */
 export interface SubjectFacts {
   readonly subject: string;
-  /** The subject's instances, oldest first, plus those of its conversations where routes use `keyFrom`. */
+  /**
+   * The subject's instances, oldest first. Where routes use `keyFrom`, also includes the other instances in the
+   * subject's conversations.
+   */
   readonly instances: readonly InstanceFacts[];
   readonly letters: readonly LetterFacts[];
   readonly deliveries: readonly DeliveryFacts[];
-  /** The most recent events of those instances' subjects. */
+  /** The most recent events for the subjects of `instances`. */
   readonly events: readonly {
     readonly seq?: string;
     readonly id: string;
@@ -156,6 +162,6 @@ export interface SubjectFacts {
     readonly relay: string;
     readonly type: string | null;
   }[];
-  /** The reader's role is limited to some machines, so a producer may be hidden. */
+  /** Whether the user's role is limited to some machines, in which case a producer may be hidden. */
   readonly isPartial: boolean;
 }
