@@ -53,7 +53,7 @@ interface ConversationPageProps {
   readonly renderGraph: (slot: GraphSlot) => ReactNode;
 }
 
-const REFRESH_MS = 500; // each refresh lays out the graph again
+const REFRESH_MS = 500; // limited, because each refresh lays out the graph again
 
 function useConversation(correlationId: string) {
   const trpc = useTRPC();
@@ -62,7 +62,7 @@ function useConversation(correlationId: string) {
     { correlations: [correlationId], deadLetters: true },
     { intervalMs: REFRESH_MS },
   );
-  // The skeleton loads in parallel with the first query, not after it.
+  // The envelope pages (the skeleton) load in parallel with the conversation query, not after it.
   return { query, skeleton: useSkeleton(correlationId, query.data?.recorded) };
 }
 
@@ -212,7 +212,10 @@ function UnmarkedProblemsNote({ conversation }: { readonly conversation: Convers
   );
 }
 
-/** Returns the same object while the marks are unchanged. Each response is a new object, because it contains dates. */
+/**
+ * The pending deliveries and dead letters to mark in the graph. Returns the same object while they are unchanged,
+ * although each response is a new object because it contains dates.
+ */
 function useMarks({ waiting, letters }: Conversation): GraphSlot["source"]["marks"] {
   const key = JSON.stringify({
     waiting: waiting.map(({ eventId, sink, attempts }) => ({ eventId, sink, attempts })),

@@ -20,7 +20,7 @@ export interface DrawnCounts {
 /** The figures shown in a conversation's title. */
 export interface Summary {
   readonly subject: string;
-  /** The deduplicated count or, until that is known, the number of stored rows. */
+  /** The deduplicated envelope count or, until that is known, the number of stored rows. */
   readonly envelopes: number;
   readonly services: number | undefined;
   readonly tookMs: number;

@@ -1,6 +1,9 @@
 import { lastSeqOf, type SkeletonPage } from "@/lib/conversation-skeleton.ts";
 
-/** Loads a conversation's envelope skeletons incrementally. Later reads fetch only new envelopes. */
+/**
+ * Loads a conversation's skeleton (the envelope fields needed for drawing) incrementally. Later reads fetch only new
+ * envelopes.
+ */
 export interface SkeletonReader {
   /**
    * Returns all pages.
@@ -30,7 +33,8 @@ export function createSkeletonReader(
     if (recorded > 0 && countOf(pages) >= recorded) return pages;
     const had = pages;
     pages = await readRemaining(had);
-    // An envelope committed late, with a sequence number below those already read. Only a full reread finds it.
+    // If envelopes are still missing, one was committed late with a sequence number below those already read. Only a
+    // full reread finds it.
     if (had.length > 0 && countOf(pages) < recorded) pages = await readRemaining([]);
     return pages;
   }

@@ -5,14 +5,15 @@ import type { ConversationActivity } from "./conversation.ts";
 /** The number of sequence numbers that fit in one request URL. */
 const CHUNK = 100;
 /**
- * A drawing has more boxes than this only when the end of a very long chain is selected. Further envelopes are drawn
- * without their activity.
+ * The most envelopes whose activity is loaded; further envelopes are drawn without it. A drawing exceeds this only when
+ * the end of a very long chain is selected.
  */
 const SEQS_MAX = 800;
 const NO_ACTIVITY: readonly ConversationActivity[] = [];
 
 /**
- * Loads the activity of the drawn envelopes. If the request fails, they are drawn without it.
+ * Loads how the drawn envelopes were published and processed. If the request fails, the envelopes are drawn without
+ * this activity.
  *
  * @param readAt - when the conversation was last fetched; a new value refetches the activity
  */

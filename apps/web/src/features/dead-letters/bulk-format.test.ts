@@ -44,7 +44,7 @@ describe("bulkDisabledReason", () => {
       { selection: { purpose: "archive", letters: 10_001 } as const },
       "At most 10,000 at once: narrow the filter.",
     ],
-  ])("reports what is missing: %j", (changes, words) => {
+  ])("reports what is missing when the form has %j", (changes, words) => {
     expect(form(changes)).toBe(words);
   });
 
@@ -92,7 +92,7 @@ describe("bulk action texts", () => {
   });
 });
 
-it("warns that replaying unknown outcomes runs compensations", () => {
+it("reasonWarnings warns that replaying dead letters with an unknown outcome runs compensations", () => {
   const reasons = { unknown_outcome: 2 };
   expect(reasonWarnings({ reasons })).toEqual([
     expect.stringMatching(/^For 2 dead letters .* runs the step’s compensation/),

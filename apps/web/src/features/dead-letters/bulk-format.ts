@@ -9,7 +9,7 @@ import type { Purpose } from "./bulk-purposes.ts";
 export type Selection = RouterOutputs["replayJobs"]["selection"];
 export type Job = RouterOutputs["replayJobs"]["get"];
 
-/** Limited because each dead letter gets its own audit entry. */
+/** The most dead letters archived at once. Limited because each dead letter gets its own audit entry. */
 export const ARCHIVED_MAX = 10_000;
 
 const VERBS = {
@@ -31,7 +31,7 @@ export function bulkDialogTitle({
   return purpose === "resolve" ? `${what} without a replay` : what;
 }
 
-/** The confirm button repeats the action and the count. */
+/** The confirm button's label, which repeats the action and the count. */
 export function bulkButtonLabel({
   purpose,
   letters,
@@ -106,7 +106,7 @@ export function outcomeLines(
   reasons: Selection["reasons"] = {},
 ): OutcomeLine[] {
   const order = Object.keys(OUTCOMES);
-  // Stored outcomes count an imported message as processed.
+  // The stored outcomes count a sent imported message as processed, so separate the two here.
   const { processed = 0 } = outcomes;
   const counts = { ...outcomes, processed: processed - sent, sent: Math.min(sent, processed) };
   const lines = Object.entries(counts)
@@ -165,7 +165,7 @@ export function bulkDisabledReason(form: {
   return undefined;
 }
 
-/** The equivalent CLI command. */
+/** The CLI command that starts the same bulk replay. */
 export function bulkReplayCliCommand(
   { purpose, id, hash }: Pick<Selection, "purpose" | "id" | "hash">,
   pace: {

@@ -33,7 +33,10 @@ export function purposesFor(
   );
 }
 
-/** The request that freezes a selection: the ticked dead letters, or all that match the filter except the unticked ones. */
+/**
+ * Builds the request that freezes a selection: either the checked dead letters, or all that match the filter except the
+ * unchecked ones.
+ */
 export function previewOf(
   purpose: Purpose,
   filter: LetterFilter,

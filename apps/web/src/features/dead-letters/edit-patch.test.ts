@@ -48,7 +48,7 @@ describe("parseData", () => {
   });
 });
 
-it("shows and edits a long number as one exact value", () => {
+it("the editor shows and edits a number too long for a double without rounding it", () => {
   const before = parseTagged('{"a":1234567890123456789,"b":1234567890123456789}');
   expect(jsonLines(before, 1)[1]?.tokens).toContainEqual({
     kind: "literal",

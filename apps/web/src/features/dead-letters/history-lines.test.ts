@@ -29,7 +29,7 @@ const textsOf = (history: object) =>
     ({ actor, text }) => [actor, text],
   );
 
-it("does not show a compensation's late confirmation as a failure", () => {
+it("historyLines does not show a compensation's late confirmation as a failure", () => {
   const occurrences = [{ ...occurrence(2, 5), lastError: { name: "LateCompensation" } }];
   expect(textsOf({ occurrences })).toEqual([
     [undefined, "A late reply confirmed the compensation."],
@@ -85,7 +85,7 @@ describe("historyLines", () => {
     ]);
   });
 
-  it("includes only audit rows that no listed command covers", () => {
+  it("includes an audit entry only if its command is not already listed", () => {
     const audit = [
       {
         seq: "2",

@@ -10,13 +10,13 @@ export interface HistoryLine {
   readonly at: Date;
   readonly glyph: GlyphName;
   readonly isBad: boolean;
-  /** Undefined for the engine's own actions. */
+  /** The user who acted. Undefined for the engine's own actions. */
   readonly actor: string | undefined;
   readonly text: string;
   readonly reason: string | undefined;
 }
 
-/** A dead letter's captures, commands and remaining audit entries, oldest first. */
+/** A dead letter's captures and commands, plus any audit entries without a listed command, oldest first. */
 export function historyLines(
   history: History,
   letter: { readonly source: string; readonly reason?: string; readonly sealKeyId: string | null },
@@ -59,7 +59,10 @@ function followsPutBack(
   return last?.kind === "put-back" && previous !== undefined && last.requestedAt >= previous.at;
 }
 
-/** Uses the request time, because the message may fail again before the command finishes. */
+/**
+ * The history line for sending an imported message. It uses the command's request time, because the message may fail
+ * again before the command finishes.
+ */
 function sentLine(command: Folded): HistoryLine {
   const text = `${describeCommand(command)}: ${command.dryRun ? "would be sent" : "sent"}`;
   return { ...commandLine(command, false), at: command.requestedAt, text };

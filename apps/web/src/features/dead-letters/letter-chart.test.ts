@@ -58,7 +58,7 @@ describe("letterChartOf", () => {
     expect(history.at(-1)?.transitions).toMatchObject([{ from: "", to: ["closed"] }]);
   });
 
-  it("marks no transition when the chart has none for the event, or never received it", () => {
+  it("marks no transition when the chart has none for the event, or when the event never reached the chart", () => {
     expect(letterChartOf({ ...LETTER, event: "NEVER" }, CHART, []).history).toEqual([]);
     expect(letterChartOf({ ...LETTER, reason: "instance_done" }, CHART, []).history).toEqual([]);
   });

@@ -37,9 +37,9 @@ export interface LetterChart {
 }
 
 /**
- * Pure.
+ * Builds the data for drawing the chart as it was when the dead letter was captured. Pure.
  *
- * @param steps - the instance's steps, oldest first; those after the failure are ignored
+ * @param steps - the instance's steps, oldest first; steps after the failure are ignored
  */
 export function letterChartOf(
   letter: Letter,

@@ -28,9 +28,12 @@ describe("describeLetterFilter", () => {
       true,
       "open, machine mail, reason corrupt, one cause, subject with “42”",
     ],
-  ])("describes '%s'", (text, narrowed, words) => {
-    const filter = parseLetterFilter(urlOf(text));
-    expect(isNarrowed(filter)).toBe(narrowed);
-    expect(describeLetterFilter(filter)).toBe(words);
-  });
+  ])(
+    "describes the filter in the query '%s', and reports whether it narrows the list",
+    (text, narrowed, words) => {
+      const filter = parseLetterFilter(urlOf(text));
+      expect(isNarrowed(filter)).toBe(narrowed);
+      expect(describeLetterFilter(filter)).toBe(words);
+    },
+  );
 });

@@ -33,7 +33,7 @@ export const NO_FILTER = {
   after: undefined,
 } as const;
 
-/** Unknown values in the URL are ignored. */
+/** Reads the filter from the URL, ignoring unknown values. */
 export function parseLetterFilter(url: UrlParams): LetterFilter & { readonly state: string } {
   return {
     state: LETTER_STATES.find(({ value }) => value === url.get("state"))?.value ?? "open",
@@ -56,7 +56,7 @@ export function isNarrowed({ state, ...rest }: LetterFilter): boolean {
   );
 }
 
-/** Describes the filter for the empty state, such as `open, machine fulfil`. */
+/** Describes the filter, such as `open, machine fulfil`, for the message shown when no dead letters match. */
 export function describeLetterFilter(filter: LetterFilter): string {
   const { state, machine, reason, type, since, cause, q } = filter;
   return [

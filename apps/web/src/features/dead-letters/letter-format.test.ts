@@ -16,7 +16,7 @@ describe("deadLetterTitle", () => {
 });
 
 describe("letterMachineLabel", () => {
-  it("names the rejecting machine, or none if no machine consumes the type", () => {
+  it("names the machine that rejected the event, or returns 'none' if no machine consumes the type", () => {
     const letter = { reason: "unknown_event", project: "shop" };
     expect(letterMachineLabel({ ...letter, consumer: "shop" })).toBe("none");
     expect(letterMachineLabel({ ...letter, consumer: "payment" })).toBe("payment");

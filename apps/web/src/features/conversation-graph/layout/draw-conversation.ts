@@ -13,7 +13,7 @@ export type ConversationViewName = "graph" | "sequence" | "time";
 export interface DrawingOptions {
   readonly view: ConversationViewName;
   readonly folding: Folding;
-  /** The activity of the drawn envelopes, as far as it has loaded. */
+  /** How the drawn envelopes were published and processed. May be incomplete while loading. */
   readonly activity: readonly DrawnActivity[];
   readonly expected?: readonly ExpectedEnvelope[];
 }
@@ -24,7 +24,10 @@ export interface DrawingCounts {
   readonly services: number;
   /** Envelopes that have their own box. */
   readonly drawn: number;
-  /** Envelopes in stacks, and the number of stacks. */
+  /**
+   * The number of envelopes that are grouped into stacks (one box for many similar envelopes), and the number of
+   * stacks.
+   */
   readonly folded: number;
   readonly stacks: number;
   /** Envelopes hidden behind collapsed boxes, and the number of collapsed boxes. */
@@ -44,7 +47,10 @@ export interface Drawing {
     | ({ readonly view: "time" } & TimeLayout);
 }
 
-/** Pure. Runs in time linear in the number of envelopes, and returns at most a few hundred boxes. */
+/**
+ * Groups a conversation's envelopes into boxes and lays them out. Pure. Runs in time linear in the number of envelopes,
+ * and returns at most a few hundred boxes.
+ */
 export function drawConversation(causation: Causation, options: DrawingOptions): Drawing {
   const folded = foldEnvelopes(causation, options.folding);
   const items = [...folded, ...expectedItems(folded, options.expected ?? [])];

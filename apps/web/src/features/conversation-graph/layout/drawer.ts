@@ -4,7 +4,7 @@ import { type Causation, readCausation } from "./read-causation.ts";
 
 export interface DrawRequest {
   readonly id: number;
-  /** Sent only when it differs from the previous request's. */
+  /** The conversation's data. Sent only if it has changed since the previous request. */
   readonly source?: ConversationSource;
   readonly options: DrawingOptions;
 }
@@ -14,8 +14,8 @@ export type DrawAnswer =
   | { readonly id: number; readonly error: string };
 
 /**
- * Returns a request handler that caches the last conversation's causation, since options such as expanding a stack do
- * not change it.
+ * Returns a handler for draw requests. The handler caches the last conversation's causation tree, since options such as
+ * expanding a stack do not change the tree.
  */
 export function createDrawer(): (request: DrawRequest) => DrawAnswer {
   let causation: Causation | undefined;

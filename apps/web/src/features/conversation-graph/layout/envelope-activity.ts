@@ -2,7 +2,8 @@
 export interface DrawnActivity {
   readonly seq: string;
   /**
-   * The step that published it: its revision, the chart event, and whether an event, call result or timer triggered it.
+   * The step that published the envelope: its revision, its chart event, and whether an event, call result or timer
+   * triggered it.
    */
   readonly publishedBy: {
     readonly revision: number;

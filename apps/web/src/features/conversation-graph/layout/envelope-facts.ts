@@ -11,25 +11,25 @@ export type EnvelopeStatus = "recorded" | "waiting" | "dead-letter";
 
 /** The fields of an envelope that the drawing needs. */
 export interface EnvelopeFacts {
-  /** Its stored sequence number, used to fetch its activity. */
+  /** The envelope's stored sequence number, used to fetch its activity. */
   readonly seq: string;
   readonly id: string;
   readonly type: string;
   readonly source: string;
   readonly machineId?: string;
   readonly machineVersion?: string;
-  /** The project's name for the observed service that sent it. */
+  /** The project's name for the observed service that sent the envelope. */
   readonly service?: string;
   readonly topic?: string;
   /** The id of the envelope that caused this one, which may not have been recorded. */
   readonly causationId?: string;
-  /** When it was recorded, in epoch milliseconds. The order comes from causation, not from this time. */
+  /** When the envelope was recorded, in epoch milliseconds. Envelopes are ordered by causation, not by this time. */
   readonly atMs: number;
   readonly status: EnvelopeStatus;
   readonly attempts?: number;
   /** A short reason for the dead letter. */
   readonly error?: string;
-  /** The consumers that dead-lettered it or have not processed it yet. */
+  /** The consumers that dead-lettered the envelope or have not processed it yet. */
   readonly consumers?: readonly string[];
 }
 
@@ -71,7 +71,7 @@ export function readEnvelopes({ pages, marks }: ConversationSource): EnvelopeFac
     const { id, seq, source, topic, type } = recorded;
     const sameId = seen.get(id) ?? [];
     if (sameId.some((one) => one.source === source && one.topic === topic && one.type === type))
-      return []; // a duplicate from its sender
+      return []; // the producer sent this envelope twice
     seen.set(id, [...sameId, recorded]);
     const row =
       sameId.length === 0 ? recorded : { ...recorded, id: disambiguatedEventRef(id, seq) };
@@ -95,7 +95,10 @@ export function readEnvelopes({ pages, marks }: ConversationSource): EnvelopeFac
   });
 }
 
-/** The envelope's machine, else its observed service, else its source without the leading slash. */
+/**
+ * The name of the row in which an envelope is drawn: its machine, else its observed service, else its source without
+ * the leading slash.
+ */
 export function laneOf({
   machineId,
   service,

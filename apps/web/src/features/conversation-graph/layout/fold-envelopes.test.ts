@@ -12,7 +12,7 @@ const fold = (
 const kinds = (items: ReturnType<typeof fold>) => items.map(({ kind, count }) => [kind, count]);
 
 describe("foldEnvelopes", () => {
-  it("shows an unrecorded cause as one gap for all of its effects", () => {
+  it("shows an unrecorded cause as a single gap box, shared by all envelopes that it caused", () => {
     const items = fold([envelope("a", "lost"), envelope("b", "lost"), envelope("c", "a")]);
     expect(items.map(({ id, kind, hop }) => [id, kind, hop])).toEqual([
       ["gap lost", "gap", 0],
@@ -43,7 +43,7 @@ describe("foldEnvelopes", () => {
     expect(items.filter(({ kind }) => kind === "stack")).toEqual([]);
   });
 
-  it("groups by lane regardless of type, and counts the types", () => {
+  it("groups envelopes of different types into one stack per lane, and counts the types", () => {
     const mixed = [
       ...many(5, "placed", { type: "stock.taken" }),
       ...many(5, "placed", { type: "stock.put" }).map((one) => ({ ...one, id: `put-${one.id}` })),
@@ -82,7 +82,7 @@ describe("foldEnvelopes", () => {
     expect(single).toEqual(["placed", "placed-211", "placed-211-answer"]);
   });
 
-  it("also stacks the effects of a stack, so that large conversations stay small", () => {
+  it("also stacks the envelopes caused by a stack's members, so that large conversations stay small", () => {
     const first = many(3000, "placed");
     const answers = first.map(({ id }) => envelope(`${id}-answer`, id, { type: "stock.noted" }));
     expect(kinds(fold([envelope("placed"), ...first, ...answers]))).toEqual([
@@ -103,7 +103,7 @@ describe("foldEnvelopes", () => {
     ]);
   });
 
-  it("collapses boxes beyond the limit, and expands them on request", () => {
+  it("collapses boxes beyond the box limit, and expands them on request", () => {
     const chain = Array.from({ length: 60 }, (_, index) =>
       envelope(`${index}`, index === 0 ? undefined : `${index - 1}`),
     );

@@ -3,11 +3,14 @@ import { type EnvelopeFacts, type EnvelopeStatus, laneOf } from "./envelope-fact
 import type { Causation } from "./read-causation.ts";
 import { shortHash } from "./short-hash.ts";
 
-/** Siblings with the same type (or lane) and cause are stacked when there are more than this many. */
+/**
+ * Envelopes with the same cause and type (or lane) are merged into one box, called a stack, when there are more than
+ * this many.
+ */
 export const FOLD_ABOVE = 6;
 /** How many envelopes of a stack one click reveals, and how many are shown initially when grouping is off. */
 export const PAGE = 24;
-/** The box limit by default, and for boxes that the user expanded. */
+/** The most boxes drawn by default. `BOXES_MAX_OPENED` is the higher limit for boxes that the user has expanded. */
 export const BOXES_MAX = 240;
 export const BOXES_MAX_OPENED = 600;
 /** The most sibling boxes under one cause. Above this, coarser groups are used. */
@@ -19,11 +22,14 @@ export type Grouping = "type" | "lane" | "none";
 /** The user's choices of what to group, expand and collapse. */
 export interface Folding {
   readonly by: Grouping;
-  /** By key: how many pages of a stack are shown, or that a box is expanded beyond the default limit. */
+  /**
+   * By stack key, how many pages of the stack are shown. A box key in this map means that the user expanded the box
+   * beyond the default box limit.
+   */
   readonly opened: Readonly<Record<string, number>>;
   /** The keys of collapsed boxes, whose descendants are hidden. */
   readonly shut: readonly string[];
-  /** The id of an envelope that always gets its own box, as do its causes. */
+  /** The id of an envelope that always gets its own box. So does every envelope in its chain of causes. */
   readonly reveal?: string;
 }
 
@@ -34,7 +40,7 @@ export const DEFAULT_FOLDING: Folding = { by: "type", opened: {}, shut: [] };
  * envelope.
  */
 export interface GraphItem {
-  /** Envelope id, `stack …`, `gap …` or `expected …`; stable while envelopes are added. */
+  /** The envelope's id, or `stack …`, `gap …` or `expected …`. It does not change when envelopes are added. */
   readonly id: string;
   /** A short key that identifies the box in the URL when it is expanded or collapsed. */
   readonly key: string;
@@ -44,7 +50,7 @@ export interface GraphItem {
   /** The number of distinct types. */
   readonly types: number;
   readonly lane: string;
-  /** The length of its chain of causes. */
+  /** The number of causation links between this box and the root of its tree. */
   readonly hop: number;
   /** The first envelope's position in the causal order. */
   readonly rank: number;
@@ -55,13 +61,13 @@ export interface GraphItem {
   readonly count: number;
   /** A stack's key in `Folding.opened`. */
   readonly group: string | undefined;
-  /** The most severe status of its envelopes, so that a stack never hides a dead letter. */
+  /** The most severe status among the box's envelopes, so that a stack never hides a dead letter. */
   readonly status: EnvelopeStatus | "gap" | "expected";
-  /** The number of dead letters, and the first of them. */
+  /** The number of dead-lettered envelopes in the box. `dead` is the first of them. */
   readonly deadCount: number;
   readonly dead: EnvelopeFacts | undefined;
   readonly attempts: number;
-  /** When its first and last envelopes were recorded. */
+  /** When the box's first and last envelopes were recorded. */
   readonly fromMs: number;
   readonly toMs: number;
   /** The number of direct and indirect descendants, whether drawn or not. */
@@ -210,7 +216,10 @@ function makeItem(
   return { item, members };
 }
 
-/** Creates gaps for missing causes. If there are many, they are merged by the lane of their effects. */
+/**
+ * Creates a gap box for each unrecorded cause. If there are many, gaps whose effects are in the same lane share one
+ * box.
+ */
 function gapsOf(causation: Causation, reveal: ReadonlySet<string>): readonly Level[] {
   const gaps = [...causation.gaps].map(([id, hanging]) => ({ ids: [id], hanging }));
   const byLane = groupBy(gaps, ({ hanging: [first] }) => (first ? laneOf(first) : ""));
@@ -250,7 +259,7 @@ function gapItem(
     dead: undefined,
     attempts: 1,
     toMs: item.fromMs,
-    rank: item.rank - 0.5, // sorts before its effects
+    rank: item.rank - 0.5, // the gap sorts before the envelopes that it caused
     after: item.after + hanging.length,
   };
 }

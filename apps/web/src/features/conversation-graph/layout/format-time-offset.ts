@@ -1,6 +1,6 @@
 import { formatDuration } from "../../../lib/format-duration.ts";
 
-/** Longer durations are shown without hundredths of a second. */
+/** Durations longer than this are shown without hundredths of a second. */
 const HUNDREDTHS_UNTIL_MS = 100_000;
 
 /** For example, `6.20 s` or `4 min 2 s`. */

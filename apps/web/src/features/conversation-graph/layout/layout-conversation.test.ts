@@ -83,7 +83,7 @@ describe("layoutConversation", () => {
     }
   });
 
-  it("draws a chain within one service straight, and every arrow rightwards", () => {
+  it("draws a chain of envelopes within one service in a straight line, and every arrow pointing right", () => {
     expect(box("start").box.y).toBe(box("placed").box.y);
     expect(layout.links.find(({ to }) => to === "start")?.points).toHaveLength(2);
     for (const { points } of layout.links) {

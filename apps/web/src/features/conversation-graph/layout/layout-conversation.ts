@@ -23,7 +23,8 @@ const GUTTER = 27;
 const TRACK = 8;
 
 /**
- * Lays out one lane per service and one column per causation hop. A box goes in its cause's row if that is free. Pure.
+ * Lays out the graph view, with one lane per service and one column per causation hop. A box goes in the same row as
+ * its cause if that position is free. Pure.
  */
 export function layoutConversation(
   items: readonly GraphItem[],

@@ -14,13 +14,13 @@ const TOP = 10;
 export interface Lifeline {
   readonly name: string;
   readonly subtitle: string;
-  /** Its centre. */
+  /** The x coordinate of the lifeline's centre. */
   readonly x: number;
 }
 
 /**
- * A message's status at a consumer. `taken` is a recorded consumption, and `led-on` is inferred from an envelope that
- * the consumer published as a result.
+ * A message's status at a consumer. `taken` means that the consumption was recorded. `led-on` means that it is
+ * inferred, because the consumer published an envelope caused by this message.
  */
 export type Arrival = "taken" | "led-on" | "waiting" | "dead-letter";
 
@@ -36,7 +36,7 @@ export interface MessageRow {
   }[];
   readonly words: string;
   readonly seconds: string;
-  /** The horizontal space available for its label. */
+  /** The horizontal space available for the message's label. */
   readonly labelX: number;
   readonly labelWidth: number;
 }
@@ -57,8 +57,8 @@ const FONT_PX = 11;
 const GLYPH = 24;
 
 /**
- * Puts each message in its own row, after its cause. Its consumers come from its activity or, until that has loaded,
- * from the producers of the messages it caused.
+ * Lays out the sequence view, with each message in its own row after its cause. A message's consumers are read from its
+ * activity. Until that has loaded, they are inferred from the producers of the messages that it caused.
  */
 export function layoutSequence(
   items: readonly GraphItem[],

@@ -13,12 +13,12 @@ export interface Bar {
   readonly kind: "lead" | "taking" | "waiting" | "group" | "call" | "retry" | "timer";
   readonly from: number;
   readonly to: number;
-  /** Its description, including its duration. */
+  /** The bar's description, including its duration. */
   readonly words: string;
   readonly hasFailed: boolean;
   /** The called service's name. */
   readonly name?: string;
-  /** Where the name is cut off: at the end of the bar or the start of the next named bar. */
+  /** Where `name` is cut off: at the end of the bar or at the start of the next named bar. */
   readonly nameTo?: number;
 }
 
@@ -26,13 +26,13 @@ export interface Bar {
 export interface TimeRow {
   readonly item: GraphItem;
   readonly y: number;
-  /** Its depth in the causation tree. */
+  /** The item's depth in the causation tree. */
   readonly depth: number;
-  /** When it was recorded, as a fraction of the span. Undefined for gaps and expected envelopes. */
+  /** When the item was recorded, as a fraction of the span. Undefined for gaps and expected envelopes. */
   readonly at: number | undefined;
   readonly seconds: string;
   readonly bars: readonly Bar[];
-  /** Its timestamp is earlier than its cause's, because of clock skew. */
+  /** Whether the item's timestamp is earlier than its cause's, because of clock skew. */
   readonly isBeforeCause: boolean;
 }
 
@@ -43,7 +43,7 @@ export interface TimeLayout {
   readonly spanMs: number;
 }
 
-/** Gives an instantaneous conversation a non-zero span. */
+/** The minimum length of the time axis, so that it is not zero when all timestamps are equal. */
 const SPAN_MIN_MS = 1;
 
 /**
@@ -172,7 +172,7 @@ function barsOf(
   return bars.map((one) => (one.name === undefined ? one : { ...one, nameTo: nameEnd(one, bars) }));
 }
 
-/** Concurrent calls share a row, so a name ends where the next begins. */
+/** Where a call's name is cut off. Concurrent calls share a row, so each name ends where the next call begins. */
 function nameEnd(bar: Bar, bars: readonly Bar[]): number {
   const at = bars.indexOf(bar);
   const next = bars.filter(

@@ -16,7 +16,10 @@ interface Bend {
   readonly start: number;
 }
 
-/** Arrows from the same cause share a track. Those from different causes share one only if they do not overlap. */
+/**
+ * Assigns arrows to vertical tracks. Arrows from the same cause share a track. Arrows from different causes share a
+ * track only if they do not overlap.
+ */
 export function linksOf(items: readonly GraphItem[], rowOf: Rows["rowOf"]): LinkRoutes {
   const byHop = new Map<number, Bend[]>();
   const effects = groupBy(items, ({ cause }) => cause);
@@ -38,7 +41,10 @@ export function linksOf(items: readonly GraphItem[], rowOf: Rows["rowOf"]): Link
   return { tracks, trackOf: (cause) => trackOfCause.get(cause) ?? 0 };
 }
 
-/** Arrows that start lower bend earlier, so that arrows passing down from above do not cross their first segment. */
+/**
+ * Assigns the tracks of one gutter and returns their number. Arrows that start lower get a track further left, so that
+ * arrows coming down from above do not cross their first segment.
+ */
 function assignTracks(bends: readonly Bend[], into: Map<string, number>): number {
   const placed: Bend[][] = [];
   for (const bend of [...bends].sort((a, b) => b.start - a.start)) {

@@ -3,7 +3,10 @@ import type { GraphItem } from "./fold-envelopes.ts";
 
 export type MoveKey = "ArrowLeft" | "ArrowRight" | "ArrowUp" | "ArrowDown";
 
-/** Left moves to the cause, right to the first effect, and up and down within the column. */
+/**
+ * The box that an arrow key moves to in the graph view: left to the cause, right to the first effect, and up and down
+ * within the column.
+ */
 export function nextBox(
   layout: ConversationLayout,
   from: string,
@@ -19,7 +22,10 @@ export function nextBox(
   return column[column.indexOf(here) + (key === "ArrowDown" ? 1 : -1)]?.item.id;
 }
 
-/** For row-based views: left moves to the cause, right to the first effect, and up and down to the adjacent row. */
+/**
+ * The row that an arrow key moves to in the sequence and time views: left to the cause, right to the first effect, and
+ * up and down to the adjacent row.
+ */
 export function nextRow(
   rows: readonly { readonly item: GraphItem }[],
   from: string,

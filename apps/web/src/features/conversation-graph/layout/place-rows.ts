@@ -19,7 +19,7 @@ const LANE_TOP = 14;
 const ROW_GAP = 14;
 const CAPTION = 14;
 const LANE_BOTTOM = 14;
-/** Fits a lane header's name, two subtitle lines and count. */
+/** The minimum lane height, which fits the header's name, two subtitle lines and the envelope count. */
 const LANE_MIN = 108;
 
 type Described = Pick<PlacedItem, "item" | "captions">;
@@ -43,7 +43,7 @@ export function placeRows(described: readonly Described[]): Rows {
   return stackLanes(lanes, described, rows);
 }
 
-/** The space for a stack's edges, and for the pill of a stack or collapsed box. */
+/** The extra height below a stack or collapsed box, for the stack's layered edges and the count pill. */
 const STACK_BELOW = 14;
 
 function stackLanes(

@@ -80,7 +80,7 @@ describe("readCausation", () => {
   });
 });
 
-describe("all three views", () => {
+describe("the graph, sequence and time views", () => {
   it("account for every envelope exactly once under any grouping, including those behind collapsed boxes", {
     timeout: 120_000,
   }, () => {
@@ -142,7 +142,9 @@ describe("all three views", () => {
     strangers: () => ids.map((id) => envelope(`${id}`)),
   };
   for (const [shape, envelopes] of Object.entries(shapes)) {
-    it(`stay small for ${shape} of 10,000 envelopes`, { timeout: 120_000 }, () => {
+    it(`draw a bounded number of boxes for ${shape} of 10,000 envelopes`, {
+      timeout: 120_000,
+    }, () => {
       const causation = readCausation(envelopes());
       for (const by of ["type", "lane", "none"] as const) {
         const reveal = shape === "a chain" ? "77" : "7777";

@@ -9,10 +9,10 @@ export interface LaneFacts {
 
 /** A conversation's causation tree, with indexes. */
 export interface Causation {
-  /** Every envelope follows its cause. */
+  /** All envelopes, ordered so that each comes after its cause. */
   readonly inOrder: readonly EnvelopeFacts[];
   readonly byId: ReadonlyMap<string, EnvelopeFacts>;
-  /** Omits links that would close a cycle. */
+  /** Maps an envelope's id to its cause's id. Links that would close a cycle are omitted. */
   readonly causeOf: ReadonlyMap<string, string>;
   /** An envelope's direct effects, in order. */
   readonly effectsOf: ReadonlyMap<string, readonly EnvelopeFacts[]>;
@@ -33,14 +33,14 @@ export interface Causation {
 interface Ranked {
   readonly envelope: EnvelopeFacts;
   readonly hop: number;
-  /** The timestamp, raised to its cause's if it is earlier. */
+  /** The envelope's timestamp, or its cause's timestamp if that is later. */
   readonly effectiveMs: number;
 }
 
 /**
- * Orders a conversation by causation. Timestamps only order envelopes that are causally unrelated, and one that is
- * earlier than its cause's is raised to it. A causation cycle is cut at the link that closes it. The result does not
- * depend on the input order. O(n log n).
+ * Orders a conversation by causation. Timestamps only order envelopes that are causally unrelated, and a timestamp
+ * earlier than the cause's is treated as equal to the cause's. A causation cycle is cut at the link that closes it. The
+ * result does not depend on the input order. O(n log n).
  */
 export function readCausation(envelopes: readonly EnvelopeFacts[]): Causation {
   const byId = new Map(

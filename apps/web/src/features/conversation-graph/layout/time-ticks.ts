@@ -2,7 +2,7 @@ import { formatTimeOffset } from "./format-time-offset.ts";
 
 const TICKS_WANTED = 6;
 const STEPS = [1, 2, 5] as const;
-/** Steps of a second or more follow clock units instead of powers of ten. */
+/** The tick intervals of one second or more. They follow clock units instead of powers of ten. */
 const LONG_STEPS_MS = [
   1, 2, 5, 10, 15, 30, 60, 120, 300, 600, 900, 1_800, 3_600, 7_200, 21_600, 43_200, 86_400,
 ].map((seconds) => seconds * 1_000);

@@ -27,7 +27,7 @@ const STRETCHES = [1, 2, 4, 8, 16, 32] as const;
 const NO_ACTIVITY: readonly DrawnActivity[] = [];
 const NO_PATH: ReadonlySet<string> = new Set();
 
-/** Reported through `onDrawn`, so that the parent can load details of the drawn envelopes. */
+/** Which envelopes are currently drawn. Reported through `onDrawn`, so that the parent can load their details. */
 export interface Drawn {
   /** The sequence numbers of the envelopes that have their own box. */
   readonly seqs: readonly string[];
@@ -36,7 +36,7 @@ export interface Drawn {
 
 export interface ConversationGraphProps {
   readonly source: ConversationSource;
-  /** The activity of the drawn envelopes, as far as it has loaded. */
+  /** How the drawn envelopes were published and processed. May be incomplete while loading. */
   readonly activity?: readonly DrawnActivity[];
   /** Envelopes that a chart predicts next. */
   readonly expected?: readonly ExpectedEnvelope[];
@@ -162,7 +162,9 @@ function Canvas(props: CanvasProps) {
   return <TimeCanvas {...props} layout={layout} />;
 }
 
-/** Returns the same object while the URL parameters are unchanged, to avoid redrawing. */
+/**
+ * Reads the view state from the URL. Returns the same object while the parameters are unchanged, to avoid redrawing.
+ */
 function useViewState(get: (name: string) => string | undefined) {
   const key = ["view", "group", "open", "shut", "path"].map((name) => get(name) ?? "").join("|");
   // biome-ignore lint/correctness/useExhaustiveDependencies: `key` covers every parameter that is read
@@ -176,7 +178,7 @@ function drawnOf({ items, counts }: Drawing): Drawn {
   };
 }
 
-/** Zoom scales the whole graph or sequence view, but only the axis of the time view. */
+/** Manages the zoom, which scales the whole graph or sequence view, but only the time axis of the time view. */
 function useZoom(
   drawing: Drawing | undefined,
   scroller: React.RefObject<HTMLDivElement | null>,

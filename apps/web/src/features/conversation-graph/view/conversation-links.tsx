@@ -6,7 +6,7 @@ import { ARROW_GAP, ARROW_RADIUS, ArrowLine } from "../../../ui/arrow-line.tsx";
 import type { ConversationLayout, PlacedItem, PlacedLink } from "../layout/conversation-layout.ts";
 import { isInView } from "./use-view.ts";
 
-/** Halos are omitted when more arrows than this are shown. */
+/** When more arrows than this are shown, they are drawn without halos. */
 const HALO_ARROWS_MAX = 300;
 
 /** The arrows from causes to effects. The selected path is drawn on top. */
@@ -58,7 +58,7 @@ function linkStyle(
   return path.has(link.to) && path.has(link.from) ? "visited" : "rest";
 }
 
-/** Two strokes across an arrow whose cause is not recorded. */
+/** Draws two strokes across an arrow to show that its cause was not recorded. */
 function Break({ link }: { readonly link: PlacedLink }) {
   const [start] = link.points;
   if (!start) return null;

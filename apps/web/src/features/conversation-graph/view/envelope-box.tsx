@@ -24,7 +24,10 @@ const OUTLINES = {
   gap: "rest",
 } as const satisfies Record<GraphItem["status"], Outline>;
 
-/** An envelope, a stack of similar envelopes, or a gap for an unrecorded one. The normal status has no icon. */
+/**
+ * The box for an envelope, a stack of similar envelopes, or an unrecorded cause (a gap). A box with the normal status
+ * has no icon.
+ */
 export const EnvelopeBox = memo(function EnvelopeBox(props: BoxProps) {
   const { placed, onPath } = props;
   const { item, box, prefix, word, seconds } = placed;
@@ -121,7 +124,8 @@ const PILL =
   "absolute inline-flex h-[18px] items-center gap-1 rounded-full border bg-surface px-[7px] text-10 leading-none whitespace-nowrap";
 
 /**
- * The top edge shows the status. The bottom edge shows how many more envelopes a stack holds, or a collapsed box hides.
+ * The pills on a box's edges. The top edge shows the status. The bottom edge shows how many more envelopes a stack
+ * holds, or how many a collapsed box hides.
  */
 function Pills({ placed, onUnfold, onToggle }: BoxProps) {
   const { item } = placed;
@@ -146,7 +150,7 @@ function Pills({ placed, onUnfold, onToggle }: BoxProps) {
       {item.group !== undefined && (
         <button
           type="button"
-          tabIndex={-1} // keyboard users press "m"
+          tabIndex={-1} // not a tab stop, because keyboard users press "m" instead
           aria-label={`Show more of ${item.type}`}
           onClick={() => onUnfold(item.group ?? "")}
           className={cx(PILL, LOWER, "right-1.5")}
@@ -170,7 +174,7 @@ function AfterPill({ item, onToggle }: { readonly item: GraphItem } & Pick<BoxPr
   return (
     <button
       type="button"
-      tabIndex={-1} // keyboard users press "e"
+      tabIndex={-1} // not a tab stop, because keyboard users press "e" instead
       aria-label={`${isCollapsed ? "Show" : "Hide"} the ${formatCount(after)} after ${item.type}`}
       onClick={() => onToggle(item)}
       className={

@@ -3,7 +3,10 @@ import { cx } from "../../../lib/cx.ts";
 import type { GraphItem } from "../layout/fold-envelopes.ts";
 import type { ItemProps } from "./use-canvas.ts";
 
-/** Selects an item in any of the views. A stack selects its first envelope, and a gap selects nothing. */
+/**
+ * The button that selects an item, in any of the views. Clicking a stack selects its first envelope, and clicking a gap
+ * selects nothing.
+ */
 export function ItemButton(
   props: Pick<ItemProps, "isSelected" | "inTabOrder" | "onFocus" | "onSelect"> & {
     readonly item: GraphItem;

@@ -11,7 +11,7 @@ import { RowPills, StatusGlyph } from "./row-pills.tsx";
 import { type CanvasProps, type ItemProps, useCanvas } from "./use-canvas.ts";
 import { isInView } from "./use-view.ts";
 
-/** A small drawing still fills its container. */
+/** Makes a small drawing fill its container. */
 const FILL_CONTAINER = { minWidth: "100%", minHeight: "100%" } as const;
 /** Half the maximum width of a lifeline header. */
 const HEAD_HALF = 75;

@@ -13,9 +13,11 @@ import { type CanvasProps, type ItemProps, useCanvas } from "./use-canvas.ts";
 
 const AXIS_HEIGHT = 30;
 const INDENT = 12;
-/** Deeper rows are not indented further, since a long chain would leave no space for names. */
+/**
+ * The most indentation levels. Deeper rows are not indented further, since a long chain would leave no space for names.
+ */
 const INDENTS_MAX = 9;
-/** Extra rows rendered outside the viewport, so that they do not visibly appear while scrolling. */
+/** Extra rows rendered outside the viewport, so that they do not pop in while scrolling. */
 const OVERSCAN_ROWS = 12;
 /**
  * A call shorter than this fraction of the axis has no space for its name. The row's accessible name still includes it.
@@ -147,7 +149,7 @@ function Row(props: RowProps) {
   );
 }
 
-/** The name is limited to its bar's width, or to the part before the next call. */
+/** A service call's name, truncated to its bar's width or to the space before the next call. */
 function CallName({ bar: { name, from, to, nameTo = to } }: { readonly bar: Bar }) {
   if (name === undefined || nameTo - from <= NAMED_FROM) return null;
   return (

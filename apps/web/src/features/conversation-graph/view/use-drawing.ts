@@ -5,7 +5,7 @@ import type { Drawing, DrawingOptions } from "../layout/draw-conversation.ts";
 import type { ConversationSource } from "../layout/envelope-facts.ts";
 import { createDrawingEngine, type DrawingEngine } from "./drawing-engine.ts";
 
-/** The previous drawing is kept while the next one is computed. */
+/** The latest drawing or error. The previous drawing is kept while the next one is computed. */
 export interface DrawingState {
   readonly drawing: Drawing | undefined;
   readonly error: string | undefined;

@@ -41,7 +41,7 @@ function Boxes() {
 }
 
 describe("useRoving", () => {
-  it("moves with arrow keys, and leaves modified ones such as Alt+Left to the browser", () => {
+  it("moves the focus with arrow keys, and leaves combinations such as Alt+Left to the browser", () => {
     render(<Boxes />);
     const two = screen.getByRole("button", { name: "two" });
     act(() => two.focus());

@@ -3,7 +3,7 @@
 import { type RefObject, useEffect, useState } from "react";
 import { type Box, overlap } from "../../../lib/geometry.ts";
 
-/** Items this far outside the viewport are still rendered, so that they do not visibly appear while scrolling. */
+/** Items up to this many pixels outside the viewport are still rendered, so that they do not pop in while scrolling. */
 const MARGIN = 400;
 /** The scroll position is rounded to this step, to avoid a render for every pixel. */
 const SCROLL_STEP = 120;

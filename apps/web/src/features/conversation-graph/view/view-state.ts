@@ -14,12 +14,12 @@ export type ViewChange = Readonly<Record<string, string | undefined>>;
 
 const VIEWS: readonly string[] = ["sequence", "time"] satisfies ConversationViewName[];
 const GROUPINGS: readonly string[] = ["lane", "none"] satisfies Grouping[];
-/** Keeps the URL under 1,500 characters. */
+/** The most box keys stored per URL parameter, which keeps the URL under 1,500 characters. */
 const KEYS_MAX = 100;
 const PAGES_MAX = 99;
 const ENTRY = /^([a-z0-9]{1,7})(?:~(\d{1,2}))?$/;
 
-/** Invalid values fall back to their defaults. */
+/** Reads the view state from the URL. Invalid values fall back to their defaults. */
 export function readViewState(get: UrlParams["get"]): ViewState {
   const view = get("view") ?? "";
   const by = get("group") ?? "";
@@ -46,8 +46,8 @@ export function toggle({ folding }: ViewState, { key, isCollapsed }: GraphItem):
   const shut = folding.shut.filter((one) => one !== key);
   if (!isCollapsed)
     return { open: formatOpened(others), shut: [...shut, key].slice(-KEYS_MAX).join(".") };
-  // A box that the user collapsed only needs removing from `shut`. One collapsed by the box limit must be added to
-  // `open`.
+  // To expand a box that the user collapsed, removing it from `shut` is enough. A box that was collapsed by the box
+  // limit must be added to `open`.
   const wasCollapsedByUser = shut.length < folding.shut.length;
   return {
     open: formatOpened(wasCollapsedByUser ? others : { ...others, [key]: 1 }),

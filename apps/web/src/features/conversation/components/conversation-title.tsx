@@ -19,7 +19,8 @@ export function ConversationTitle(props: {
   const { conversation, summary } = props;
   const { envelopes, services, tookMs, gaps } = summary;
   const { waitingCount, letterCount, participants, participantCount } = conversation;
-  // Show a status only if all participants are loaded, since another one could have a more urgent status.
+  // Show a status only if all participating instances are loaded, since an instance that is not loaded could have a
+  // more urgent status.
   const status =
     participantCount === participants.length ? mostUrgentStatus(participants) : undefined;
   const consumers = [...new Set(conversation.letters.map(({ consumer }) => consumer))];

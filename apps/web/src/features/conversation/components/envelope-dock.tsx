@@ -18,7 +18,7 @@ import { EnvelopeEffects } from "./envelope-effects.tsx";
 export function EnvelopeDock(props: {
   readonly id: string;
   readonly correlationId: string;
-  /** The activity of the drawn envelopes. */
+  /** How the drawn envelopes were published and processed. */
   readonly activity: readonly ConversationActivity[];
 }) {
   const { id, correlationId, activity } = props;

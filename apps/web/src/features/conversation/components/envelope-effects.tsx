@@ -15,7 +15,7 @@ const EFFECTS_SHOWN = 4;
 /** An envelope's steps, pending deliveries and dead letters, and the envelopes that it caused. */
 export function EnvelopeEffects(props: {
   readonly envelope: Envelope;
-  /** The service calls that it caused. */
+  /** The service calls that the envelope caused. */
   readonly calls: ConversationActivity["calls"];
 }) {
   const { consumptions, waiting, letters, effects, effectCount, correlationId } = props.envelope;

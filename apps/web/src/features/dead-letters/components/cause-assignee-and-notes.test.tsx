@@ -48,7 +48,7 @@ describe("CauseAssigneeAndNotes", () => {
     expect(screen.queryByText("Mara")).toBeNull();
   });
 
-  it("returns focus to the button after saving, and after Escape", async () => {
+  it("returns focus to the button that opened the assignee field, after saving and after Escape", async () => {
     let name = "Mara";
     renderWithMockServer(<CauseAssigneeAndNotes cause="c-1" />, {
       ...answers,

@@ -107,7 +107,7 @@ function Assignee(props: {
   const submit = (event: FormEvent) => {
     event.preventDefault();
     void onChange(draft?.trim() || undefined).then(
-      () => field.current && close(), // unless the field was closed in the meantime
+      () => field.current && close(), // skipped if the field was closed in the meantime
       () => undefined, // the error is rendered below
     );
   };

@@ -10,7 +10,7 @@ import { splitTitle } from "../letter-format.ts";
 
 type Cause = RouterOutputs["deadLetters"]["causes"]["causes"][number];
 
-/** Selecting a cause filters the list by it. Selecting it again clears that filter. */
+/** Lists causes. Selecting a cause filters the dead letters by it, and selecting it again clears that filter. */
 export function CauseList(props: {
   readonly causes: readonly Cause[];
   readonly chosen: string | undefined;

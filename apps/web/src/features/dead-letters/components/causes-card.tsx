@@ -13,7 +13,7 @@ import { CauseList } from "./cause-list.tsx";
 type Causes = RouterOutputs["deadLetters"]["causes"];
 type Facets = RouterOutputs["deadLetters"]["facets"];
 
-/** Lists the causes of the filtered dead letters. Selecting one filters the list by it. */
+/** Lists the causes of the filtered dead letters. Selecting a cause narrows the dead-letter list to it. */
 export function CausesCard(props: {
   readonly query: UseQueryResult<Causes, unknown>;
   readonly filter: LetterFilter;

@@ -18,7 +18,10 @@ import { deadLetterReasonLabel } from "../letter-format.ts";
 type Facets = RouterOutputs["deadLetters"]["facets"];
 type Facet = Facets["machines"][number];
 
-/** Each option shows how many dead letters it matches. Every filter change returns to the first page. */
+/**
+ * The dead-letter list's filters. Each option shows how many dead letters it matches, and changing any filter returns
+ * to the first page.
+ */
 export function FilterBar(props: {
   readonly filter: LetterFilter;
   readonly url: UrlParams;

@@ -1,6 +1,6 @@
 import { Checkbox } from "@/ui/field.tsx";
 
-/** Choose the headers that an edited replay of an imported message omits. */
+/** Lets the user choose which headers to remove when replaying an imported message with edits. */
 export function HeaderChoice(props: {
   readonly headers: readonly string[];
   readonly alwaysRemoved: readonly string[];

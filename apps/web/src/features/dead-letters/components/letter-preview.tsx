@@ -18,7 +18,7 @@ import type { LetterRow } from "./letter-table.tsx";
 
 type Letter = RouterOutputs["deadLetters"]["get"];
 
-/** A summary of the selected dead letter, which often saves opening it. */
+/** A summary of the selected dead letter, so that the user often does not need to open its page. */
 export function LetterPreview({ row }: { readonly row: LetterRow }) {
   const trpc = useTRPC();
   const query = useLiveQuery(trpc.deadLetters.get.queryOptions({ id: row.id }), {

@@ -14,12 +14,15 @@ const MACHINE_HIDDEN = "max-narrow:hidden wide:max-huge:hidden";
 
 export type LetterRow = RouterOutputs["deadLetters"]["list"]["rows"][number];
 
-/** Clicking a row previews it, its checkbox selects it for bulk actions, and its subject links to its page. */
+/**
+ * The table of dead letters. Clicking a row previews the dead letter, the row's checkbox selects it for bulk actions,
+ * and the subject links to its page.
+ */
 export function LetterTable(props: {
   readonly rows: readonly LetterRow[];
   readonly rowProps: (id: string) => { readonly "data-row": string; readonly selected: boolean };
   readonly onSelect: (id: string) => void;
-  /** Undefined if the user is not allowed any bulk action. */
+  /** The rows selected for bulk actions. Undefined if the user is not allowed any bulk action. */
   readonly chosen: Chosen | undefined;
 }) {
   const { rows, rowProps, onSelect, chosen } = props;

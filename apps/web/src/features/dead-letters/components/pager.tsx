@@ -7,7 +7,7 @@ import { PageButtons } from "@/ui/page-buttons.tsx";
 export function Pager(props: {
   readonly url: UrlParams;
   readonly page: RouterOutputs["deadLetters"]["list"] | undefined;
-  /** While its updates are held back, the list may show different rows than the latest page. */
+  /** The number of rows on screen. It can differ from `page` while the list's live updates are paused. */
   readonly shownCount: number;
   readonly isFirst: boolean;
 }) {

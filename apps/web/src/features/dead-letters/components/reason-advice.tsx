@@ -8,7 +8,7 @@ type Letter = Pick<
   "reason" | "resolvedAt" | "consumer" | "subject" | "call" | "instance"
 >;
 
-/** Advice for an open dead letter that a retry would not fix. Renders nothing for others. */
+/** Advice for an open dead letter that a retry would not fix. Renders nothing for any other dead letter. */
 export function ReasonAdvice(props: { readonly letter: Letter; readonly mayOperate: boolean }) {
   const { reason, resolvedAt, consumer, subject, call, instance } = props.letter;
   if (resolvedAt !== null) return null;

@@ -4,7 +4,10 @@ import { Button } from "@/ui/button.tsx";
 import { Dialog, DialogFooter } from "@/ui/dialog.tsx";
 import { ReasonField } from "@/ui/reason-field.tsx";
 
-/** Confirms an action that needs only a reason. Its result replaces the form. Enter never confirms. */
+/**
+ * Confirms an action that needs only a reason, then shows the result in place of the form. The Enter key never
+ * confirms.
+ */
 export function ReasonDialog(props: {
   readonly title: string;
   readonly sub?: string;

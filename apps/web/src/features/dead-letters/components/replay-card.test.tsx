@@ -80,7 +80,7 @@ describe("ReplayCard", () => {
     expect(document.body.textContent).not.toContain("same idempotency key");
   });
 
-  it("shows where an imported message would go without predicting its handler, and puts it back", async () => {
+  it("shows where an imported message would be sent without predicting the outcome, and can put the message back in its dead-letter queue", async () => {
     const delivery = {
       kind: "replay" as const,
       destination: "queue 'billing'",
@@ -204,7 +204,7 @@ describe("ReplayCard", () => {
     expect(screen.getByText("Waiting for the dry run.")).toBeDefined();
 
     worker = "back";
-    window.dispatchEvent(new Event("visibilitychange")); // triggers an immediate refetch, as a notification would
+    window.dispatchEvent(new Event("visibilitychange")); // triggers an immediate refetch, as a live notification would
     await waitFor(() => screen.getByText("Would be processed"));
   });
 

@@ -20,7 +20,10 @@ import { ReportView } from "./report-view.tsx";
 
 type Letter = RouterOutputs["deadLetters"]["get"];
 
-/** In one column, the card comes first and fits the screen, so that the verdict and the reason field are both in view. */
+/**
+ * In the one-column layout, the card comes first and fits the screen, so that the dry run's verdict and the reason
+ * field are both in view.
+ */
 const FIRST_WHEN_STACKED = "max-drawer:order-first max-drawer:max-h-[max(28rem,100dvh-15rem)]";
 
 /** The replay form, always shown below its dry run. */
@@ -33,12 +36,12 @@ export function ReplayCard(props: {
   const { letter, permissions, roleName } = props;
   const may = (permission: string) => permissions?.includes(permission) ?? false;
   const isOpen = letter.resolvedAt === null;
-  const [wasOpen] = useState(isOpen); // the card must not move away when its replay succeeds
+  const [wasOpen] = useState(isOpen); // remembered so that the card does not move when its replay succeeds
   const dryRun = useDryRun(letter.id, isOpen && may("dryRun"));
   const reason = useRef<HTMLTextAreaElement>(null);
   const [isEditing, setIsEditing] = useState(false);
   const run = () => dryRun.run(dryRun.force);
-  // A dry run from before the dead letter was resolved predicts something that will no longer happen.
+  // Whether the dry run was requested before the dead letter was resolved, so that its prediction no longer applies.
   const isOutdated =
     letter.resolvedAt !== null &&
     dryRun.answer !== undefined &&
@@ -98,7 +101,10 @@ export function ReplayCard(props: {
   );
 }
 
-/** Only an envelope or an imported message can be replayed with edited data. */
+/**
+ * Whether the dead letter can be replayed with edited data: it must be open and hold an envelope or an imported
+ * message.
+ */
 function isEditable({ source, envelope, resolvedAt }: Letter): boolean {
   return ["envelope", "external"].includes(source) && envelope !== null && resolvedAt === null;
 }

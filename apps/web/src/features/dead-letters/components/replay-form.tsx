@@ -55,7 +55,7 @@ const REPLAY_BY_REASON: Readonly<Record<string, ReplayButtonSpec>> = {
     label: "Run the compensation",
     hint: "Its success resolves the dead letter.",
   },
-  // Styled as secondary, because the recommended action is to supply the result.
+  // This button is styled as secondary, because the recommended action is to supply the call's result manually.
   unstorable_result: {
     kind: "plain",
     label: "Call the service again",
@@ -64,7 +64,10 @@ const REPLAY_BY_REASON: Readonly<Record<string, ReplayButtonSpec>> = {
   unused_event: { ...REPLAY, hint: "Delivers the event to the instance again." },
 };
 
-/** The reason field and the button for an irreversible action. Enter never confirms. */
+/**
+ * The reason field and the confirm button for replaying or resolving, which cannot be undone. The Enter key never
+ * confirms.
+ */
 export function ReplayForm(props: {
   readonly letter: Letter;
   readonly dryRun: DryRun;
@@ -157,12 +160,17 @@ export function ReplayForm(props: {
 
 const CLOSING = new Set(["processed", "duplicate"]);
 
-/** Whether a command resolved its dead letter. The dead letter's own query reflects that slightly later. */
+/**
+ * Whether a command resolved its dead letter. The command's result shows this slightly before the dead letter's own
+ * query does.
+ */
 function closesLetter(answer: CommandAnswer | undefined): boolean {
   return answer?.status === "done" && CLOSING.has(answer.report?.outcome ?? "");
 }
 
-/** Offered only if force would override the dry run's refusal. Toggling it repeats the dry run. */
+/**
+ * The force checkbox, offered only if forcing would override the dry run's refusal. Toggling it repeats the dry run.
+ */
 function Force({ dryRun }: { readonly dryRun: DryRun }) {
   const report = dryRun.answer?.report;
   if (!dryRun.force && !(report && isForcible(report))) return null;

@@ -9,7 +9,7 @@ import { currentSend } from "./send-status.tsx";
 
 type Letter = RouterOutputs["deadLetters"]["get"];
 
-/** Shows how a dead letter was resolved. Renders nothing for an open one. */
+/** Shows how a dead letter was resolved. Renders nothing for an open dead letter. */
 export function Resolved({ letter }: { readonly letter: Letter }) {
   if (letter.resolvedAt === null) return null;
   const send = currentSend(letter);

@@ -95,7 +95,7 @@ describe("ResumeCard", () => {
     expect(await screen.findByText("The dry run failed.")).toBeDefined();
   });
 
-  it("keeps showing the result after it resolves the dead letter, and hides the dry run", async () => {
+  it("keeps showing the result, and hides the dry run, after the resume resolves the dead letter", async () => {
     const { draw } = renderWithMockServer(<Card />, { "operations.resume": done });
     await screen.findByText("Would be processed");
     giveReason();

@@ -31,8 +31,8 @@ const ACTIONS = [
 ] as const;
 
 /**
- * A dead letter from a chart state has no envelope to replay. Instead, its instance is resumed from just before the
- * failure or from an earlier step.
+ * Replaces the replay card for a dead letter captured from a chart state, which has no envelope to replay. Its instance
+ * is resumed instead, from just before the failure or from an earlier step.
  */
 export function ResumeCard(props: {
   readonly letter: Letter;
@@ -129,7 +129,7 @@ interface Revision {
   readonly fits: boolean;
 }
 
-/** Parses the revision field. Empty means just before the failure. */
+/** Parses the revision field. An empty field means resuming from just before the failure. */
 function parseRevision(text: string): Revision {
   if (text.trim() === "") return { value: undefined, fits: true };
   const value = Number(text);
@@ -221,11 +221,11 @@ function ResumeForm(props: {
   );
 }
 
-/** The command's result, including when it is pending or has no report. */
+/** Shows the command's result, or that the command is still pending or returned no report. */
 function CommandResult(props: {
   readonly way: "resume" | "resolve";
   readonly answer: Pick<CommandAnswer, "status" | "requestedAt" | "finishedAt">;
-  /** Only a resume has a report. */
+  /** Only a resume command has a report; a resolve command has none. */
   readonly report: Resume["report"];
 }) {
   const { way, answer, report } = props;

@@ -116,7 +116,7 @@ function ErrorOrigin({ error, letter }: { readonly error: LetterError; readonly 
   );
 }
 
-/** The distinct errors before the last one. */
+/** Lists the distinct errors that preceded the final error. */
 function EarlierErrors({ errors }: { readonly errors: readonly LetterError[] }) {
   const last = errors.at(-1);
   const texts = errors

@@ -122,7 +122,7 @@ function Outcomes({ job, reasons }: { readonly job: Job } & Pick<Selection, "rea
   );
 }
 
-/** Fetches the job by id, because listed jobs do not include their summary. */
+/** Shows a finished dry run's warnings. Fetches the job by id, because listed jobs do not include their summary. */
 function Warnings({ id }: { readonly id: string }) {
   const query = useQuery(useTRPC().replayJobs.get.queryOptions({ id }));
   if (query.data) return <DryRunWarnings job={query.data} className="mt-3" />;

@@ -6,7 +6,10 @@ import type { Selection } from "../../bulk-format.ts";
 
 type Consent = Readonly<Record<"reason" | "typed", string>>;
 
-/** The reason and, for a large selection, the count to type as confirmation. Neither is ever prefilled. */
+/**
+ * The fields for the reason and, for a large selection, for typing the count as confirmation. Neither is ever
+ * prefilled.
+ */
 export function ConsentFields(props: {
   readonly selection: Selection;
   readonly value: Consent;
@@ -18,8 +21,8 @@ export function ConsentFields(props: {
     <div className="mt-3.5 grid gap-3">
       <ReasonField
         value={reason}
-        autoFocus // for when the form mounts after the dialog has opened
-        data-first // for when the form and the dialog mount together
+        autoFocus // focuses the field if the form mounts after the dialog has opened
+        data-first // focuses the field if the form and the dialog mount together
         onChange={(next) => onChange({ reason: next, typed })}
       />
       {selection.letters > TYPED_ABOVE && (

@@ -27,7 +27,7 @@ import type { BulkFormProps } from "./selection-form.tsx";
 
 const SECOND_MS = 1_000;
 
-/** The pace and reason of a bulk replay, always shown beside its dry run. */
+/** The form for a bulk replay's rate, canary size and reason. It is always shown beside the selection's dry run. */
 export function ReplayManyForm({ selection, onClose }: BulkFormProps) {
   const trpc = useTRPC();
   const router = useRouter();
@@ -35,11 +35,12 @@ export function ReplayManyForm({ selection, onClose }: BulkFormProps) {
   const mayReplay = useHasPermission("replay");
   const [typedPace, setPace] = useState(DEFAULT_PACE);
   const [canaryWait, setCanaryWait] = useState("30");
-  // A large or varied selection does not list all of its kinds.
+  // A large or varied selection does not list all of its kinds of dead letter, so assume that it may contain imported
+  // messages.
   const mayHaveImported =
     selection.moreKinds || (selection.kinds?.some(({ source }) => source === "external") ?? true);
   const pace = mayHaveImported ? { ...typedPace, canaryWait } : typedPace;
-  // If the selection comes from a forced dry run's successes, force is on by default.
+  // If the selection consists of dead letters that succeeded in a forced dry run, the force option is on by default.
   const { succeededIn } = selection.filter;
   const origin = useQuery(
     trpc.replayJobs.get.queryOptions(
