@@ -61,7 +61,7 @@ describe("parseEnv", () => {
     expect(parseEnv({ SAGASCOPE_CALLS_MAX: "" }).pace).toEqual({});
   });
 
-  it("shortens the heartbeat with the lease, and refuses one that would let leases expire", () => {
+  it("shortens the heartbeat interval for a short lease, and refuses an interval that would let leases expire", () => {
     const short = { SAGASCOPE_LEASE_MS: "2000" };
     expect(parseEnv(short).leases).toEqual({
       leaseMs: 2_000,
@@ -132,7 +132,7 @@ describe("secrets in files", () => {
     expect(parseEnv({ BETTER_AUTH_SECRET_FILE: file }).authSecret).toBe("a secret");
   });
 
-  it("may not also be set directly, and a missing file is reported by variable name only", () => {
+  it("may not also be set directly, and the error for a missing file names the variable but not the path", () => {
     const file = fileWith("token", "sgs_x");
     expect(() => parseEnv({ SAGASCOPE_TOKEN: "sgs_y", SAGASCOPE_TOKEN_FILE: file })).toThrow(
       "SAGASCOPE_TOKEN and SAGASCOPE_TOKEN_FILE are both set",

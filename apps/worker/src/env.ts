@@ -7,7 +7,7 @@ import { isPostgresUrl } from "./postgres-url.ts";
 const DEFAULT_PORT = 4280;
 const DEFAULT_LEASE_MS = 10_000;
 const HEARTBEAT_MAX_MS = 2_500;
-/** Lets a worker miss a few heartbeats without losing its leases. */
+/** The minimum number of heartbeats per lease period, so that a worker can miss a few without losing its leases. */
 const HEARTBEATS_PER_LEASE = 4;
 
 const optionalText = z
@@ -60,7 +60,7 @@ const schema = z.object({
   SAGASCOPE_TOKEN: optionalText,
   /** The keys that encrypt the original payloads of dead letters. */
   SAGASCOPE_SEAL_KEYS: optionalText,
-  /** How long a worker may be silent before others take over its work. */
+  /** How long a worker may go without a heartbeat before other workers take over its work. */
   SAGASCOPE_LEASE_MS: optionalCount(1_000, 30_000),
   /** How often a worker renews its leases and checks for dead workers. */
   SAGASCOPE_HEARTBEAT_MS: optionalCount(50, HEARTBEAT_MAX_MS),
@@ -84,19 +84,19 @@ const schema = z.object({
   SAGASCOPE_ROLLBACK_MS: optionalCount(1_000, 600_000),
   /** The port on which a worker serves `/livez` and `/readyz`. If unset, no port is opened. */
   SAGASCOPE_HEALTH_PORT: optionalCount(0, 65_535),
-  /** The address to bind that port to. If unset, all interfaces. */
+  /** The address on which the health port listens. If unset, all interfaces. */
   SAGASCOPE_HEALTH_HOST: optionalText,
   /** The secret that signs sessions. */
   BETTER_AUTH_SECRET: optionalText,
   /** How long to keep events that are no longer needed, such as `30d`. If unset, forever. */
   SAGASCOPE_KEEP_EVENTS: optionalAge,
-  /** The step history of finished instances. */
+  /** How long to keep the step history of finished instances. */
   SAGASCOPE_KEEP_HISTORY: optionalAge,
-  /** Finished instances, with their calls. */
+  /** How long to keep finished instances and their service calls. */
   SAGASCOPE_KEEP_INSTANCES: optionalAge,
   /** The deduplication window of machines without `receiptTtlMs`. If unset, 7 days. */
   SAGASCOPE_KEEP_RECEIPTS: optionalAge,
-  /** Finished operator commands and bulk jobs, and frozen selections. */
+  /** How long to keep finished operator commands, bulk jobs and frozen selections. */
   SAGASCOPE_KEEP_OPERATIONS: optionalAge,
   /** OpenTelemetry's standard variable for the OTLP/HTTP endpoint. If unset, no spans are exported. */
   OTEL_EXPORTER_OTLP_ENDPOINT: optionalText.refine(isHttpUrl, "must be an http:// or https:// URL"),
@@ -155,9 +155,9 @@ export interface WorkerPace {
 
 /** How long a worker's leases last, and how often it renews them. */
 export interface WorkerLeases {
-  /** For its shards, and for its own registration. */
+  /** The duration of a worker's shard leases and of its own registration. */
   readonly leaseMs: number;
-  /** For its service calls. */
+  /** The duration of a worker's leases on service calls. */
   readonly effectLeaseMs: number;
   readonly heartbeatMs: number;
 }
@@ -178,7 +178,8 @@ export function parseEnv(
     throw new UsageError(`environment variable ${name}: ${issue?.message}${advice}`);
   }
   const { data } = parsed;
-  // Other programs share this variable, and gRPC exporters accept a bare host:port.
+  // Ignore an invalid value instead of failing: other programs share this variable, and gRPC exporters accept a bare
+  // host:port.
   if (!isHttpUrl(data.OTEL_EXPORTER_OTLP_TRACES_ENDPOINT)) {
     warn?.("ignoring OTEL_EXPORTER_OTLP_TRACES_ENDPOINT, which is not an http:// or https:// URL");
     data.OTEL_EXPORTER_OTLP_TRACES_ENDPOINT = undefined;
@@ -239,7 +240,7 @@ function planLeases(leaseMs: number, heartbeatMs: number | undefined): WorkerLea
   };
 }
 
-/** How to keep Sagascope out of the database that an application's `.env` names. */
+/** Advice for messages: how to stop Sagascope from using the database that an application's `.env` names. */
 export const OWN_DATABASE_ADVICE =
   "set SAGASCOPE_DATABASE_URL to another PostgreSQL URL, or to 'embedded', to override it";
 

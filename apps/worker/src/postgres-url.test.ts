@@ -11,16 +11,24 @@ it.each([
   ["pg://shop:se cret@db/shop", "db:5432/shop"],
   ["socket://shop:secret@/run/pg?db=shop", "/run/pg shop"],
   ["/run/pg shop", "/run/pg shop"],
-])("accepts %s as pg does, and describes it without its password", (url, description) => {
-  expect(parseEnv({ DATABASE_URL: url }).databaseUrl).toBe(url);
-  expect(describeDatabase(url)).toBe(description);
-  const { host, database } = new pg.Client({ connectionString: url });
-  expect([description.startsWith(host), database]).toEqual([true, "shop"]);
-});
+])(
+  "the database URL %s is accepted as pg accepts it, and is described without its password",
+  (url, description) => {
+    expect(parseEnv({ DATABASE_URL: url }).databaseUrl).toBe(url);
+    expect(describeDatabase(url)).toBe(description);
+    const { host, database } = new pg.Client({ connectionString: url });
+    expect([description.startsWith(host), database]).toEqual([true, "shop"]);
+  },
+);
 
-it.each(["/", "#", "?"])("hides a password that an unescaped %s splits", (character) => {
-  expect(describeDatabase(`postgresql://shop:123${character}secret@db/shop`)).toBe("DATABASE_URL");
-});
+it.each(["/", "#", "?"])(
+  "describeDatabase hides a password that contains an unescaped %s",
+  (character) => {
+    expect(describeDatabase(`postgresql://shop:123${character}secret@db/shop`)).toBe(
+      "DATABASE_URL",
+    );
+  },
+);
 
 it.each([
   "mysql://a:b@db/shop",
@@ -28,6 +36,6 @@ it.each([
   "/data/dev.sqlite",
   "shop",
   "postgresql://a:b/c@db/shop",
-])("refuses %s", (url) => {
+])("isPostgresUrl rejects %s", (url) => {
   expect(isPostgresUrl(url)).toBe(false);
 });

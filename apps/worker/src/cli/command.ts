@@ -28,20 +28,23 @@ export interface Output {
 }
 
 export interface Command<Table extends OptionTable = OptionTable, Name extends string = string> {
-  /** One line for the overview. */
+  /** A one-line description for the list of commands in `--help`. */
   readonly summary: string;
-  /** Earlier names, which keep working but are left out of the overview. */
+  /** Earlier names of the command, which keep working but are not listed in `--help`. */
   readonly aliases?: readonly string[];
-  /** What follows the command's name, for `--help`. */
+  /** The arguments and options shown after the command's name in its usage line. */
   readonly usage?: string;
-  /** The names of its positionals, which are all required; none by default. With "any", the command checks them itself. */
+  /**
+   * The names of the command's positional arguments, which are all required; none by default. With "any", the command
+   * validates its arguments itself.
+   */
   readonly arguments?: readonly Name[] | "any";
-  /** In addition to `--json` and `--help`, which every command has. */
+  /** The command's own options, besides `--json` and `--help`, which every command has. */
   readonly options: Table;
-  /** The command uses no settings, so invalid ones must not stop it. */
+  /** Whether the command uses no environment settings, so that invalid settings must not stop it. */
   readonly ignoresEnv?: boolean;
   /**
-   * Imports its dependencies lazily, so that `--help` stays fast.
+   * Run the command. Implementations import their dependencies lazily, so that `--help` stays fast.
    *
    * @throws {UsageError} if the arguments are invalid
    */

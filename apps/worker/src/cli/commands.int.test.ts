@@ -112,7 +112,7 @@ describe("sagascope token", () => {
     expect(await verifyApiToken(sql, token, "ingest")).toBeUndefined();
   });
 
-  it("limits a token, and refuses an empty list", async () => {
+  it("limits a token to the topics in --topics, and refuses an empty list", async () => {
     const create = (topics: string) =>
       cli("token", "create", "--scope", "ingest", "--topics", topics);
     expect((await create("a, b")).code).toBe(0);
@@ -203,11 +203,14 @@ describe("sagascope publish and instances", () => {
     [["dlq", "list", "--limit", "0"], "--limit must be >= 1, got '0'"],
     [["dlq", "show", "nothing"], "no dead letter with id 'nothing'"],
     [["dlq", "replay", "nothing"], "no dead letter with id 'nothing'"],
-  ])("refuses %j with exit code 2 and one line [CLI-02][CLI-03]", async (argv, problem) => {
-    const run = await cli(...argv);
-    expect(run).toMatchObject({ code: 2, stdout: "" });
-    expect(run.stderr).toBe(`sagascope: ${problem}`);
-  });
+  ])(
+    "rejects the arguments %j with exit code 2 and a one-line error [CLI-02] [CLI-03]",
+    async (argv, problem) => {
+      const run = await cli(...argv);
+      expect(run).toMatchObject({ code: 2, stdout: "" });
+      expect(run.stderr).toBe(`sagascope: ${problem}`);
+    },
+  );
 });
 
 describe("sagascope dlq", () => {
@@ -356,7 +359,7 @@ it.each([
   "asyncapi list",
   "migrate",
 ])(
-  "with SAGASCOPE_CONSOLE set, runs '%s' only on an explicit database, and warns",
+  "with SAGASCOPE_CONSOLE set, '%s' runs only if DATABASE_URL is set too, and prints a warning",
   async (command) => {
     const SAGASCOPE_CONSOLE = "http://127.0.0.1:1";
     const run = (variables: Record<string, string>) => runHere(variables, command.split(" "), dir);

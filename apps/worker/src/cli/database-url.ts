@@ -6,7 +6,7 @@ import { UsageError } from "./errors.ts";
 
 type Place = Pick<Invocation, "env" | "cwd">;
 
-/** In order of precedence. */
+/** The variables that can name the database, in order of precedence. */
 const DATABASE_VARIABLES = ["SAGASCOPE_DATABASE_URL", "DATABASE_URL", "DATABASE_URL_FILE"];
 
 /** The database that a command works on: DATABASE_URL, or the embedded one of the local stack running in this folder. */
@@ -26,9 +26,9 @@ export function getDatabaseUrl(place: Place): string {
 export type DatabaseInvocation = Place & Pick<Invocation, "envFileNames" | "variables" | "output">;
 
 /**
- * For commands that cannot go through a console. If SAGASCOPE_CONSOLE is set, a database named in the environment is
- * used with a warning. A database from the local stack or `.env` is refused, because it is unlikely to be that
- * console's.
+ * Guards commands that can only use the database when SAGASCOPE_CONSOLE is set. A database named in the process
+ * environment is used with a warning. A database from the local stack or `.env` is refused, because it is unlikely to
+ * be the one that the console uses.
  *
  * @throws {UsageError} if SAGASCOPE_CONSOLE is set and the environment names no database
  */

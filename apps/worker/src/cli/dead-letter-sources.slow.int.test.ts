@@ -134,7 +134,7 @@ describe.skipIf(await isServerMissing(url))("with a RabbitMQ dead-letter queue",
     });
   });
 
-  it("a worker under dev imports nothing until the prompt is answered, and pauses a declined source", async () => {
+  it("a worker started by 'sagascope dev' imports nothing until the user answers its prompt, and pauses a source that the user declines", async () => {
     const database = await createTestDatabase();
     onTestFinished(() => database.drop());
     const { dlq: queue, waiting } = await serviceWithTwoFailures();
@@ -175,7 +175,7 @@ describe.skipIf(await isServerMissing(url))("with a RabbitMQ dead-letter queue",
     expect(await waiting()).toBe(2);
   });
 
-  it("doctor and a worker under up name the copy queue, even after 'copy' is removed", async () => {
+  it("doctor and a worker started by 'sagascope up' report the copy queue, even after the 'copy' option is removed", async () => {
     const database = await createTestDatabase();
     onTestFinished(() => database.drop());
     const rabbit = await rabbitTopology();
@@ -246,13 +246,14 @@ describe.skipIf(await isServerMissing(url))("with a RabbitMQ dead-letter queue",
     );
     await second.stop();
 
-    // The worker does not ask to drain, so the user is not advised to back up the wrong key.
+    // With the wrong seal key, the worker refuses to start before it asks to drain the queue. Otherwise the prompt
+    // would advise the user to back up the wrong key.
     expect((await runUntil(draining, "refusal", createSealKeys())).messages).toEqual([
       { refusal: expect.stringContaining("the seal key does not match") },
     ]);
   });
 
-  it("dlq replay shows the delivery, and dlq put-back returns a whole source", async () => {
+  it("dlq replay shows how the message is delivered, and dlq put-back returns all messages of a source to their queue", async () => {
     const database = await createTestDatabase();
     onTestFinished(() => database.drop());
     const { dlq: queue, origin, waiting } = await serviceWithTwoFailures();

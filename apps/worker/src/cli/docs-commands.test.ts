@@ -20,11 +20,14 @@ function commandsIn(text: string): readonly string[] {
   );
 }
 
-/** A command's name has one or two words. After a one-word name, the second word is an argument. */
+/**
+ * Whether the words start with a command's name, which has one or two words. After a one-word name, the second word is
+ * an argument.
+ */
 const isCommand = (words: string) => words in COMMANDS || (words.split(" ")[0] ?? "") in COMMANDS;
 
 describe("commands in the documentation", () => {
-  it.each(PAGES)("exist: %s", (page) => {
+  it.each(PAGES)("all exist in the CLI, for the page %s", (page) => {
     expect(commandsIn(read(page)).filter((words) => !isCommand(words))).toEqual([]);
   });
 

@@ -68,7 +68,7 @@ describe("sagascope doctor", () => {
     });
   });
 
-  it("checks the configured project's brokers, and none without a project", async () => {
+  it("checks the configured project's brokers, and checks no brokers without a project", async () => {
     const file = path.join(dir, "sagascope.config.mjs");
     writeFileSync(
       file,
@@ -259,7 +259,7 @@ describe("judgeClock", () => {
     [0, 100_000, 100_010, "problem"],
     [200_000, 100_000, 100_010, "problem"],
   ] as const)(
-    "database time %i, with the request at %i and the response at %i, is %s",
+    "with database time %i, a request sent at %i and a response at %i, judges the clock as %s",
     (at, asked, answered, state) => {
       expect(judgeClock(at, asked, answered).state).toBe(state);
     },

@@ -5,11 +5,11 @@ import { CONSOLE_SECRET_SETTINGS, SECRET_SETTINGS } from "../env.ts";
 import { isPostgresUrl } from "../postgres-url.ts";
 
 /**
- * Read the variables that a folder's `.env` adds to `environment`. The environment takes precedence, even if one sets a
- * secret and the other its `_FILE` form. The file often belongs to an application, so unreadable or undecodable content
- * is skipped.
+ * Read the variables that a folder's `.env` adds to `environment`. The environment takes precedence, even if it sets a
+ * secret directly and the file sets its `_FILE` form, or vice versa. The file often belongs to another application, so
+ * unreadable or undecodable content is skipped.
  *
- * @param warn - receives a message for each such problem; messages never contain a value
+ * @param warn - receives a message for each skipped item; messages never contain a variable's value
  */
 export function readEnvFile(
   folder: string,
@@ -34,7 +34,7 @@ export function readEnvFile(
   warn(
     `'${file}': ignoring DATABASE_URL, which is not a postgresql:// URL; set SAGASCOPE_DATABASE_URL to choose a database`,
   );
-  // The project's code still needs its own DATABASE_URL.
+  // Override the database for Sagascope only, and keep DATABASE_URL, which the project's own code still needs.
   return { ...variables, SAGASCOPE_DATABASE_URL: "embedded" };
 }
 
@@ -44,14 +44,16 @@ function readText(file: string, warn: (text: string) => void): string {
     return new TextDecoder(encodingOf(bytes)).decode(bytes);
   } catch (cause) {
     const { code } = cause as NodeJS.ErrnoException;
-    // A folder named .env is usually a Python virtual environment.
+    // Do not warn if .env is missing or is a folder, which is usually a Python virtual environment.
     if (code !== "ENOENT" && code !== "EISDIR")
       warn(`ignoring '${file}', which cannot be read (${code})`);
     return "";
   }
 }
 
-/** Windows PowerShell writes UTF-16 when output is redirected to a file. */
+/**
+ * Detect UTF-16 from the first two bytes, because Windows PowerShell writes UTF-16 when output is redirected to a file.
+ */
 function encodingOf([first, second]: Buffer): string {
   if (first === 0xff || second === 0) return "utf-16le";
   return first === 0xfe || first === 0 ? "utf-16be" : "utf-8";

@@ -18,7 +18,7 @@ export class CommandFailedError extends SagascopeError {
   readonly fault = "message";
 }
 
-/** `project check --history` found steps that the new code would take differently. Exit code 3. */
+/** `project check --history` found recorded steps whose result would differ with the new code. Exit code 3. */
 export class HistoryDiffersError extends SagascopeError {
   readonly code = "HISTORY_DIFFERS";
   readonly fault = "caller";

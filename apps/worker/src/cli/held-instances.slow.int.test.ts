@@ -4,7 +4,7 @@ import { expect, it, onTestFinished } from "vitest";
 import type { Finding } from "../services/doctor/finding.ts";
 import { runHere } from "./testing/run-here.ts";
 
-/** Each version has an action that the others lack. */
+/** The project at a given version. Each version has an action that the other versions lack. */
 function deployment(version: string): Project {
   const action = `note${version}`;
   return defineProject({

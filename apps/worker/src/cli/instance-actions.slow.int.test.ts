@@ -174,7 +174,7 @@ describe("sagascope instances send", () => {
     });
   });
 
-  it("exits with 2 and one line if refused, and with 1 if the event causes no transition", async () => {
+  it("exits with 2 and a one-line error if refused, and with 1 if the event causes no transition", async () => {
     await parcelIn("p-3", "packed");
     expect(await run("send", "parcel/p-3", "done.invoke.charge", ...REAL)).toMatchObject({
       code: 2,
@@ -197,7 +197,7 @@ describe("sagascope instances send", () => {
 });
 
 describe("sagascope instances skip and resume", () => {
-  it("supplies the result of a dead-lettered call, or retries it", async () => {
+  it("skip supplies the result of a dead-lettered call, and resume retries the call", async () => {
     bank.isDown = true;
     await parcelIn("q-1", "paying");
     await parcelIn("q-2", "paying");
@@ -286,7 +286,7 @@ describe("a saga on the command line", () => {
   });
 
   it.each(["terminate", "cancel"])(
-    "is ended by %s, which reports that it does not compensate",
+    "is ended by 'instances %s', which reports that it does not compensate",
     async (command) => {
       await waiting(command);
       expect((await run(command, command, ...REAL)).stdout).toContain(
@@ -296,7 +296,7 @@ describe("a saga on the command line", () => {
     },
   );
 
-  it("with an unstorable result shows the command that supplies it", async () => {
+  it("whose result cannot be stored has a dead letter that shows the command for supplying the result", async () => {
     await start("Ann's trip", "map");
     const id = await letterOf("Ann's trip");
     expect((await cli("dlq", "show", id)).stdout).toContain(
@@ -306,7 +306,7 @@ describe("a saga on the command line", () => {
       expect(again.stdout).toMatch(/warning +'book' has already succeeded/);
   });
 
-  it("with an unknown outcome explains that a replay compensates", async () => {
+  it("whose step has an unknown outcome is shown with a note that a replay runs the compensation", async () => {
     await start("t-3", "reset");
     const id = await letterOf("t-3");
     for (const argv of [
@@ -319,7 +319,7 @@ describe("a saga on the command line", () => {
 });
 
 describe("sagascope instances cancel, rewind and migrate", () => {
-  it("ends an instance, and rewinds to undo that", async () => {
+  it("cancel ends an instance, and rewind undoes the cancellation", async () => {
     await parcelIn("r-1", "packed");
     expect(await run("cancel", "parcel/r-1", ...REAL)).toMatchObject({ code: 0 });
     expect(await stateOf("r-1")).toMatchObject({ status: "cancelled" });
@@ -371,7 +371,7 @@ describe("sagascope instances cancel, rewind and migrate", () => {
 });
 
 describe("the chart version of an instance", () => {
-  it("is shown by show and list even if another version is current", async () => {
+  it("is shown by 'instances show' and 'instances list' even if another version is current", async () => {
     const { rows } = await database.pool.query<{ version: string; chartId: number }>(
       `SELECT version, id AS "chartId" FROM sagascope.machine_version WHERE machine_id = 'parcel' ORDER BY id`,
     );
@@ -397,7 +397,7 @@ describe("the chart version of an instance", () => {
     [["migrate", "parcel/r-1", "--to", "3.0", ...REAL]],
     [["select", "migrate", "--machine", "parcel", "--to", "3.0"]],
     [["select", "cancel", "--machine", "parcel", "--chart-version", "3.0"]],
-  ])("must be registered, or nothing is queued or frozen: %j", async (argv) => {
+  ])("must be registered, or %j stores no command and no selection", async (argv) => {
     const written = `SELECT (SELECT count(*) FROM sagascope.operator_command) AS commands,
                             (SELECT count(*) FROM sagascope.letter_selection) AS selections`;
     const before = await database.pool.query(written);

@@ -16,7 +16,7 @@ import { runHere } from "./testing/run-here.ts";
 
 const shop = { isBroken: false };
 
-/** One machine. PAY throws while `shop.isBroken` is set, and DROP enters a dead-letter state. */
+/** A project with one machine. PAY throws while `shop.isBroken` is set, and DROP enters a dead-letter state. */
 const shopProject = (version: string, extra: object = {}) =>
   defineProject({
     name: "shop",
@@ -133,11 +133,14 @@ describe("sagascope dlq", () => {
     [["--yes", "--reason", "r"], "exactly one of --id or --older-than"],
     [["--id", "x", "--older-than", "1d", "--yes", "--reason", "r"], "exactly one of"],
     [["--older-than", "5x", "--yes", "--reason", "r"], "invalid age '5x'"],
-  ])("purges nothing with %j: exit code 2, one line [CLI-05][CLI-06]", async (argv, problem) => {
-    const run = await cli("dlq", "purge", ...argv);
-    expect(run).toMatchObject({ code: 2, stdout: "", stderr: expect.stringContaining(problem) });
-    expect(run.stderr).not.toContain("\n");
-  });
+  ])(
+    "rejects a purge with the arguments %j, with exit code 2 and a one-line error [CLI-05] [CLI-06]",
+    async (argv, problem) => {
+      const run = await cli("dlq", "purge", ...argv);
+      expect(run).toMatchObject({ code: 2, stdout: "", stderr: expect.stringContaining(problem) });
+      expect(run.stderr).not.toContain("\n");
+    },
+  );
 
   it("purges old resolved dead letters, open ones only with --unresolved, and prints the count [CLI-11] [AUD-01] [AUD-03] [DLQ-14] [OPS-04]", async () => {
     const resolved = await letterOf("purge-1");
@@ -379,11 +382,14 @@ describe("sagascope replay-job", () => {
     [["show", "x"], "no replay job with id 'x'"],
     [["pause", "x", "--reason", "r"], "no job with id 'x'"],
     [["preview", "--captured-from", "yesterday"], "--captured-from must be a time"],
-  ])("refuses %j: exit code 2, one line [CLI-02][CLI-03]", async (argv, problem) => {
-    const run = await cli("replay-job", ...argv);
-    expect(run).toMatchObject({ code: 2, stdout: "", stderr: expect.stringContaining(problem) });
-    expect(run.stderr).not.toContain("\n");
-  });
+  ])(
+    "rejects the arguments %j with exit code 2 and a one-line error [CLI-02] [CLI-03]",
+    async (argv, problem) => {
+      const run = await cli("replay-job", ...argv);
+      expect(run).toMatchObject({ code: 2, stdout: "", stderr: expect.stringContaining(problem) });
+      expect(run.stderr).not.toContain("\n");
+    },
+  );
 });
 
 describe("sagascope audit", () => {
@@ -412,7 +418,7 @@ describe("sagascope audit", () => {
 });
 
 describe("after a deployment", () => {
-  it("a dead letter from a changed chart needs --force, which is audited and prints a warning [TRB-12] [RPL-04] [RPL-05] [CLI-08]", async () => {
+  it("replaying a dead letter whose chart has changed needs --force, which is audited and prints a warning [TRB-12] [RPL-04] [RPL-05] [CLI-08]", async () => {
     const id = await letterOf("chart-1");
     await engine.stop();
     engine = await startTestEngine(database, shopProject("2", { closed: { type: "final" } }));

@@ -62,11 +62,11 @@ describe("sagascope", () => {
     [["say", "hello"], "sagascope: NAME is missing"],
     [["say", "hello", "Ada", "Bob"], "sagascope: unexpected argument 'Bob'"],
     [["say", "hello", "--quiet"], "sagascope: Unknown option '--quiet'"],
-  ])("refuses %j with exit code 2 and one line", async (argv, stderr) => {
+  ])("rejects the arguments %j with exit code 2 and a one-line error", async (argv, stderr) => {
     expect(await run(...argv)).toEqual({ code: 2, stdout: "", stderr });
   });
 
-  it("reports a failure with exit code 1 and one line", async () => {
+  it("reports a failure with exit code 1 and a one-line error", async () => {
     expect(await run("say", "hello", "nobody")).toEqual({
       code: 1,
       stdout: "",

@@ -13,7 +13,7 @@ import { commandText, overviewText } from "./help.ts";
 
 /** The parts of the process that the CLI uses. */
 export interface Host {
-  /** Without the program's own name. */
+  /** The command-line arguments, without the program's own name. */
   readonly argv: readonly string[];
   readonly variables: Readonly<Record<string, string | undefined>>;
   /** Add variables from `.env` to the process's environment, where the project's code reads them. */

@@ -19,7 +19,7 @@ export async function withDatabase<Result>(
 ): Promise<Result> {
   checkIgnoredConsole(invocation);
   const databaseUrl = getDatabaseUrl(invocation);
-  // Loaded here, so that commands can import this file without slowing down `--help`.
+  // Import these modules lazily, so that commands can import this file without slowing down `--help`.
   const { sqlStateOf } = await import("@sagascope/core/internal");
   const { fromPgPool, openPool } = await import("@sagascope/core/postgres");
   const { checkDatabase } = await import("../services/up/check-database.ts");
@@ -37,7 +37,10 @@ export async function withDatabase<Result>(
   }
 }
 
-/** A nonexistent database means a wrong name, not an outage. The CLI never creates one. */
+/**
+ * Report a nonexistent database as a usage error: it means a wrong name, not an outage, and the CLI never creates a
+ * database.
+ */
 function rethrowMissingDatabaseAsUsage(error: Error): never {
   const { code } = (error.cause ?? {}) as { code?: unknown };
   throw code === NO_SUCH_DATABASE ? new UsageError(error.message, { cause: error }) : error;

@@ -139,7 +139,7 @@ describe("sagascope outbox purge", () => {
     ["nothing to go", [], "--events"],
     ["an age that is none", ["--events", "old"], "--events"],
     ["less than a day", ["--history", "1h"], "history"],
-  ])("refuses %s", async (_case, args, expected) => {
+  ])("exits with 2 for invalid options: %s", async (_case, args, expected) => {
     const refused = await sagascope("outbox", "purge", ...args);
     expect(refused.code).toBe(2);
     expect(refused.remarks).toContain(expected);

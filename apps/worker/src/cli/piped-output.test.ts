@@ -16,7 +16,7 @@ afterAll(() => rmSync(dir, { recursive: true }));
 
 const start = () => spawn(process.execPath, [BUNDLED_CLI, "asyncapi", chart], { cwd: dir });
 
-it("writes output that is larger than a pipe's buffer in full", async () => {
+it("the CLI writes all of its output even if it exceeds the pipe's buffer", async () => {
   const { stdout: expected } = await runHere({}, ["asyncapi", chart], dir);
   expect(expected.length).toBeGreaterThan(500_000);
   const child = start();
@@ -24,7 +24,7 @@ it("writes output that is larger than a pipe's buffer in full", async () => {
   expect({ code, length: stdout.length }).toEqual({ code: 0, length: expected.length + 1 });
 });
 
-it("exits silently when the reader closes the pipe", async () => {
+it("the CLI exits silently when the reader closes the pipe", async () => {
   const child = start();
   child.stdout.once("data", () => child.stdout.destroy());
   const [stderr, [code]] = await Promise.all([text(child.stderr), once(child, "close")]);

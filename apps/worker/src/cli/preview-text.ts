@@ -86,7 +86,7 @@ function groupLines(group: ShownHistory["groups"][number]): readonly string[] {
   ];
 }
 
-/** A step's event, or the timer behind a label such as `after.50`. */
+/** Describe what triggered a step: the event's name, or "the 50 ms timer" for a label such as `after.50`. */
 function triggerText(event: string): string {
   const [, delayMs] = /^after\.(\d+)$/.exec(event) ?? [];
   return delayMs === undefined ? `'${event}'` : `the ${delayMs} ms timer`;
@@ -109,7 +109,7 @@ export function lettersText(report: LettersReport): string {
     ]),
     "",
   );
-  // Printed below the table, because truncating a cell would hide the useful part of an error.
+  // List the errors below the table, because a truncated table cell would hide the useful part of an error.
   const failures = shown
     .flatMap((cause) => cause.failures ?? [])
     .map(({ error, letters }) => `  ${letters}: ${error === "*" ? "other errors" : error}`);
@@ -139,7 +139,10 @@ function reasonLines<Reason extends string>(
   return lines.length === 0 ? [] : [heading, ...lines];
 }
 
-/** Recorded text may contain control characters, which a terminal would interpret. */
+/**
+ * Join lines into paragraphs, replacing control characters, which recorded text may contain and a terminal would
+ * interpret.
+ */
 function paragraphs(all: readonly (readonly string[])[]): string {
   return all
     .filter((lines) => lines.length > 0)

@@ -61,7 +61,7 @@ afterAll(async () => {
   await database.drop();
 });
 
-it("exits with 0 on unchanged code, and adds nothing to the output without the preview options", async () => {
+it("project check --history exits with 0 on unchanged code, and the output has no preview unless one is requested", async () => {
   const run = await check({}, ["--history", "30d"]);
   expect(run).toMatchObject({ code: 0, stdout: expect.stringContaining("4 steps: 4 reproduced") });
   expect(Object.keys(JSON.parse((await check({ limit: 95 }, ["--json"])).stdout))).toEqual([
@@ -71,7 +71,7 @@ it("exits with 0 on unchanged code, and adds nothing to the output without the p
   ]);
 });
 
-it("reports differences and fixed dead letters with exit code 3, in a read-only session", async () => {
+it("project check --history reports differences and fixed dead letters with exit code 3, in a read-only database session", async () => {
   const url = new URL(database.url);
   url.searchParams.set("options", "-c default_transaction_read_only=on");
   const { code, stdout, stderr } = await check(
@@ -91,7 +91,7 @@ it("reports differences and fixed dead letters with exit code 3, in a read-only 
   expect(await query("SELECT FROM sagascope.letter_selection")).toEqual([]);
 });
 
-it("keeps exit code 1 when running instances could not continue", async () => {
+it("project check --history exits with 1 rather than 3 if running instances could not continue", async () => {
   await query(
     `UPDATE sagascope.machine_version SET chart = replace(chart::text, '"isLarge"', '"gone"')::json, content_hash = 'old' WHERE machine_id = 'order'`,
   );
@@ -102,7 +102,7 @@ it("keeps exit code 1 when running instances could not continue", async () => {
   expect(code).toBe(1);
 });
 
-it("saves a group for a bulk action, and refuses to start it as a job", async () => {
+it("project check --save stores a group of instances for a bulk action, but the group itself cannot be started as a job", async () => {
   const { history } = JSON.parse(
     (await check({ limit: 95 }, ["--history", "1h", "--save", "--json"])).stdout,
   );
@@ -128,14 +128,14 @@ it.each([
   [["--history", "30"], "--history: invalid age '30'"],
   [["--history", ""], "--history: invalid age ''"],
   [["--history", "0d"], "--history must be longer than 0"],
-])("refuses %j", async (argv, problem) => {
+])("project check rejects the options %j", async (argv, problem) => {
   expect(await check({}, argv)).toMatchObject({
     code: 2,
     stderr: expect.stringContaining(problem),
   });
 });
 
-it("predicts which dead letters are resolved by replaying the dry run's successes", async () => {
+it("project check --dead-letters predicts which dead letters are resolved by replaying a bulk dry run's successes", async () => {
   const { deadLetters } = JSON.parse(
     (await check({ isFixed: true }, ["--dead-letters", "--json"])).stdout,
   );

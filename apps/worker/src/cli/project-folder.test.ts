@@ -37,7 +37,7 @@ describe(".env", () => {
     ["a byte order mark", `\uFEFF${TEXT}`],
     ["UTF-16LE", Buffer.from(`\uFEFF${TEXT}`, "utf16le")],
     ["UTF-16BE", Buffer.from(`\uFEFF${TEXT}`, "utf16le").swap16()],
-  ])("is read with %s", (_name, content) => {
+  ])("is read correctly when saved with %s", (_name, content) => {
     write(".env", content);
     expect(readEnvFile(cwd, {}, warn)).toEqual({ CITY: "Zürich", KEY: "a#b=c" });
   });
@@ -57,7 +57,7 @@ describe(".env", () => {
   });
 
   it.each(["DATABASE_URL=mysql://app", "OTEL_EXPORTER_OTLP_TRACES_ENDPOINT=collector:4317"])(
-    "does not stop a command with another program's %s",
+    "does not make a command fail if it contains another program's setting %s",
     async (line) => {
       write(".env", line);
       write(
@@ -79,7 +79,7 @@ describe(".env", () => {
     });
   });
 
-  it("does not override the environment, in either form of a secret", () => {
+  it("does not override environment variables, including a secret set in its _FILE form", () => {
     write(".env", "A=file\nB=file\nDATABASE_URL=postgres://file");
     expect(readEnvFile(cwd, { A: "", DATABASE_URL_FILE: "/secret" }, warn)).toEqual({ B: "file" });
   });
@@ -122,7 +122,7 @@ describe("sagascope init", () => {
 });
 
 describe("the console's settings", () => {
-  it("ignore the public URL's path with a warning, and its trailing slash without one", () => {
+  it("drop a path from the public URL with a warning, and a trailing slash silently", () => {
     const output = { note: warn, result: vi.fn() };
     for (const url of ["https://a.example/", "https://a.example/sagas"]) {
       expect(readPublicUrl({ variables: { SAGASCOPE_PUBLIC_URL: url }, output })).toBe(

@@ -11,7 +11,7 @@ const NODE = env.SAGASCOPE_TEST_NODE_BIN
   ? path.join(env.SAGASCOPE_TEST_NODE_BIN, "node")
   : execPath;
 
-/** Run `app/main.ts`, imported as the CLI imports a project, in a workspace of these files. */
+/** Write the files to a temporary workspace, and import its `app/main.ts` the way the CLI imports a project. */
 function run(files: Record<string, string | object>, installed: readonly string[] = []) {
   const root = mkdtempSync(path.join(os.tmpdir(), "sagascope-sources-"));
   onTestFinished(() => rmSync(root, { recursive: true }));
@@ -42,7 +42,7 @@ it.each([
   ["commonjs", "commonjs"],
   ["module", "commonjs"],
 ])(
-  "NestJS injects by type from a %s application and a %s workspace package with its own paths",
+  "NestJS injection by type works in an application of type %s that uses a workspace package of type %s with its own tsconfig paths",
   (app, lib) => {
     const output = run(
       {
@@ -87,7 +87,7 @@ it.each([
 );
 
 it.each(["module", "commonjs"])(
-  "a %s package keeps its own options, and a missing typescript is reported",
+  "a workspace package of type %s is compiled with its own tsconfig options, and a missing typescript package is reported",
   (type) => {
     const { stdout, stderr } = run({
       "package.json": { type },

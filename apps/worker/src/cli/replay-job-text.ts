@@ -6,7 +6,7 @@ import { fieldsText, tableText, timeText } from "./table-text.ts";
 
 type Field = readonly [name: string, value: string];
 
-/** Reasons whose replay does something other than retry failed work. */
+/** Notes for the dead-letter reasons whose replay does something other than retry failed work. */
 const REPLAY_NOTES = {
   unknown_outcome: "each replay runs the step's compensation",
   unstorable_result:
@@ -57,7 +57,10 @@ export function jobText(job: ReplayJobView): string {
   ]);
 }
 
-/** An imported message is never shown as succeeded: its broker only confirmed it. */
+/**
+ * The fields that count a job's successes. An imported message is shown as sent, never as succeeded, because only its
+ * broker has confirmed it, not its consumer.
+ */
 function successFields(job: ReplayJobView): readonly Field[] {
   const { succeeded, sent = 0, failedAgain = 0, replay, waitsUntil } = job;
   const own =
@@ -118,8 +121,8 @@ function leftOpenFields({
 }
 
 /**
- * Excludes imported messages, which are stored as processed, or as duplicates if another dead letter's replay sent
- * them.
+ * A job's outcome counts without its imported messages. The job stores an imported message as `processed`, or as
+ * `duplicate` if another dead letter's replay already sent it.
  */
 function outcomesOf({ outcomes, sent = 0 }: ReplayJobView): Readonly<Record<string, number>> {
   if (sent === 0) return outcomes;

@@ -12,7 +12,10 @@ export function reportText(kind: string, report: ReplayReport): string {
   return fieldsText([...commonFields(kind, report, outcome), ...deliveryFields(report)]);
 }
 
-/** For an imported message, `processed` means only that its broker confirmed it. */
+/**
+ * Describe a replay's outcome. An imported message is described as sent, because `processed` means only that its broker
+ * confirmed it.
+ */
 function outcomeText({ outcome, delivery, dryRun }: ReplayReport): string {
   if (outcome === "requested") return "publishes the step's compensating command";
   if (outcome !== "processed" || delivery === undefined) return outcome;
@@ -73,7 +76,10 @@ function valueText(value: unknown): string {
   return value === undefined ? "-" : shortened(stringifyTagged(value));
 }
 
-/** Passed checks that describe work after this step, which the rest of the report does not show. */
+/**
+ * Checks that are printed even if they passed, because they describe work after this step that the rest of the report
+ * does not show.
+ */
 const FOLLOW_UP_CHECKS: readonly string[] = ["Running call", "Compensation"];
 
 function commonFields(

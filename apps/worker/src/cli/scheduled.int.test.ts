@@ -67,7 +67,7 @@ describe("sagascope publish with --delay or --at", () => {
     expect((await sagascope("scheduled", "list")).out).toBe("nothing is scheduled");
   });
 
-  it("audits a cancellation with its actor and reason, but not if no event was pending", async () => {
+  it("audits a cancellation with its actor and reason, but audits nothing if no event was pending", async () => {
     await sagascope(
       "publish",
       "events",
@@ -102,16 +102,19 @@ describe("sagascope publish with --delay or --at", () => {
     ["a time without its zone", ["one.jsonl", "--at", "2099-01-01T10:00:00"], "--at"],
     ["a key for now", ["one.jsonl", "--key", "k"], "--key"],
     ["a key for several", ["two.jsonl", "--delay", "5m", "--key", "k"], "--key"],
-  ])("refuses %s, and schedules nothing", async (_case, args, expected) => {
-    const refused = await sagascope("publish", "events", ...args);
-    expect(refused.code).toBe(2);
-    expect(refused.remarks).toContain(expected);
-    expect((await sagascope("scheduled", "list")).out).toBe("nothing is scheduled");
-  });
+  ])(
+    "schedules nothing and exits with 2 for invalid options: %s",
+    async (_case, args, expected) => {
+      const refused = await sagascope("publish", "events", ...args);
+      expect(refused.code).toBe(2);
+      expect(refused.remarks).toContain(expected);
+      expect((await sagascope("scheduled", "list")).out).toBe("nothing is scheduled");
+    },
+  );
 });
 
 describe("sagascope schedules", () => {
-  it("lists, pauses and runs a schedule, and lists the registered ones if the name is unknown", async () => {
+  it("lists, pauses and runs a schedule, and answers an unknown name with the registered names", async () => {
     const schedules = [{ name: "yearly", cron: "0 0 1 1 *", topic: "ticks", type: "tick" }];
     const project = defineProject({ name: "clock", topics: ["ticks"], schedules });
     await registerProject(fromPgPool(database.pool), project);

@@ -34,7 +34,7 @@ const cli = (keys: string | undefined, ...argv: string[]) =>
   runHere(
     {
       DATABASE_URL: database.url,
-      SAGASCOPE_DATA: NOWHERE, // a developer's local data folder may contain keys
+      SAGASCOPE_DATA: NOWHERE, // a nonexistent folder, because a developer's local data folder may contain keys
       ...(keys === undefined ? {} : { SAGASCOPE_SEAL_KEYS: keys }),
     },
     argv,
@@ -114,19 +114,22 @@ describe("sagascope seal-keys", () => {
       "wrong secret",
     ],
     ["no key of its id", NEW, "problem", "'k1' is missing", "no: its payloads"],
-  ])("and doctor test a stored original against %s", async (_what, keys, state, found, listed) => {
-    const { stdout } = await cli(keys, "doctor", "--json");
-    expect(json(stdout).findings).toContainEqual(
-      expect.objectContaining({
-        what: "sealed originals",
-        state,
-        found: expect.stringContaining(found),
-      }),
-    );
-    expect((await cli(keys, "seal-keys", "list")).stdout).toMatch(
-      new RegExp(`k1 +1 +0 +${listed}`),
-    );
-  });
+  ])(
+    "list and doctor report whether a stored original can be decrypted, given %s",
+    async (_what, keys, state, found, listed) => {
+      const { stdout } = await cli(keys, "doctor", "--json");
+      expect(json(stdout).findings).toContainEqual(
+        expect.objectContaining({
+          what: "sealed originals",
+          state,
+          found: expect.stringContaining(found),
+        }),
+      );
+      expect((await cli(keys, "seal-keys", "list")).stdout).toMatch(
+        new RegExp(`k1 +1 +0 +${listed}`),
+      );
+    },
+  );
 
   it("gives keys generated on the same day different ids", async () => {
     const idOfNew = async () =>
@@ -167,7 +170,7 @@ describe("sagascope seal-keys", () => {
     expect(json(replayed.stdout)).toMatchObject({ outcome: "processed", warnings: [] });
   });
 
-  it("loads two keys that share an id, reseals them into one, or accepts the loss of one", async () => {
+  it("loads two keys that share an id, and either reseals their data with one key or accepts the loss of a key", async () => {
     const twin = `k2:${generateSealKey()}`;
     const both = `${twin},${NEW}`;
     const originals = async (keys: string) =>
@@ -209,7 +212,7 @@ describe("sagascope seal-keys", () => {
     ]);
   });
 
-  it("reports, and reseals, an alert channel when no dead letter shares its key", async () => {
+  it("lists and reseals an alert channel's key even if no dead letter uses that key", async () => {
     await database.pool.query("UPDATE sagascope.dead_letter SET sealed = NULL, seal_key_id = NULL");
     const sql = fromPgPool(database.pool);
     const channel = { kind: "slack", url: "https://hooks.example.test/made-up" } as const;

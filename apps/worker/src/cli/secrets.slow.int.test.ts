@@ -31,7 +31,10 @@ const cli = async (...argv: string[]) => {
 };
 const REAL = ["--no-dry-run", "--yes", "--reason", CARELESS_REASON];
 
-/** Keeps every version of a dead letter's row, so that a secret which is masked only by a later update is found too. */
+/**
+ * A trigger that records every version of a dead letter's row, so that the test also finds a secret that only a later
+ * update masks.
+ */
 const RECORD_WRITES = `
   CREATE TABLE public.written (letter jsonb, sealed bytea);
   CREATE FUNCTION public.record_write() RETURNS trigger LANGUAGE plpgsql AS $$
@@ -79,7 +82,8 @@ async function collectAllOutput(): Promise<string> {
   const texts: string[] = [];
   for (const argv of runs) {
     const shown = [await cli(...argv), await cli(...argv, "--json")];
-    // A replay that fails again exits with 1, and an event that no machine handles with 2. Both still print a reason.
+    // Check the output, not the exit code: a replay that fails again exits with 1, and one whose event no machine
+    // handles exits with 2. Both still print a reason.
     expect(shown[0]?.text.length, argv.join(" ")).toBeGreaterThan(10);
     texts.push(...shown.map(({ text }) => text));
   }
@@ -99,7 +103,8 @@ const SHOWN_COLUMNS = [
 describe("seeded secrets of every kind and in every position", () => {
   it("number at least 60, and the dead letters that contain them keep their sealed originals", async () => {
     expect(SEEDED_SECRETS.length).toBeGreaterThanOrEqual(60);
-    // Control: the scan finds all secrets in the unmasked data. The others are only in errors and reasons.
+    // Control: the scan detects the secrets in unmasked event data. The remaining seeded secrets appear only in errors
+    // and reasons.
     expect(leaksIn(JSON.stringify(SECRET_DATA)).length).toBeGreaterThanOrEqual(54);
     expect(new Set(SEEDED_SECRETS.map(({ value }) => value)).size).toBe(SEEDED_SECRETS.length);
     const { rows } = await database.pool.query(

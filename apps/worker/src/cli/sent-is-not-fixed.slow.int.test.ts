@@ -137,7 +137,7 @@ describe.skipIf(await isServerMissing(TEST_RABBITMQ_URL))("replays to a RabbitMQ
     expect(await json("dlq", "show", letters[0].id)).toMatchObject({ replay });
   });
 
-  it("exit with 1 if a job no larger than its canary found no consumer", async (test) => {
+  it("exit with 1 if all messages fit in the canary and no consumer was active", async (test) => {
     const { stopConsumer, start } = await imported(test, 2);
     await stopConsumer();
 
@@ -147,7 +147,7 @@ describe.skipIf(await isServerMissing(TEST_RABBITMQ_URL))("replays to a RabbitMQ
     });
   });
 
-  it("pass a canary that is not seen again, and exit with 0 after the last wait", async (test) => {
+  it("continue if the canary messages do not return to the dead-letter queue, and exit with 0 after the final wait", async (test) => {
     const { consumer, letters, cli, json, start } = await imported(test, 8);
     consumer.mode = "accept";
 
@@ -165,7 +165,7 @@ describe.skipIf(await isServerMissing(TEST_RABBITMQ_URL))("replays to a RabbitMQ
     );
   });
 
-  it("pause for failures after the canary, but not for those of messages sent before a resume", async (test) => {
+  it("pause when messages fail after the canary, but ignore failures of messages sent before the job was resumed", async (test) => {
     const { consumer, cli, json, start, jobWith } = await imported(test, 500);
     consumer.mode = "hold";
     const { id } = await start("--canary", "0", "--rate", "10", "--pause-at", "0");

@@ -1,5 +1,5 @@
 const GAP = "  ";
-/** Longer cells are truncated. `--json` has the full value. */
+/** The maximum width of a table cell. Longer cells are truncated; `--json` has the full value. */
 const CELL_CHARS_MAX = 60;
 
 /** Format an aligned table, or return `none` if there are no rows. */

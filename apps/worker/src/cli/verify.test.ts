@@ -5,7 +5,7 @@ import project from "./testing/unverified-project.ts";
 
 const PROJECT = path.join(import.meta.dirname, "testing/unverified-project.ts");
 
-/** `verify` needs no database, so none is configured. */
+/** Run `verify` with no database configured, because the command needs none. */
 async function verify(...args: readonly string[]) {
   const stdout: string[] = [];
   const stderr: string[] = [];
@@ -21,7 +21,7 @@ async function verify(...args: readonly string[]) {
 }
 
 describe("sagascope verify", () => {
-  it("prints the path of a silent finding, and fails", async () => {
+  it("prints the path to a failure that no dead letter would report, and exits with 1", async () => {
     const { code, stdout, stderr } = await verify();
 
     expect(code).toBe(1);
@@ -47,7 +47,7 @@ describe("sagascope verify", () => {
     expect((await verify("careful", "--fail-on", "dead-letter")).code).toBe(1);
   });
 
-  it("fails a bounded search, and reports the bound even if it is allowed", async () => {
+  it("fails if the search hits its state limit, and reports the limit even with --allow-bounded", async () => {
     const allowed = await verify("careful", "--states-max", "3", "--allow-bounded");
 
     expect([allowed.code, allowed.stdout]).toEqual([0, expect.stringContaining("BOUNDED")]);
@@ -57,7 +57,7 @@ describe("sagascope verify", () => {
   it.each([
     [["carefull"], "its machines: 'careful', 'careless'"],
     [["--fail-on", "all"], "dead-letter"],
-  ])("refuses %j", async (args, message) => {
+  ])("rejects the arguments %j with exit code 2", async (args, message) => {
     expect(await verify(...args)).toMatchObject({
       code: 2,
       stderr: expect.stringContaining(message),

@@ -1,8 +1,8 @@
 import { ODD_KEYS_NAME, oddKeys } from "@sagascope/core/internal/odd-keys";
 import { createTRPCClient, httpLink, isTRPCClientError, type TRPCClient } from "@trpc/client";
 import superjson from "superjson";
-// `oddKeys` is imported by its path alias, which the package build does not follow, so that the console's sources are
-// not shipped.
+// The router's type is imported by its path alias, which the package build does not follow, so that the console's
+// sources are not shipped.
 import type { AppRouter } from "@/server/trpc/router.ts";
 import { CommandFailedError, UsageError } from "../errors.ts";
 

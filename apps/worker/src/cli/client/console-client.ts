@@ -13,7 +13,7 @@ import type {
 const PAGE_ROWS = 100;
 const POLL_INTERVAL_MS = 200;
 
-/** Works through a console, which derives the actor and its permissions from the token. */
+/** An `OperatorClient` that calls a console's API. The console derives the actor and its permissions from the token. */
 export function consoleClient(api: ConsoleApi): OperatorClient {
   const { commandLine, deadLetters, erasure, instanceJobs, replayJobs } = api;
   const findJob = (id: string) => unlessNotFound(replayJobs.get.query({ id }));
@@ -84,7 +84,10 @@ export function consoleClient(api: ConsoleApi): OperatorClient {
 type WritableArray<Value> = Value extends readonly (infer Item)[] ? Item[] : Value;
 type Writable<Input> = { [Key in keyof Input]: WritableArray<Input[Key]> };
 
-/** The router types an input's arrays as mutable, although a call only serializes them. */
+/**
+ * Cast an input's readonly arrays to the mutable arrays that the router's types require. This is safe, because a call
+ * only serializes them.
+ */
 function writable<Input>(input: Input): Writable<Input> {
   return input as Writable<Input>;
 }
@@ -103,7 +106,7 @@ async function listLetters(
     rows.push(...page.rows);
     cursor = page.nextCursor;
   } while (cursor !== undefined && rows.length < limit);
-  return rows.reverse(); // a console lists the newest first
+  return rows.reverse(); // the console lists the newest first, and the CLI the oldest
 }
 
 interface CommandReply<Report> {
@@ -117,7 +120,7 @@ function requestAction(
   { action, project: _project, timeoutMs: _timeoutMs, ...target }: InstanceAct,
 ): Promise<CommandReply<InstanceReport>> {
   const { kind, ...parameters } = action;
-  // TypeScript cannot relate the procedure to the parameters of the same kind.
+  // The cast is needed because TypeScript cannot tell that `parameters` matches the procedure selected by `kind`.
   return api.operations[kind].mutate({ ...target, ...parameters } as never);
 }
 
@@ -125,7 +128,7 @@ async function requestLetterAct(
   { deadLetters }: ConsoleApi,
   { kind, letterId: id, dryRun, force, reason, edit }: LetterAct,
 ): Promise<CommandReply<ReplayReport>> {
-  const required = { id, reason: reason ?? "" }; // only a dry run may lack one
+  const required = { id, reason: reason ?? "" }; // only a dry run may lack a reason
   if (kind === "resolve") {
     if (!dryRun) return deadLetters.resolve.mutate(required);
     throw new UsageError("resolve has no dry run with --console: add --no-dry-run --yes --reason");

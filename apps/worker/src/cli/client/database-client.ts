@@ -41,7 +41,7 @@ import { askWorker } from "../ask-worker.ts";
 import { UsageError } from "../errors.ts";
 import type { OperatorClient } from "./operator-client.ts";
 
-/** Works directly on the database, without a console. */
+/** An `OperatorClient` that works directly on the database, without a console. */
 export function databaseClient(
   sql: SqlPool,
   actor: string,
@@ -63,7 +63,7 @@ export function databaseClient(
     diagnoseSubject: (subject) => diagnoseSubject(sql, subject),
     async actOnInstance({ machineId, subject, timeoutMs, ...request }) {
       const { action } = request;
-      // A worker would refuse it too, but none may be running.
+      // Reject an unknown version here. A worker would refuse it too, but there may be no worker running.
       if (action.kind === "migrate" && action.version !== undefined) {
         await requireVersion(sql, machineId, action.version);
       }
@@ -143,7 +143,10 @@ export function databaseClient(
   };
 }
 
-/** A standby or a read-only role cannot record the export, and could read the table directly anyway. */
+/**
+ * Only warn if the export cannot be audited because of a standby or a read-only role: such a user could read the audit
+ * table directly anyway. Other errors are rethrown.
+ */
 function warnIfReadOnly(error: Error): void {
   const { code } = (error.cause ?? error) as { readonly code?: string };
   if (code !== "25006" && code !== "42501") throw error;

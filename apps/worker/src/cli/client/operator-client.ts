@@ -49,7 +49,10 @@ export type ShownInstance = Omit<InstanceView, "snapshot" | "context"> & {
   readonly context: unknown;
 };
 
-/** The fields of a dead letter that the CLI prints as text. The others differ between the database and a console. */
+/**
+ * The fields of a dead letter that the CLI prints as text. The remaining fields differ between the database client and
+ * the console client.
+ */
 export interface ShownLetter
   extends Pick<
     LetterView,

@@ -7,7 +7,7 @@ import { withDatabase } from "../open-database.ts";
 import { text } from "../options.ts";
 import type { OperatorClient } from "./operator-client.ts";
 
-/** Option of every command that works on the database or on a console. */
+/** The `--console` option, shared by every command that can use either the database or a console. */
 export const CLIENT_OPTIONS = {
   console: text("use this console's API with SAGASCOPE_TOKEN instead of the database"),
 };

@@ -91,7 +91,7 @@ async function documentFromFile({
   });
 }
 
-/** An empty option value usually comes from an unset shell variable. */
+/** Reject empty option values, which usually come from an unset shell variable. */
 function requireNotEmpty(options: Invocation<typeof OPTIONS>["options"]): void {
   for (const [name, value] of Object.entries(options)) {
     if (typeof value === "string" && value.trim() === "") {

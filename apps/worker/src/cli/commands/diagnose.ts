@@ -24,7 +24,7 @@ export const diagnose = defineCommand({
   },
 });
 
-/** An instance's status. The console of an earlier release sends only its phase. */
+/** An instance's display status, or its phase if an older console sent no status. */
 export function statusText(instance: {
   readonly displayStatus?: DisplayStatus | undefined;
   readonly phase: string;
@@ -32,7 +32,7 @@ export function statusText(instance: {
   return instance.displayStatus ?? instance.phase;
 }
 
-/** A diagnosis, and the command that shows each dead letter that it names. */
+/** Format a diagnosis, followed by a `dlq show` command for each dead letter that it names. */
 export function diagnosisText({ summary, causes }: Diagnosis): string {
   const commands = causes.flatMap(({ letterId }) =>
     letterId === undefined ? [] : `dead letter: sagascope dlq show ${letterId}`,

@@ -47,7 +47,10 @@ export const dlqPutBack = defineCommand({
   },
 });
 
-/** Stops at the first refusal. The dead letters before it are already resolved, so the command can be run again. */
+/**
+ * Put back all open dead letters of a source, stopping at the first refusal. Those handled before the refusal are
+ * already resolved, so the command can safely be run again.
+ */
 async function putBackAll(client: OperatorClient, source: string, act: PutBack): Promise<number> {
   const filter = { all: false, archived: false, machineId: source, limit: PAGE };
   const done = new Set<string>();

@@ -79,7 +79,7 @@ async function getLetter(client: OperatorClient, id: string): Promise<ShownLette
   return letter;
 }
 
-/** Send the command to a worker and print its report. Throws if it was refused or did not succeed. */
+/** Send the operator command to a worker and print the report. Throws if the command was refused or did not succeed. */
 async function act(
   invocation: Invocation<typeof CLIENT_OPTIONS & typeof ACT_OPTIONS, "ID">,
   { kind, force, edit }: Pick<LetterAct, "kind" | "force" | "edit">,
@@ -171,7 +171,7 @@ function errorText({
   return `${name}${code === undefined ? "" : ` [${code}]`}: ${message}`;
 }
 
-/** What to do about an open dead letter that is not a plain failure. */
+/** Advice on how to handle an open dead letter, for reasons that need more than a plain replay. */
 function nextSteps(letter: ShownLetter): readonly (readonly [string, string])[] {
   const { id, reason, machineId, subject, callId, resolvedAt } = letter;
   if (resolvedAt !== null) return [];

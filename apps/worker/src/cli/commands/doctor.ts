@@ -91,7 +91,7 @@ function readSecretFile(file: string): string | undefined {
   try {
     return readFileSync(file, "utf8").trim();
   } catch {
-    return undefined; // missing, or unreadable, which is a separate finding
+    return undefined; // the file is missing, or is unreadable, which doctor reports as a separate finding
   }
 }
 

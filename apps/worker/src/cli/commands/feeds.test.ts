@@ -8,11 +8,11 @@ describe("readStart", () => {
     ["latest", "latest"],
     ["638000000000000001", { position: "638000000000000001" }],
     ["2026-03-01T10:00:00Z", { time: new Date("2026-03-01T10:00:00Z") }],
-  ])("parses %s", (to, start) => {
+  ])("parses --to %s", (to, start) => {
     expect(readStart({ to })).toEqual(start);
   });
 
-  it.each(["", "soon", "-1", undefined])("rejects %s", (to) => {
+  it.each(["", "soon", "-1", undefined])("rejects the invalid --to value %s", (to) => {
     expect(() => readStart({ to })).toThrow(UsageError);
   });
 });

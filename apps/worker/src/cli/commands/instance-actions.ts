@@ -15,7 +15,7 @@ const OPTIONS = {
   ...ACT_OPTIONS,
   "if-revision": parsed("refuse unless the instance is at this revision", wholeNumberOf),
 };
-/** The maximum size of an envelope. */
+/** The size limit for a JSON payload file, equal to the maximum size of an envelope. */
 const JSON_BYTES_MAX = 1_048_576;
 
 export const instancesSend = defineCommand({
@@ -128,7 +128,7 @@ export const instancesMigrate = defineCommand({
   },
 });
 
-/** Send the command to a worker and print its report. Throws if it was refused or did not succeed. */
+/** Send the operator command to a worker and print the report. Throws if the command was refused or did not succeed. */
 async function act(
   invocation: Invocation<typeof OPTIONS, "KEY">,
   asked: InstanceAction,

@@ -100,7 +100,7 @@ async function actionOf(invocation: Invocation<typeof OPTIONS, "ACTION">): Promi
 }
 
 function filterOf(options: Options): InstanceTargetFilter {
-  // An unset shell variable must not widen the selection.
+  // Reject an empty filter value, so that an unset shell variable cannot widen the selection.
   const empty = Object.keys(FILTER_OPTIONS).find((name) => options[name as keyof Options] === "");
   if (empty !== undefined) throw new UsageError(`--${empty} is empty`);
   const { phase, from, field: pair } = options;

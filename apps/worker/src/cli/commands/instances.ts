@@ -135,7 +135,7 @@ function instanceText(shown: ReturnType<typeof toShown>): string {
   return `${fields}\ncontext ${JSON.stringify(shown.context, undefined, 2)}`;
 }
 
-/** The console of an earlier release does not send the version. */
+/** The version, or a dash if an older console did not send it. */
 function versionText(version: string | undefined): string {
   return version ?? "-";
 }

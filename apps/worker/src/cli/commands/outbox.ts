@@ -71,7 +71,7 @@ function readPolicy(
   return Object.fromEntries(given);
 }
 
-/** The minimum retention. */
+/** One day, which is the minimum retention period. */
 const DAY_MS = 86_400_000;
 
 function purgedText(purged: readonly Purged[], dryRun: boolean): string {

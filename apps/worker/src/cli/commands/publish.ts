@@ -8,7 +8,7 @@ import { withDatabase } from "../open-database.ts";
 import { text } from "../options.ts";
 
 const FILE_BYTES_MAX = 32 * 1_048_576;
-/** A larger transaction would block other clients for too long. */
+/** The most events that one command may publish. A larger transaction would block other clients for too long. */
 const EVENTS_MAX = 10_000;
 
 export const publish = defineCommand({

@@ -36,7 +36,7 @@ export const sealKeysList = defineCommand({
         ...(inRing ? { wrongSecret: true } : {}),
       };
     });
-    // One entry per id, as scripts expect; `secrets` distinguishes the keys that share it.
+    // Report one entry per key id, as scripts expect. If several keys share an id, `secrets` lists them separately.
     const keys = [...new Set([...held, ...unreadable].map(({ keyId }) => keyId))].map((keyId) => {
       const secrets = survey.keys.filter((key) => key.keyId === keyId);
       const closed = unreadable.find((use) => use.keyId === keyId);

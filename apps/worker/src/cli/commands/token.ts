@@ -104,7 +104,10 @@ function readScopes(
   return [...new Set(given.split(",").map((word) => oneOf("--scope", word.trim(), known)))];
 }
 
-/** An empty value is passed on and refused: an unset shell variable must not produce an unlimited token. */
+/**
+ * Read `--machines` and `--topics`. An empty value is kept, so that token creation refuses it: an unset shell variable
+ * must not produce an unlimited token.
+ */
 function readLimits(
   options: Readonly<Record<"machines" | "topics", string | undefined>>,
 ): Record<string, readonly string[]> {

@@ -18,7 +18,7 @@ const OPTIONS = {
   project: PROJECT_FILE,
 };
 
-/** Also run by `npm start`. */
+/** The `up` command, which `npm start` also runs. */
 export const up = defineCommand({
   summary:
     "Start the console, a worker and, unless DATABASE_URL is set, a database; stop with Ctrl-C.",

@@ -50,7 +50,8 @@ export const verify = defineCommand({
     const named = positionals.length === 0 ? undefined : positionals;
     const work = verifyMachines(project, { machines: named, statesMax });
     const machines = await runInSlices(work, { signal }).catch((error: unknown) => {
-      // CI must be able to distinguish a misspelled machine or setting from a finding.
+      // Turn a misspelled machine or setting into a usage error (exit code 2), so that CI can distinguish it from a
+      // finding.
       const isInvalid = error instanceof SagascopeError && error.fault === "caller";
       throw isInvalid ? new UsageError(error.message, { cause: error }) : error;
     });

@@ -1,5 +1,6 @@
-// Tests start the CLI hundreds of times, and loading it file by file through the TypeScript loaders takes most of each run.
-// This bundles it once per test process, with the test projects, so that they share one engine.
+// Bundles the CLI once per test process, because tests start it hundreds of times and loading it file by file through
+// the TypeScript loaders takes most of each run. The test projects are bundled with it, so that they share its copy of
+// the engine.
 import { createHash } from "node:crypto";
 import {
   existsSync,
@@ -17,7 +18,7 @@ const WORKER = path.resolve(import.meta.dirname, "../../..");
 const CACHE = path.join(WORKER, "../../node_modules/.cache/sagascope-test-programs");
 const PROJECTS = path.join(WORKER, "src/services/worker/testing");
 
-/** The CLI as a checkout runs it. */
+/** The unbundled CLI, which runs from the TypeScript sources. */
 export const SOURCE_CLI: string = path.join(WORKER, "bin/sagascope.mjs");
 
 const ENTRIES = [
@@ -86,7 +87,7 @@ async function bundle(): Promise<string> {
     const file = path.join(target, path.basename(name));
     if (existsSync(file)) continue;
     writeFileSync(`${file}.${process.pid}`, contents);
-    renameSync(`${file}.${process.pid}`, file); // another test process may be running it already
+    renameSync(`${file}.${process.pid}`, file); // rename atomically, because another test process may already be running this file
   }
   return target;
 }

@@ -5,17 +5,20 @@ import { env, execPath } from "node:process";
 import { expect } from "vitest";
 import { main } from "../main.ts";
 
-/** The CLI as a checkout runs it, which can load any project. */
+/** The unbundled CLI, which runs from the TypeScript sources and can load any project. */
 export const CLI: string = path.join(import.meta.dirname, "../../../bin/sagascope.mjs");
 
 const FENCE = /^```(\w+)(?: title="(.+)")?\n([\s\S]+?)^```/gm;
-/** These load the project, which a process can do only once. */
+/**
+ * Matches the commands that load the project. They need a child process, because a process can load a project only
+ * once.
+ */
 const LOADS_PROJECT = /^(verify|project)\b/;
 const PLACEHOLDER = /\b(?:SELECTION|HASH|DRY_RUN)\b/g;
 
 interface Run {
   readonly code: number;
-  /** Both streams, as a terminal shows them. */
+  /** Stdout and stderr combined, as a terminal shows them. */
   readonly output: string;
 }
 
