@@ -32,12 +32,15 @@ describe("parseEnv", () => {
     ["eu=http://eu.test", "eu=sgs_secret", "must list https:// URLs"],
     ["eu=https://eu.test/console", "eu=sgs_secret", "without a path"],
     ["eu=https://sgs_secret@eu.test", "eu=sgs_secret", "or credentials"],
-  ])("refuses the siblings %j with the tokens %j, and shows no token", (urls, tokens, message) => {
-    const parse = () =>
-      parseEnv({ ...NEEDED, SAGASCOPE_SIBLINGS: urls, SAGASCOPE_SIBLING_TOKENS: tokens });
-    expect(parse).toThrow(message);
-    expect(parse).not.toThrow("sgs_secret");
-  });
+  ])(
+    "rejects SAGASCOPE_SIBLINGS %j with the tokens %j, without revealing a token in the error",
+    (urls, tokens, message) => {
+      const parse = () =>
+        parseEnv({ ...NEEDED, SAGASCOPE_SIBLINGS: urls, SAGASCOPE_SIBLING_TOKENS: tokens });
+      expect(parse).toThrow(message);
+      expect(parse).not.toThrow("sgs_secret");
+    },
+  );
 
   const ISSUER = { SAGASCOPE_OIDC_ISSUER: "https://id.test", SAGASCOPE_OIDC_CLIENT_ID: "console" };
 
@@ -63,7 +66,7 @@ describe("parseEnv", () => {
     });
   });
 
-  it("accepts a port, and ignores a path", () => {
+  it("keeps the port of the public URL, and drops its path", () => {
     const url = "https://saga.example.com:8443/";
     expect(parseEnv({ ...NEEDED, SAGASCOPE_PUBLIC_URL: url }).SAGASCOPE_PUBLIC_URL).toBe(url);
     expect(parseEnv({ ...NEEDED, SAGASCOPE_PUBLIC_URL: `${url}sagas` }).SAGASCOPE_PUBLIC_URL).toBe(

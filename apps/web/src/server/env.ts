@@ -10,17 +10,23 @@ const optionalText = z
   .transform((text) => text || undefined); // `VAR=` counts as unset
 
 /**
- * Without the protocol check, `console.example.com:443` would parse as a URL whose scheme is the host name. Its origin
- * is `null`, like that of every sandboxed frame.
+ * An http or https URL. Without the protocol check, `console.example.com:443` would parse as a URL whose scheme is the
+ * host name. That URL's origin would be `null`, which is also the origin of every sandboxed frame.
  */
 const webAddress = z.url({ protocol: /^https?$/, error: "must begin with http:// or https://" });
 
-/** `pg` also accepts `socket:` URLs and the path of a socket's folder. */
+/**
+ * A PostgreSQL connection string. Also allows `socket:` URLs and the path of a socket's folder, because `pg` accepts
+ * them.
+ */
 const postgresUrl = z
   .string()
   .regex(/^((postgres(ql)?|pg|socket):|\/)/i, "must be a postgresql:// URL");
 
-/** Next.js fixes the base path at build time, and the console ships prebuilt, so a path is ignored. The CLI warns about it. */
+/**
+ * A web address with any path removed. A path cannot be supported, because Next.js fixes the base path at build time
+ * and the console ships prebuilt. The CLI warns if a path is given.
+ */
 const rootAddress = webAddress.transform((text) => {
   const { origin, pathname } = new URL(text);
   return pathname === "/" ? text : origin;
@@ -35,7 +41,7 @@ const NEED_ISSUER = [
 const schema = z
   .object({
     DATABASE_URL: postgresUrl,
-    /** The same database without a pooler, for LISTEN. */
+    /** A URL for the same database that bypasses any connection pooler; used for LISTEN. */
     SAGASCOPE_DIRECT_DATABASE_URL: z.preprocess(emptyIsUnset, postgresUrl.optional()),
     BETTER_AUTH_SECRET: z.string().min(32, "must have at least 32 characters"),
     /** Keys for unsealing originals. Without them this console cannot unseal. */
@@ -55,7 +61,7 @@ const schema = z
     SAGASCOPE_OIDC_SIGN_UP_ROLE: optionalText,
     SAGASCOPE_OIDC_GROUP_ROLES: z.preprocess(emptyIsUnset, groupRoles.optional()),
     SAGASCOPE_OIDC_GROUPS_CLAIM: z.preprocess(emptyIsUnset, z.string().default("groups")),
-    /** Requested in addition to `openid email profile`. */
+    /** OIDC scopes to request in addition to `openid email profile`. */
     SAGASCOPE_OIDC_SCOPES: optionalText.transform((text) => text?.match(/[^\s,]+/g) ?? []),
     /** Treat an address as verified when the issuer omits `email_verified`. */
     SAGASCOPE_OIDC_TRUST_EMAIL: z.preprocess(emptyIsUnset, flag),
@@ -74,10 +80,10 @@ const schema = z
       emptyIsUnset,
       z.coerce.number().int().min(1).max(100_000_000).default(60_000),
     ),
-    /** Consoles of other deployments that searches include, and an API token of each. */
+    /** The consoles of other deployments to include in searches, and an API token for each. */
     SAGASCOPE_SIBLINGS: siblingUrls,
     SAGASCOPE_SIBLING_TOKENS: siblingTokens,
-    /** Proxies in front of the console that each add an address to `X-Forwarded-For`. */
+    /** The number of proxies in front of the console, each of which adds an address to `X-Forwarded-For`. */
     SAGASCOPE_PROXIES: z.preprocess(
       emptyIsUnset,
       z.coerce.number().int().min(0).max(10).default(0),
@@ -139,7 +145,11 @@ export function consoleUrl(): string {
   return SAGASCOPE_PUBLIC_URL ?? `http://localhost:${PORT}`;
 }
 
-/** Parse an environment. @throws {Error} as `env` does */
+/**
+ * Parse and validate environment variables.
+ *
+ * @throws {Error} naming each missing or invalid variable, but never its value
+ */
 export function parseEnv(source: Variables): Env {
   const result = schema.safeParse(withFiles(source));
   if (result.success) return result.data;
@@ -147,7 +157,7 @@ export function parseEnv(source: Variables): Env {
   throw new Error(`the console's environment is unusable: ${problems.join("; ")}`);
 }
 
-/** Read secrets from their `_FILE` variables. Setting both forms is an error. */
+/** Read each secret from the file that `<NAME>_FILE` names. Setting both `<NAME>` and `<NAME>_FILE` is an error. */
 function withFiles(source: Variables): Variables {
   const read = SECRETS.flatMap((name) => {
     const file = source[`${name}_FILE`];

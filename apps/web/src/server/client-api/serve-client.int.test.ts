@@ -60,7 +60,7 @@ let stop: () => Promise<void>;
 let client: Client;
 let token: string;
 
-/** Routes a request as Next does, with its parameters decoded. */
+/** Route a request to its handler as Next.js does, with the path parameters decoded. */
 async function serve(url: URL | string, init?: RequestInit) {
   const { serveCancel, serveGet, serveResult, serveSend, serveStart } = await import(
     "./serve-client.ts"
@@ -105,7 +105,7 @@ const post = (path: string, body: string) =>
     headers: { authorization: `Bearer ${token}` },
   });
 
-it("starts, reads, sends and awaits over HTTP, with secrets masked", async () => {
+it("the HTTP client starts an instance, reads it, sends it an event and awaits its result, with secrets masked", async () => {
   const subject = "заказ/50%25 #1";
   expect(await client.get(booking, subject)).toBeUndefined();
   for (const alreadyKnown of [false, true]) {
@@ -129,7 +129,7 @@ it("starts, reads, sends and awaits over HTTP, with secrets masked", async () =>
   expect(await result).toEqual({ type: "APPROVE", token: "***" });
 });
 
-it("cancels over HTTP, with the reason", async () => {
+it("the HTTP client cancels an instance and passes the reason to it", async () => {
   await client.start(booking, "called-off");
   await client.cancel(booking, "called-off", { reason: "ill", id: "c-1", correlationId: "trip" });
   expect(await client.result(booking, "called-off")).toEqual({
@@ -161,24 +161,27 @@ it.each(["HTTP", "database"])(
 it.each([
   ["ENVELOPE_TOO_LARGE", 413, "huge", "x".repeat(1_100_000)],
   ["ENVELOPE_CORRUPT", 400, "s".repeat(2_000), ""],
-])("reports the database client's %s over HTTP", async (code, status, subject, input) => {
-  const direct = createClient({ databaseUrl: database.url });
-  onTestFinished(() => direct.close());
-  await expect(direct.start("booking", subject, input)).rejects.toMatchObject({ code });
-  await expect(client.start("booking", subject, input)).rejects.toMatchObject({
-    code: "CLIENT_REQUEST_FAILED",
-    status,
-    causeCode: code,
-  });
-});
+])(
+  "the HTTP client reports %s as the cause where the database client throws that code",
+  async (code, status, subject, input) => {
+    const direct = createClient({ databaseUrl: database.url });
+    onTestFinished(() => direct.close());
+    await expect(direct.start("booking", subject, input)).rejects.toMatchObject({ code });
+    await expect(client.start("booking", subject, input)).rejects.toMatchObject({
+      code: "CLIENT_REQUEST_FAILED",
+      status,
+      causeCode: code,
+    });
+  },
+);
 
-it("keeps the digits of a 64-bit number", async () => {
+it("the client API keeps all digits of a 64-bit number in a request", async () => {
   await post("long/start", '{"input":{"id":1234567890123456789}}');
   const { context } = await eventually("the instance", () => client.get("booking", "long"));
   expect(context).toEqual({ input: { id: "1234567890123456789" } });
 });
 
-it("explains why a request is invalid", async () => {
+it("the client API explains why a request is invalid", async () => {
   await expect(client.start("bokking", "b")).rejects.toMatchObject({ code: "UNKNOWN_MACHINE" });
   await expect(
     createClient({ url: "http://console.test", token: "sgs_no" }).get(booking, "b"),
@@ -202,7 +205,7 @@ it("explains why a request is invalid", async () => {
   }
 });
 
-it("shows the console an instance's child machines, and events that were deferred or had no effect", async () => {
+it("the console shows an instance's child machines, and events that were deferred or had no effect", async () => {
   await client.start(booking, "shown");
   for (const type of ["KNOCK", "LEAVE"]) await client.send(booking, "shown", { type });
   const steps = await eventually("three steps", async () => {
@@ -224,7 +227,7 @@ it("shows the console an instance's child machines, and events that were deferre
   });
 });
 
-it("describes exactly its routes in the OpenAPI document", () => {
+it("the OpenAPI document describes exactly the client API routes that are served", () => {
   const { paths } = clientOpenApi() as { paths: Record<string, object> };
   const described = Object.entries(paths).map(([path, item]) => `${Object.keys(item)} ${path}`);
   const served = HTTP_ROUTES.filter(({ path }) => path.startsWith("/api/v1/machines/")).map(
@@ -263,7 +266,7 @@ describe("an unmasked token", () => {
     await client.start(receipt, "r-1");
   });
 
-  it("reads what a database client reads, within its machines", async () => {
+  it("reads the same unmasked values as a database client, but only for its own machines", async () => {
     const created = await createToken(database.pool, admin, { ...UNMASKED, machines: ["receipt"] });
     const unmasked = clientOf(created);
     const direct = createClient({ databaseUrl: database.url });
@@ -278,7 +281,7 @@ describe("an unmasked token", () => {
     ).toMatchObject([{ actor: admin.email, detail: UNMASKED }]);
   });
 
-  it("needs the scope client", async () => {
+  it("must also have the client scope", async () => {
     await expect(
       createToken(database.pool, admin, { name: "x", scopes: ["read", "unmasked"] }),
     ).rejects.toThrow("must include 'client'");
@@ -294,7 +297,7 @@ describe("an unmasked token", () => {
     }
   });
 
-  it("stops reading when its creator may no longer unseal, and is revoked when they may no longer administer", async () => {
+  it("is refused once its creator loses the unseal permission, and is revoked once the creator loses the administer permission", async () => {
     const user = await addUser("lee", "lead", ["administer", "unseal"]);
     const unmasked = clientOf(await createToken(database.pool, user, UNMASKED));
     expect(await unmasked.result(receipt, "r-1")).toEqual(OUTPUT);

@@ -74,7 +74,7 @@ export const answerCancel: Answer = operation("/cancel", async (call) => {
   return ACCEPTED;
 });
 
-/** `GET …` */
+/** `GET …`: read an instance's current state. */
 export const answerGet: Answer = operation("", async ({ token, machine, subject }) => {
   const { client, data } = await readerFor(token, machine);
   const state = await client.get(machine, subject);
@@ -103,19 +103,25 @@ export const answerResult: Answer = operation(
   },
 );
 
-// The same handlers, for the routes in `app/api/v1`.
+// The handlers above, adapted for the Next.js routes in `app/api/v1`.
 export const serveStart: Serve = forNext(answerStart);
 export const serveSend: Serve = forNext(answerSend);
 export const serveCancel: Serve = forNext(answerCancel);
 export const serveGet: Serve = forNext(answerGet);
 export const serveResult: Serve = forNext(answerResult);
 
-/** Next has already decoded the route parameters. Decoding them again would corrupt a subject with a percent sign. */
+/**
+ * Adapt a handler to a Next.js route. The parameters are passed on unchanged: Next.js has already decoded them, and
+ * decoding again would corrupt a subject with a percent sign.
+ */
 function forNext(answer: Answer): Serve {
   return async (request, params) => responseOf(await answer(request, await params));
 }
 
-/** An `operate` token acts for an operator, so its changes are audited. A service's `client` token skips that cost. */
+/**
+ * Run a change, and audit it if the token has the `operate` scope, because such a token acts for an operator. A
+ * service's `client` token skips the cost of auditing.
+ */
 function write<Result>(call: Operation, change: ClientWrite<Result>): Promise<Result> {
   return call.token.scopes.includes("operate")
     ? auditedWrite(database().pool, call, change)
@@ -151,7 +157,7 @@ function operation(suffix: string, run: (call: Operation) => Promise<JsonAnswer>
   };
 }
 
-/** Writes count against the token's ingest rate limit. */
+/** Count a write request against the token's ingest rate limit, then parse its body. */
 async function bodyOf<Schema extends z.ZodType>(
   { request, token }: Operation,
   schema: Schema,

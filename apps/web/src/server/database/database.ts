@@ -10,7 +10,10 @@ export interface Database {
   readonly prisma: PrismaClient;
 }
 
-/** Stored on the global object so that a hot reload, which re-evaluates this module, does not open a second pool. */
+/**
+ * The database is stored on the global object so that a hot reload, which re-evaluates this module, does not open a
+ * second pool.
+ */
 const holder = globalThis as typeof globalThis & { sagascopeDatabase?: Database };
 
 /** This process's database; connects at the first query, never at import. */
@@ -19,7 +22,7 @@ export function database(): Database {
   return holder.sagascopeDatabase;
 }
 
-/** Exported for tests. */
+/** Create a pool and a Prisma client. Exported for tests. */
 export function openDatabase(connectionString: string, patience?: AnswerPatience): Database {
   const pool = openPool(connectionString, { ...CONSOLE_POOL, ...patience });
   return { pool, prisma: makePrisma(pool) };

@@ -16,7 +16,7 @@ describe("isDatabaseUnavailable", () => {
         meta: { driverAdapterError: { cause: { originalCode: "08006" } } },
       }),
     ],
-  ])("recognises %s", (_name, error) => {
+  ])("returns true for %s", (_name, error) => {
     expect(isDatabaseUnavailable(error)).toBe(true);
   });
 

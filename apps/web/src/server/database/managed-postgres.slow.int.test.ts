@@ -39,7 +39,7 @@ async function open(mode?: "session" | "transaction") {
 for (const mode of [undefined, "session", "transaction"] as const) {
   const through = mode ? `${mode} pooling (needs pgbouncer)` : "a direct connection";
   it.skipIf(mode && !isInstalled)(
-    `the console reads correct times, is healthy and refreshes with ${through}`,
+    `the console reads correct times, is healthy and receives live refreshes when connected through ${through}`,
     async () => {
       const { pool, prisma, url } = await open(mode);
       await seedWorker(prisma);
@@ -77,7 +77,7 @@ it("health, metrics and the overview report stalled work", async () => {
   );
 });
 
-it("a chart id that is reused after a restore does not return the cached chart", async () => {
+it("the chart cache does not return a stale chart when a chart id is reused after a database restore", async () => {
   const lookUp = createChartCache((chart) => chart.id);
   for (const id of ["before", "after"]) {
     const { prisma } = await open();

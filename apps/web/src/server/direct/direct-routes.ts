@@ -8,7 +8,7 @@ import {
 import type { ApiRequest, JsonAnswer } from "../http/api-exchange.ts";
 import { answerEvents } from "../ingest/serve-events.ts";
 
-/** Answers a request; it never rejects. */
+/** Handles a request. The returned promise never rejects. */
 export type DirectHandler = (request: ApiRequest) => Promise<JsonAnswer>;
 
 const SEGMENT = String.raw`([^/\\?#]+)`;
@@ -26,8 +26,9 @@ const INSTANCE_HANDLERS = new Map([
 ]);
 
 /**
- * The handler of a request to the event endpoint or the client API. Each also has a route in `app/api`, so anything unusual (another
- * method, a trailing slash, a dot segment, a malformed escape) has no handler here and is left to Next.js.
+ * Find the handler for a request to the event endpoint or the client API. Returns undefined for anything unusual
+ * (another method, a trailing slash, a dot segment, a malformed escape). Next.js then handles the request, since each
+ * endpoint also has a route in `app/api`.
  */
 export function findDirectHandler(method: string, url: string): DirectHandler | undefined {
   const [topic] = segmentsOf(EVENTS, url);

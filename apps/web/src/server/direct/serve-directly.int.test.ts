@@ -83,7 +83,7 @@ function send(id: string, { bearer = token, query = "", data = "" } = {}) {
 const stored = (prefix: string) =>
   database.prisma.event.count({ where: { id: { startsWith: prefix } } });
 
-/** Without the URL parser of `fetch`, which would normalise the path. */
+/** Send a request over a raw socket and return its status. `fetch` is avoided because it would normalise the path. */
 async function statusOf(method: string, path: string) {
   const socket = connect(Number(new URL(url).port), "127.0.0.1");
   socket.write(`${method} ${path} HTTP/1.1\r\nhost: x\r\ncontent-length: 0\r\n\r\n`);
@@ -92,14 +92,14 @@ async function statusOf(method: string, path: string) {
   return Number(String(head).split(" ")[1]);
 }
 
-it("answers 202 once the event is stored, with the console's security headers", async () => {
+it("the direct event endpoint responds 202 once the event is stored, with the console's security headers", async () => {
   const response = await send("één");
   expect(await stored("één")).toBe(1);
   expect([response.status, await response.json()]).toEqual([202, { accepted: 1, ids: ["één"] }]);
   expect(Object.fromEntries(response.headers)).toMatchObject({ ...SECURITY_HEADERS });
 });
 
-it("accepts binary mode, and reads the query", async () => {
+it("the direct event endpoint accepts CloudEvents binary mode, and reads query parameters", async () => {
   const attributes = {
     "ce-specversion": "1.0",
     "ce-type": "seen",
@@ -119,7 +119,7 @@ it("accepts binary mode, and reads the query", async () => {
   });
 });
 
-it("gives each of many concurrent requests its own answer", async () => {
+it("the direct event endpoint gives each of many concurrent requests its own response", async () => {
   const bearers = Array.from({ length: 40 }, (_one, at) => (at % 4 === 0 ? "sgs_wrong" : token));
   const responses = await Promise.all(bearers.map((bearer, at) => send(`many-${at}`, { bearer })));
   expect(responses.map(({ status }) => status)).toEqual(
@@ -128,7 +128,7 @@ it("gives each of many concurrent requests its own answer", async () => {
   expect(await stored("many-")).toBe(30);
 });
 
-it("refuses a token on the first request after it is revoked", async () => {
+it("the direct event endpoint refuses a token on the first request after it is revoked", async () => {
   const { id, token: bearer } = await newToken();
   expect((await send("before", { bearer })).status).toBe(202);
   await database.prisma.apiToken.update({ where: { id }, data: { revokedAt: new Date() } });
@@ -139,13 +139,13 @@ it("refuses a token on the first request after it is revoked", async () => {
   ]);
 });
 
-it("answers 413 to a body over the limit, and reads a large one below it whole", async () => {
+it("the direct event endpoint responds 413 to a body over the size limit, and accepts a large body under the limit", async () => {
   expect((await send("huge", { data: "x".repeat(3_000_000) })).status).toBe(413);
   expect((await send("large", { data: "x".repeat(900_000) })).status).toBe(202);
   expect([await stored("huge"), await stored("large")]).toEqual([0, 1]);
 });
 
-it("serves the client API, with subjects that need escaping", async () => {
+it("serveDirectly serves the client API, including subjects that need URL escaping", async () => {
   const client = createClient({ url, token });
   const subject = "a/b 100% ?#";
   await client.start("gate", subject, { n: 1 });
@@ -169,14 +169,14 @@ it.each([
   ["GET", "/api/v1/machines/gate/instances/a/start"],
   ["GET", "/api/v1/openapi.json"],
   ["GET", "/instances"],
-])("leaves %s %s to Next.js", async (method, path) => {
+])("serveDirectly leaves %s %s to Next.js", async (method, path) => {
   expect(await statusOf(method, path)).toBe(LEFT_TO_NEXT);
 });
 
 it.each([
   ["stalls", 20, false],
   ["disconnects", 600_000, true],
-])("stops reading the body of a sender that %s", async (_what, waitMs, disconnects) => {
+])("readBody stops reading the body of a sender that %s", async (_what, waitMs, disconnects) => {
   let reading: Promise<unknown> | undefined;
   const { made, port } = await listen((body) => {
     reading = readBody({ body }, 100, waitMs).catch((error: Error) => error.message);

@@ -7,9 +7,10 @@ import { findDirectHandler } from "./direct-routes.ts";
 const HEADERS = { ...SECURITY_HEADERS, "content-type": "application/json" };
 
 /**
- * Serve the event endpoint and the client API without the Next.js router, which costs several times as much CPU as storing an event.
+ * Serve the event endpoint and the client API without the Next.js router, which costs several times as much CPU as
+ * storing an event.
  *
- * @returns false, with the request untouched, if it is for Next.js
+ * @returns false, leaving the request untouched, if Next.js should handle it
  */
 export function serveDirectly(request: IncomingMessage, response: ServerResponse): boolean {
   const handler = findDirectHandler(request.method ?? "", request.url ?? "");
@@ -37,7 +38,10 @@ class NodeRequest implements ApiRequest {
     for (const name in request.headers) this.headers.set(name, String(request.headers[name]));
   }
 
-  /** Created on demand: it is expensive, and only a wait for a result needs it. */
+  /**
+   * Aborts when the client disconnects. Created on demand, because it is expensive and only requests that wait for a
+   * result need it.
+   */
   get signal(): AbortSignal {
     this.#signal ??= disconnectSignal(this.#response);
     return this.#signal;
@@ -55,7 +59,8 @@ function disconnectSignal(response: ServerResponse): AbortSignal {
 
 function write(response: ServerResponse, { status, body, headers }: JsonAnswer): void {
   const text = JSON.stringify(body);
-  // Otherwise Node drains the unread body, which a slow sender could prolong.
+  // Close the connection after a timeout. Otherwise Node would keep reading the rest of the body, which a slow sender
+  // could prolong.
   if (status === 408) response.setHeader("connection", "close");
   response.writeHead(status, { ...HEADERS, ...headers, "content-length": Buffer.byteLength(text) });
   response.end(text);

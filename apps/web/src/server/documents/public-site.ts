@@ -10,7 +10,7 @@ import { fromPg } from "@sagascope/core/postgres";
 import type pg from "pg";
 
 const DOCUMENTS_MAX = 500;
-/** The pages are public and not rate-limited, so they are cached. */
+/** How long the generated site is cached. The cache is needed because the pages are public and not rate-limited. */
 const CACHE_TTL_MS = 10_000;
 
 const siteCache = new WeakMap<
@@ -26,9 +26,9 @@ const TYPES: Readonly<Record<string, string>> = {
 };
 
 /**
- * Serve a file of the public pages, which show declarations only and no observed data. Hidden machines are omitted, as
- * are imported documents, which are for their owners to publish. Until an admin opens the pages every path returns 404,
- * so that nothing reveals what exists.
+ * Serve a file of the public AsyncAPI pages, which show only declarations and no observed data. Hidden machines are
+ * omitted, and so are imported documents, which only their owners should publish. Until an admin makes the pages
+ * public, every path returns 404, so responses do not reveal which pages exist.
  */
 export async function servePublicSite(
   pool: pg.Pool,
@@ -44,7 +44,7 @@ export async function servePublicSite(
     headers: {
       "content-type": TYPES[file.slice(file.lastIndexOf(".") + 1)] ?? "text/plain; charset=utf-8",
       "content-security-policy": POLICY,
-      "cache-control": "no-cache", // closing the pages must take effect immediately
+      "cache-control": "no-cache", // making the pages private again must take effect immediately
     },
   });
 }
@@ -58,7 +58,10 @@ function publicSite(pool: pg.Pool, consoleUrl: string | undefined): Promise<Docs
   return site;
 }
 
-/** The hosts in brokers' URLs are internal. A project publishes one by declaring the server. */
+/**
+ * Build the public site. Hosts from brokers' URLs are removed because they are internal; to publish a host, a project
+ * declares it as a server.
+ */
 async function makeSite(pool: pg.Pool, consoleUrl: string | undefined): Promise<DocsSite> {
   const documents = await listCurrentDocuments(fromPg(pool), { limit: DOCUMENTS_MAX });
   return docsSite(
@@ -71,7 +74,7 @@ async function makeSite(pool: pg.Pool, consoleUrl: string | undefined): Promise<
   );
 }
 
-/** These pages load only a style sheet. */
+/** The content security policy of the public pages, which load only a style sheet. */
 const POLICY =
   "default-src 'none'; style-src 'self'; base-uri 'none'; form-action 'none'; frame-ancestors 'none'";
 

@@ -41,7 +41,7 @@ afterAll(() => database.drop());
 const admin = () => callerAs("admin", database);
 
 describe("documents of external services", () => {
-  it("are imported by an admin, shown, and name the service in conversations", async () => {
+  it("can be imported by an admin and viewed, and supply the service's name in conversations", async () => {
     expect(await admin().asyncapi.import({ text: MAIL })).toEqual({ name: "Mail", notFetched: [] });
     const { title, messages } = await admin().asyncapi.get({ kind: "import", name: "Mail" });
     expect([title, messages.map(({ type }) => type)]).toEqual(["Mail", ["mail.sent"]]);
@@ -54,7 +54,7 @@ describe("documents of external services", () => {
     expect(await named("m-2")).toBeNull();
   });
 
-  it("are refused with the name of the invalid field", async () => {
+  it("are refused if invalid, with an error that names the invalid field", async () => {
     const importing = admin().asyncapi.import({ text: MAIL.replace('version: "7"', "x-no: 1") });
     await expect(importing).rejects.toMatchObject({
       code: "BAD_REQUEST",
@@ -69,13 +69,13 @@ describe("documents of external services", () => {
   });
 });
 
-describe("public pages", () => {
+describe("public AsyncAPI pages", () => {
   const fetchPage = async (...path: string[]) => {
     const response = await servePublicSite(database.pool, path);
     return { status: response.status, text: await response.text(), headers: response.headers };
   };
 
-  it("are served only while an admin has opened them", async () => {
+  it("are served only while an admin has made them public", async () => {
     expect((await fetchPage("index.html")).status).toBe(404);
     await admin().asyncapi.setPublic({ isPublic: true });
     expect((await fetchPage("index.html")).status).toBe(200);
@@ -96,7 +96,7 @@ describe("public pages", () => {
   });
 });
 
-describe("the official viewer", () => {
+describe("the official AsyncAPI viewer", () => {
   const VIEWER = actorInRole({ id: "u-1", name: "Vi", email: "vi@example.com" }, "viewer");
   const open = { kind: "machine", name: "open" } as const;
 

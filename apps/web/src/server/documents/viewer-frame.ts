@@ -41,7 +41,9 @@ export function versionIn(address: string): number | undefined {
 
 const FILES = "/asyncapi-viewer/files";
 
-/** Darken the viewer's colours on light backgrounds to a contrast of at least 4.5 (WCAG 1.4.3). */
+/**
+ * Styles that darken the viewer's text colours on light backgrounds to a contrast ratio of at least 4.5 (WCAG 1.4.3).
+ */
 const READABLE = `
 .panel-item--center .text-gray-500, .panel-item--center .text-gray-600 { color: #374151 !important; }
 .panel-item--center .text-gray-700 { color: #1f2937 !important; }

@@ -2,7 +2,7 @@ import { logError } from "../http/log.ts";
 
 const TYPES = { csv: "text/csv; charset=utf-8", json: "application/json" } as const;
 
-/** A streamed file, named by a prefix and the current time. */
+/** A response that streams a file download, named with a prefix and the current time. */
 export function download(
   pieces: AsyncGenerator<string>,
   file: {

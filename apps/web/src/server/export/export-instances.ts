@@ -16,9 +16,11 @@ export interface InstanceExport {
   readonly pageRows?: number;
 }
 
-const PAGE_ROWS = 500; // also bounds the related data loaded for each page
+const PAGE_ROWS = 500; // also limits how much related data is loaded per page
 
-/** Whether more instances need attention than the list scans, which makes the export incomplete. */
+/**
+ * Whether the export is incomplete, because more instances need attention than the instance list's scan limit allows.
+ */
 export async function isExportTruncated(
   prisma: PrismaClient,
   { attention }: InstanceFilter,
@@ -42,10 +44,10 @@ const COLUMNS = {
   updated_at: ({ updatedAt }) => updatedAt,
   finished_at: ({ finishedAt }) => finishedAt,
   correlation_id: ({ correlationId }) => correlationId,
-  display_status: ({ displayStatus }) => displayStatus, // last, so that released columns keep their positions
+  display_status: ({ displayStatus }) => displayStatus, // added last, so that the columns of earlier releases keep their positions
 } as const satisfies Record<string, (row: InstanceRow) => CsvValue>;
 
-/** Every instance that matches a filter, as the pieces of a file. */
+/** Stream every instance that matches a filter, as chunks of a CSV or JSON file. */
 export function exportInstances(
   prisma: PrismaClient,
   { filter, order, format, pageRows = PAGE_ROWS }: InstanceExport,

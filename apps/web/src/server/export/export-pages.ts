@@ -3,10 +3,10 @@ import { type CsvValue, csvLine } from "./csv.ts";
 export type ExportFormat = "csv" | "json";
 
 /**
- * A paginated list as the pieces of a file, with at most one page in memory. A failed read throws, so that an incomplete
- * file cannot be mistaken for a complete one.
+ * Stream a paginated list as chunks of a file, with at most one page in memory. A failed read throws, so that an
+ * incomplete file cannot be mistaken for a complete one.
  *
- * @param columns - the CSV columns by name; JSON has the whole rows
+ * @param columns - the CSV columns by name; JSON output contains the whole rows instead
  */
 export async function* exportPages<Row, Cursor>(
   format: ExportFormat,

@@ -14,8 +14,8 @@ const querySchema = instanceFilterSchema.extend({
 });
 
 /**
- * Download the instances that match the URL's filter, as the list shows them. Only the attention filter has a row cap,
- * which is the list's scan limit. A truncated file has `part` in its name.
+ * Download the instances that match the URL's filter, as the instance list shows them. Only the `attention` filter
+ * limits the number of rows, to the list's scan limit. A truncated file has `part` in its name.
  */
 export async function serveInstances(
   request: Request,

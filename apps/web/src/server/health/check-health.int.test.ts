@@ -6,7 +6,7 @@ import { seedInputs } from "../testing/seed-inputs.ts";
 import { seedWorker } from "../testing/seed-rows.ts";
 import { checkHealth } from "./check-health.ts";
 
-/** The first query on a new connection can be slow on a busy machine. */
+/** A generous timeout, because the first query on a new connection can be slow on a busy machine. */
 const TIMEOUT_MS = 60_000;
 
 let database: WebTestDatabase;
@@ -36,7 +36,7 @@ describe("checkHealth", () => {
     });
   });
 
-  it("is degraded by a failing source, which it counts but does not name", async () => {
+  it("reports degraded when a dead-letter source is failing, and counts the source without naming it", async () => {
     await seedInputs(database.pool, [{ name: "billing", state: "failing" }]);
     const health = await checkHealth(sources(), TIMEOUT_MS);
     await database.pool.query(
@@ -61,7 +61,7 @@ describe("checkHealth", () => {
     expect(await checkHealth(unanswered, 1)).toMatchObject({ missing: "database" });
   });
 
-  it("lists every schema difference, and is unavailable only if something is missing [OBX-32]", async () => {
+  it("lists every schema difference, and reports unavailable only if a schema object is missing [OBX-32]", async () => {
     await database.pool.query("ALTER TABLE sagascope.topic ADD notes text");
     expect(await checkHealth(sources(), TIMEOUT_MS)).toMatchObject({
       status: "ok",

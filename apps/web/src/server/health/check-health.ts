@@ -15,7 +15,10 @@ export type Health =
       /** `degraded`: everything runs, but due work is not moving, or a source or an intake cannot be read. */
       readonly status: "ok" | "degraded";
       readonly stalled?: readonly StalledWork[];
-      /** How many sources and intakes cannot be read; absent if none. The endpoint is public, so it names none. */
+      /**
+       * How many dead-letter sources and intakes cannot be read; absent if none. Their names are omitted because the
+       * endpoint is public.
+       */
       readonly failingInputs?: number;
       readonly database: "ok";
       readonly worker: { readonly alive: number };
@@ -39,7 +42,7 @@ export interface HealthSources {
   readonly findDifferences: () => Promise<readonly SchemaDifference[]>;
 }
 
-const TIMEOUT_MS = 2_000; // health probes time out soon after this
+const TIMEOUT_MS = 2_000; // kept short, because health probes time out soon after 2 s
 
 /**
  * Check the schema and the live workers. A database that does not respond within 2 s counts as unreachable. A missing
@@ -68,7 +71,8 @@ export async function checkHealth(
   const common = { database: "ok", worker: { alive }, schema: { differences } } as const;
   if (differences.some(isMissing)) return { status: "unavailable", missing: "schema", ...common };
   if (alive === 0) return { status: "unavailable", missing: "worker", ...common };
-  // A lock that stalls the workers can block this query too; that does not make the console unavailable.
+  // Ignore timeouts here. A lock that stalls the workers can block these queries too, but does not make the console
+  // unavailable.
   const sql = fromPrisma(prisma);
   const [stalled, inputs = []] = await Promise.all([
     waitAtMost(timeoutMs, listStalledWork(sql)).catch(() => undefined),

@@ -1,7 +1,7 @@
 import { checkSchema, type SchemaDifference } from "@sagascope/database/schema-check";
 import { database } from "../database/database.ts";
 
-/** Health is polled every few seconds, and the schema rarely changes. */
+/** How long a schema check is cached. Health is polled every few seconds, and the schema rarely changes. */
 const CACHE_TTL_MS = 60_000;
 
 interface CacheEntry {

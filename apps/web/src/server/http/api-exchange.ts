@@ -5,9 +5,12 @@ export interface RequestHeaders extends Iterable<readonly [string, string]> {
   get(name: string): string | null | undefined;
 }
 
-/** What an API handler reads of a request. A web `Request` is one; `serveDirectly` makes a cheaper one. */
+/**
+ * The parts of a request that an API handler reads. A web `Request` satisfies this type; `serveDirectly` builds a
+ * cheaper implementation.
+ */
 export interface ApiRequest {
-  /** Absolute, or the path and query. */
+  /** An absolute URL, or only the path and query. */
   readonly url: string;
   readonly headers: RequestHeaders;
   readonly body: ReadableStream<Uint8Array> | IncomingMessage | null;

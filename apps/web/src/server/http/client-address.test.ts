@@ -5,7 +5,7 @@ const from = (text: string, proxies: number) =>
   clientAddress(new Headers({ "x-forwarded-for": text }), proxies);
 
 describe("clientAddress", () => {
-  it("uses the server's own entry when there is no proxy", () => {
+  it("uses the X-Forwarded-For entry that the server itself added when there is no proxy", () => {
     expect(from("203.0.113.9", 0)).toBe("203.0.113.9");
   });
 
@@ -29,7 +29,7 @@ describe("clientAddress", () => {
 });
 
 describe("countedAddress", () => {
-  it("is the /64 network for IPv6, since one client controls all of it", () => {
+  it("returns the /64 network for an IPv6 address, because one client controls the whole network", () => {
     const [one, other, elsewhere] = [
       "2001:db8:0:7::1",
       "2001:0DB8:0000:0007:ffff:ffff:ffff:ffff",
@@ -42,7 +42,7 @@ describe("countedAddress", () => {
     expect(countedAddress("2001:db8::7:0:0:192.0.2.1")).toBe("2001:db8:0:7::/64");
   });
 
-  it("is the address for IPv4, and a shared key for unknown addresses", () => {
+  it("returns an IPv4 address unchanged, and one shared key for unknown addresses", () => {
     expect(countedAddress("203.0.113.9")).toBe("203.0.113.9");
     expect(countedAddress(undefined)).toBe("unknown");
   });

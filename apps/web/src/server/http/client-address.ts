@@ -1,7 +1,10 @@
 import { isIP } from "node:net";
 
 const UNKNOWN = "unknown";
-/** Some proxies include the port, which differs per connection: `203.0.113.9:4711`, `[2001:db8::1]:4711`. */
+/**
+ * Matches an address with a port, such as `203.0.113.9:4711` or `[2001:db8::1]:4711`. Some proxies include the port,
+ * which differs per connection.
+ */
 const WITH_PORT = /^(?:\[([0-9a-f:.]+)\](?::\d{1,5})?|(\d+\.\d+\.\d+\.\d+):\d{1,5})$/i;
 const IPV4_IN_IPV6 = /^::ffff:(\d+\.\d+\.\d+\.\d+)$/i;
 /** An IPv6 client controls at least a /64 network (RFC 6177), which is four 16-bit groups. */

@@ -16,7 +16,7 @@ afterEach(() => {
   for (const server of servers.splice(0)) server.close().closeAllConnections();
 });
 
-/** Checks timeouts frequently to keep the tests fast. Each test sets its own limits. */
+/** Start a guarded server with the given limits. It checks timeouts frequently, to keep the tests fast. */
 async function serve(
   limits: { headersMs?: number; requestMs?: number; connectionsMax?: number },
   proxies = 0,
@@ -124,7 +124,7 @@ async function listen(handle: RequestListener): Promise<number> {
 }
 
 describe("a connection whose request was refused early", () => {
-  /** As Next.js passes a request to a route. */
+  /** Wrap the body in a web `Request`, as Next.js does for a route. */
   const webBody = (body: IncomingMessage) =>
     new Request("http://x", { method: "POST", body, duplex: "half" } as unknown as RequestInit);
 
@@ -146,7 +146,7 @@ describe("a connection whose request was refused early", () => {
   });
 });
 
-describe("every route", () => {
+describe("the guarded server, on every route", () => {
   it.each([
     ["/api/v1/machines/order/instances/a%00b", 400],
     ["/api/export/instances?format=csv&q=a%00", 400],
@@ -155,7 +155,7 @@ describe("every route", () => {
     ["/api/events/%ff", 400],
     ["/instances/order/100%2500", 200],
     ["/search?q=100%", 200],
-  ])("answers %s with %i", async (path, status) => {
+  ])("responds to %s with status %i", async (path, status) => {
     const port = await listen((_request, response) => response.end());
     expect((await fetch(`http://127.0.0.1:${port}${path}`)).status).toBe(status);
   });
@@ -165,7 +165,7 @@ describe("every route", () => {
     ["/api/%00", "", "no-store"],
     ["/api/trpc/live", "no-transform", "no-store, no-transform"],
     ["/_next/static/x.js", "immutable", "immutable"],
-  ])("at %s that sets cache-control '%s' is sent with '%s'", async (path, own, sent) => {
+  ])("for %s, when the route sets cache-control '%s', sends '%s'", async (path, own, sent) => {
     const port = await listen((_request, response) => {
       if (own !== "") response.setHeader("cache-control", own);
       response.end();

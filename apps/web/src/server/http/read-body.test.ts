@@ -26,11 +26,11 @@ function streamed(chunks: readonly number[], headers: HeadersInit = {}) {
 }
 
 describe("readBody", () => {
-  it("reads a body of exactly the cap", async () => {
+  it("reads a body of exactly the size limit", async () => {
     expect(await readBody(streamed([6, 4]).request, 10)).toHaveLength(10);
   });
 
-  it("stops at the first byte over the cap, regardless of Content-Length [SEC-01]", async () => {
+  it("stops at the first byte over the size limit, regardless of Content-Length [SEC-01]", async () => {
     const { request, pull } = streamed([6, 5, 100, 100], { "content-length": "3" });
     await expect(readBody(request, 10)).rejects.toThrow(BodyTooLargeError);
     expect(pull.mock.calls.length).toBeLessThanOrEqual(2);

@@ -13,7 +13,7 @@ export class BodyTooSlowError extends Error {
   }
 }
 
-const WAIT_MS = 30_000; // for the whole body; enough for 8 MiB on a slow connection
+const WAIT_MS = 30_000; // the deadline for the whole body; enough for 8 MiB on a slow connection
 
 /**
  * Read a body of at most `bytesMax` bytes. `Content-Length` is not trusted: reading stops at the first byte over the

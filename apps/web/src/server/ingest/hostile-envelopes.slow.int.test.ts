@@ -80,7 +80,8 @@ async function stepsInOrder(): Promise<readonly string[]> {
 
 describe("thousands of hostile requests against PostgreSQL", () => {
   it("are each refused, handled or dead-lettered [SEC-01]", { timeout: 3_600_000 }, async () => {
-    // Build the backlog before a worker starts, with one valid subject spread through it and another at its end.
+    // Build the backlog before a worker starts. The events of one valid subject are spread through the backlog, and
+    // those of another come at its end.
     engine = await startTestEngine(database, hostileProject);
     await engine.stop();
     const statuses = new Map<number, number>();
@@ -120,14 +121,15 @@ describe("thousands of hostile requests against PostgreSQL", () => {
   });
 
   it.each(["good", "late"])(
-    "do not starve other subjects: %s is processed completely, in order and well before them",
+    "do not starve valid subjects: subject '%s' is processed completely, in order and well before the hostile backlog ends",
     async (subject) => {
       const { snapshot } = await database.prisma.instance.findFirstOrThrow({ where: { subject } });
       const { context } = snapshot as unknown as { context: { numbers: readonly number[] } };
       expect(context.numbers).toEqual(Array.from({ length: NUMBERS_KEPT }, (_each, at) => at));
 
-      // Compare commit order, not time. If the subject had waited for the hostile lanes, all their steps would precede
-      // its last one. Lanes take turns, so it should finish when each hostile lane has made about as many steps.
+      // Compare commit order, not time. If the valid subject had waited for the hostile lanes, all their steps would
+      // precede its last step. Lanes take turns, so the subject should finish when each hostile lane has made about as
+      // many steps as the subject itself.
       const steps = await stepsInOrder();
       const last = steps.lastIndexOf(subject);
       for (const hostile of HOSTILE_NAMES.subjects) {

@@ -159,7 +159,7 @@ describe("ingestEvents", () => {
     ["no token", {}, 401],
     ["a malformed token", { authorization: "Bearer nonsense" }, 401],
     ["another scheme", { authorization: "Basic dXNlcjpwYXNz" }, 401],
-  ])("refuses %s", async (_name, headers, status) => {
+  ])("refuses a request with %s", async (_name, headers, status) => {
     expect(await send(EVENT, { headers: { authorization: "", ...headers } })).toMatchObject({
       status,
     });
@@ -250,14 +250,14 @@ describe("ingestEvents", () => {
   });
 });
 
-describe("events of real producers", () => {
+describe("ingesting events of the kinds that real producers send", () => {
   it("stores and shows a 64-bit id exactly", async () => {
     const data = '{"batchId":1234567890123456789}';
     await send(JSON.stringify({ ...EVENT, data: "D" }).replace('"D"', data));
     expect(stringifyTagged((await getEnvelope(database.prisma, "e1")).data.value)).toBe(data);
   });
 
-  it("starts a conversation for each empty correlation id", async () => {
+  it("starts a separate conversation for each event with an empty correlation id", async () => {
     await send(
       ["a", "b"].map((id) => ({ ...EVENT, id, correlationid: "" })),
       { type: BATCH },
@@ -279,7 +279,7 @@ describe("events of real producers", () => {
     });
   });
 
-  it("requires a key only where a machine needs one, and names the setting", async () => {
+  it("requires an event to have a key only where a machine needs one, and names the keyFrom setting in the refusal", async () => {
     const till = tillProject({ isBroken: false });
     await registerProject(
       fromPgPool(database.pool),

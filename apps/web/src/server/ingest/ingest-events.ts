@@ -8,7 +8,7 @@ import { IngestRefusedError } from "./errors.ts";
 import { readSchedule } from "./read-schedule.ts";
 import { requireToken } from "./require-token.ts";
 
-/** Content type of the batched mode, by the HTTP binding of CloudEvents 1.0. */
+/** The content type of batched mode, as defined by the HTTP binding of CloudEvents 1.0. */
 const BATCH_TYPE = "application/cloudevents-batch+json";
 const BATCH_BYTES_MAX = 8 * 1_048_576;
 const BATCH_EVENTS_MAX = 1_000;

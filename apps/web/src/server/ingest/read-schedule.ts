@@ -7,7 +7,7 @@ export type RequestedSchedule = ScheduleTime & { readonly key?: string };
 
 const KNOWN: ReadonlySet<string> = new Set(["delayMs", "deliverAt", "key"]);
 const DELAY = /^\d{1,12}$/;
-/** An absolute time needs its zone (RFC 3339). */
+/** An RFC 3339 timestamp. The time zone is required. */
 const INSTANT = /^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d(\.\d+)?(Z|[+-]\d\d:\d\d)$/;
 const KEY = /^[^\p{Cc}]{1,255}$/u;
 const DELAY_MAX_MS = 366 * 86_400_000;
@@ -43,7 +43,7 @@ function delayOf(text: string): number {
 
 function instantOf(text: string): Date {
   const day = text.slice(0, 10);
-  // Date would move 30 February to March.
+  // Reject days that do not exist, because `Date` would silently turn 30 February into a day in March.
   if (INSTANT.test(text) && !z.regexes.date.test(day))
     throw refusal("deliverAt", `names a day that does not exist: ${day}`);
   const time = new Date(INSTANT.test(text) ? text : Number.NaN);

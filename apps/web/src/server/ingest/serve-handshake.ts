@@ -1,6 +1,7 @@
 /**
- * `OPTIONS /api/events/{topic}`: the CloudEvents webhook validation handshake. Every origin is allowed, because each delivery needs
- * a token. The answer does not reveal whether the topic exists, and a callback URL is never requested.
+ * `OPTIONS /api/events/{topic}`: the CloudEvents webhook validation handshake. Every origin is allowed, because each
+ * event request still needs a token. The response does not reveal whether the topic exists, and the console never calls
+ * a callback URL that the sender supplies.
  */
 export function serveHandshake(request: Request, perMinute: number): Response {
   const headers = new Headers({ allow: "OPTIONS, POST" });

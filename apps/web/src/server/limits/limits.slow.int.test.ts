@@ -6,7 +6,7 @@ import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { openTestDatabase, type WebTestDatabase } from "../testing/open-test-database.ts";
 import { countIngestRequest, countRateLimitedAttempt } from "./limits.ts";
 
-const HOUR_MS = 3_600_000; // no window ends while a test runs
+const HOUR_MS = 3_600_000; // long enough that no rate-limit window ends while a test runs
 
 let database: WebTestDatabase;
 beforeAll(async () => {
@@ -14,7 +14,7 @@ beforeAll(async () => {
 });
 afterAll(() => database.drop());
 
-describe("permits", () => {
+describe("rate-limit permits", () => {
   it("never exceed the limit under 50 concurrent requests", async () => {
     const sql = fromPg(database.pool);
     const limit = { key: "race", max: 20, windowMs: HOUR_MS };
@@ -52,7 +52,7 @@ describe("permits", () => {
     await pool.query(
       "INSERT INTO sagascope.rate_limit VALUES ('sign-in:long-ago', 1, clock_timestamp() - interval '2 hours')",
     );
-    const other = new Proxy(pool, {}); // acts as another console, which has not run its cleanup yet
+    const other = new Proxy(pool, {}); // a new pool identity simulates a second console, which has not run its cleanup yet
     await countRateLimitedAttempt(other, { what: "sign-in", who: "10.0.0.9", perMinute: 5 });
     const { rowCount } = await pool.query(
       "SELECT FROM sagascope.rate_limit WHERE key = 'sign-in:long-ago'",
@@ -60,7 +60,7 @@ describe("permits", () => {
     expect(rowCount).toBe(0);
   });
 
-  it("throw an error with the retry delay once exhausted", async () => {
+  it("are refused with an error that gives the retry delay once the limit is reached", async () => {
     const tries = { what: "link", who: "10.0.0.1", perMinute: 1 } as const;
     await database.pool.query(
       "INSERT INTO sagascope.rate_limit VALUES ('link:10.0.0.1', 1, clock_timestamp() + interval '1 hour')",

@@ -6,12 +6,15 @@ import { TooManyRequestsError } from "../access/errors.ts";
 import { createIngestRateReservation, type IngestRateReservation } from "./rate-reservation.ts";
 
 const MINUTE_MS = 60_000;
-/** A limit is reserved in this many batches. Each process may waste one of them. */
+/** The number of batches in which a window's permits are reserved. Each process may leave one batch unused. */
 const BATCHES_PER_WINDOW = 50;
 
-/** An authenticator code is valid for three 30 s periods. */
+/** How long a used authenticator code is remembered. Must cover the three 30 s periods in which a code is valid. */
 const CODE_MS = 120_000;
-/** Every attempted address creates a row, even a made-up one, so expired rows are deleted periodically. */
+/**
+ * How often expired rate-limit rows are deleted. Cleanup is needed because every attempted address creates a row, even
+ * a made-up address.
+ */
 const CLEANUP_INTERVAL_MS = 600_000;
 
 /** A rate limit on one kind of attempt by one client. */

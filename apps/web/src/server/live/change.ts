@@ -23,9 +23,11 @@ export interface Change {
   readonly deadLetters: boolean;
   readonly audit: boolean;
   readonly workers: boolean;
-  /** The lists are incomplete: anything may have changed. */
+  /** Whether the lists above are incomplete, so that anything may have changed. */
   readonly everything: boolean;
-  /** A periodic refetch with no known change, since notifications can be lost. */
+  /**
+   * Whether this is a periodic refetch with no known change. Refetches are needed because notifications can be lost.
+   */
   readonly again: boolean;
 }
 
@@ -41,7 +43,9 @@ export const NO_CHANGE: Change = {
   again: false,
 };
 
-/** The periodic refetch. All browsers get it at once, so that they share cached reads. */
+/**
+ * The change that triggers the periodic refetch. All browsers get it at the same time, so that they share cached reads.
+ */
 export const AGAIN: Change = { ...NO_CHANGE, again: true };
 
 /** Sent after a gap in notifications, when anything may have changed. */

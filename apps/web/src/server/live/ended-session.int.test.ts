@@ -6,7 +6,7 @@ import { actorAs, callerAs } from "../trpc/testing/caller-as.ts";
 
 const PEOPLE = Array.from({ length: 40 }, (_person, at) => `person-${at}`);
 const HOUR_MS = 3_600_000;
-/** At most one query per second, for any number of streams. */
+/** The revalidation interval: at most one query runs per second, for any number of streams. */
 const SECOND_MS = 1_000;
 
 let database: WebTestDatabase;
@@ -22,7 +22,7 @@ beforeAll(async () => {
 });
 afterAll(() => database.drop());
 
-it("ending a session closes only its live stream, with one query checking all streams", async () => {
+it("ending a session closes only that session's live stream, and one query checks the sessions of all streams", async () => {
   const { prisma } = database;
   const $queryRaw = vi.fn(prisma.$queryRaw.bind(prisma));
   const actors = createKnownActors({ $queryRaw } as never);

@@ -1,7 +1,10 @@
 import { heldBecause, LATE_MS, workerIsAlive } from "@sagascope/core/internal";
 import type pg from "pg";
 
-/** At least as many rows as a page lists of each kind, and bounded so that one hot subject cannot slow the check. */
+/**
+ * The maximum rows of each kind in a digest. At least as many as an instance page lists, but limited so that one very
+ * busy subject cannot slow the digest query.
+ */
 const ROWS_MAX = 500;
 const RELATED_MAX = 50;
 
@@ -12,7 +15,10 @@ const digest = (query: string): string =>
 const NOW = "$2::timestamptz";
 const LATE = `(${NOW} - interval '${LATE_MS} milliseconds')`;
 
-/** What every page depends on. Workers are listed by id, so that one that is replaced between two checks is noticed. */
+/**
+ * Queries for the data that every instance page depends on. Workers are listed by id, so that replacing a worker
+ * between two checks changes the digest.
+ */
 const SHARED = [
   "SELECT machine_id, chart_id, topic FROM sagascope.machine",
   "SELECT s FROM sagascope.subscription s",
@@ -24,14 +30,20 @@ const SHARED = [
 
 const OF_INSTANCE = "machine_id = i.machine_id AND subject = i.subject";
 
-/** The call of a `forEach` sorts before its items, and changes whenever one of them ends. */
+/**
+ * The instance's service calls. The row limit cannot hide progress in a `forEach`: its parent call sorts before its
+ * items, and changes whenever an item ends.
+ */
 const CALLS = `
   SELECT xmin, id, status = 'pending' AND leased_until > ${NOW}, status = 'pending' AND due_at < ${LATE}
   FROM sagascope.effect WHERE ${OF_INSTANCE} ORDER BY revision DESC, ref LIMIT ${ROWS_MAX}`;
 
 const TIMERS = `SELECT ref, due_at, due_at < ${NOW}, due_at < ${LATE} FROM sagascope.timer WHERE ${OF_INSTANCE}`;
 
-/** Every machine's instance of the subject `s`, with each time comparison that a page makes. */
+/**
+ * Every machine's instance of the subject `s`. Includes each time comparison that the page makes, so that the digest
+ * changes when something becomes overdue.
+ */
 const INSTANCES = `
   SELECT i.xmin, i.machine_id, i.revision, ${heldBecause("i")}, ${digest(CALLS)}, ${digest(TIMERS)},
     (SELECT min(revision) FROM sagascope.history WHERE ${OF_INSTANCE}),
@@ -39,7 +51,10 @@ const INSTANCES = `
      FROM sagascope.machine_version WHERE id = i.chart_id)
   FROM sagascope.instance i WHERE i.subject = s.subject`;
 
-/** Sequence numbers can commit out of order, so the newest one alone is not enough. The oldest reveals retention. */
+/**
+ * Queries for the newest and the oldest matching events. The newest sequence number alone is not enough, because
+ * sequence numbers can commit out of order. The oldest changes when retention deletes events.
+ */
 const eventsWhere = (condition: string): string[] => [
   `SELECT seq FROM sagascope.event WHERE ${condition} ORDER BY seq DESC LIMIT ${ROWS_MAX}`,
   `SELECT min(seq) FROM sagascope.event WHERE ${condition}`,
@@ -52,7 +67,7 @@ const OF_SUBJECT = [
   INSTANCES,
   ...eventsWhere("subject = s.subject"),
   lettersWhere("subject = s.subject"),
-  // Written to match `delivery_subject_idx`.
+  // The condition and order are written so that PostgreSQL can use the index `delivery_subject_idx`.
   `SELECT id, attempts, due_at, due_at > ${NOW} FROM sagascope.delivery
    WHERE hashtext(subject) = hashtext(s.subject) AND subject = s.subject ORDER BY -id DESC LIMIT ${ROWS_MAX}`,
 ];
@@ -62,7 +77,10 @@ const OF_CONVERSATION = [
   lettersWhere("correlation_id = own.correlation_id"),
 ];
 
-/** The page's subject, and the others that its diagnosis follows when a route takes its key from another field. */
+/**
+ * The page's subject, plus the related subjects that the page's diagnosis reads when a route takes its key from a field
+ * other than the subject.
+ */
 const SUBJECTS = `
   SELECT page.subject
   UNION
@@ -87,11 +105,12 @@ const READ_DIGESTS = `
   GROUP BY watched.at`;
 
 /**
- * For each `<machine>/<subject>`, a text that changes when anything on that instance's page does: the instance, its history, events,
- * dead letters and diagnosis, or a status that depends on the time. One statement, however many names there are.
- * A read that an instance page adds must be covered here, or the page will not refresh for it.
+ * For each `<machine>/<subject>`, a digest that changes when anything on that instance's page changes: the instance,
+ * its history, events, dead letters and diagnosis, or a status that depends on the time. Runs one statement for any
+ * number of names. When you add a query to the instance page, cover its data here, or the page will not refresh when
+ * that data changes.
  *
- * @param now - the console's clock, by which pages decide what is overdue
+ * @param now - the console's clock, which pages use to decide what is overdue
  * @returns the digests in the order of the names
  */
 export async function readInstanceDigests(

@@ -1,4 +1,4 @@
-// Takes permits in a process of its own and prints how many it was granted: `node --import tsx … URL TRIES`.
+// A script that takes permits in a separate process and prints how many were granted: `node --import tsx … URL TRIES`.
 
 import { takePermits } from "@sagascope/core/internal";
 import { fromPg } from "@sagascope/core/postgres";
