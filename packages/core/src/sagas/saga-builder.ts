@@ -149,7 +149,7 @@ export interface SagaBuilder<
       Conditional<Input, Results, Holds>,
   ): SagaBuilder<Input, Event, WithResult<Results, Name, DataOf<Event, Success>, NoInfer<Holds>>>;
   /**
-   * Add a step that sleeps on a durable timer. A cancellation ends it at once.
+   * Add a step that sleeps on a durable timer. Cancelling the saga ends the sleep immediately.
    *
    * @throws {InvalidSagaError} as `step` does
    */
@@ -166,12 +166,15 @@ export interface SagaBuilder<
    * @throws {InvalidSagaError} if there is no step
    */
   build(): JsonObject;
-  /** The logic for the names that `build` puts into the chart, without the services and actions that were given by name. */
+  /**
+   * The implementations of the actions, guards, delays and services that the chart from `build` refers to. Excludes the
+   * services and actions that were given only by name.
+   */
   logic(): MachineLogic;
   /**
-   * Chart and logic together, typed for the client.
+   * Return the chart and the logic together, typed for the client.
    *
-   * @param named - the services and `onFailure` actions that were given by name
+   * @param named - implementations of the services and `onFailure` actions that were given only by name
    */
   machine(named?: Pick<MachineLogic, "services" | "actions">): SagaMachine<Input, Event, Results>;
   /** Frozen copies of the steps declared so far that call a service. */
@@ -185,11 +188,11 @@ type AnyWaitOptions = TypedWaitOptions<unknown, unknown, string, string> & When;
 /**
  * Start declaring a saga: services are called in sequence and, on failure, compensated in reverse order.
  *
- * @typeParam Input - the data that starts it
- * @typeParam Event - the events that it waits for, with their fields beside `type`
- * @param name machine id, and first part of the event types it publishes
- * @throws {InvalidSagaError} if the name is not an identifier, the start event is not a valid external event name, or the
- *   version is not a non-empty string
+ * @typeParam Input - the data that starts the saga
+ * @typeParam Event - the events that the saga waits for, with their payload fields next to `type`
+ * @param name - the machine id, which also prefixes the event types that the saga publishes
+ * @throws {InvalidSagaError} if the name is not an identifier, the start event is not a valid external event name, or
+ *   the version is not a non-empty string
  */
 export function sagaBuilder<Input = unknown, Event extends SagaEvent = AnyEvent>(
   name: string,

@@ -150,8 +150,8 @@ function waitState(
 }
 
 /**
- * A failed step does not abort its siblings: an aborted call might still take effect, and then could not be
- * compensated.
+ * Build the state of a parallel stage. A failed step does not abort its siblings, because an aborted call might still
+ * take effect and then could not be compensated.
  */
 function parallelState(
   saga: SagaDeclaration,
@@ -243,7 +243,10 @@ function retryState(step: SagaStep, { state, failed }: StepPlace): JsonObject {
   };
 }
 
-/** Compensation starts at the last compensable step in the stages before `at`. */
+/**
+ * The transition target after the stage at index `at` fails: the compensation of the last compensable step before it,
+ * or `failed` if there is none.
+ */
 function giveUpTarget(saga: SagaDeclaration, at: number): string {
   const latest = compensationsOf(saga.stages.slice(0, at)).at(-1);
   return `#${saga.name}.${latest === undefined ? "failed" : `compensating.${latest.name}`}`;

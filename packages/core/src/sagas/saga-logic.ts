@@ -105,7 +105,10 @@ function timeoutsOf(
   return timeouts;
 }
 
-/** A service that returns nothing is recorded as null, so that the step still counts as completed. */
+/**
+ * Store a step's result in the context. A service that returns nothing is recorded as null, so that the step still
+ * counts as completed.
+ */
 function recordResult({ context, event }: LogicArgs, { step }: StepParams) {
   const results = [...Object.entries(context.results ?? {}), [step, event.output ?? null]];
   return { results: Object.fromEntries(results) };

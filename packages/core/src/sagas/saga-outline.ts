@@ -5,7 +5,7 @@ import { findTarget, type IndexedState, indexStates } from "../charts/state-inde
 
 /** A saga step that calls a service. */
 export interface OutlineStep {
-  /** Also the id of its call. */
+  /** The step's name, which is also the id of its call. */
   readonly name: string;
   readonly src: string;
   /** Path of the state that calls the service. */
@@ -18,23 +18,23 @@ export interface OutlineStep {
 /** The compensation of a step, wait or request. */
 export interface OutlineCompensation {
   readonly step: string;
-  /** The id of its call. */
+  /** The id of the compensation's call. */
   readonly ref: string;
   readonly src: string;
-  /** Whether it also runs when its own step has failed. */
+  /** Whether the compensation also runs when its own step has failed. */
   readonly isOnFailure: boolean;
 }
 
 /** The steps of a saga. They are read from its chart, so that they are known for every stored version. */
 export interface SagaOutline {
   readonly steps: ReadonlyMap<string, OutlineStep>;
-  /** In the order in which they run. */
+  /** The compensations, in the order in which they run. */
   readonly compensations: readonly OutlineCompensation[];
 }
 
 const outlines = new WeakMap<CompiledMachine, SagaOutline | undefined>();
 
-/** Undefined unless `sagaBuilder` wrote the machine's chart. */
+/** The outline of a machine's saga; undefined unless `sagaBuilder` built its chart. */
 export function sagaOutlineOf(machine: CompiledMachine): SagaOutline | undefined {
   if (!outlines.has(machine)) outlines.set(machine, readOutline(machine));
   return outlines.get(machine);
@@ -54,7 +54,10 @@ export function outlineOfChart(chart: Chart): SagaOutline | undefined {
     return findTarget(index, from, target);
   };
 
-  /** A request's compensation has no call; its `src` is the type of its command. */
+  /**
+   * Read the compensation that a state performs. A request's compensation has no service call, so its `src` is the type
+   * of its command.
+   */
   const undoOf = (state: IndexedState) => {
     const step = state.keys.at(-1) ?? "";
     const [invoke] = state.state.invoke ?? [];

@@ -72,7 +72,7 @@ describe("parallel steps", () => {
     undoes: fc.boolean(),
   });
 
-  it("compensate exactly those that succeeded once all have finished, and then the earlier steps", async () => {
+  it("are all awaited after a failure; then exactly the successful ones are compensated, followed by the earlier steps", async () => {
     const property = fc.asyncProperty(
       fc.array(branch, { minLength: 1, maxLength: 4 }),
       fc.boolean(),

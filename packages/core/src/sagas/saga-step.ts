@@ -13,13 +13,17 @@ export interface SagaStepOptions {
    * the machine's `services` set a shorter timeout.
    */
   readonly timeoutMs?: number;
-  /** Retry policy for the step before the saga compensates. The attempts share one idempotency key, and each is visible in the chart. */
+  /**
+   * Retry policy for the step. When its attempts are exhausted, the saga compensates. The attempts share one
+   * idempotency key, and each is visible in the chart.
+   */
   readonly retry?: RetryPolicy;
   /** Give each attempt its own idempotency key, for a service that answers a repeated key with the same failure. */
   readonly keyPerAttempt?: boolean;
   /**
-   * Retry policy for the compensation before the saga ends in `compensationFailed`. The engine applies it without changing
-   * the chart, and resets the attempts whenever the instance is resumed. The machine's `services` setting takes precedence.
+   * Retry policy for the compensation. When its attempts are exhausted, the saga ends in `compensationFailed`. The
+   * engine applies the policy without changing the chart, and resets the attempts whenever the instance is resumed. The
+   * machine's `services` setting takes precedence.
    */
   readonly compensateRetry?: RetryPolicy;
   /**
@@ -144,7 +148,7 @@ export function checkSharedCompensation(step: Compensation, before: readonly Com
   }
 }
 
-/** @throws {InvalidSagaError} unless it is absent or a positive integer */
+/** @throws {InvalidSagaError} unless the timeout is absent or a positive integer */
 export function checkTimeout(timeoutMs: number | undefined, option = "timeoutMs"): void {
   if (timeoutMs === undefined || (Number.isInteger(timeoutMs) && timeoutMs > 0)) return;
   throw new InvalidSagaError(`${option} must be a positive integer, got ${quoted(timeoutMs)}`);
@@ -160,7 +164,10 @@ function checkPolicy(option: string, policy: unknown): void {
   throw new InvalidSagaError(`${option} must be a RetryPolicy, got ${quoted(policy)}`);
 }
 
-/** Each step uses a state name. A step with `retry` also uses a second state name and a prefix for its logic. */
+/**
+ * Check that a step's generated names do not collide with those of earlier steps. Each step uses a state name, and a
+ * step with `retry` also uses a second state name and a prefix for its logic.
+ */
 function checkCollisions(step: SagaStep, before: readonly SagaStep[]): void {
   for (const other of before) {
     if (other.name === step.name) throw new InvalidSagaError(`duplicate step '${step.name}'`);

@@ -22,7 +22,7 @@ export interface SagaFailure {
 /** The context of a saga. */
 export interface SagaContext<Input, Results> {
   readonly input: Input;
-  /** By step name. */
+  /** The results of completed steps, by step name. */
   readonly results: Results;
   readonly compensated: readonly string[];
   /** The steps whose `when` was false; absent until a step is skipped. */
@@ -60,9 +60,12 @@ type StoredField<Value> = Value extends undefined ? undefined : Stored<Value>;
 /** A step whose code is given as functions, or by the names of services. */
 export interface TypedStepOptions<Input, Results, Name extends string, Result>
   extends Omit<SagaStepOptions, "invoke" | "compensate"> {
-  /** A function is registered as the service named after the step. */
+  /** The name of a service, or a function, which is registered as a service with the step's name. */
   readonly invoke: string | ((call: SagaCall<Input, Results>) => Promise<Result>);
-  /** A function is registered as the service `compensate_<step>`, and sees the step's own result too. */
+  /**
+   * The name of a service, or a function, which is registered as the service `compensate_<step>`. Its context includes
+   * the step's own result.
+   */
   readonly compensate?:
     | string
     | null
@@ -80,7 +83,10 @@ export interface AlwaysCompensatedStepOptions<Input, Results, Name extends strin
   > {
   /** Compensate this step too when it fails or times out, instead of creating a dead letter for an unknown outcome. */
   readonly compensateOnFailure: true;
-  /** The step's own result is absent if it failed: find what to undo by `stepIdempotencyKey`. */
+  /**
+   * The compensation. If the step failed, its result is absent from the context, so use `stepIdempotencyKey` to find
+   * what to undo.
+   */
   readonly compensate:
     | string
     | ((
@@ -97,7 +103,10 @@ export type StepOptions<Input, Results, Name extends string, Result> =
 export interface TypedWaitOptions<Input, Results, Type extends string, Rejection extends string>
   extends SagaWaitOptions<Type, Rejection>,
     Pick<SagaStepOptions, "compensateRetry" | "compensateTimeoutMs"> {
-  /** Runs if the event was received and the saga then fails or is cancelled. A function is registered as `compensate_<step>`. */
+  /**
+   * The compensation, which runs if the event was received and the saga then fails or is cancelled. A function is
+   * registered as the service `compensate_<step>`.
+   */
   readonly compensate?: string | null | ((call: SagaCall<Input, Results>) => Promise<unknown>);
 }
 
@@ -106,9 +115,15 @@ export type OfContext<Input, Results, Value> = (args: {
   readonly context: SagaContext<Input, Results>;
 }) => Value;
 
-/** The option that makes a step conditional. `Holds` is inferred only if it is given. */
+/**
+ * The option that makes a step conditional. `Holds` is the return type of `when`, and is inferred only if `when` is
+ * given.
+ */
 export interface Conditional<Input, Results, Holds> {
-  /** Evaluated once, when the saga reaches the step. If it is false, the step has no result and is never compensated. */
+  /**
+   * The step's condition, evaluated once when the saga reaches the step. If it is false, the step is skipped: it has no
+   * result and is never compensated.
+   */
   readonly when?: OfContext<Input, Results, Holds>;
 }
 

@@ -12,11 +12,11 @@ export interface SleepStage {
   readonly kind: "sleep";
   readonly name: string;
   readonly steps: readonly [];
-  /** A fixed duration, or how to compute the end. */
+  /** A fixed duration in milliseconds, or a function that computes the wake time. */
   readonly end: number | ((args: Pick<LogicArgs, "context">) => WakeTime);
 }
 
-/** The options of `sleep`, without their types. */
+/** The options of `sleep`, without their generic type parameters. */
 export interface SleepDeclaration {
   readonly durationMs?: number | FromContext;
   readonly until?: FromContext;
@@ -46,7 +46,10 @@ function endOf(name: string, { durationMs, until }: SleepDeclaration): SleepStag
   );
 }
 
-/** A computed end is stored in `context.wakeAt`, so that a migration or a rewind does not move it. */
+/**
+ * Build the chart state of a sleep. A computed wake time is stored in `context.wakeAt`, so that a migration or a rewind
+ * does not move it.
+ */
 export function sleepState(
   saga: string,
   { name, end }: SleepStage,
@@ -73,7 +76,8 @@ export function sleepLogic({ name, end }: SleepStage): MachineLogic {
     const message = `step '${name}' cannot sleep: ${time.problem}`;
     return { error: { step: name, reason: "error", type: "InvalidDate", message } };
   };
-  // An operator's migration into this state does not run its entry action.
+  // Compute the wake time here if none is stored, because an operator's migration into this state does not run its
+  // entry action.
   const delayMs = ({ context }: LogicArgs): number => {
     const time = hasWakeTime(context, name) ? Date.parse(context.wakeAt[name]) : end({ context });
     if (typeof time === "number") return Math.max(0, time - engineNow());

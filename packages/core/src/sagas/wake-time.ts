@@ -20,7 +20,10 @@ export function wakeTimeAfter(durationMs: unknown, nowMs: number): WakeTime {
   };
 }
 
-/** Stricter than `new Date`, which reads `null` or `"5"` as a past date, and 30 February as a day in March. */
+/**
+ * The end of a sleep until this date. Parsing is stricter than `new Date`, which reads `null` or `"5"` as a past date,
+ * and 30 February as a day in March.
+ */
 export function wakeTimeAt(date: unknown, nowMs: number): WakeTime {
   const time = timeOf(date);
   if (typeof time === "string") return { problem: `until returned ${shown(date)}, which ${time}` };
@@ -55,7 +58,7 @@ function bounded(timeMs: number, nowMs: number): WakeTime {
     : { problem: "it would end in more than 100 years" };
 }
 
-/** Also true for a date of another realm. */
+/** Whether a value is a `Date`, including one from another JavaScript realm. */
 function isDate(value: unknown): value is Date {
   return Object.prototype.toString.call(value) === "[object Date]";
 }

@@ -12,7 +12,7 @@ import {
   withRun,
 } from "./schedule-state.ts";
 
-/** Bounds one transaction. The rest of a backlog is processed immediately afterwards. */
+/** Maximum runs started or skipped per transaction. The rest of a backlog is processed immediately afterwards. */
 const OCCURRENCES_MAX = 100;
 
 type SkipReason = Extract<ScheduleRun, { kind: "skipped" }>["reason"];
@@ -21,7 +21,7 @@ type SkipReason = Extract<ScheduleRun, { kind: "skipped" }>["reason"];
 export interface SchedulePlan {
   readonly state: ScheduleState;
   readonly events: readonly { readonly topic: string; readonly envelope: Envelope }[];
-  /** Oldest first. */
+  /** The runs that were started or skipped, oldest first. */
   readonly runs: readonly ScheduleRun[];
 }
 
@@ -29,11 +29,14 @@ export interface SchedulePlan {
 export interface ScheduleFacts {
   readonly project: string;
   readonly nowMs: number;
-  /** The last run's instance is active, or its start is pending. */
+  /** Whether the last run's instance is still active, or its start is still pending. */
   readonly isRunning: boolean;
 }
 
-/** Start or skip the occurrences that are due. With `overlap: "wait"`, one may stay due. */
+/**
+ * Start or skip the occurrences that are due. With `overlap: "wait"`, an occurrence stays due while the previous run is
+ * active.
+ */
 export function planDueRuns(state: ScheduleState, facts: ScheduleFacts): SchedulePlan {
   const { schedule, isPaused } = state;
   const { nowMs } = facts;
@@ -71,7 +74,10 @@ function lastToSkipAsMissed(
   return lastUpTo(state, firstMs, Math.min(lastMissedMs, latestMs - 1));
 }
 
-/** The last occurrence from `firstMs` up to a time, without enumerating them: a long outage may have millions. */
+/**
+ * The last occurrence between `firstMs` and `untilMs`. It is found without enumerating the occurrences, because a long
+ * outage may span millions.
+ */
 function lastUpTo({ schedule, floorMs }: ScheduleState, firstMs: number, untilMs: number): number {
   const nextSecond = new Date((Math.floor(untilMs / 1_000) + 1) * 1_000);
   const lastMs = cronOf(schedule).previousRuns(1, nextSecond)[0]?.getTime() ?? firstMs;

@@ -8,7 +8,7 @@ export type ScheduleRun =
       readonly kind: "scheduled" | "manual";
       readonly scheduledFor: string;
       readonly subject: string;
-      /** Absent if the schedule published an event. */
+      /** The machine that was started; absent if the schedule published an event. */
       readonly machine?: string;
     }
   | {
@@ -32,7 +32,7 @@ export interface ScheduleState {
   readonly isPaused: boolean;
   /** The subject of the last run. */
   readonly lastSubject: string | undefined;
-  /** Newest first. */
+  /** The most recent runs, newest first. */
   readonly runs: readonly ScheduleRun[];
 }
 
@@ -41,7 +41,10 @@ export function occurrenceAfter(schedule: Schedule, afterMs: number): number | u
   return cronOf(schedule).nextRun(new Date(afterMs))?.getTime();
 }
 
-/** The state once a project declares a schedule. A new or changed expression starts now; an occurrence that is already due stays due. */
+/**
+ * The stored state after a project declares a schedule. A new or changed cron expression applies from now on; an
+ * occurrence that is already due stays due.
+ */
 export function declareSchedule(
   stored: ScheduleState | undefined,
   schedule: Schedule,
@@ -57,7 +60,10 @@ export function declareSchedule(
   return { ...before, schedule, floorMs, nextAtMs };
 }
 
-/** The state with one more run. Consecutive skips for one reason share an entry, so that they do not displace the started runs. */
+/**
+ * Add a run to the state's history. Consecutive skips with the same reason share an entry, so that they do not push the
+ * started runs out of the history.
+ */
 export function withRun(state: ScheduleState, run: ScheduleRun): ScheduleState {
   const [last, ...older] = state.runs;
   if (run.kind === "skipped" && last?.kind === "skipped" && last.reason === run.reason)

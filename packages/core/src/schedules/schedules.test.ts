@@ -9,7 +9,10 @@ import { planDueRuns } from "./plan-runs.ts";
 const HOUR_MS = 3_600_000;
 const DAY_MS = 24 * HOUR_MS;
 
-/** `billed` records the externally visible effects. With `isLong`, each run waits for the event DONE. */
+/**
+ * A test deployment with one schedule. `billed` records the externally visible effects. With `isLong`, each run waits
+ * for the event DONE.
+ */
 function deployment(start: string, isLong = false) {
   const clock = simulatedClock();
   clock.advance(Date.parse(start) - clock.now().getTime());
@@ -59,20 +62,23 @@ describe("a recurring schedule", () => {
     ["all", 3.5, ["01", "02", "03"]],
     ["skip", 3.5, []],
     ["skip", 3, ["03"]],
-  ])("with missed '%s', after %d hours without a worker runs %j", async (missed, down, run) => {
-    const { deploy, clock, hours, state } = deployment("2027-01-01T00:00Z");
-    deploy({ missed });
-    clock.advance(down * HOUR_MS);
-    await deploy({ missed }).runUntilQuiet();
-    expect(hours()).toEqual(run);
-    expect(state()?.nextAtMs).toBe(Date.parse("2027-01-01T04:00Z"));
-    if (missed === "all") return;
-    const until = `2027-01-01T0${3 - run.length}:00:00Z`;
-    const skipped = { reason: "missed", scheduledFor: "2027-01-01T01:00:00Z", until };
-    expect(state()?.runs.at(-1)).toMatchObject(skipped);
-  });
+  ])(
+    "with missed '%s' and %d hours without a worker, runs the occurrences at hours %j",
+    async (missed, down, run) => {
+      const { deploy, clock, hours, state } = deployment("2027-01-01T00:00Z");
+      deploy({ missed });
+      clock.advance(down * HOUR_MS);
+      await deploy({ missed }).runUntilQuiet();
+      expect(hours()).toEqual(run);
+      expect(state()?.nextAtMs).toBe(Date.parse("2027-01-01T04:00Z"));
+      if (missed === "all") return;
+      const until = `2027-01-01T0${3 - run.length}:00:00Z`;
+      const skipped = { reason: "missed", scheduledFor: "2027-01-01T01:00:00Z", until };
+      expect(state()?.runs.at(-1)).toMatchObject(skipped);
+    },
+  );
 
-  it("skips a year of seconds without enumerating them, and catches up on more than one batch", async () => {
+  it("skips a year of missed per-second occurrences without enumerating them, and catches up on a backlog larger than one batch", async () => {
     const year = deployment("2027-01-01T00:00Z");
     const engine = year.deploy({ cron: "* * * * * *", missedAfterMs: 1_000 });
     year.clock.advance(365 * DAY_MS);
@@ -91,17 +97,20 @@ describe("a recurring schedule", () => {
     [{ overlap: "skip" }, ["01"], ["01"]],
     [{ overlap: "wait" }, ["01"], ["01", "03"]],
     [{ overlap: "wait", missed: "all" }, ["01"], ["01", "02"]],
-  ])("with %j runs %j during a long run, and %j after it", async (options, during, after) => {
-    const { deploy, hours } = deployment("2027-01-01T00:00Z", true);
-    const engine = deploy(options);
-    await engine.advance(3.5 * HOUR_MS);
-    expect(hours()).toEqual(during);
-    await engine.client.send("billing", "run-2027-01-01T01:00:00Z", { type: "DONE" });
-    await engine.advance(1_000);
-    expect(hours()).toEqual(after);
-  });
+  ])(
+    "with %j has started the occurrences at hours %j during a long run, and %j after it ends",
+    async (options, during, after) => {
+      const { deploy, hours } = deployment("2027-01-01T00:00Z", true);
+      const engine = deploy(options);
+      await engine.advance(3.5 * HOUR_MS);
+      expect(hours()).toEqual(during);
+      await engine.client.send("billing", "run-2027-01-01T01:00:00Z", { type: "DONE" });
+      await engine.advance(1_000);
+      expect(hours()).toEqual(after);
+    },
+  );
 
-  it("does not repeat a month when its hour changes, and keeps an occurrence that is due", async () => {
+  it("does not run twice in a month when a deploy changes its hour, and keeps an occurrence that is already due", async () => {
     const { deploy, clock, billed } = deployment("2027-01-31T00:00Z");
     await deploy({ cron: "0 3 1 * *" }).advance(15 * DAY_MS);
     await deploy({ cron: "0 4 1 * *" }).advance(DAY_MS);

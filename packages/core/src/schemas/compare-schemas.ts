@@ -10,7 +10,7 @@ export type SchemaEffect = "narrower" | "wider" | "added" | "removed" | "same" |
 
 /** One difference between two schemas. */
 export interface SchemaChange {
-  /** For example `data.lines[].price`; empty for the root. */
+  /** The path of the changed field, such as `data.lines[].price`; empty for the root. */
   readonly path: string;
   readonly effect: SchemaEffect;
   readonly what: string;
@@ -117,7 +117,9 @@ function deeper(limits: Limits): Limits {
   return { ...limits, left: limits.left - 1 };
 }
 
-/** Each pair of schemas is compared only once, where it is first encountered. */
+/**
+ * Whether this pair of schemas was already compared. Each pair is compared only once, where it is first encountered.
+ */
 function isKnownPair(before: RootedSchema, after: RootedSchema, { seen }: Limits): boolean {
   const one = resolved(before.root, before.schema);
   const other = resolved(after.root, after.schema);
@@ -284,7 +286,7 @@ function typesOf({ type }: JsonObject): readonly string[] | undefined {
   return type === undefined ? undefined : [type].flat().map(String);
 }
 
-/** An integer is a number too. */
+/** Whether `types` allows `type`; `number` also allows `integer`. */
 function isAmong(type: string, types: readonly string[]): boolean {
   return types.includes(type) || (type === "integer" && types.includes("number"));
 }

@@ -7,7 +7,7 @@ import { InvalidSchemaError } from "./errors.ts";
 
 /** The first validation error in some data. Never includes a value from the data, which may be secret. */
 export interface SchemaMismatch {
-  /** As in `data.lines[0].price`. */
+  /** The path of the invalid field, such as `data.lines[0].price`. */
   readonly field: string;
   readonly problem: string;
 }
@@ -41,7 +41,10 @@ function compile(ajv: Ajv, schema: JsonObject) {
   }
 }
 
-/** Property names in the path may come from the producer, so they are truncated. */
+/**
+ * Convert an Ajv error to a mismatch. Property names in the path are truncated, because they may come from the
+ * producer.
+ */
 function mismatchOf({ instancePath, keyword, params, message }: ErrorObject): SchemaMismatch {
   const field = `data${pathOf(instancePath)}`;
   if (keyword === "required") {

@@ -3,7 +3,7 @@ import { errorMessage } from "../kernel/thrown.ts";
 import { toJsonValue } from "../kernel/to-json-value.ts";
 import { InvalidSchemaError } from "./errors.ts";
 
-/** AsyncAPI's schema format is a superset of this dialect. */
+/** The JSON Schema dialect that schemas are converted to. AsyncAPI's schema format is a superset of it. */
 const DIALECT = "draft-07";
 const SCHEMA_DEPTH_MAX = 64;
 

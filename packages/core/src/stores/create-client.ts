@@ -6,7 +6,7 @@ import {
   type DatabaseClientOptions,
 } from "./postgres/client/postgres-client.ts";
 
-/** Either the database, or the console and an API token. */
+/** Options for connecting either directly to the database, or to the console with an API token. */
 export type ClientOptions = DatabaseClientOptions | HttpClientOptions;
 
 /**

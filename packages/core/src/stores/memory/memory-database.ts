@@ -41,7 +41,7 @@ export interface MemoryTables {
   readonly charts: Table<ChartRow>;
   readonly machines: Table<MachineRow>;
   readonly events: Table<EventRow>;
-  /** Events that had no subscriber, kept until they are requested. */
+  /** Events that had no subscriber, kept until a run collects them to report them as ignored. */
   readonly untaken: Table<EventRow>;
   readonly scheduled: Table<ScheduledEventRow>;
   readonly schedules: Table<ScheduleState & { readonly project: string }>;

@@ -52,7 +52,7 @@ function memoryUpkeepStore(db: MemoryDatabase, { project }: MemoryWorker): Upkee
     // Dead letters are counted directly, so there are no tallies.
     foldTallies: async () => undefined,
     rollUpTallies: async () => undefined,
-    // Only the console searches, and it reads PostgreSQL.
+    // Nothing to index: only the console searches, and it reads PostgreSQL.
     indexFields: async () => false,
     groupFailures: async () => false,
     forgetExpiredReceipts: async () =>
@@ -61,8 +61,8 @@ function memoryUpkeepStore(db: MemoryDatabase, { project }: MemoryWorker): Upkee
         for (const { scope, key } of expired) db.receipts.remove(keyOf(scope, key));
         return expired.length;
       }),
-    foldCounts: async () => undefined, // Counts are summed as they are written.
-    recordPipes: async () => undefined, // Only the console displays these samples.
+    foldCounts: async () => undefined, // Nothing to fold: counts are summed as they are written.
+    recordPipes: async () => undefined, // Nothing to record: only the console displays queue samples.
     forgetOldCounts: async () => 0,
     purgeLetters: async (retention) => db.transaction(() => purgeLetters(db, project, retention)),
   };

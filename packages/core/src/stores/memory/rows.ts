@@ -70,7 +70,7 @@ export interface DeliveryRow {
   readonly envelopeId: string;
   readonly eventSeq: number;
   readonly envelope: string;
-  /** For a scheduled event, when it became due. */
+  /** When the event was stored; for a scheduled event, when it became due. */
   readonly storedAtMs: number;
   readonly dueAtMs: number;
   readonly deliveries: number;
@@ -125,7 +125,8 @@ export interface EffectRow extends Omit<EffectWrite, "call"> {
   readonly commandId: string | undefined;
   readonly replay: ReplayOrigin | undefined;
   /**
-   * A group's counters. `next` is the id of the next item to admit (on a group), or of the following item (on an item).
+   * The counters of a `forEach` group. On a group's row, `next` is the id of the next item to admit; on an item's row,
+   * it is the id of the following item.
    */
   readonly items?: GroupProgress & { readonly next?: number | undefined };
   readonly progress?: string;
@@ -258,7 +259,7 @@ export interface FeedCursorRow {
   readonly token: number;
   readonly leasedUntilMs: number;
   readonly failedAt: bigint | undefined;
-  /** The cursor position at which a leader died. */
+  /** The cursor position at which a feed's leader died, so the events after it are suspected poison messages. */
   readonly suspectedAt: bigint | undefined;
   readonly tries: number;
   readonly failures: number;

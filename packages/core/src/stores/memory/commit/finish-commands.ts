@@ -6,8 +6,8 @@ import type { CommandRow } from "../rows.ts";
 type Of<Kind> = Extract<Settlement, { readonly kind: Kind }>;
 
 /**
- * Only a running command can be finished, so a replay takes effect once. The `edit` parameter may contain secrets, so
- * it is deleted.
+ * Finish a command only if it is running, so that a replay takes effect once. Also deletes the `edit` parameter, which
+ * may contain secrets.
  */
 export function finishCommand(db: MemoryDatabase, finished: Of<"command-finished">): boolean {
   const result = jsonCopy(finished.result);
@@ -16,8 +16,8 @@ export function finishCommand(db: MemoryDatabase, finished: Of<"command-finished
 }
 
 /**
- * Record progress while a replayed call is in flight. The command stays open, and needs no lease because the call has
- * one.
+ * Record a command's progress while the service call that it replays is in flight. The command stays open, and needs no
+ * lease because the call has one.
  */
 export function noteCommandProgress(
   db: MemoryDatabase,

@@ -9,10 +9,13 @@ type Of<Kind> = Extract<Settlement, { readonly kind: Kind }>;
 type Ended = Of<"effect-done"> | Of<"effect-failed" | "effect-dead">;
 
 const STATUS = { "effect-done": "done", "effect-failed": "failed", "effect-dead": "dead" } as const;
-/** A dead-lettered call can still be retried by an operator, so it must also be cancelled when its state is exited. */
+/**
+ * The statuses of calls that are cancelled when their state is exited. `dead` is included because an operator could
+ * otherwise still retry the dead-lettered call.
+ */
 const CANCELLABLE: ReadonlySet<EffectStatus> = new Set(["pending", "dead"]);
 
-/** A call can be settled only while it is pending and its lease token matches. */
+/** Record a call's outcome, but only if the call is still pending and its lease token matches. */
 export function endEffect(db: MemoryDatabase, ended: Ended): boolean {
   const row = db.effects.get(ended.effectId);
   if (row?.status !== "pending" || String(row.token) !== ended.token) return false;
@@ -29,7 +32,10 @@ export function endEffect(db: MemoryDatabase, ended: Ended): boolean {
   return true;
 }
 
-/** Restart a dead-lettered call with the same idempotency key. Its command waits for the outcome. */
+/**
+ * Restart a dead-lettered call with the same idempotency key. The operator command that requested the retry waits for
+ * the outcome.
+ */
 export function startEffectAgain(db: MemoryDatabase, again: Of<"effect-again">): boolean {
   const row = db.effects.get(again.effectId);
   if (row?.status !== "dead") return false;
@@ -55,7 +61,7 @@ export function cutEffect(db: MemoryDatabase, cut: Of<"effect-cut">): boolean {
   return true;
 }
 
-/** Delete the items that a group has not admitted. */
+/** Delete the items of a `forEach` group that have not been admitted yet. */
 export function dropWaitingItems(db: MemoryDatabase, group: EffectRow): void {
   const nextOf = (row: EffectRow) => db.effects.get(String(row.items?.next));
   for (let row = nextOf(group); row !== undefined; row = nextOf(row)) {
@@ -63,7 +69,7 @@ export function dropWaitingItems(db: MemoryDatabase, group: EffectRow): void {
   }
 }
 
-/** Runs after the commit's calls are written. */
+/** Apply the commit's `effect-withdrawn` settlements. Must run after the commit's new calls are written. */
 export function withdrawEffects(db: MemoryDatabase, commit: StepCommit): void {
   for (const settlement of commit.settlements) {
     if (settlement.kind !== "effect-withdrawn") continue;
@@ -74,7 +80,9 @@ export function withdrawEffects(db: MemoryDatabase, commit: StepCommit): void {
   }
 }
 
-/** A dead-lettered call stays in its queue, so that it can be replayed. */
+/**
+ * Move a pending call to the withdrawn queue. A dead-lettered call stays in its own queue, so that it can be replayed.
+ */
 export function withdrawEffect(db: MemoryDatabase, row: EffectRow): void {
   if (row.status !== "pending") return;
   putEffect(db, { ...row, queue: WITHDRAWN_QUEUE, dueAtMs: Math.min(row.dueAtMs, db.nowMs()) });

@@ -9,7 +9,7 @@ import { dropWaitingItems, withdrawEffect } from "./settle-effects.ts";
 
 type Of<Kind> = Extract<ItemSettlement, { readonly kind: Kind }>;
 
-/** Runs after the commit's calls are written. */
+/** Apply the commit's settlements of `forEach` items. Must run after the commit's new calls are written. */
 export function settleItems(db: MemoryDatabase, { settlements }: StepCommit): void {
   for (const settlement of itemSettlementsOf(settlements)) {
     if (settlement.kind === "items-started")

@@ -7,7 +7,11 @@ import type { MemoryWorker } from "../memory-worker.ts";
 import type { EffectRow } from "../rows.ts";
 import { shardOf } from "../shard-of.ts";
 
-/** @returns the unqueued calls, leased to this worker, with their first attempt counted */
+/**
+ * Store a commit's new service calls.
+ *
+ * @returns the calls that are not queued, leased to this worker and with their first attempt counted
+ */
 export function writeEffects(
   db: MemoryDatabase,
   worker: MemoryWorker,

@@ -13,7 +13,10 @@ export function letterKey(letter: Pick<LetterRow, "project" | "consumer" | "work
   return keyOf(letter.project, letter.consumer, letter.workKey);
 }
 
-/** If the same work is dead-lettered again, its dead letter gains an occurrence and is reopened. */
+/**
+ * Store a dead letter. If the same work was dead-lettered before, the existing dead letter gains an occurrence and is
+ * reopened.
+ */
 export function writeLetter(db: MemoryDatabase, given: NewDeadLetter): void {
   const letter = withWorkKeyOfSubject(db, given);
   const key = letterKey(letter);
@@ -54,7 +57,10 @@ function withWorkKeyOfSubject(db: MemoryDatabase, letter: NewDeadLetter): NewDea
   return isOwn ? own : letter;
 }
 
-/** The fields that a new occurrence replaces only if it was sealed for this dead letter's id. */
+/**
+ * The message fields of a dead letter. A new occurrence replaces them only if its original was sealed for this dead
+ * letter's id.
+ */
 function messageOf({
   envelope,
   redactedPaths,
@@ -83,8 +89,9 @@ function seenAgain(letter: NewDeadLetter): Partial<LetterRow> {
 }
 
 /**
- * A chart state's dead letter includes the errors of all the instance's failed service calls, oldest first; a group
- * fails after its items. Its own errors come last, unless they duplicate those of such a call.
+ * The errors to store in a dead letter. For a chart state's dead letter, these are the errors of all the instance's
+ * failed service calls, oldest first, with a `forEach` group after its items. The dead letter's own errors come last,
+ * unless they duplicate those of a failed call.
  */
 function errorsOf(db: MemoryDatabase, letter: NewDeadLetter): readonly ErrorRecord[] {
   if (letter.source !== "state") return letter.errors;

@@ -5,7 +5,7 @@ import type { MemoryWorker } from "../memory-worker.ts";
 import { shardOf } from "../shard-of.ts";
 import { keyOf } from "../table.ts";
 
-/** The revision distinguishes the timer that fired from a later one with the same ref. */
+/** Delete a timer that has fired. Its revision must match, so that a later timer with the same ref is not deleted. */
 export function endFiredTimer(
   db: MemoryDatabase,
   { machineId, subject }: StepCommit,

@@ -48,7 +48,7 @@ const idsOf = (prefix: string, length: number) =>
   Array.from({ length }, (_id, at) => `${prefix}-${at}`);
 
 describe("dead letters in the memory store", () => {
-  it("cost linear work to write and purge, up to 100,000 [DLQ-12]", async () => {
+  it("are written and purged at a cost that grows linearly, up to 100,000 dead letters [DLQ-12]", async () => {
     const store = letterStore();
     const firstCost = await store.rowsTouchedBy(() => store.put(idsOf("l-0", 1_000)));
     expect(firstCost).toBeGreaterThanOrEqual(1_000);

@@ -90,7 +90,7 @@ export function reportPermit(
   });
 }
 
-/** The permit that was granted with a claim whose response was lost. */
+/** Find the permit that was granted for a call, for use when the response to the claim was lost. */
 export function findPermitId(db: MemoryDatabase, { id, leasedBy }: EffectRow): string | undefined {
   const permit = db.permits
     .rows()
@@ -100,7 +100,11 @@ export function findPermitId(db: MemoryDatabase, { id, leasedBy }: EffectRow): s
   return permit && String(permit.id);
 }
 
-/** @returns the service's permits that still count */
+/**
+ * Delete a service's expired permits.
+ *
+ * @returns the permits that still count against its limits
+ */
 function expirePermits(db: MemoryDatabase, service: ServiceLimit): readonly PermitRow[] {
   const nowMs = db.nowMs();
   return db.permits.rows().filter(({ id, machineId, src, heldUntilMs, sentAtMs }) => {
@@ -111,7 +115,9 @@ function expirePermits(db: MemoryDatabase, service: ServiceLimit): readonly Perm
   });
 }
 
-/** Running callbacks, and calls whose result is not committed yet. */
+/**
+ * Count a service's leased calls that hold no permit: running callbacks, and calls whose result is not committed yet.
+ */
 function countLeasedWithoutPermit(
   db: MemoryDatabase,
   { machineId, src }: ServiceLimit,

@@ -6,7 +6,8 @@ import { shardOf } from "../shard-of.ts";
 import { keyOf } from "../table.ts";
 
 /**
- * Assign positions to a topic's new events in sequence order. In a single process no transaction commits out of order.
+ * Assign positions to a topic's new events in sequence order. That order is safe, because in a single process no
+ * transaction commits out of order.
  */
 export function numberEvents(db: MemoryDatabase, topic: string): FeedStreamRow {
   return db.transaction(() => {

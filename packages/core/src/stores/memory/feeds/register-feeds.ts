@@ -41,7 +41,10 @@ function registerFeed(
   registerCursors(db, { project, feed: name }, numberEvents(db, topic), settings);
 }
 
-/** If the number of partitions changes, the new cursors start at the lowest of the old positions. */
+/**
+ * Create a feed's cursors, one per partition. If the number of partitions changes, the new cursors start at the lowest
+ * of the old positions.
+ */
 function registerCursors(
   db: MemoryDatabase,
   { project, feed }: { readonly project: string; readonly feed: string },
@@ -75,7 +78,7 @@ function registerCursors(
   }
 }
 
-/** Undefined means before the first position, so it is the lowest. */
+/** The lowest of the positions. Undefined means before the first position, so it is lower than any other. */
 function lowestPosition(positions: readonly (bigint | undefined)[]): bigint | undefined {
   let lowest = positions[0];
   for (const position of positions) {

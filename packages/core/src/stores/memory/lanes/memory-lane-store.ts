@@ -40,7 +40,10 @@ function instanceOf(db: MemoryDatabase, { sink, subject }: DeliveryRecord) {
   return row === undefined ? "none" : toInstanceRecord(row);
 }
 
-/** A timer's `deliveries` counter is incremented only the first time that this worker takes it. */
+/**
+ * Read a page of due timers. A timer's `deliveries` counter is incremented only the first time that this worker takes
+ * it.
+ */
 function dueTimers(
   db: MemoryDatabase,
   { project, workerId }: MemoryWorker,

@@ -40,8 +40,8 @@ export function readTimerOrder(db: MemoryDatabase): TimerOrder {
 }
 
 /**
- * A simulated clock does not advance by itself, so the id is used to identify events that were stored before a
- * zero-delay timer was set.
+ * Whether an event comes before a timer. A simulated clock does not advance by itself, so the delivery id is also
+ * compared, to identify events that were stored before a zero-delay timer was set.
  */
 function precedes({ id, storedAtMs }: DeliveryRow, timer: TimerRow): boolean {
   return storedAtMs < timer.dueAtMs || id <= timer.lastDeliveryId;

@@ -12,7 +12,7 @@ import { keyOf } from "../table.ts";
 export interface OutgoingEvent {
   readonly topic: string;
   readonly envelope: Envelope;
-  /** The original text, if it must be stored byte for byte. */
+  /** The envelope's original text, if it must be stored byte for byte. */
   readonly text?: string;
   /** The revision of the publishing instance's step; absent for external events. */
   readonly revision?: number;
@@ -53,7 +53,7 @@ export function insertStepEvents(
 /**
  * Store a scheduled event that is due.
  *
- * @param storedAtMs - when it became due
+ * @param storedAtMs - when the event became due
  */
 export function insertScheduledEvent(
   db: MemoryDatabase,
@@ -148,8 +148,8 @@ export function insertText(
 }
 
 /**
- * A type that a project routes goes to that route's machine; any other type goes to the project's `*` subscription, if
- * it has one. Relays on `*` receive every type.
+ * The subscriptions that receive an event type. A type that a project routes goes to that route's machine; any other
+ * type goes to the project's `*` subscription, if it has one. Relays on `*` receive every type.
  */
 function matchingSubscriptions(
   subscriptions: readonly SubscriptionRow[],

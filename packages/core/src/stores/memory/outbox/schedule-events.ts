@@ -76,7 +76,7 @@ export function lanesOfScheduled(
   return lanes.map((lane) => ({ ...lane, storedAtMs: storedAtMsOf(row) }));
 }
 
-/** A time that had already passed when the event was scheduled does not backdate it. */
+/** The time at which a scheduled event counts as stored: its due time, but never earlier than when it was scheduled. */
 function storedAtMsOf({ dueAtMs, setAtMs }: ScheduledEventRow): number {
   return Math.max(dueAtMs, setAtMs);
 }

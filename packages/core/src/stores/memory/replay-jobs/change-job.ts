@@ -51,7 +51,8 @@ export function changeReplayJob(
 }
 
 /**
- * The operator who resumes a job has seen its failures, so the failure count restarts and the canary counts as passed.
+ * The fields to reset when a job is resumed. The operator has seen its failures, so the failure count restarts and the
+ * canary counts as passed.
  */
 function resumed(nowMs: number): Partial<JobRow> {
   return { canaryPassed: true, lately: { ended: 0, failed: 0 }, rateAtMs: nowMs };

@@ -10,7 +10,10 @@ import type {
 import type { MemoryDatabase } from "../memory-database.ts";
 import type { LetterRow, SelectionItem } from "../rows.ts";
 
-/** A chart state's dead letter has no envelope, so its instance must be resumed instead. */
+/**
+ * Whether dead letters from this source can be replayed. A chart state's dead letter has no envelope, so its instance
+ * must be resumed instead.
+ */
 const isReplayable = (source: string) => source !== "state";
 
 /**
@@ -55,7 +58,10 @@ export function freezeSelection(
   return selection;
 }
 
-/** The in-memory store has no archive, so there is nothing to restore. */
+/**
+ * Whether a dead letter qualifies for a selection with this purpose. None qualifies for `restore`, because the
+ * in-memory store has no archive.
+ */
 function isFor(purpose: SelectionPurpose, { resolvedAtMs }: LetterRow): boolean {
   if (purpose === "restore") return false;
   return (resolvedAtMs !== undefined) === (purpose === "archive");

@@ -17,8 +17,7 @@ import { putItem } from "./end-items.ts";
  *
  * @returns the job's id
  * @throws {ReplayRefusedError} if there is no such selection, its hash does not match, it is already being replayed, or
- *   a
- *   setting is invalid
+ *   a setting is invalid
  */
 export function startReplayJob(db: MemoryDatabase, request: JobRequest): string {
   const settings = jobSettingsOf(request);

@@ -36,7 +36,10 @@ export function freeShardsOf(db: MemoryDatabase, project: string, workerId: stri
   }
 }
 
-/** If the worker was processing one delivery in isolation, that delivery caused the crash, which uses up an attempt. */
+/**
+ * Increment the `deliveries` counter of each delivery that a dead worker had claimed. If the worker was processing one
+ * delivery in isolation, that delivery caused the crash and also uses up an attempt.
+ */
 function countDeliveries(db: MemoryDatabase, claim: ClaimRow | undefined): void {
   for (const id of claim?.deliveryIds ?? []) {
     const row = db.deliveries.get(id);
@@ -53,8 +56,8 @@ function countDeliveries(db: MemoryDatabase, claim: ClaimRow | undefined): void 
 }
 
 /**
- * If the worker was running one call in isolation, that call caused the crash, and the other calls that it held had not
- * started.
+ * Release the calls that a dead worker held. If the worker was running one call in isolation, that call caused the
+ * crash, and the other calls had not started.
  */
 function freeEffectsOf(db: MemoryDatabase, workerId: string): void {
   const held = db.openEffects

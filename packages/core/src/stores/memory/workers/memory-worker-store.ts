@@ -64,7 +64,10 @@ function releaseShards(
   }
 }
 
-/** An expired lease that no other worker has taken is still valid, because its fencing token has not changed. */
+/**
+ * Renew all shards that this worker owns. An expired lease that no other worker has taken is renewed too, because its
+ * fencing token has not changed.
+ */
 function renewShards(db: MemoryDatabase, worker: MemoryWorker): readonly ShardRow[] {
   return shardsOf(db, worker.project)
     .filter((row) => row.owner === worker.workerId)

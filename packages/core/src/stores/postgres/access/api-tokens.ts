@@ -46,7 +46,7 @@ export async function createApiToken(
   request: Partial<TokenLimits> & {
     readonly name: string;
     readonly scopes: readonly TokenScope[];
-    /** For display only. Ancestry is determined by `userId` or `parentId`. */
+    /** The creator's name, for display only. The token's ancestry is determined by `userId` or `parentId`. */
     readonly createdBy: string;
     /** The user who creates the token. */
     readonly userId?: string;
@@ -94,7 +94,7 @@ export async function checkApiToken(
   return { kind: "valid", id: found.id, name: found.name };
 }
 
-/** {@link findTokenGrant} for callers that enforce no limits: a limited token is not found. */
+/** Like {@link findTokenGrant}, for callers that do not enforce token limits. Returns undefined for a limited token. */
 export async function findApiToken(
   sql: Sql,
   token: string,
@@ -124,7 +124,7 @@ export async function findTokenGrant(sql: Sql, token: string): Promise<TokenGran
   return isLimited ? { id, name, scopes, limits: { machines, topics } } : { id, name, scopes };
 }
 
-/** The token's owner, if the token has the scope. */
+/** The token's id and name, if the token is valid and has the scope. */
 export async function verifyApiToken(
   sql: Sql,
   token: string,

@@ -10,8 +10,8 @@ const FIND_OWNERS = `
   SELECT DISTINCT user_id AS "userId" FROM line WHERE user_id IS NOT NULL ORDER BY 1`;
 
 /**
- * The ids of the users that a token descends from, directly or through other tokens. Normally there is one, and none
- * for a token that descends from the command line. There are several if an earlier release recorded an ambiguous
+ * The ids of the users who created a token, directly or through other tokens. Normally there is one, and there is none
+ * if the first token was created on the command line. There are several if an earlier release recorded an ambiguous
  * parent; treat the token as belonging to each of them.
  */
 export async function findTokenOwners(sql: Sql, tokenId: string): Promise<readonly string[]> {

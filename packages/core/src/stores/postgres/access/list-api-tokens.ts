@@ -10,7 +10,7 @@ export interface ApiTokenView {
   readonly id: string;
   readonly name: string;
   readonly scopes: readonly string[];
-  /** If both are empty, the token is not limited. */
+  /** The machines that the token is limited to. If both `machines` and `topics` are empty, the token is not limited. */
   readonly machines?: readonly string[];
   readonly topics?: readonly string[];
   readonly createdBy: string;

@@ -2,9 +2,9 @@ import type { Sql } from "../sql.ts";
 import type { TokenScope } from "./api-tokens.ts";
 
 /**
- * Scopes that act on behalf of a user or read data that only that user may see. Their tokens are revoked when the user
- * loses access. `ingest`, `client` and `metrics` are excluded: services use them, and revoking them would stop those
- * services.
+ * Scopes that act on behalf of a user, or read data that only that user may see. Tokens with these scopes are revoked
+ * when the user loses access. `ingest`, `client` and `metrics` are excluded: services use them, and revoking them would
+ * stop those services.
  */
 export const PERSONAL_SCOPES = [
   "read",

@@ -1,6 +1,6 @@
 import type { Sql } from "../sql.ts";
 
-/** A single statement, so that each concurrent caller sees the count left by the previous one. */
+/** Takes permits in a single statement, so that each concurrent caller sees the count left by the previous one. */
 const TAKE = `
   INSERT INTO sagascope.rate_limit AS r (key, used, resets_at)
   VALUES ($1, $2::integer, clock_timestamp() + $4::double precision * interval '1 ms')

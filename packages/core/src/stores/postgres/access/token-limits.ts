@@ -2,9 +2,12 @@ import { InvalidConfigError } from "../../../kernel/errors.ts";
 
 /** The resources that a limited token may access. Anything not listed is denied. */
 export interface TokenLimits {
-  /** For `client`, `read` and `operate`. Dead-letter sources are listed as `source:<name>`. */
+  /**
+   * The machines that the scopes `client`, `read` and `operate` may access. Dead-letter sources are listed as
+   * `source:<name>`.
+   */
   readonly machines: readonly string[];
-  /** For `ingest`. */
+  /** The topics that the scope `ingest` may publish to. */
   readonly topics: readonly string[];
 }
 

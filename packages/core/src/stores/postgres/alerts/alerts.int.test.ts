@@ -110,7 +110,7 @@ describe("alerts", () => {
     await deleteRule(pool, ruleId, actor);
   });
 
-  it("are deferred during quiet hours, and dropped if they recover before those end", async () => {
+  it("are deferred during quiet hours, and dropped if they recover before the quiet hours end", async () => {
     sent = [];
     const pool = fromPgPool(database.pool);
     const quiet = { from: "11:00", to: "13:00", zone: "UTC" };
@@ -235,7 +235,7 @@ describe("a project without a worker", () => {
   });
 });
 
-describe("rules", () => {
+describe("alert rules", () => {
   it("send a change notification as soon as one is saved", async () => {
     const client = await database.pool.connect();
     await client.query("LISTEN sagascope_change");
@@ -250,7 +250,7 @@ describe("rules", () => {
   });
 });
 
-describe("channels", () => {
+describe("alert channels", () => {
   const store = () => postgresAlertStore(fromPgPool(database.pool), keys);
 
   it("store their secrets sealed and keep them out of the audit log", async () => {

@@ -31,7 +31,7 @@ const SAVE_RULE = `
     updated_at = clock_timestamp()`;
 const DELETE_RULE = "DELETE FROM sagascope.alert_rule WHERE id = $1 RETURNING name";
 
-/** Makes views of rules and channels reload. */
+/** Notifies the console, so that its views of rules and channels reload. */
 const NOTIFY_CHANGE = `SELECT pg_notify('sagascope_change', '{"a":1}')`;
 
 const TEST = `

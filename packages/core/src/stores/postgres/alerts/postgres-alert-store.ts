@@ -13,7 +13,10 @@ const LEAD = `
   WHERE owner = $1 OR leased_until IS NULL OR leased_until < clock_timestamp()
   RETURNING owner`;
 const RESIGN = "UPDATE sagascope.alert_watch SET leased_until = NULL WHERE owner = $1";
-/** The row lock is held for the transaction, so a leader that has been replaced writes nothing. */
+/**
+ * Checks that this process still holds the alerts lease. The row lock is held for the whole transaction, so a leader
+ * that has been replaced writes nothing.
+ */
 const STILL_LEADS = "SELECT owner FROM sagascope.alert_watch WHERE owner = $1 FOR UPDATE";
 
 const LIST_RULES = `
@@ -24,7 +27,10 @@ const LIST_OPEN = `
          (extract(epoch FROM clock_timestamp() - silent_since) * 1000)::float8 AS "silentMs"
   FROM sagascope.alert WHERE recovered_at IS NULL`;
 
-/** Attempts are counted up front, so a notice that crashes its sender is not retried forever. */
+/**
+ * Claims due notifications. The attempt is counted before sending, so a notification that crashes its sender is not
+ * retried forever.
+ */
 const CLAIM = `
   UPDATE sagascope.alert_notice n
   SET attempts = n.attempts + 1, due_at = clock_timestamp() + $2::float8 * interval '1 ms'
