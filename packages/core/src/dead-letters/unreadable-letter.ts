@@ -9,7 +9,7 @@ import { type MessageOrigin, packMessage } from "./stored-message.ts";
 export interface UnreadableFacts {
   readonly project: string;
   readonly topic: string;
-  /** A description of its origin, for display. */
+  /** A description of where the input came from, for display. */
   readonly source: string;
   readonly error: unknown;
   /** Related data, whose secrets are masked if the error quotes them. */
@@ -51,7 +51,10 @@ export function unreadableLetter(facts: UnreadableFacts, capture: LetterCapture)
   );
 }
 
-/** Redaction rules cannot be applied to an unknown format, so these parts are fully masked until they are unsealed. */
+/**
+ * Placeholders for a message's parts. Redaction rules cannot be applied to an unknown format, so the parts stay fully
+ * masked until they are unsealed.
+ */
 const MASKED = { body: "***", rawHeaders: "***", properties: "***" };
 
 /** The dead letter with the whole message sealed in it; undefined if there is no seal key. */

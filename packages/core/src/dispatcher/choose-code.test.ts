@@ -9,9 +9,9 @@ import { keyOf } from "../stores/memory/table.ts";
 import { deploy, objections, sent, started } from "../testing/fixtures/deploy-machine.ts";
 import { operate } from "../testing/fixtures/operate-instance.ts";
 
-let startUp = 1_700_000_000_000; // stands for Date.now() in each new process
+let startUp = 1_700_000_000_000; // simulates Date.now(), which differs in each new process
 
-/** Charges 5 times its factor on CLOSE. */
+/** The chart and logic of a billing machine that charges 5 × `factor` on CLOSE. */
 function billParts(version: string | undefined, factor: number, open: object = {}) {
   const close = { target: "closed", guard: { type: "isDue", params: { since: startUp++ } } };
   return {
@@ -45,25 +45,25 @@ const LONGER = { after: { 60000: "closed" } };
 describe.each([
   ["an XState machine", billMachine],
   ["a JSON chart", billParts],
-] as const)("the previous versions of %s", (_kind, bill) => {
-  it("run their instances whatever their start-up values, tags and descriptions", async () => {
+] as const)("definitions listed under 'previous' for %s", (_kind, bill) => {
+  it("run the instances of their version, even if the charts differ in start-up values, tags or descriptions", async () => {
     const edited = bill("1", 1, { tags: ["late"], description: "edited" });
     const next = { ...bill("3", 100), previous: [bill("2", 10), edited] };
     expect(await charged(bill("1", 1), next)).toEqual({ charged: 5 });
   });
 
-  it("run the instances of an earlier edit of their states", async () => {
+  it("run the instances of their version, even if the states were edited after those instances started", async () => {
     const next = { ...bill("2", 100), previous: [bill("1", 1, LONGER)] };
     expect(await charged(bill("1", 1), next)).toEqual({ charged: 5 });
   });
 
-  it("are distinguished from the current one by their charts if none has a version", async () => {
+  it("are distinguished from the current definition by their charts when no definition has a version", async () => {
     const next = () => ({ ...bill(undefined, 100, LONGER), previous: [bill(undefined, 1)] });
     expect(await charged(bill(undefined, 1), next())).toEqual({ charged: 5 });
     expect(await charged(bill(undefined, 100, LONGER), next())).toEqual({ charged: 500 });
   });
 
-  it("fail the check if they are indistinguishable from the current one", async () => {
+  it("fail the project check if they are indistinguishable from the current definition", async () => {
     expect(await charged(bill("1", 1), { ...bill("1", 100), previous: [bill("1", 1)] })).toEqual({
       charged: 500,
       risk: expect.stringMatching(/has the same version and chart.*raise 'version'$/),
@@ -80,10 +80,10 @@ describe.each([
   });
 });
 
-describe("a raised version without previous", () => {
+describe("raising the version without listing the old definition under 'previous'", () => {
   const REMEDY = `list the old definition (with version '1') under 'previous', or set compatibleWith: ["1"]`;
 
-  it("holds the instances of an XState machine with the same states, until their code is back", async () => {
+  it("holds the instances of an XState machine with unchanged states, until their code is deployed again", async () => {
     const first = await started(billMachine("1", 1));
     const raised = billMachine("2", 100);
     expect(objections(raised, first)).toEqual({ problem: expect.stringContaining(REMEDY) });
@@ -95,7 +95,7 @@ describe("a raised version without previous", () => {
     expect(await both.client.get("m", "s")).toMatchObject({ context: { charged: 5 } });
   });
 
-  it("does not pass a held instance to another previous version", async () => {
+  it("does not run a held instance on the code of a different version under 'previous'", async () => {
     const next = { ...billMachine("3", 100), previous: [billMachine("2", 10, LONGER)] };
     expect(await charged(billMachine("1", 1), next)).toMatchObject({ charged: undefined });
   });
@@ -103,19 +103,25 @@ describe("a raised version without previous", () => {
   it.each([
     ["a JSON chart", billParts("1", 1), billParts("2", 100)],
     ["an XState machine with other states", billMachine("1", 1), billMachine("2", 100, LONGER)],
-  ])("continues the instances of %s, and fails the check", async (_kind, first, next) => {
-    expect(await charged(first, next)).toEqual({
-      charged: 500,
-      risk: expect.stringContaining(`run the code of version 2: ${REMEDY}`),
-    });
-  });
+  ])(
+    "continues the instances of %s on the new code, but fails the project check",
+    async (_kind, first, next) => {
+      expect(await charged(first, next)).toEqual({
+        charged: 500,
+        risk: expect.stringContaining(`run the code of version 2: ${REMEDY}`),
+      });
+    },
+  );
 
-  it.each([billParts, billMachine])("is accepted with compatibleWith", async (bill) => {
-    const compatible = { ...bill("2", 100), compatibleWith: ["1"] };
-    expect(await charged(bill("1", 1), compatible)).toEqual({ charged: 500 });
-    const later = { ...bill("3", 1000), previous: [compatible] };
-    expect(await charged(bill("1", 1), later)).toEqual({ charged: 500 });
-  });
+  it.each([billParts, billMachine])(
+    "is accepted if compatibleWith lists the old version",
+    async (bill) => {
+      const compatible = { ...bill("2", 100), compatibleWith: ["1"] };
+      expect(await charged(bill("1", 1), compatible)).toEqual({ charged: 500 });
+      const later = { ...bill("3", 1000), previous: [compatible] };
+      expect(await charged(bill("1", 1), later)).toEqual({ charged: 500 });
+    },
+  );
 
   it("rejects a compatibleWith that is not a list of versions", () => {
     expect(() => deploy({ ...billParts("2", 1), compatibleWith: "1" as never })).toThrow(
@@ -133,7 +139,7 @@ describe("a version that was raised before Sagascope was upgraded", () => {
     return engine;
   }
 
-  it("keeps running the same code, and passes the check with a warning", async () => {
+  it("keeps old instances on the code that ran them before the upgrade, and passes the project check with a warning", async () => {
     const engine = await upgraded(billMachine("1", 1), billMachine("2", 100));
     const current = billMachine("2", 100);
     expect(objections(current, engine)).toEqual({
@@ -144,7 +150,7 @@ describe("a version that was raised before Sagascope was upgraded", () => {
     });
   });
 
-  it("uses that code once it is under previous, and is held after the next raise if it is not", async () => {
+  it("after the next version raise, runs old instances only if the code from the time of the upgrade is under 'previous'", async () => {
     const engine = await upgraded(billMachine("1", 1), billMachine("2", 100));
     const next = billMachine("3", 1000);
     expect(objections(next, engine)).toHaveProperty("problem");
@@ -152,7 +158,7 @@ describe("a version that was raised before Sagascope was upgraded", () => {
     expect(await sent(listed, "CLOSE")).toMatchObject({ context: { charged: 500 } });
   });
 
-  it("does not add a context field that its code already ran without", async () => {
+  it("does not add a context field that instances already lacked before the upgrade", async () => {
     const flow = (version: string, context: object) => ({
       chart: { id: "m", version, context, on: { GO: { actions: "note" } } },
       logic: { actions: { note: assign({ noted: true }) } },
@@ -191,7 +197,7 @@ describe("a changed saga", () => {
     expect(ledger).toEqual(["reserve 1", "charge 1", "mail 1"]);
   });
 
-  it("fails the check for such a step under the same version, and accepts one at the end", async () => {
+  it("fails the project check for a step inserted before others under the same version, but accepts an appended step", async () => {
     const first = await started(saga("1", FIRST));
     expect(objections(saga("1", `tax ${FIRST}`), first)).toEqual({
       risk: expect.stringMatching(/may read the result of 'tax'.*raise 'version'/),
@@ -199,7 +205,7 @@ describe("a changed saga", () => {
     expect(objections(saga("1", `${FIRST} survey`), first)).toEqual({});
   });
 
-  it("warns of such a step under compatibleWith", async () => {
+  it("only warns about an inserted step if compatibleWith lists the old version", async () => {
     const next = { ...saga("2", `tax ${FIRST}`), compatibleWith: ["1"] };
     expect(objections(next, await started(saga("1", FIRST)))).toEqual({
       warning: expect.stringMatching(/may read the result of 'tax'.*works without it/),
@@ -210,21 +216,24 @@ describe("a changed saga", () => {
     ["compensate", { compensate: async () => undefined }],
     ["when", { when: () => false }],
     ["retry", { retry: new RetryPolicy({ maxAttempts: 3 }) }],
-  ])("warns that an added %s does not reach running instances", async (name, option) => {
-    const paying = (options: object) =>
-      sagaBuilder("m")
-        .waitFor("approval", { event: "APPROVE" })
-        .step("pay", { invoke: async () => undefined, ...options })
-        .step("mail", { invoke: async () => undefined })
-        .machine();
-    expect(objections(paying(option), await started(paying({})))).toEqual({
-      warning: expect.stringContaining(`run without '${name}' of step 'pay':`),
-    });
-    expect(objections(paying(option), await started(paying(option)))).toEqual({});
-  });
+  ])(
+    "warns that adding the %s option to a step does not affect running instances",
+    async (name, option) => {
+      const paying = (options: object) =>
+        sagaBuilder("m")
+          .waitFor("approval", { event: "APPROVE" })
+          .step("pay", { invoke: async () => undefined, ...options })
+          .step("mail", { invoke: async () => undefined })
+          .machine();
+      expect(objections(paying(option), await started(paying({})))).toEqual({
+        warning: expect.stringContaining(`run without '${name}' of step 'pay':`),
+      });
+      expect(objections(paying(option), await started(paying(option)))).toEqual({});
+    },
+  );
 });
 
-describe("guard params", () => {
+describe("changed guard params", () => {
   const refund = (limit: number, more: object = {}) =>
     fromXState(
       setup({
@@ -248,12 +257,15 @@ describe("guard params", () => {
       }),
     );
 
-  it.each([{}, { entry: () => undefined }])("reach running instances: %o", async (more) => {
-    const lowered = deploy(refund(100, more), await started(refund(10_000, more)));
-    expect(await sent(lowered, "ASK", { amount: 500 })).toMatchObject({ value: "review" });
-  });
+  it.each([{}, { entry: () => undefined }])(
+    "apply to running instances (extra machine config: %o)",
+    async (more) => {
+      const lowered = deploy(refund(100, more), await started(refund(10_000, more)));
+      expect(await sent(lowered, "ASK", { amount: 500 })).toMatchObject({ value: "review" });
+    },
+  );
 
-  it("stay with the stored chart when the states change too", async () => {
+  it("do not apply to running instances when the states change too", async () => {
     const lowered = deploy(refund(100, { on: { RESET: ".new" } }), await started(refund(10_000)));
     expect(await sent(lowered, "ASK", { amount: 500 })).toMatchObject({ value: "approved" });
   });
@@ -314,7 +326,7 @@ describe("an added context field", () => {
     expect(years).toEqual([1970]);
   });
 
-  it("fails the check if a function computes the context", async () => {
+  it("fails the project check if a function computes the context", async () => {
     const first = await started(xstate(() => ({ amount: 1 })));
     expect(
       objections(
@@ -340,7 +352,7 @@ describe("inline functions created by the same wrapper", () => {
   const traced = (work: () => void) => async () => work();
   const byName = (name: string) => async () => call(name);
   const byOptions = (options: { name: string }) => async () => call(options.name);
-  // Each call makes new functions, as a new process does.
+  // Each factory creates new function objects on every call, as a new process would.
   const WRAPPERS: [string, () => (() => Promise<void>)[]][] = [
     ["a function", () => [traced(() => call("bill")), traced(() => call("mail"))]],
     ["a name", () => ["bill", "mail"].map(byName)],
@@ -356,20 +368,23 @@ describe("inline functions created by the same wrapper", () => {
     return first;
   }
 
-  it.each(WRAPPERS)("hold an instance when promises around %s are swapped", async (_of, make) => {
-    const signup = (work: ReturnType<typeof make>) =>
-      fromXState(
-        createMachine({ id: "m", invoke: work.map((one) => ({ src: fromPromise(one) })) }),
-      );
-    const first = await interrupted(signup(make()));
-    const swapped = signup(make().reverse());
-    expect(objections(swapped, first)).toEqual({ problem: expect.stringContaining("has moved") });
-    await deploy(swapped, first).advance(60_000);
-    expect(ran).toEqual(["mail"]);
+  it.each(WRAPPERS)(
+    "cause an instance to be held when promise actors that wrap %s swap places",
+    async (_of, make) => {
+      const signup = (work: ReturnType<typeof make>) =>
+        fromXState(
+          createMachine({ id: "m", invoke: work.map((one) => ({ src: fromPromise(one) })) }),
+        );
+      const first = await interrupted(signup(make()));
+      const swapped = signup(make().reverse());
+      expect(objections(swapped, first)).toEqual({ problem: expect.stringContaining("has moved") });
+      await deploy(swapped, first).advance(60_000);
+      expect(ran).toEqual(["mail"]);
 
-    await deploy(signup(make()), first).advance(120_000);
-    expect([ran, first.database.charts.rows().length]).toEqual([["mail", "bill"], 2]);
-  });
+      await deploy(signup(make()), first).advance(120_000);
+      expect([ran, first.database.charts.rows().length]).toEqual([["mail", "bill"], 2]);
+    },
+  );
 
   class Endpoint {
     readonly #name: string;
@@ -390,7 +405,7 @@ describe("inline functions created by the same wrapper", () => {
   const AMBIGUOUS = { unchecked: expect.stringContaining("cannot be distinguished ('inline@") };
 
   it.each([byClient, byStartUpValue])(
-    "are reported, not held, if they look alike",
+    "are reported as ambiguous, without holding instances, if they cannot be distinguished",
     async (wrap) => {
       const first = await interrupted(invoking(["bill", "mail"].map(wrap)));
       expect(objections(invoking(["mail", "bill"].map(wrap)), first)).toEqual(AMBIGUOUS);
@@ -400,20 +415,26 @@ describe("inline functions created by the same wrapper", () => {
     },
   );
 
-  it("are reported if actions of one list look alike", async () => {
+  it("are reported as ambiguous if two actions in one list cannot be distinguished", async () => {
     const signup = () =>
       fromXState(createMachine({ id: "m", entry: ["bill", "mail"].map(byClient) }));
     expect(objections(signup(), await interrupted(signup()))).toEqual(AMBIGUOUS);
   });
 
-  it.each(WRAPPERS)("pass the check when promises around %s are unchanged", async (_of, make) => {
-    expect(objections(invoking(make()), await interrupted(invoking(make())))).toEqual({});
-  });
+  it.each(WRAPPERS)(
+    "pass the project check when promise actors that wrap %s are unchanged",
+    async (_of, make) => {
+      expect(objections(invoking(make()), await interrupted(invoking(make())))).toEqual({});
+    },
+  );
 
-  it.each(WRAPPERS)("run once each when actions around %s are swapped", async (_of, make) => {
-    const signup = (entry: unknown) => fromXState(createMachine({ id: "m", entry } as never));
-    const first = await interrupted(signup(make().reverse()));
-    await deploy(signup(make()), first).advance(60_000);
-    expect(ran).toEqual(["mail", "bill"]);
-  });
+  it.each(WRAPPERS)(
+    "each run exactly once when actions that wrap %s swap places",
+    async (_of, make) => {
+      const signup = (entry: unknown) => fromXState(createMachine({ id: "m", entry } as never));
+      const first = await interrupted(signup(make().reverse()));
+      await deploy(signup(make()), first).advance(60_000);
+      expect(ran).toEqual(["mail", "bill"]);
+    },
+  );
 });

@@ -17,12 +17,13 @@ export interface Candidate {
   readonly chart: Chart;
   readonly isCurrent: boolean;
   /**
-   * `own`: it has the stored chart's version. `compatible`: it lists that version under `compatibleWith`. `upgrade`: it has the version
-   * that was current when Sagascope was upgraded.
+   * How the candidate's version relates to the stored chart's. `own`: it is the same version. `compatible`: the
+   * candidate lists the stored version under `compatibleWith`. `upgrade`: the candidate has the version that was
+   * current when Sagascope was upgraded.
    */
   readonly relation: "own" | "compatible" | "upgrade" | "other";
   readonly isSameShape: boolean;
-  /** The number of values that differ between the two charts. */
+  /** The number of values that differ between the candidate's chart and the stored chart. */
   readonly distance: number;
 }
 
@@ -32,8 +33,9 @@ export function versionOf({ version = NO_VERSION }: Chart): string {
 }
 
 /**
- * The definitions that may run a stored chart, best first. `version` decides, because the rest of a chart may contain
- * start-up values and later edits. Chart similarity only breaks ties between definitions of the same version.
+ * The definitions that may run a stored chart, best first. They are ranked by `version`, because the rest of a chart
+ * may differ through values computed at start-up or through later edits. Chart similarity only breaks ties between
+ * definitions of the same version.
  */
 export function candidatesFor(stored: StoredVersion, current: MachineDefinition): Candidate[] {
   const { previous = [], compatibleWith: _own, ...shared } = current;

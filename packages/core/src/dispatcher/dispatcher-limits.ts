@@ -9,7 +9,8 @@ export interface DispatcherLimits {
   /** Maximum transactions in flight. */
   readonly batchesMax: number;
   /**
-   * Minimum ready work items to start a transaction while another is in flight. Fewer wait and are batched after it.
+   * Minimum number of ready work items needed to start a transaction while another is in flight. With fewer, the items
+   * wait until that transaction ends.
    */
   readonly besideMin: number;
   /** Fallback polling interval for work without a notification: late-committing rows, timers and lost notifications. */
@@ -26,8 +27,9 @@ export const DEFAULT_LIMITS: DispatcherLimits = {
 };
 
 /**
- * How many ready lanes the next transaction takes. If there are enough for two and none is in flight, it takes half. In
- * a single batch they would all finish together, and from then on the worker and the database would take turns idling.
+ * How many ready lanes the next transaction takes. If there are enough for two transactions and none is in flight, it
+ * takes half. In a single batch the lanes would all finish together, and from then on the worker and the database would
+ * take turns idling.
  */
 export function nextBatchSize(
   { batchMax, batchesMax, besideMin }: DispatcherLimits,

@@ -110,7 +110,7 @@ export function createDispatcher(deps: DispatcherDependencies): Dispatcher {
     conditions.check();
   };
 
-  /** Deferred, so that work arriving in the same event-loop turn is batched. */
+  /** Run `pumpNow` in the next event-loop turn, so that all work arriving in this turn is batched together. */
   const pump = oncePerTurn(pumpNow);
 
   const startBatches = (): void => {
@@ -270,7 +270,10 @@ export function createDispatcher(deps: DispatcherDependencies): Dispatcher {
     onOutage: (error) => failed("deliveries could not be read", error),
   });
 
-  /** Defer the read until a transaction in flight ends, since new work could not start before then anyway. */
+  /**
+   * Request a read. While a transaction is in flight, the read is deferred until it ends, since new work could not
+   * start before then anyway.
+   */
   const poke = (): void => {
     if (batches > 0) isReadRequested = true;
     else read(false);

@@ -23,7 +23,10 @@ export class RelayUnavailableError extends SagascopeError {
   }
 }
 
-/** A service returned a value that is not JSON. The call took effect, so it must be neither retried nor treated as failed. */
+/**
+ * A service returned a value that is not JSON. The call took effect, so it must be neither retried nor treated as
+ * failed.
+ */
 export class UnstorableResultError extends SagascopeError {
   readonly code = "UNSTORABLE_RESULT";
   readonly fault = "message";
@@ -48,7 +51,7 @@ export function hasReturned(outcome: EffectOutcome): boolean {
  */
 export class ItemsFailedError extends Error {
   readonly code: string | undefined;
-  /** Each item reports its own unknown outcome. */
+  /** Always false, because each item reports its own unknown outcome. */
   readonly outcomeUnknown = false;
 
   constructor(message: string, first?: { readonly name: string; readonly code?: string }) {

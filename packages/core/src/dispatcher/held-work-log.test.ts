@@ -16,7 +16,7 @@ function setUp() {
   return { reasons, time, hold };
 }
 
-it("logs each reason at once and then once per minute, however many subjects are held", () => {
+it("the held-work log reports each reason immediately and then once per minute, however many subjects are held", () => {
   const { reasons, time, hold } = setUp();
   for (; time.ms < 60_000; time.ms += 5_000) {
     for (const subject of ["a", "b", "c", "d"]) hold("old version", subject);
@@ -28,7 +28,7 @@ it("logs each reason at once and then once per minute, however many subjects are
   expect(reasons).toEqual(["old version", "no relay", "old version"]);
 });
 
-it("keeps a bounded number of reasons, and drops the oldest", () => {
+it("the held-work log tracks a bounded number of reasons, and evicts the oldest", () => {
   const { reasons, hold } = setUp();
   for (let n = 0; n <= THROTTLED_KEYS_MAX; n += 1) hold(`reason ${n}`);
   hold("reason 1");

@@ -6,13 +6,13 @@ import { findMissingResult } from "../sagas/missing-results.ts";
 import { type Candidate, type StoredVersion, versionOf } from "./choose-code.ts";
 
 /**
- * Objections to running a stored chart on code that defines all of its names. Each message continues "machine 'm'
- * version 1" and includes a remedy.
+ * Objections to running a stored chart on code that implements every name that the chart uses. Each message is appended
+ * to a prefix such as "machine 'm' version 1", and includes a remedy.
  */
 export interface Judgement {
-  /** Its instances must wait for other code. */
+  /** Why the chart's instances must be held until other code is deployed. */
   readonly hold?: string | undefined;
-  /** They continue, perhaps on code that was not meant for them, so `project check` fails. */
+  /** Why the instances may be running on code that was not meant for them. They continue, but `project check` fails. */
   readonly risk?: string | undefined;
   readonly warning?: string | undefined;
 }
@@ -23,16 +23,17 @@ export function missingCodeText(problem: string): string {
 }
 
 /**
- * The charts whose code has already run a stored chart's instances. Anything in one of them is not new to those
- * instances.
+ * The charts whose code has already run a stored chart's instances. A step or context field that appears in one of
+ * these charts does not count as newly added.
  */
 export function earlierChartsOf({ chart, chartAtUpgrade }: StoredVersion): readonly Chart[] {
   return chartAtUpgrade === undefined ? [chart] : [chart, chartAtUpgrade];
 }
 
 /**
- * Decide whether a candidate may run a stored chart. Releases before 0.3 ran the current code whenever the names existed, and projects
- * rely on that, so instances are held only where the change shows that the code is not meant for them.
+ * Decide whether a candidate definition may run a stored chart. Releases before 0.3 ran the current code whenever it
+ * implemented the chart's names, and projects rely on that. Instances are therefore held only if the change shows that
+ * the code is not meant for them.
  */
 export function judgeCode(
   stored: StoredVersion,
@@ -64,7 +65,10 @@ export function raiseVersionText(chart: Chart): string {
   return `raise 'version' and ${choiceText(chart)}`;
 }
 
-/** What to do about a value that instances lack although their version is listed under `compatibleWith`. */
+/**
+ * The remedy text for when new code expects a value that old instances lack, although their version is listed under
+ * `compatibleWith`.
+ */
 export const COMPATIBLE_REMEDY =
   "make sure that the new code works without it, or list the old definition under 'previous' instead of 'compatibleWith'";
 
@@ -75,7 +79,7 @@ function judgeOtherVersion(stored: StoredVersion, candidate: Candidate): Judgeme
   const remedy = `${choice}, or move its instances with 'sagascope instances migrate'`;
   const missing = missingResultText(stored, chart);
   if (missing !== undefined) return { hold: `cannot run ${code}, ${missing}: ${remedy}` };
-  // If the version changed but the states did not, a function must have changed.
+  // Hold the instances: if the version was raised but the states did not change, a function must have changed.
   if (definition.logic.xstate !== undefined && isSameShape) {
     const why = "which has the same states and so presumably other functions";
     return { hold: `cannot run ${code}, ${why}: ${remedy}` };

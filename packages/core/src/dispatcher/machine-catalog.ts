@@ -113,7 +113,10 @@ export function compileVersion(
   return missing(why);
 }
 
-/** Leaves out "chart is invalid": the chart was valid when it was registered. */
+/**
+ * Describe a compile error without the words "chart is invalid", which would mislead: the chart was valid when it was
+ * registered.
+ */
 function problemOf(error: unknown): string {
   if (error instanceof InvalidChartError) return problemsText(error.problems);
   return errorMessage(error);

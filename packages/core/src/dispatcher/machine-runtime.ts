@@ -37,10 +37,10 @@ export type MachineLookup =
   | {
       readonly kind: "found";
       readonly runtime: MachineRuntime;
-      /** See `Judgement`. */
+      /** `risk` and `warning` are described in `Judgement`. */
       readonly risk?: string;
       readonly warning?: string;
-      /** The code lists this version under `compatibleWith`. */
+      /** Set if the definition lists this version under `compatibleWith`. */
       readonly isCompatible?: true;
     }
   | { readonly kind: "missing"; readonly why: string };

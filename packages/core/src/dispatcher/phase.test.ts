@@ -9,12 +9,12 @@ const step = {
 };
 
 describe("phaseOf", () => {
-  it("is running during steps and compensating during compensations", () => {
+  it("returns 'running' during steps and 'compensating' during compensations", () => {
     expect(phaseOf(step)).toBe("running");
     expect(phaseOf({ ...step, states: ["compensating.charge"] })).toBe("compensating");
   });
 
-  it("is compensated for a finished instance that ran a compensation or ended in 'failed'", () => {
+  it("returns 'compensated' for a finished instance that ran a compensation or ended in 'failed'", () => {
     const done = { ...step, status: "done" as const, states: ["failed"] };
     expect(phaseOf(done, "compensating")).toBe("compensated");
     expect(phaseOf(done, "running")).toBe("compensated");
@@ -22,7 +22,7 @@ describe("phaseOf", () => {
     expect(phaseOf({ ...done, states: ["cancelled"], tags: ["compensated"] })).toBe("compensated");
   });
 
-  it("is failed in a state tagged dead-letter, whether or not it is final", () => {
+  it("returns 'failed' in a state tagged dead-letter, whether or not the state is final", () => {
     expect(phaseOf({ ...step, status: "done", tags: ["dead-letter"] })).toBe("failed");
     expect(phaseOf({ ...step, tags: ["dead-letter"] })).toBe("failed");
   });

@@ -8,15 +8,18 @@ export type BatchResult =
       readonly kind: "committed";
       readonly work: Work;
       readonly plan: Plan;
-      /** Opened before planning. Absent when tracing is off. */
+      /** The work's tracing span, opened before planning. Absent when tracing is off. */
       readonly span?: OpenSpan;
     }
-  /** This worker cannot run it, or not yet. Nothing was written. */
+  /** This worker cannot run the work, or cannot run it yet. Nothing was written. */
   | {
       readonly kind: "held";
       readonly work: Work;
       readonly why: string;
-      /** The lane is dropped from memory and read again later, for example because this worker lacks its code. */
+      /**
+       * Set if the lane should be dropped from memory and read again later, for example because this worker lacks the
+       * machine's code.
+       */
       readonly isElsewhere?: true;
     }
   /** The work was already settled elsewhere, or its commit kept conflicting. */

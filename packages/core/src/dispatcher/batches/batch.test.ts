@@ -120,7 +120,7 @@ describe("a batch", () => {
     return { ...small, ...deps, run };
   }
 
-  it("needs no read for a lane whose instance it has cached", async () => {
+  it("does not read the store for a lane whose instance is cached", async () => {
     await scene.run(delivery("1", "a"));
     expect(scene.asked).toEqual({ loads: 1, inbox: 0, commits: 1 });
     expect(await scene.run(delivery("2", "a"))).toEqual(["processed"]);
@@ -176,7 +176,7 @@ describe("a batch", () => {
     expect(await scene.run(delivery("2", "a"))).toEqual(["processed"]);
   });
 
-  it("keeps items committed separately before a store outage, and holds the rest", async () => {
+  it("returns the items that were committed one by one before a store outage, and holds the rest", async () => {
     const { commit } = scene.store;
     let commits = 0;
     scene.store.commit = async (steps) => {

@@ -39,7 +39,7 @@ const NOTHING_WRITTEN: CommittedSteps = { effects: [], hasDeliveries: false };
  * data. If the commit still fails, each item is run separately, so that one bad item does not affect the others.
  *
  * @param hold - records the claim before planning starts, so that a crash can be attributed to this work
- * @param followers - appear in the results only if they were committed
+ * @param followers - queued work that may join the batch; it appears in the results only if it was committed
  * @throws {StoreUnavailableError} if the store is unreachable; no attempt is counted
  */
 export async function runBatch(
@@ -65,7 +65,10 @@ export async function runBatch(
   }
 }
 
-/** If the runs cannot be committed, the batch is committed without its followers. */
+/**
+ * Commit the batch together with its followers (see `LaneRuns`). If that fails for any reason other than an outage,
+ * commit the batch without them.
+ */
 async function commitRuns(
   deps: BatchDependencies,
   planned: readonly PlannedWork[],
@@ -92,8 +95,8 @@ async function commit(
 }
 
 /**
- * Only a step's commit checks revisions and receipts. Any other outcome is replanned on fresh data if it relied on a
- * cached instance or skipped the inbox.
+ * Replan, on fresh data, each outcome that writes no instance and that relied on a cached instance or skipped the
+ * inbox. Only a step's commit checks revisions and receipts, so stale data would go undetected for those outcomes.
  */
 async function replanUnverified(
   deps: BatchDependencies,
@@ -112,7 +115,10 @@ async function replanUnverified(
   );
 }
 
-/** Fresh data reveals redeliveries and changed instances, which resolves most conflicts. */
+/**
+ * Replan and commit the batch on fresh data. That resolves most conflicts, because it reveals redeliveries and changed
+ * instances.
+ */
 async function rerunOnFreshData(
   deps: BatchDependencies,
   prepared: readonly PreparedWork[],
@@ -165,7 +171,8 @@ async function runAlone(
   item: PreparedWork,
   failure: { readonly error: unknown } | undefined,
 ): Promise<BatchOutcome> {
-  // A timer has no retries with backoff, so its write is repeated here before it is dead-lettered.
+  // Try a timer's failed write once more before dead-lettering it, because timers, unlike deliveries, are not retried
+  // later with backoff.
   let repeats = item.work.kind === "timer" ? 1 : 0;
   let failed = repeats > 0 ? undefined : failure;
   for (let tries = 0; tries < CONFLICT_ATTEMPTS_MAX; tries += 1) {
@@ -192,7 +199,10 @@ async function runAlone(
   return { ...NOTHING_WRITTEN, results: [{ kind: "gone", work: item.work }] };
 }
 
-/** Planning throws only on an engine bug, which must not stop the other lanes of the batch. */
+/**
+ * Plan a work item, and turn an exception into a failure plan for that item. Planning throws only on an engine bug,
+ * which must not stop the other lanes of the batch.
+ */
 function planSafely(deps: BatchDependencies, item: PreparedWork, loaded: LoadedWork): Plan {
   try {
     return planWork(deps.env, item, loaded);

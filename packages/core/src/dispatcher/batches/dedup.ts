@@ -5,7 +5,8 @@ import type { MachineCatalog } from "../machine-runtime.ts";
 import type { DecodedEnvelope, Dedup } from "./delivery-work.ts";
 
 /**
- * Computed once, before the inbox is read, so that the duplicate check and the receipt use the same key. Never throws.
+ * Compute an envelope's deduplication key. It is computed once, before the inbox is read, so that the duplicate check
+ * and the receipt use the same key. Never throws.
  */
 export function dedupOf(
   machines: MachineCatalog,
@@ -14,7 +15,8 @@ export function dedupOf(
 ): Dedup {
   if (decoded.kind === "corrupt") return { kind: "never" };
   const lookup = machines.current(lane.machineId);
-  // A key derived from the data would match the receipt of the original, deferred event.
+  // Deduplicate the envelope of an unused deferred event by id, not by the machine's `dedupKey`: a key derived from its
+  // data would match the receipt of the original event.
   const isUnused = decoded.envelope.source === UNUSED_EVENT_SOURCE;
   const rule =
     lookup.kind === "found" && !isUnused ? lookup.runtime.definition.dedupKey : undefined;

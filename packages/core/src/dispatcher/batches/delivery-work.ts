@@ -10,7 +10,7 @@ export type DecodedEnvelope =
   | { readonly kind: "decoded"; readonly envelope: Envelope }
   | { readonly kind: "corrupt"; readonly error: unknown };
 
-/** Decode once, before the inbox is read. Never throws: undecodable text becomes a dead letter. */
+/** Decode an envelope once, before the inbox is read. Never throws: undecodable text becomes a dead letter. */
 export function decodeForPlan(text: string): DecodedEnvelope {
   try {
     return { kind: "decoded", envelope: readEnvelope(text) };

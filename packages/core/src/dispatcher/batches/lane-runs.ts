@@ -10,13 +10,19 @@ import { prepareAll } from "./prepare-work.ts";
 import type { BatchWork } from "./sort-work.ts";
 import { laneOf } from "./work.ts";
 
-/** Snapshot size, in JSON characters, from which rewriting it costs more than the rest of a step. */
+/**
+ * The snapshot size, in JSON characters, from which an instance counts as large: rewriting its snapshot then costs more
+ * than the rest of a step.
+ */
 const LARGE_LENGTH = 2_048;
-/** Time limit for planning runs, which blocks the event loop and delays the batch's other lanes. */
+/**
+ * Time limit for planning a batch's runs (see {@link LaneRuns}), because planning blocks the event loop and delays the
+ * batch's other lanes.
+ */
 const PLANNING_MS = 50;
 /**
- * Runs are disabled for this long after one fails to commit, so that the faulty step is not replanned behind each of
- * its predecessors.
+ * How long runs are disabled after one fails to commit. Without the pause, the faulty step would be planned again, and
+ * fail the commit again, with each step queued before it.
  */
 const PAUSE_MS = 5_000;
 
@@ -26,18 +32,22 @@ export interface PlannedWork {
 }
 
 /**
- * Runs: consecutive steps of one large instance in one commit, which writes the instance once. Each step keeps its own history row,
- * receipt and settlement. The work behind a run's first step stays in its lane until it is committed.
+ * Forms runs. A run is several consecutive steps of one large instance in a single commit, so that the instance is
+ * written only once. Each step keeps its own history row, receipt and settlement. The work after a run's first step
+ * stays in its lane until it is committed.
  */
 export interface LaneRuns {
   /** The queued work that may join this batch, or undefined if there is none. */
   find(batch: readonly BatchWork[], countMax: number): Followers | undefined;
 }
 
-/** Queued work that may join a batch, behind its lane's current work. */
+/** Work that is queued behind its lane's current work item, and may join the same batch. */
 export interface Followers {
   readonly works: readonly BatchWork[];
-  /** The plans, each followed by those of its run. A run ends before the first work that is not a plain step. */
+  /**
+   * Return `planned` with each plan followed by the plans of its run. A run ends before the first work item that is not
+   * a plain step (see `isPlain`).
+   */
   extend(planned: readonly PlannedWork[]): Promise<readonly PlannedWork[]>;
   /** Report that the extended batch failed to commit. */
   failed(): void;
@@ -105,7 +115,10 @@ async function extend(
   return all;
 }
 
-/** Undefined if planning fails. The failure is handled when the work gets its own turn. */
+/**
+ * Plan a follower on the instance that the previous step produced. Returns undefined if planning fails; that failure is
+ * handled later, when the work reaches the head of its lane.
+ */
 async function planOn(
   deps: RunDependencies,
   instance: InstanceRecord,
@@ -127,8 +140,9 @@ function instanceAfterPlain({ outcome, commit }: Plan): InstanceRecord | undefin
 }
 
 /**
- * A store writes a commit by kind of row, not step by step. That gives the same result for steps that only add rows and settle their
- * own cause; one that cancels a call or replaces a timer could miss what an earlier step of the commit wrote.
+ * Whether a step only adds rows and settles the work that caused it, and so may be part of a run. A store writes a
+ * commit one kind of row at a time, not step by step. A step that cancels a call or replaces a timer could therefore
+ * miss a row that an earlier step of the same commit wrote.
  */
 function isPlain(commit: StepCommit): boolean {
   const { cancelledEffects, timers, cancelledTimers, deadLetters, audit, settlements } = commit;

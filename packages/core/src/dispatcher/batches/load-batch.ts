@@ -69,7 +69,10 @@ async function prepareChartsOf(
   await deps.prepareCharts([...chartIds].filter((id) => id !== undefined));
 }
 
-/** The result of a `forEach` item is planned without its instance, whose snapshot contains all the items. */
+/**
+ * The lanes whose instances must be loaded. Relay results have no instance. The result of a `forEach` item is planned
+ * without its instance, because the snapshot contains all the items and may be large.
+ */
 function lanesOf(prepared: readonly PreparedWork[]): readonly InstanceKey[] {
   return prepared
     .filter(({ work }) => work.kind !== "relay-result")

@@ -36,7 +36,10 @@ function prepare({ machines }: PlanEnvironment, work: BatchWork): PreparedWork {
   return { work, span, decoded, dedup: dedupOf(machines, laneOf(work), decoded) };
 }
 
-/** Excludes `forEach` items, whose causing envelope may contain all the items. */
+/**
+ * The service call, if the work is a failed call's result. Excludes `forEach` items, because their causing envelope may
+ * contain all the items and so be expensive to load.
+ */
 function failedCallOf(work: BatchWork): EffectRecord | undefined {
   if (work.kind !== "effect-result" || isItem(work.effect)) return undefined;
   return work.outcome.kind === "failed" ? work.effect : undefined;

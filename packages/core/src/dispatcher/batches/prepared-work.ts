@@ -11,6 +11,6 @@ export interface PreparedWork {
   readonly span?: OpenSpan;
   /** For a failed service call: the envelope that caused it. */
   readonly causeEnvelope?: string;
-  /** A delivery that only a worker of a newer revision of the project can handle. */
+  /** Whether only a worker with a newer revision of the project can handle this delivery. */
   readonly hasNewerRoute?: boolean;
 }

@@ -8,14 +8,14 @@ import type { Work } from "./work.ts";
 
 export interface ResultSettling {
   readonly lanes: Lanes;
-  /** Undefined before the engine has started, when no call is in flight. */
+  /** Controls service calls in flight. Undefined before the engine has started, when there are none. */
   readonly effects: Pick<EffectCalls, "cancel" | "recordLate"> | undefined;
   readonly nowMs: number;
   /** Delay before held work is retried. */
   readonly holdMs: number;
 }
 
-/** Delay before rereading a lane whose code this worker lacks, which leaves the buffer space to other lanes. */
+/** Delay before rereading a lane whose code this worker lacks. Meanwhile other lanes can use its buffer space. */
 const MISSING_CODE_RETRY_MS = 5_000;
 
 /**
@@ -27,7 +27,10 @@ export function dropsLaneBuffer(result: BatchResult): boolean {
   return result.kind === "gone" || (result.kind === "held" && result.isElsewhere === true);
 }
 
-/** Whether a relay is waiting out an outage, which the relay runner logs once. */
+/**
+ * Whether the result is held because a relay's destination is unavailable. The relay runner already logs such an
+ * outage, once.
+ */
 export function isRelayOutage(result: BatchResult): boolean {
   return (
     result.kind === "held" &&

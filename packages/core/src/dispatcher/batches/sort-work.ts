@@ -1,9 +1,9 @@
 import type { DeliveryRecord } from "../../ports/records.ts";
 import { isToRelay, type Work } from "./work.ts";
 
-/** Executed separately, because it has its own transactions. */
+/** An operator command. It is executed outside batches, because it has its own transactions. */
 export type CommandWork = Extract<Work, { readonly kind: "command" }>;
-/** Committed together with the work of other lanes. */
+/** Work that is committed together with the work of other lanes. */
 export type BatchWork = Exclude<Work, CommandWork>;
 
 /** Work grouped by how it is executed. */

@@ -48,7 +48,7 @@ export function isToRelay(work: Work): work is Extract<Work, { readonly kind: "d
   return work.kind === "delivery" && work.delivery.kind === "relay";
 }
 
-/** Unique per lane, because subjects cannot contain NUL. */
+/** A lane's map key. The NUL separator makes it unique, because subjects cannot contain NUL. */
 export function laneKey(lane: LaneName): string {
   return `${lane.machineId}\0${lane.subject}`;
 }

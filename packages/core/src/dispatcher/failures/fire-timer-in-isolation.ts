@@ -2,8 +2,8 @@ import type { LaneStore } from "../../ports/engine-store.ts";
 import type { TimerRecord } from "../../ports/records.ts";
 
 /**
- * Fire a timer in isolation. The attempt is counted up front and undone afterwards, so it stays counted only if the
- * worker crashes.
+ * Fire a timer in isolation. Its attempt count is incremented beforehand and decremented afterwards, so the attempt
+ * stays counted only if the worker crashes.
  */
 export async function fireTimerInIsolation(
   store: Pick<LaneStore, "countTimerTry">,

@@ -12,8 +12,8 @@ export type FailureSettlement =
   | { readonly action: "hold" };
 
 /**
- * Decide by the error's `fault` alone. Any error that is not a `SagascopeError` came from the chart's code and counts
- * against the message.
+ * Decide whether to hold, retry or dead-letter failed work, based only on the error's `fault`. Any error that is not a
+ * `SagascopeError` came from the chart's code and counts against the message.
  *
  * @param attempts - attempts before this one
  */

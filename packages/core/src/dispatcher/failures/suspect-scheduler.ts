@@ -5,13 +5,13 @@ import type { Lanes } from "../lanes/lanes.ts";
 /** Schedules suspected poison messages: each runs in isolation, alternating with normal work. */
 export interface SuspectScheduler {
   /**
-   * Start the next suspect if it is the suspects' turn and the worker is idle. Returns true if one is due, in which
-   * case no other work may start.
+   * Start the next suspected poison message if it is the suspects' turn and the worker is idle. Returns true if a
+   * suspect is due, in which case no other work may start.
    */
   isNext(): boolean;
   /** Report that normal work had its turn, or that there was none. */
   noteNormalTurn(): void;
-  /** Whether a suspect is running. */
+  /** Whether a suspected poison message is running in isolation. */
   isAlone(): boolean;
 }
 

@@ -14,7 +14,7 @@ function slowStore() {
 const soon = () => new Promise((resolve) => setImmediate(resolve));
 
 describe("a worker's delivery claim", () => {
-  it("is written serially, each time with all deliveries being handled", async () => {
+  it("is written one write at a time, and each write lists all deliveries being handled", async () => {
     const store = slowStore();
     const claim = createDeliveryClaim(store);
     const first = claim.begin(["1"]);
@@ -59,7 +59,7 @@ describe("a worker's delivery claim", () => {
     expect(written).toEqual([["1", "2"]]);
   });
 
-  it("is not rewritten for deliveries that a read claimed", async () => {
+  it("is not written again for deliveries that were already claimed when they were read", async () => {
     const store = slowStore();
     const claim = createDeliveryClaim(store);
     const read = claim.beginRead();
@@ -86,7 +86,7 @@ describe("a worker's delivery claim", () => {
     expect(store.writes.map(({ ids }) => ids)).toEqual([["1"], ["1", "2"]]);
   });
 
-  it("contains only the suspect while a suspect is handled", async () => {
+  it("contains only the suspected poison message while that message is handled in isolation", async () => {
     const log: string[] = [];
     const claim = createDeliveryClaim({
       holdDeliveries: async (ids, alone) => void log.push(`${alone ? "alone" : "claim"} [${ids}]`),

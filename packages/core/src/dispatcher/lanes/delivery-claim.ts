@@ -68,7 +68,7 @@ export function createDeliveryClaim(store: Pick<LaneStore, "holdDeliveries">): D
       return {
         alsoIds,
         wrote(ids) {
-          // A concurrent write may have overwritten the read's claim.
+          // Trust the read's claim only if no other write began meanwhile, because that write may have overwritten it.
           if (ids.length > 0)
             recorded = writes === before ? new Set([...alsoIds, ...ids]) : new Set();
         },

@@ -110,7 +110,7 @@ describe("the lane reader", () => {
     expect(work()).toEqual(["50"]);
 
     const release = hold();
-    reader.read(false); // in flight when the shard is gained
+    reader.read(false); // this read is in flight when the shard is gained
     rows.set(1, [...(rows.get(1) ?? []), 51]);
     reader.setShards([fence(0), fence(1)], true);
     release();
@@ -133,7 +133,7 @@ describe("the lane reader", () => {
     expect(done.map(Number)).toEqual(Array.from({ length: 131 }, (_row, at) => at + 1));
   });
 
-  it("reads about as many rows of a hot subject as it processes", async () => {
+  it("reads fewer than twice as many rows as it processes for a subject with a long backlog", async () => {
     const rows = new Map([[0, Array.from({ length: 2_000 }, (_row, at) => at + 1)]]);
     const { reader, work, rowsRead } = readerOver(rows, { heldMax: 2_000, readMax: 1_000 });
     reader.setShards([fence(0)], true);

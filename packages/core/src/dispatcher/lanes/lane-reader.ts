@@ -27,7 +27,7 @@ export interface LaneReader {
   /**
    * Replace the set of leased shards.
    *
-   * @param gained - whether any are new, and so may have due timers
+   * @param gained - whether any shard is newly leased, and so may have due timers
    */
   setShards(shards: readonly ShardFence[], gained: boolean): void;
   /** Discard the read in flight, because its lanes have changed since it started, and read again. */
@@ -51,7 +51,8 @@ export function createLaneReader(deps: {
   const { store, lanes, limits, nowMs } = deps;
   const timers = createTimerReader(store, lanes, {
     ...limits,
-    // Waiting timers use no buffer space, and reading all of them at once would delay the backlog that they wait for.
+    // Limit the pages of timers that wait for earlier events. Such timers use no buffer space, so nothing else bounds
+    // the read, and reading them all would delay the very events that they wait for.
     waitingPagesMax: limits.heldMax / limits.readMax,
   });
   let shards: readonly ShardFence[] = [];
@@ -114,7 +115,10 @@ export function createLaneReader(deps: {
     return deliveries.length >= limit;
   };
 
-  /** Skips busy lanes, which are about to write a newer instance. */
+  /**
+   * Cache the instance that was read with a delivery. Busy lanes are skipped, because they are about to write a newer
+   * instance.
+   */
   const cacheInstance = (delivery: DeliveryRecord): void => {
     const lane = laneOf({ kind: "delivery", delivery });
     if (delivery.instance !== undefined && !lanes.isBusy(lane)) {

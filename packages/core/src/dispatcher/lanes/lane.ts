@@ -2,7 +2,10 @@ import type { DeliveryRecord } from "../../ports/records.ts";
 import type { BatchWork } from "../batches/sort-work.ts";
 import { type LaneName, laneKey, type Work } from "../batches/work.ts";
 
-/** Results, timers and commands go before deliveries. The store returns a timer only once no earlier event is pending. */
+/**
+ * Work that runs before a lane's deliveries: a call result, timer or command. This is safe for timers, because the
+ * store returns a timer only once no earlier event is pending.
+ */
 interface Urgent {
   readonly work: Work;
   readonly notBeforeMs: number;
@@ -26,7 +29,9 @@ export interface Lane {
   hasMore: boolean;
   /** Monotonic time before which the lane's backlog is not read. */
   readAtMs: number;
-  /** Consecutive reads, without progress in between, that found its next delivery waiting for a timer. */
+  /**
+   * How many consecutive reads found the lane's next delivery waiting for a timer. Reset when the lane makes progress.
+   */
   timerWaits: number;
 }
 
@@ -54,7 +59,10 @@ export function isDoingDelivery({ current }: Lane): boolean {
   return current !== undefined && isDelivery(current);
 }
 
-/** `deliveries` exceeds `attempts` only if a worker died while holding the delivery. */
+/**
+ * Whether a delivery is a suspected poison message. `deliveries` exceeds `attempts` only if a worker died while holding
+ * the delivery.
+ */
 export function isSuspect(delivery: DeliveryRecord): boolean {
   return delivery.deliveries > delivery.attempts;
 }
@@ -62,12 +70,15 @@ export function isSuspect(delivery: DeliveryRecord): boolean {
 /** A suspected poison message: work that may have crashed a worker, and so runs in isolation. */
 export type Suspect = Extract<Work, { readonly kind: "delivery" | "timer" }>;
 
-/** An earlier worker fetched the timer without settling it, for example because it crashed. */
+/** Whether the work is a timer that an earlier worker fetched without settling, for example because it crashed. */
 function isSuspectTimer(work: Work): work is Extract<Work, { readonly kind: "timer" }> {
   return work.kind === "timer" && work.timer.deliveries > 1;
 }
 
-/** Leaves out timers behind another timer or a call's result, even if that one is waiting to be retried. */
+/**
+ * The urgent work that may run. Excludes timers that are queued behind another timer or a call's result, even if that
+ * earlier work is waiting to be retried.
+ */
 function unblocked(urgent: readonly Urgent[]): readonly Urgent[] {
   if (urgent.length < 2) return urgent;
   const first = urgent.findIndex(
@@ -77,7 +88,10 @@ function unblocked(urgent: readonly Urgent[]): readonly Urgent[] {
   return urgent.filter(({ work }, at) => work.kind !== "timer" || at === first);
 }
 
-/** A lane's due suspect: a timer, or its head delivery, which blocks the queue until it has run in isolation. */
+/**
+ * A lane's suspected poison message, if one is due: either a timer or the first delivery. A suspected delivery blocks
+ * the queue until it has run in isolation.
+ */
 export function suspectOf(
   { queue, urgent, notBeforeMs }: Lane,
   nowMs = Number.POSITIVE_INFINITY,
@@ -90,7 +104,7 @@ export function suspectOf(
   return { kind: "delivery", delivery: head };
 }
 
-/** Take a suspect out of its lane; a delivery stays at its head until it is settled. */
+/** Take a suspected timer out of its lane. A suspected delivery stays at the head of the queue until it is settled. */
 export function removeSuspect({ urgent }: Lane, suspect: Suspect): void {
   const at = urgent.findIndex(({ work }) => work === suspect);
   if (at >= 0) urgent.splice(at, 1);
@@ -132,8 +146,9 @@ function headOf({ queue, notBeforeMs }: Lane, nowMs: number): Work | undefined {
 }
 
 /**
- * The successful call results queued behind one, or the deliveries queued behind a delivery. Stops at the first item
- * that is of another kind or has been attempted before.
+ * The queued work that may be committed together with `current`: further successful call results after a successful
+ * call result, or further deliveries after a delivery. Stops at the first item that is of another kind or has been
+ * attempted before.
  */
 export function followingIn(
   { urgent, queue }: Lane,
@@ -163,14 +178,17 @@ function isAnswer(work: Work): work is Extract<Work, { readonly kind: "effect-re
   );
 }
 
-/** Usually appends, but a row that committed late is inserted before those with higher ids. */
+/**
+ * Insert a delivery in id order. This usually appends, but a row that committed late goes before the rows with higher
+ * ids.
+ */
 export function insertInOrder(queue: DeliveryRecord[], delivery: DeliveryRecord): void {
   let at = queue.length;
   while (at > 0 && isLower(delivery.id, queue[at - 1]?.id ?? "")) at -= 1;
   queue.splice(at, 0, delivery);
 }
 
-/** Ids are integer strings without leading zeros. */
+/** Whether id `one` is numerically lower than `other`. Ids are integer strings without leading zeros. */
 function isLower(one: string, other: string): boolean {
   return one.length === other.length ? one < other : one.length < other.length;
 }

@@ -81,7 +81,7 @@ describe("timers in a lane", () => {
   it.each([
     ["a call's result", result],
     ["an earlier timer", timer("first")],
-  ])("wait for %s whose commit is retried", (_what, earlier) => {
+  ])("wait behind %s whose commit is being retried", (_what, earlier) => {
     const lanes = createLanes();
     lanes.add(earlier);
     lanes.putBack(takeOne(lanes), 500);
@@ -101,7 +101,7 @@ describe("timers in a lane", () => {
     expect(lanes.findSuspect(0)).toMatchObject({ timer: { ref: "first" } });
   });
 
-  it("are dropped with an earlier timer that cannot fire", () => {
+  it("are dropped together with an earlier timer that cannot fire", () => {
     const lanes = createLanes();
     lanes.add(timer("first"));
     lanes.add(timer("second"));
@@ -110,7 +110,7 @@ describe("timers in a lane", () => {
     expect([lanes.heldTimers(), lanes.takeReady(1, 0)]).toEqual([0, []]);
   });
 
-  it("keep a later delivery in the store, which is polled with backoff until the timer fires", () => {
+  it("keep a later delivery in the store, and the lane polls for it with backoff until the timer fires", () => {
     const lanes = createLanes();
     const deliveries = [delivery(1, "a", { waitsForTimer: true }), delivery(2, "a")];
     const read = () => lanes.addPage({ deliveries, isCut: false }, 0);
@@ -182,7 +182,7 @@ describe("lanes", () => {
     expect(ids(lanes.takeReady(10, 50))).toEqual(["timer"]);
   });
 
-  it("yield only call results while the worker is stopping", () => {
+  it("yield no deliveries or timers when only call results are requested, as during shutdown", () => {
     const lanes = createLanes();
     readPage(lanes, [delivery(1, "a")]);
     lanes.add({ kind: "timer", timer: timerOf("b") });
@@ -192,7 +192,7 @@ describe("lanes", () => {
   describe("with a backlog larger than the lane's buffer", () => {
     const all = idsFrom(1, 130).map((id) => delivery(id, "a"));
 
-    it("leave the rest in the store, and ask for a refill once there is space", () => {
+    it("leave the excess deliveries in the store, and request a refill once there is buffer space", () => {
       const lanes = createLanes();
       readPage(lanes, all.slice(0, 60));
       expect(lanes.heldDeliveries()).toBe(50);
@@ -202,7 +202,7 @@ describe("lanes", () => {
       expect(subjectsOf(lanes.refillable(0))).toEqual(["a"]);
     });
 
-    it("are read separately until the backlog is empty", () => {
+    it("are refilled by reads of only those lanes, until the backlog is empty", () => {
       const lanes = createLanes();
       readPage(lanes, all.slice(0, 60));
       const done = doNext(lanes, 50);
@@ -216,7 +216,7 @@ describe("lanes", () => {
       expect(done).toEqual(idsFrom(1, 130).map(String));
     });
 
-    it("still have a backlog if their page reached its limit", () => {
+    it("remain marked as having a backlog if the refill page reached its limit", () => {
       const lanes = createLanes();
       readPage(lanes, all.slice(0, 60));
       doNext(lanes, 50);
@@ -253,7 +253,7 @@ describe("lanes", () => {
     expect(subjectsOf(lanes.refillable(5_000))).toEqual(["a"]);
   });
 
-  it("skip a suspect and the deliveries behind it until it is taken explicitly", () => {
+  it("skip a suspected poison delivery, and those behind it, until it is taken explicitly", () => {
     const lanes = createLanes();
     const suspect = delivery(1, "a", { deliveries: 2, attempts: 1 });
     readPage(lanes, [suspect, delivery(2, "a"), delivery(3, "b", { deliveries: 1, attempts: 1 })]);
@@ -266,7 +266,7 @@ describe("lanes", () => {
     expect(doNext(lanes, 9)).toEqual(["2"]);
   });
 
-  it("skip a suspect timer until it is taken explicitly, and continue with other work", () => {
+  it("skip a suspected poison timer until it is taken explicitly, and continue with other work", () => {
     const lanes = createLanes();
     const suspect = { kind: "timer" as const, timer: { ...timerOf("a"), deliveries: 2 } };
     lanes.add(suspect);

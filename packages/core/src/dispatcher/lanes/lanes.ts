@@ -22,7 +22,10 @@ import { createReadyLanes } from "./ready-lanes.ts";
  */
 export const HELD_PER_LANE_MAX = 50;
 
-/** Fallback polling of a lane that waits for a timer, with exponential backoff: another worker may fire or cancel the timer. */
+/**
+ * The backoff for polling a lane whose next delivery waits for a timer. Polling is needed because another worker may
+ * fire or cancel the timer.
+ */
 const TIMER_POLL_BACKOFF = { baseMs: 250, factor: 2, maxMs: 5_000 };
 
 /** The result of one read: the unbuffered deliveries of its lanes, starting from the oldest and without gaps. */
@@ -62,14 +65,15 @@ export interface Lanes {
   /** Remove completed work and free its lane. */
   finish(work: Work): void;
   /**
-   * Drop work that this worker cannot settle, or not yet. The lane's pending deliveries are reread in order.
+   * Drop work that this worker cannot settle, or cannot settle yet. The lane's pending deliveries are then reread in
+   * order.
    *
    * @param readAtMs - the earliest time for that read
    */
   abandon(work: Work, readAtMs?: number): void;
   /**
-   * Drop a timer that this worker cannot fire now, along with the later timers of its lane. They are reread while they
-   * are due.
+   * Drop a timer that this worker cannot fire now, along with the later timers of its lane. They stay due in the store,
+   * so a later read finds them again.
    */
   dropTimers(work: Extract<Work, { kind: "timer" }>): void;
   /** Return work to its lane, to be retried after a delay. */
@@ -98,8 +102,8 @@ export interface Lanes {
 
 export function createLanes(): Lanes {
   const lanes = new Map<string, Lane>();
-  const heldKeys = new Set<string>(); // results, timers and commands
-  const laneByDeliveryId = new Map<string, Lane>(); // by delivery id
+  const heldKeys = new Set<string>(); // the work keys of buffered results, timers and commands
+  const laneByDeliveryId = new Map<string, Lane>();
   const heldEffects = new Map<string, string>(); // work key → call id
   const ready = createReadyLanes();
   const withMore = new Set<Lane>();
@@ -169,14 +173,20 @@ export function createLanes(): Lanes {
     lane.notBeforeMs = 0;
   };
 
-  /** Finished work may have fired or cancelled the timer that the lane's next delivery waits for. */
+  /**
+   * Allow an immediate read of a lane that was waiting for a timer, because the work that just finished may have fired
+   * or cancelled that timer.
+   */
   const endTimerWait = (lane: Lane): void => {
     if (lane.timerWaits === 0 || lane.queue.length > 0) return;
     lane.timerWaits = 0;
     lane.readAtMs = 0;
   };
 
-  /** The first read is repeated at once, because it may have begun before the timer's commit. */
+  /**
+   * Schedule the next read of a lane whose next delivery waits for a timer. The first retry is immediate, because the
+   * previous read may have begun before the timer's commit; later retries back off.
+   */
   const waitForTimer = (lane: Lane, nowMs: number): void => {
     const backoffMs = exponentialDelayMs(TIMER_POLL_BACKOFF, lane.timerWaits);
     lane.readAtMs = lane.timerWaits === 0 ? 0 : nowMs + backoffMs;

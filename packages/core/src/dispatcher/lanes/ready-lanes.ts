@@ -8,13 +8,16 @@ export interface ReadyLanes {
   /** Lanes with due work, longest waiting first. */
   due(nowMs: number): Iterable<Lane>;
   dueCount(nowMs: number): number;
-  /** Lanes with a suspect at their head. */
+  /** Lanes whose next work is a suspected poison message. */
   suspects(): Iterable<Lane>;
   /** When the next delayed lane is due, or undefined if there is none. */
   nextDueMs(nowMs: number): number | undefined;
 }
 
-/** Many lanes may be delayed, for example after an outage, so they are scanned only when one of them is due. */
+/**
+ * Delayed lanes are kept apart and scanned only when one of them is due, because there may be many, for example after
+ * an outage.
+ */
 export function createReadyLanes(): ReadyLanes {
   const dueLanes = new Set<Lane>();
   const waiting = new Map<Lane, number>();

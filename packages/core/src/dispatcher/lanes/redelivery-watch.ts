@@ -2,9 +2,9 @@
 const EXPECTED_MS = 60_000;
 
 /**
- * Decides whether the inbox is read before a step is planned. Redeliveries are rare, so normally it is not: the
- * receipt's unique key fails the commit and the batch is replanned. That wastes a transaction, so after one such
- * failure the inbox is read first for a while.
+ * Decides whether to check the inbox for duplicates before planning a step. Redeliveries are rare, so the check is
+ * normally skipped: a duplicate then violates the receipt's unique key, the commit fails, and the batch is replanned.
+ * That wastes a transaction, so after one such failure the inbox is checked first for a while.
  */
 export interface RedeliveryWatch {
   /** Report a failed commit, which may have been caused by a redelivery. */

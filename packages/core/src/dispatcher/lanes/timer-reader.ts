@@ -4,15 +4,18 @@ import type { Lanes } from "./lanes.ts";
 /** Reads due timers from the store into the lanes. */
 export interface TimerReader {
   /**
-   * Read pages until the buffer is full. The next read resumes where this one stopped: timers that this worker cannot
-   * fire stay due, and would hide all later ones if every read began at the first.
+   * Read pages of due timers until the buffer is full. The next read resumes where this one stopped. Otherwise, timers
+   * that this worker cannot fire, and that therefore stay due, would fill every read and hide all later timers.
    */
   read(shards: readonly number[]): Promise<void>;
   /** Whether the last read left out timers that wait for earlier work of their instances. */
   hasWaiting(): boolean;
 }
 
-/** @param limits - timers per page, timers held, and pages with waiting timers per read (default: no limit) */
+/**
+ * @param limits - `readMax`: timers per page; `heldMax`: buffered timers; `waitingPagesMax`: pages per read that
+ *   contain timers waiting for earlier work (default: no limit)
+ */
 export function createTimerReader(
   store: Pick<LaneStore, "dueTimers">,
   lanes: Pick<Lanes, "add" | "heldTimers">,

@@ -179,7 +179,7 @@ function effectWrite(
 /**
  * Wrap an instance's outgoing events in envelopes.
  *
- * @param revision - undefined if no step publishes them
+ * @param revision - the revision of the step that publishes the events; undefined if they are published outside a step
  */
 export function eventsOf(
   env: PlanEnvironment,

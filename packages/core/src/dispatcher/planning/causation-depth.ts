@@ -3,7 +3,10 @@ import type { Envelope } from "../../envelope/envelope.ts";
 /** The extension attribute that holds the length of an envelope's causation chain. */
 export const DEPTH_EXTENSION = "causationdepth";
 
-/** Longer than any real business process. Beyond it, machines are assumed to be triggering each other in a cycle. */
+/**
+ * The default limit on a causation chain's length, chosen to exceed any real business process. Beyond it, machines are
+ * assumed to be triggering each other in a cycle.
+ */
 export const DEFAULT_CAUSATION_DEPTH_MAX = 100;
 
 /** An envelope's causation depth, or 0 if it has none, as for external events. */

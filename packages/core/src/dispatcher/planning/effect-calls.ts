@@ -5,9 +5,9 @@ import type { EffectOutcome } from "../batches/work.ts";
 export interface EffectCalls {
   /** Run calls whose lease this worker holds. */
   start(effects: readonly EffectRecord[]): void;
-  /** The states that invoked these calls were exited: abort any that are still running. */
+  /** Abort these calls if they are still running, because the states that invoked them were exited. */
   cancel(machineId: string, subject: string, refs: readonly string[]): void;
-  /** An operator ended these calls: abort any that are still running. */
+  /** Abort these calls if they are still running, because an operator ended them. */
   abort(effectIds: readonly string[]): void;
   /**
    * Returns a function that runs the next suspected poison call in isolation, and resolves when other work may resume.
