@@ -9,7 +9,7 @@ import { simulatedClock } from "../testing/kit/simulated-clock.ts";
 import { createMortalEngine } from "./mortal-engine.ts";
 
 const HOUR_MS = 3_600_000;
-/** A crashed worker's work is taken over only after its lease expires. */
+/** The lease duration. A crashed worker's work is taken over only after its lease expires. */
 const LEASE_MS = 10_000;
 
 const DELAYS_MS = [1_000, 10_000, 90_000, HOUR_MS, 2 * HOUR_MS - 1] as const;
@@ -43,12 +43,12 @@ const wait = fc.record({
   delayMs: fc.constantFrom(...DELAYS_MS),
   /** Time that passes before the next wait is requested. */
   pauseMs: fc.integer({ min: 0, max: 30_000 }),
-  /** The worker crashes after this request, and is replaced. */
+  /** Whether the worker crashes after this request and is replaced. */
   isFatal: fc.boolean(),
 });
 
-describe("timers across any restarts", () => {
-  it("fire exactly when due or at takeover, never early and never twice", async () => {
+describe("timers, under any sequence of worker restarts", () => {
+  it("fire exactly when due, or at the takeover after a crash; never early and never twice", async () => {
     await fc.assert(
       fc.asyncProperty(fc.array(wait, { minLength: 1, maxLength: 12 }), async (waits) => {
         const time = manualClock();

@@ -7,7 +7,7 @@ import { type FakeService, sagaBench, startOf } from "./saga-project.ts";
 
 const MINUTE_MS = 60_000;
 const HOUR_MS = 60 * MINUTE_MS;
-/** One saga starts each minute, and the last one finishes at the two-hour mark. */
+/** The number of sagas. One starts each minute, and the last finishes at the two-hour mark. */
 const SAGAS = 60;
 
 /**
@@ -29,15 +29,15 @@ const slow = () =>
     })
     .step("ship", { invoke: "ship", timeoutMs: 25 * MINUTE_MS });
 
-/** The time of each step, in minutes after the saga's start. */
+/** The expected time of each history step, in minutes after the saga's start. */
 const COMPLETED = [0, 4, 4, 14, 14, 34, 34, 40];
 const UNDONE = [0, 4, 4, 14, 14, 34, 34, 59, 60, 61];
 
-/** Every third saga times out while shipping. */
+/** Whether a saga is compensated: every third one times out while shipping. */
 const isUndone = (saga: number) => saga % 3 === 2;
 
-describe("two hours on the simulated clock", () => {
-  it("run every call, retry and timeout of sixty sagas on time, to the millisecond", async () => {
+describe("an engine that runs for two simulated hours", () => {
+  it("runs every call, retry and timeout of sixty sagas on time, to the millisecond", async () => {
     const clock = simulatedClock();
     const charged = new Map<string, number>();
     const takes =

@@ -10,7 +10,10 @@ import { createBank, failFor } from "./payroll.ts";
 /** A running engine on one store implementation. */
 export interface WaitingBench {
   readonly client: Pick<Client, "start" | "cancel" | "result">;
-  /** Run the engine until the condition holds. Takes much less than an hour of engine time. */
+  /**
+   * Run the engine until the condition holds. This must use much less than an hour of engine time, which is the tests'
+   * rate limit period.
+   */
   until(condition: () => Promise<boolean> | boolean): Promise<void>;
   /** Keeps a service call in flight until the condition holds. */
   delayUntil(condition: () => boolean): Promise<void>;
@@ -26,7 +29,10 @@ const lostAnswer = Object.assign(new Error("socket hang up"), { code: "ECONNRESE
 const retryAfter = (ms: number) =>
   new RetryPolicy({ maxAttempts: 3, baseMs: ms, maxMs: ms, jitter: "none" });
 
-/** Tests how a saga handles calls that are waiting for a limit or a retry. Each saga first makes the payment `hold`. */
+/**
+ * Test how a saga handles calls that are waiting for a limit or a retry. Each saga's first step is a payment named
+ * `hold`.
+ */
 export function waitingCallsContract(open: (project: Project) => Promise<WaitingBench>): void {
   async function setUp(
     kind: "step" | "parallel" | "forEach",
@@ -96,45 +102,51 @@ export function waitingCallsContract(open: (project: Project) => Promise<Waiting
         "to retry",
       ],
       ["a service's retry waits for its delay", { retry: retryAfter(HOUR_MS) }, {}, "retried"],
-    ])("reports a lost response while %s", async (_title, policy, options, text) => {
-      const bench = await setUp("step", policy, options);
-      bench.bank.afterPay = failFor(["pay"], lostAnswer);
-      await bench.start("only", text);
-      await bench.until(() => bench.bank.paid().includes("pay"));
-      await bench.cancel("only");
+    ])(
+      "dead-letters a call whose response was lost, if cancelled while %s",
+      async (_title, policy, options, text) => {
+        const bench = await setUp("step", policy, options);
+        bench.bank.afterPay = failFor(["pay"], lostAnswer);
+        await bench.start("only", text);
+        await bench.until(() => bench.bank.paid().includes("pay"));
+        await bench.cancel("only");
 
-      expect(bench.bank.requests).toEqual(["pay hold", "pay pay", "reverse hold"]);
-      expect(await bench.listLetterReasons()).toEqual(["unknown_outcome"]);
-    });
+        expect(bench.bank.requests).toEqual(["pay hold", "pay pay", "reverse hold"]);
+        expect(await bench.listLetterReasons()).toEqual(["unknown_outcome"]);
+      },
+    );
 
     it.each([
       ["compensates it", [], ["hold", "pay"]],
       ["does not retry it", ["pay"], ["hold"]],
-    ])("awaits a call that was admitted, and %s", async (_title, failing, reversed) => {
-      const bench = await setUp("step", { ...perHour(1), retry: retryAfter(HOUR_MS) });
-      let mayAnswer = false;
-      bench.bank.beforePay = async (name) => {
-        if (name === "pay") await bench.delayUntil(() => mayAnswer);
-        await failFor(failing)(name);
-      };
-      await bench.client.start("bill", "only", {});
-      await bench.until(() => bench.bank.requests.includes("pay pay"));
-      await bench.client.cancel("bill", "only");
-      await bench.until(async () => !(await bench.statusOf("only")).includes("event is pending"));
-      expect(bench.bank.reversed()).toEqual([]);
-      mayAnswer = true;
-      await bench.reaches("only", "cancelled");
+    ])(
+      "waits for a call that has already passed its limit, and %s",
+      async (_title, failing, reversed) => {
+        const bench = await setUp("step", { ...perHour(1), retry: retryAfter(HOUR_MS) });
+        let mayAnswer = false;
+        bench.bank.beforePay = async (name) => {
+          if (name === "pay") await bench.delayUntil(() => mayAnswer);
+          await failFor(failing)(name);
+        };
+        await bench.client.start("bill", "only", {});
+        await bench.until(() => bench.bank.requests.includes("pay pay"));
+        await bench.client.cancel("bill", "only");
+        await bench.until(async () => !(await bench.statusOf("only")).includes("event is pending"));
+        expect(bench.bank.reversed()).toEqual([]);
+        mayAnswer = true;
+        await bench.reaches("only", "cancelled");
 
-      expect([bench.bank.paid(), bench.bank.reversed()]).toEqual([[], reversed]);
-      expect(await bench.listLetterReasons()).toEqual([]);
-    });
+        expect([bench.bank.paid(), bench.bank.reversed()]).toEqual([[], reversed]);
+        expect(await bench.listLetterReasons()).toEqual([]);
+      },
+    );
   });
 
   describe("a forEach whose items wait for a limit", () => {
     const WAITING =
       "bill 'only' is still in 'steps.pay': 'pay' has not finished (1 of 6 items succeeded); 'pay' is waiting for a rate or concurrency limit";
 
-    it("reports the wait once, and compensates immediately when it is cancelled", async () => {
+    it("reports the wait once in its status, and compensates immediately when it is cancelled", async () => {
       const bench = await setUp("forEach", perHour(1));
       await bench.start("only", WAITING);
       expect(await bench.statusOf("only")).toBe(WAITING);
@@ -154,7 +166,7 @@ export function waitingCallsContract(open: (project: Project) => Promise<Waiting
     });
 
     it.each<InstanceAction>([{ kind: "cancel" }, { kind: "rewind", revision: 1 }])(
-      "leaves no item open after an operator's $kind",
+      "leaves no item pending after an operator's $kind action",
       async (action) => {
         const bench = await setUp("forEach", perHour(1));
         await bench.start("only", WAITING);

@@ -43,7 +43,7 @@ describe("a transition on a partial wildcard", () => {
     expect(await states()).toEqual(["full"]);
   });
 
-  it("matches an operator's event with its prefix, and lists the accepted events for any other", async () => {
+  it("also matches an operator's event with its prefix, and the report for any other event lists the accepted events", async () => {
     const engine = createMemoryEngine(project);
     await engine.handle(event("order.placed"), "in");
     const send = (type: string) =>

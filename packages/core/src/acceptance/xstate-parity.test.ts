@@ -38,7 +38,9 @@ function startWorker(
   });
 }
 
-/** The samples wait for at most one turn of the event loop at a time. */
+/**
+ * Let a sample settle. A few turns suffice, because the samples wait for at most one turn of the event loop at a time.
+ */
 async function settle(engine?: MemoryEngine): Promise<void> {
   for (let turn = 0; turn < 3; turn += 1) {
     await engine?.runUntilQuiet();
@@ -49,42 +51,45 @@ async function settle(engine?: MemoryEngine): Promise<void> {
 describe.each([
   ["in one worker", false],
   ["across a restart", true],
-])("a machine has XState's outcome, or the difference is reported, %s", (_title, isRestarted) => {
-  it.each(Object.entries(XSTATE_SAMPLES))("%s", async (_name, sample) => {
-    const { machine, options, warning, differs } = sample;
-    const warnings: string[] = [];
-    vi.spyOn(console, "warn").mockImplementation((line) => warnings.push(line));
-    const actor = createActor(machine).start();
-    await settle();
-    actor.send({ type: "NEXT" });
-    await settle();
-    expect(actor.getSnapshot().value).toBe("right");
-    warnings.length = 0;
+])(
+  "a machine has the same outcome as under XState, or the difference is reported, %s",
+  (_title, isRestarted) => {
+    it.each(Object.entries(XSTATE_SAMPLES))("when the sample is: %s", async (_name, sample) => {
+      const { machine, options, warning, differs } = sample;
+      const warnings: string[] = [];
+      vi.spyOn(console, "warn").mockImplementation((line) => warnings.push(line));
+      const actor = createActor(machine).start();
+      await settle();
+      actor.send({ type: "NEXT" });
+      await settle();
+      expect(actor.getSnapshot().value).toBe("right");
+      warnings.length = 0;
 
-    let engine = startWorker(machine, options, undefined, warnings);
-    await engine.client.start(machine, SUBJECT);
-    await settle(engine);
-    if (isRestarted) engine = startWorker(machine, options, engine, warnings);
-    await engine.client.send(machine, SUBJECT, { type: "NEXT" });
-    await settle(engine);
-    await engine.advance(60_000);
+      let engine = startWorker(machine, options, undefined, warnings);
+      await engine.client.start(machine, SUBJECT);
+      await settle(engine);
+      if (isRestarted) engine = startWorker(machine, options, engine, warnings);
+      await engine.client.send(machine, SUBJECT, { type: "NEXT" });
+      await settle(engine);
+      await engine.advance(60_000);
 
-    // A callback that fails does so again after the restart.
-    const letters = await engine.openLetters();
-    const errors = [...new Set(letters.map((letter) => letter.errors.at(-1)?.message))];
-    const deadLetter =
-      sample.deadLetter ?? (isRestarted ? sample.deadLetterAfterRestart : undefined);
-    const isExcused = differs === "always" || (differs === "afterRestart" && isRestarted);
-    const isWarned = warning !== undefined && (differs === undefined || isExcused);
-    expect(errors).toEqual(deadLetter === undefined ? [] : [expect.stringContaining(deadLetter)]);
-    expect(warnings).toEqual(isWarned ? [expect.stringContaining(warning)] : []);
-    if (deadLetter === undefined) {
-      expect((await engine.client.get(machine, SUBJECT))?.value === "right").toBe(!isExcused);
-    }
-  });
-});
+      // Deduplicate the errors, because a callback that fails does so again after the restart.
+      const letters = await engine.openLetters();
+      const errors = [...new Set(letters.map((letter) => letter.errors.at(-1)?.message))];
+      const deadLetter =
+        sample.deadLetter ?? (isRestarted ? sample.deadLetterAfterRestart : undefined);
+      const isExcused = differs === "always" || (differs === "afterRestart" && isRestarted);
+      const isWarned = warning !== undefined && (differs === undefined || isExcused);
+      expect(errors).toEqual(deadLetter === undefined ? [] : [expect.stringContaining(deadLetter)]);
+      expect(warnings).toEqual(isWarned ? [expect.stringContaining(warning)] : []);
+      if (deadLetter === undefined) {
+        expect((await engine.client.get(machine, SUBJECT))?.value === "right").toBe(!isExcused);
+      }
+    });
+  },
+);
 
-it("lets an action that writes to the context finish as it does in XState", async () => {
+it("an action that mutates the context finishes as it does in XState", async () => {
   const { machine } =
     XSTATE_SAMPLES["an action writes to the context inside its own try"] ?? expect.unreachable();
   const engine = startWorker(machine);
@@ -93,8 +98,8 @@ it("lets an action that writes to the context finish as it does in XState", asyn
   expect((await engine.client.get(machine, SUBJECT))?.value).toBe("right");
 });
 
-describe("events that a promise sends", () => {
-  it("are handled once each when only some arrive before its result, and replay the same way", async () => {
+describe("events that a promise actor sends to its parent", () => {
+  it("are each handled once when only some arrive before the promise's result, and the history replays consistently", async () => {
     let finish = (): void => undefined;
     const src = fromPromise(async ({ self }) => {
       self._parent?.send({ type: "STEP", n: 1 });
@@ -115,7 +120,7 @@ describe("events that a promise sends", () => {
     } as never);
     const engine = startWorker(machine);
     await engine.client.start(machine, SUBJECT);
-    void engine.clock.sleep(1); // a run does not wait for a call while something sleeps
+    void engine.clock.sleep(1); // with a sleeper on the clock, runUntilQuiet does not wait for the pending call
     await engine.runUntilQuiet();
     await nextTurn();
     await engine.runUntilQuiet();
@@ -149,7 +154,7 @@ describe("actor ids", () => {
     },
   });
 
-  it("differ between instances, and stay the same within one", async () => {
+  it("differ between instances, and stay the same within an instance", async () => {
     const engine = startWorker(machine);
     const ids: string[] = [];
     for (const subject of ["t-1", "t-2"]) {
@@ -164,7 +169,7 @@ describe("actor ids", () => {
     expect(new Set(ids).size).toBe(6);
   });
 
-  it("do not change for an instance that was stored without one", () => {
+  it("keep their old values for an instance whose snapshot was stored without an id", () => {
     const { chart, logic } = fromXState(machine);
     const compiled = compileChart(parseChart(chart), logic);
     const { snapshot } = startInstance(compiled);

@@ -16,7 +16,7 @@ export interface WebhookChannel {
 /** A POST of `{"text": …}`, which Slack, Mattermost and others accept. */
 export interface SlackChannel {
   readonly kind: "slack";
-  /** Secret, because anyone who knows the URL can post to it. */
+  /** The webhook URL. Secret, because anyone who knows it can post to it. */
   readonly url: string;
 }
 
@@ -30,7 +30,7 @@ export interface EmailChannel {
    */
   readonly security: "tls" | "starttls" | "none";
   readonly user?: string;
-  /** Secret. */
+  /** The SMTP password. Secret. */
   readonly password?: string;
   readonly from: string;
   readonly to: readonly string[];
@@ -46,7 +46,7 @@ export interface AlertMessage {
   readonly subject?: string;
   readonly value?: number;
   readonly summary: string;
-  /** When it was raised, in ISO 8601. */
+  /** When the alert was raised, in ISO 8601. */
   readonly raisedAt: string;
   readonly recoveredAt?: string;
 }

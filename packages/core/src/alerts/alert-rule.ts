@@ -26,17 +26,19 @@ export const ALERT_SIGNALS = [
 
 export type AlertSignal = (typeof ALERT_SIGNALS)[number];
 
-/** The smallest sample for which a ratio is meaningful. */
+/**
+ * The minimum number of ended instances for which `compensation-ratio` is reported. A smaller sample is not meaningful.
+ */
 export const RATIO_ENDED_MIN = 10;
 
 /**
- * Hours during which no notifications are sent. An alert raised in that time is sent when they end, if it is still
- * active.
+ * Hours during which no notifications are sent. An alert raised in that time is sent when the quiet hours end, if it is
+ * still active.
  */
 export interface QuietHours {
-  /** Such as `22:00`, in `zone`. */
+  /** The start time in `zone`, such as `22:00`. */
   readonly from: string;
-  /** Such as `07:00`. A time earlier than `from` means the next day. */
+  /** The end time in `zone`, such as `07:00`. A time earlier than `from` means the next day. */
   readonly to: string;
   /** An IANA time zone, such as `Europe/Berlin`. */
   readonly zone: string;

@@ -6,7 +6,7 @@ import type { AlertChange } from "./plan-alerts.ts";
 export interface ClaimedNotice {
   readonly id: string;
   readonly channelId: string;
-  /** Includes the current attempt. */
+  /** The number of send attempts, including the current one. */
   readonly attempts: number;
   readonly message: AlertMessage;
   /** Undefined if the channel has been deleted. */

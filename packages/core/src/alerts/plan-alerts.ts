@@ -27,8 +27,9 @@ export type AlertChange =
   | { readonly kind: "recover"; readonly id: string; readonly rule: AlertRule | undefined };
 
 /**
- * Compare rules with the current readings and the open alerts. There is one alert per rule and subject, however often
- * it is evaluated. The alerts of a deleted or disabled rule recover immediately.
+ * Compare rules with the current readings and the open alerts, and return the changes to apply. There is at most one
+ * open alert per rule and subject, however often the rule is evaluated. The alerts of a deleted or disabled rule
+ * recover immediately.
  */
 export function planAlerts(
   rules: readonly AlertRule[],

@@ -4,7 +4,7 @@ import { EVALUATE_MS, raisedWithinMs } from "./raised-within.ts";
 
 /** The documented maximum alert latency. */
 const PROMISED_MS = 30_000;
-/** The allowance for the lease and signal queries; far more than a healthy database needs. */
+/** The time allowed for the lease and signal queries; far more than a healthy database needs. */
 const DATABASE_MS = 5_000;
 
 describe("an alert", () => {

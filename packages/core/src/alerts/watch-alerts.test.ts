@@ -25,7 +25,7 @@ describe("a notification that could not be sent", () => {
 describe("an alert evaluation", () => {
   const letters = (subject: string): AlertReading => ({ signal: "new-letter", subject, value: 1 });
 
-  it("does not wait for channels: the next evaluation raises and sends while one channel hangs", async () => {
+  it("does not wait for channels: while one channel hangs, the next evaluation still raises and sends alerts", async () => {
     const { store, due, settled } = fakeStore();
     let answer = (): void => undefined;
     const never = new Promise<void>((resolve) => {

@@ -6,13 +6,16 @@ import { planAlerts } from "./plan-alerts.ts";
 import { LEAD_LEASE_MS } from "./raised-within.ts";
 
 const NOTICES_MAX = 20;
-/** Longer than one attempt can take, so that two processes never send a notification concurrently. */
+/**
+ * How long a claimed notification is hidden from other processes. Longer than one attempt can take, so that two
+ * processes never send it concurrently.
+ */
 const VISIBILITY_TIMEOUT_MS = 60_000;
 const RETENTION_MS = 90 * 86_400_000;
 
 /**
- * The delays after the first, second, … failed attempt, after which the notification is abandoned. About two hours in
- * total.
+ * The retry delays after the first, second, … failed attempt; about two hours in total. When they are used up, the
+ * notification is abandoned.
  */
 export const RETRY_DELAYS_MS: readonly number[] = [
   5_000, 15_000, 60_000, 300_000, 900_000, 1_800_000, 3_600_000,
@@ -42,7 +45,8 @@ export interface AlertEvaluation {
 
 /**
  * Run one evaluation: if this process is the leader, evaluate all rules and send the due notifications. Notifications
- * are stored with their alert, so after a crash between the two steps the next evaluation by any process sends them.
+ * are stored with their alert, so if the process crashes before sending them, the next evaluation by any process sends
+ * them.
  */
 export async function evaluateAlerts(
   options: AlertWatchOptions,
@@ -79,7 +83,10 @@ export async function beginAlertEvaluation(
   return { leads: true, changes: changes.length, notices: notices.length, sending };
 }
 
-/** A notification whose outcome could not be recorded becomes due again when its claim expires. */
+/**
+ * Send the notifications concurrently. If a notification's outcome cannot be recorded, it becomes due again when its
+ * claim expires.
+ */
 async function sendAll(
   options: AlertWatchOptions,
   notices: readonly ClaimedNotice[],
@@ -113,7 +120,8 @@ async function attemptSend(
   notice: ClaimedNotice,
 ): Promise<NoticeOutcome> {
   const { channel, problem, message, id, attempts } = notice;
-  // The key may be restored, or the next attempt made by a process that has it.
+  // Retry if the channel's secrets cannot be decrypted: the key may be restored, or a process that has the key may make
+  // the next attempt.
   if (problem !== undefined) return outcomeOfFailure(attempts, problem);
   if (channel === undefined) return { kind: "gave up", error: "the channel was deleted" };
   try {

@@ -27,7 +27,10 @@ const CASES = readGolden<AsyncapiCase[]>("charts");
 const SOUND = CASES.filter(({ known_upstream_defect }) => !known_upstream_defect);
 const SAGAS = readGolden<{ name: string; chart: JsonObject }[]>("sagas");
 
-/** The golden files come from the upstream project, which puts its own name in the description. */
+/**
+ * Remove the description before comparing, because the golden files come from the upstream project, which puts its own
+ * name there.
+ */
 function withoutDescription(document: JsonObject): JsonObject {
   const { description: _description, ...info } = document.info as JsonObject;
   return { ...document, info };
@@ -48,14 +51,17 @@ async function errorsOf(document: JsonObject): Promise<string[]> {
 }
 
 describe("asyncapiDocument", () => {
-  it.each(SOUND)("describes $name [API-01, API-02, API-03, API-04, API-06]", (golden) => {
-    const document = asyncapiDocument(parseChart(golden.chart));
+  it.each(SOUND)(
+    "matches the golden document of $name [API-01, API-02, API-03, API-04, API-06]",
+    (golden) => {
+      const document = asyncapiDocument(parseChart(golden.chart));
 
-    expect(withoutDescription(document)).toEqual(withoutDescription(golden.asyncapi_default));
-  });
+      expect(withoutDescription(document)).toEqual(withoutDescription(golden.asyncapi_default));
+    },
+  );
 
   it.each(SOUND.filter(({ asyncapi_options }) => asyncapi_options !== undefined))(
-    "describes $name with a custom server, topics and title [API-01, API-03]",
+    "matches the golden document of $name with a custom server, topics and title [API-01, API-03]",
     (golden) => {
       const document = asyncapiDocument(parseChart(golden.chart), optionsOf(golden));
 
@@ -120,7 +126,7 @@ describe("asyncapiDocument", () => {
   );
 
   it(
-    "is rejected by the validator once corrupted, which shows that validation works",
+    "fails validation once it is corrupted, which shows that the validator works",
     async () => {
       const document = asyncapiDocument(parseChart(CASES[0]?.chart));
 

@@ -14,30 +14,30 @@ export interface AsyncapiServer extends JsonObject {
   readonly protocol: string;
 }
 
-/** Envelopes of this type on this topic reach the chart as this event. */
+/** A route: envelopes of `type` on `topic` reach the chart as `event`. */
 export interface InboundRoute {
   readonly topic: string;
   readonly type: string;
   readonly event: string;
 }
 
-/** Where an intake receives a topic from a broker, or a relay sends it. */
+/** The broker address from which an intake receives a topic, or to which a relay sends it. */
 export type BrokerEndpoint = TopicLayout & {
   readonly topic: string;
   readonly action: "receive" | "send";
-  /** Restricts the event types that it carries; default all. */
+  /** The event types that the endpoint carries; default all. */
   readonly types?: readonly string[];
-  /** The name of its server, unless the project declares one for the protocol. */
+  /** The name of the endpoint's server, unless the project declares a server for the protocol. */
   readonly server?: string;
   /** An existing RabbitMQ exchange. */
   readonly exchange?: string;
   readonly routingKey?: string;
-  /** Set if a message is the event's data alone. */
+  /** Set if messages are plain JSON: the event's data without its envelope. */
   readonly contentType?: "application/json";
-  /** For such a message: where each event attribute is located, and which headers are used for them. */
+  /** For plain JSON messages: where each event attribute is located, and which headers carry attributes. */
   readonly attributes?: Readonly<Record<string, string>>;
   readonly headers?: readonly string[];
-  /** Set if an application function maps the messages, so that their format is unknown. */
+  /** Set if an application function maps the messages, in which case their format is unknown. */
   readonly encoding?: "custom";
 };
 
@@ -49,7 +49,7 @@ export interface DocumentOptions {
   readonly servers?: Readonly<Record<string, AsyncapiServer>>;
   /** Whether channels, operations and messages include bindings for the servers' protocols. Default: false. */
   readonly withBindings?: boolean;
-  /** The source of the names in bindings. A topic without an endpoint is not on a broker. */
+  /** The broker endpoints, which supply the names in bindings. A topic without an endpoint is not on a broker. */
   readonly endpoints?: readonly BrokerEndpoint[];
   /** JSON Schemas of the data by envelope type. They take precedence over a chart's own `meta.schemas`. */
   readonly schemas?: Readonly<Record<string, JsonObject>>;

@@ -83,7 +83,7 @@ describe("asyncapiSystemDocument", () => {
     expect(document.info).toMatchObject({ title: "shop system", version: "1.0.0" });
   });
 
-  it("shows each subscriber with its title and description on the HTTP endpoint, and omits hidden machines [API-11]", () => {
+  it("shows the HTTP endpoint and each subscriber's title and description, and omits hidden machines [API-11]", () => {
     const document = systemDocumentOf(defineProject(SHOP));
     expect(document.servers).toMatchObject({ http: { pathname: "/api/events/" } });
     expect(at(document, "operations/order_receive_commands")).toMatchObject({
@@ -130,7 +130,7 @@ describe("asyncapiSystemDocument", () => {
     ["sqs", { queue: { name: "sagascope-in.fifo", fifoQueue: true } }],
     ["redis", { "x-endpoints": [{ group: "sagascope" }] }],
     ["nats", { "x-endpoints": [{ stream: "sagascope_in" }] }],
-  ])("binds only the topics that are on %s", (protocol, binding) => {
+  ])("adds %s bindings only to the topics that are on that broker", (protocol, binding) => {
     const document = systemDocumentOf({ ...on(protocol), intakes });
     expect(at(document, `channels/events/bindings/${protocol}`)).toMatchObject(binding);
     expect(at(document, "channels/commands")).not.toHaveProperty("bindings");

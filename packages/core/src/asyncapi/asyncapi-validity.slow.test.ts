@@ -14,7 +14,10 @@ import { asyncapiSystemDocument } from "./asyncapi-system-document.ts";
 import { loadAsyncapiSchema, validateAsyncapi } from "./validate-asyncapi.ts";
 
 const CHARTS = sized(70, 120);
-/** The parser takes most of a second per document, so it checks only a sample; the JSON Schemas check them all. */
+/**
+ * The official parser checks only one document in this many, because it takes most of a second per document. The JSON
+ * Schemas check every document.
+ */
 const EACH_FOR_PARSER = 12;
 
 const name = fc.oneof(
@@ -99,7 +102,8 @@ describe("documents of random charts", () => {
 });
 
 /**
- * Rename a random chart. Its id also appears in its targets, where a dot would split the path, so dots are replaced.
+ * Give a random chart a new id. The id also appears in transition targets, where a dot would split the path, so dots
+ * are replaced.
  */
 function named(chart: JsonObject, id: string): JsonObject {
   const text = JSON.stringify(id.replaceAll(".", "-")).slice(1, -1);
@@ -110,14 +114,14 @@ function named(chart: JsonObject, id: string): JsonObject {
   ) as JsonObject;
 }
 
-/** Random charts publish nothing, so add an event that does. */
+/** Add a transition that publishes an event, because random charts publish nothing. */
 function withPublication(chart: JsonObject, publish: unknown): JsonObject {
   const on = { ...(chart.on as JsonObject | undefined), SAY: { meta: { publish } } };
   return { ...chart, on } as JsonObject;
 }
 
 it.each(ASYNCAPI_VERSIONS)(
-  "the replies of a request step are valid in %s",
+  "a document with the replies of a request step is valid AsyncAPI %s",
   async (version) => {
     const request = { service: "bank", command: "charge", success: "charged", failure: "declined" };
     const chart = parseChart(

@@ -34,10 +34,10 @@ const EVENT = JSON.stringify({
   type: "asked",
   subject: "a",
 });
-/** The FNV-1a hash of the subject, as the document's sharding rule requires. */
+/** The FNV-1a hash of the event's subject, as the document's sharding rule requires. */
 const SUBJECT_HASH = 0xe40c292c;
 
-/** The test clients take every name from the generated document. */
+/** Set up a project on the broker and generate its document, from which the test clients take every name. */
 async function documented(broker: Broker, protocol: string) {
   const [from, to] = [newTopic(), newTopic()];
   const document = systemDocumentOf(

@@ -17,7 +17,10 @@ const KEY = { type: "string", description: "The envelope's subject, which keeps 
 const SHARDING =
   "addresses[FNV-1a (32 bits) of the subject in UTF-8, modulo the number of addresses]";
 
-/** Each `bindingVersion` is the newest that the specification's own schemas support. */
+/**
+ * The bindings of each supported protocol. Each `bindingVersion` is the newest that the specification's own schemas
+ * support.
+ */
 const PROTOCOLS: readonly ProtocolBindings[] = [
   {
     protocols: ["kafka", "kafka-secure"],
@@ -40,7 +43,8 @@ const PROTOCOLS: readonly ProtocolBindings[] = [
     }),
     message: () => ({ contentEncoding: "utf-8", bindingVersion: "0.3.0" }),
   },
-  // The standard bindings have no fields for JetStream or Redis Streams.
+  // No standard bindings are generated for these two, because the standard has no fields for JetStream or Redis
+  // Streams.
   { protocols: ["nats", "nats-secure"], name: "nats" },
   { protocols: ["redis", "rediss"], name: "redis" },
   {
@@ -85,7 +89,8 @@ export function bindingsFor(options: DocumentOptions): Bindings {
   return {
     channel: (address, action) =>
       named((protocol): JsonObject | undefined => {
-        // Without a project, only the Kafka topic is known, because that adapter uses the topic's name by default.
+        // Without a project's endpoints, only Kafka can be described, because its adapter uses the topic's own name by
+        // default.
         if (options.endpoints === undefined && protocol.name === "kafka" && address !== null)
           return { topic: address, bindingVersion: "0.5.0" };
         const all = endpointsOf(protocol, address, action);
@@ -100,7 +105,10 @@ export function bindingsFor(options: DocumentOptions): Bindings {
   };
 }
 
-/** A relay's consumers choose their own group. */
+/**
+ * An entry of `x-endpoints`. The consumer group is listed only for an intake, because a relay's consumers choose their
+ * own group.
+ */
 function endpointObject({
   protocol: _protocol,
   topic: _topic,
@@ -115,7 +123,10 @@ function endpointObject({
   };
 }
 
-/** An existing exchange, or queues behind the default exchange. The standard binding allows only one queue name. */
+/**
+ * The AMQP channel binding: an existing exchange, or queues behind the default exchange. The standard binding allows
+ * only one queue name.
+ */
 function amqpTarget({ exchange, addresses, vhost }: BrokerEndpoint): JsonObject {
   if (exchange !== undefined)
     return { is: "routingKey", exchange: { name: exchange, ...(vhost && { vhost }) } };

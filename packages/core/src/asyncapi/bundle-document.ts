@@ -30,18 +30,18 @@ interface Bundling {
   readonly sources: Map<string, Source>;
   /** Parts of other files and where they were copied to, outermost first. */
   readonly copies: (Place & { readonly to: Path })[];
-  /** References that must stay references. They are redirected once every copy is in place. */
+  /** References that AsyncAPI does not allow to be inlined. They are redirected once every copy is in place. */
   readonly links: { readonly target: Place; readonly at: Path; readonly node: { $ref: string } }[];
   bytes: number;
   parts: number;
 }
 
-/** A document with the local files that it refers to copied in. */
+/** A document into which the local files that it refers to have been copied. */
 export interface Bundle {
   readonly document: JsonObject;
   /** The other files that were read. */
   readonly files: readonly string[];
-  /** An error that names a field of `document`, with its line in the file that it came from. */
+  /** Create an error that names a field of `document`, and the field's line in the file that it came from. */
   errorAt(path: Path, problem: string): Promise<InvalidDocumentError>;
 }
 
@@ -131,7 +131,8 @@ async function copyReference(
     state.links.push({ target: { source, path }, at, node });
     return node;
   }
-  // Nested schemas share one copy, which also terminates recursion.
+  // Reuse an earlier copy of the same schema where it is nested in another. This also ends the recursion for recursive
+  // schemas.
   const earlier = state.copies.find(
     (each) =>
       each.source === source &&
@@ -145,7 +146,10 @@ async function copyReference(
   return copy(value, source, at, state);
 }
 
-/** Channels come first, because an operation's messages must point into its own channel. */
+/**
+ * Point each kept reference at the copy of its target. Channel references are redirected first, because an operation's
+ * messages must point into its own channel.
+ */
 function redirectLinks(document: JsonObject, { links, copies }: Bundling): void {
   const isMessage = ({ at }: { at: Path }) => at.at(-2) === "messages" && at.at(-1) !== "channel";
   for (const link of [...links.filter((each) => !isMessage(each)), ...links.filter(isMessage)]) {

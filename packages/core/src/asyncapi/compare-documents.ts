@@ -16,7 +16,7 @@ export interface DocumentChange {
   /** What changed: a message's type, a server's name or a channel's address; empty for the document itself. */
   readonly about: string;
   readonly direction: "receives" | "sends" | undefined;
-  /** The field within it, such as `data.total`; empty for the whole item. */
+  /** The changed field within the item named by `about`, such as `data.total`; empty for the whole item. */
   readonly path: string;
   /** A description, such as `is now required`. */
   readonly what: string;
@@ -53,7 +53,8 @@ const CLASS_BY_EFFECT: Readonly<
 };
 
 /**
- * Matches keywords whose change may be either wider or narrower, such as a different pattern. These need manual review.
+ * Matches the description of a change that may be either wider or narrower, such as a different pattern. Such changes
+ * need manual review.
  */
 const NEEDS_REVIEW = /^has a different /;
 
@@ -76,7 +77,10 @@ export function compareDocuments(before: JsonObject, after: JsonObject): Documen
     .map(({ change }) => change);
 }
 
-/** Generated servers are left out: their addresses depend on the deployment, and channel bindings show a change of broker. */
+/**
+ * The outlines of both documents, reduced to what can be compared. Generated servers are left out: their addresses
+ * depend on the deployment, and channel bindings already show a change of broker.
+ */
 function comparableOutlines(before: JsonObject, after: JsonObject): readonly [Outline, Outline] {
   const declared = (document: JsonObject): Outline => {
     const outline = outlineOf(document);
@@ -169,7 +173,10 @@ function* compareMessages(one: Rooted, other: Rooted): Generator<DocumentChange>
   }
 }
 
-/** The message with the same type and direction: on the same topic, or else on the topic that it moved to. */
+/**
+ * Find the message with the same type and direction in the other document: on the same topic, or else on the topic that
+ * it moved to.
+ */
 function counterpart(
   { type, direction, topic }: OutlineMessage,
   messages: readonly OutlineMessage[],
@@ -183,7 +190,10 @@ function gone({ type, direction, topic }: OutlineMessage): DocumentChange {
   return { ...change("breaking", type, what, topic, undefined), direction };
 }
 
-/** Gaining a topic is compatible, because no message could arrive before. Losing or changing a topic is breaking. */
+/**
+ * Classify a change of a message's topic. Gaining a topic is compatible, because no message could arrive before. Losing
+ * or changing a topic is breaking.
+ */
 function moved(before: OutlineMessage, after: OutlineMessage): DocumentChange {
   const { type, direction } = before;
   const found = before.topic === null ? "compatible" : "breaking";

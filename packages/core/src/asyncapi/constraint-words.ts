@@ -2,7 +2,7 @@ import type { JsonObject, JsonValue } from "../kernel/json.ts";
 
 const VALUES_MAX = 8;
 
-/** Keywords that are shown as they are written. */
+/** JSON Schema keywords that are displayed verbatim. */
 const KEYWORDS = [
   "minLength",
   "maxLength",
@@ -32,7 +32,10 @@ function valueWords(values: readonly JsonValue[]): string {
   return `${shown.join(", ")}${values.length > VALUES_MAX ? ", …" : ""}`;
 }
 
-/** In draft 4, `exclusive` is a flag on the other bound. Zod bounds every integer by the safe range, which is omitted. */
+/**
+ * Describe a minimum or maximum. In JSON Schema draft 4, `exclusive` is a boolean that modifies `bound`; later it is a
+ * number. A bound at the safe integer limit is omitted, because Zod adds it to every integer.
+ */
 function boundWords(
   bound: JsonValue | undefined,
   exclusive: JsonValue | undefined,

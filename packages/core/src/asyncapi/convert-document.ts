@@ -16,11 +16,11 @@ export async function convertDocument(source: JsonObject): Promise<JsonObject> {
   const components = draft(document.components);
   const channels = draft(document.channels);
   draft(document).asyncapi = String(source.asyncapi).replace(/\d+$/, "0");
-  // Otherwise every unnamed message would be called "subscribe.message".
+  // Give each message an id; otherwise the converter would call every unnamed message "subscribe.message".
   for (const [key, message] of Object.entries(draft(components.messages))) {
     draft(message).messageId ??= key;
   }
-  // A referenced channel would get the component's name as its address.
+  // Inline referenced channels; otherwise the converter would use the component's name as the channel's address.
   for (const [address, channel] of Object.entries(channels)) {
     channels[address] = structuredClone(resolved(document, channel) ?? channel);
   }
@@ -40,8 +40,8 @@ export async function convertDocument(source: JsonObject): Promise<JsonObject> {
 }
 
 /**
- * AsyncAPI 2 does not validate bindings, and 3 rejects their older forms. Rename the binding that `path` leads into to
- * `x-<protocol>`, in place, which keeps its content. Returns whether there was one.
+ * Rename the binding that contains `path` to `x-<protocol>`, in place, keeping its content. AsyncAPI 2 does not
+ * validate bindings, but AsyncAPI 3 rejects their older forms. Returns whether a binding was renamed.
  */
 export function keepBindingAsExtension(document: JsonObject, path: Path): boolean {
   const isComponent = path[0] === "components" && path[1]?.endsWith("Bindings");
@@ -61,13 +61,16 @@ export function keepBindingAsExtension(document: JsonObject, path: Path): boolea
   return true;
 }
 
-/** The converter recognises a choice of messages only where it is written inline. */
+/** Inline a referenced `oneOf` of messages, because the converter recognises it only inline. */
 function prepareOperation(operation: Draft, document: JsonObject): void {
   const { oneOf } = partOf(resolved(document, operation.message));
   if (oneOf !== undefined) operation.message = { oneOf };
 }
 
-/** Parameters are strings in AsyncAPI 3, and the converter turns their extensions into invalid keys. */
+/**
+ * Adapt a parameter to AsyncAPI 3, where parameters are strings. Extensions are removed, because the converter turns
+ * them into invalid keys.
+ */
 function prepareParameter(parameter: Draft, document: JsonObject): void {
   for (const key of Object.keys(parameter)) if (key.startsWith("x-")) delete parameter[key];
   if (parameter.schema === undefined) return;

@@ -2,7 +2,10 @@ import type { JsonObject, JsonValue } from "../kernel/json.ts";
 import { listOf, partOf } from "../schemas/resolve-schema.ts";
 import type { Outline } from "./outline.ts";
 
-/** Marks a project's document that describes servers, existing addresses and plain JSON. Earlier releases did not. */
+/**
+ * The format marker of project documents that describe servers, existing addresses and plain JSON messages. Documents
+ * of earlier releases have neither the marker nor those descriptions.
+ */
 export const FORMAT: JsonObject = { "x-sagascope-format": 2 };
 
 /** Whether a document has the {@link FORMAT} mark. */
@@ -10,12 +13,12 @@ export function hasCurrentFormat(document: JsonObject): boolean {
   return document["x-sagascope-format"] === FORMAT["x-sagascope-format"];
 }
 
-/** The fields of an endpoint that both formats have. */
+/** The endpoint fields that exist in both the former and the current document format. */
 const SHARED_FIELDS = "action addresses group vhost stream consumers field".split(" ");
 
 /**
- * Reduce two outlines of different formats to the information that both can express. The current format describes more
- * of an unchanged project, and that is not a change for its producers or consumers.
+ * Reduce two outlines of different formats to the information that both can express. The current format describes an
+ * unchanged project in more detail, and that detail must not be reported as a change.
  */
 export function inFormerFormat(
   former: Outline,
@@ -26,7 +29,7 @@ export function inFormerFormat(
     servers: outline.servers.filter(
       ({ host, protocol }) => host !== "database" || protocol !== "postgresql",
     ),
-    // These follow from the servers' protocols alone.
+    // Ignore message bindings, which are derived from the servers' protocols alone.
     messages: outline.messages.map((message) => ({ ...message, bindings: {} })),
     channels: outline.channels.map((channel) => {
       const described = former.channels.find(({ address }) => address === channel.address);
@@ -39,7 +42,10 @@ export function inFormerFormat(
   return { former: reduce(former), current: reduce(current) };
 }
 
-/** The former format left out relays to an exchange, and existing NATS addresses. */
+/**
+ * A binding's endpoints as the former format listed them: without relays to an exchange, and without existing NATS
+ * addresses.
+ */
 function formerEndpoints(protocol: string, binding: JsonValue | undefined): JsonObject[] {
   return listOf(partOf(binding)["x-endpoints"])
     .map((endpoint) => partOf(endpoint))

@@ -12,7 +12,7 @@ export type DocumentFormat = "json" | "yaml";
 export const DOCUMENT_BYTES_MAX = 2 * 1_048_576;
 export const DEPTH_MAX = 100;
 export const PARTS_MAX = 200_000;
-/** Aliases and references can repeat one long string many times. */
+/** The maximum size after expansion. YAML aliases and references can repeat one long string many times. */
 const EXPANDED_CHARACTERS_MAX = 8 * DOCUMENT_BYTES_MAX;
 const YAML_OPTIONS = {
   schema: "core",
@@ -93,7 +93,10 @@ function refuseSyntax(cause: unknown): never {
   throw new InvalidDocumentError("", `is neither JSON nor YAML: ${problem}`, { cause });
 }
 
-/** Breadth-first, so that an overly deep document is rejected before it can overflow the stack. */
+/**
+ * Reject a document that is too deep or too large. The traversal is breadth-first, so that a deep document cannot
+ * overflow the call stack.
+ */
 export function requireShape(root: object): void {
   let level: readonly (readonly [path: string, value: object])[] = [["", root]];
   let parts = 0;

@@ -1,6 +1,7 @@
 /**
- * The program of the document thread. It is a string because this module runs as TypeScript source, as compiled CommonJS and
- * inside the console's bundle, which have no entry file in common. It only calls libraries; logic belongs with the callers.
+ * The source code of the worker thread that processes documents. It is a string because this module runs as TypeScript
+ * source, as compiled CommonJS and inside the console's bundle, which have no entry file in common. The thread only
+ * calls libraries; logic belongs with the callers.
  */
 export const THREAD_SOURCE = `
 const { parentPort, workerData: origin } = require("node:worker_threads");

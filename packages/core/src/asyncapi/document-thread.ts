@@ -87,10 +87,10 @@ function start(): Worker {
   const options = {
     eval: true,
     execArgv: [],
-    workerData: import.meta.url, // where the search for packages starts; the file need not exist
+    workerData: import.meta.url, // the thread resolves packages from this path; the file need not exist
     resourceLimits: { maxOldGenerationSizeMb: HEAP_MB_MAX },
   };
-  // Bundlers read the first argument of a plain constructor call as a file to bundle.
+  // Use `Reflect.construct`, because bundlers treat the first argument of `new Worker(…)` as a file to bundle.
   const started: Worker = Reflect.construct(Worker, [THREAD_SOURCE, options]);
   return started.on("error", () => {
     if (thread === started) stop();

@@ -78,7 +78,10 @@ async function toVersionThree(source: JsonObject, bundle: Bundle, validate: Vali
   }
 }
 
-/** Paths in a converted document mean nothing to its author, so look for the mistake in the original. */
+/**
+ * The error for a failed conversion. Look for the mistake in the original document, because paths in the converted one
+ * mean nothing to its author.
+ */
 async function conversionError(reason: string, bundle: Bundle, validate: Validate) {
   const found = await findProblem(selfContained(bundle.document), validate);
   if (found) return bundle.errorAt(found.path, found.problem);

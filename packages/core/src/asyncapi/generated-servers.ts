@@ -2,10 +2,16 @@ import type { JsonObject } from "../kernel/json.ts";
 import { partOf } from "../schemas/resolve-schema.ts";
 import type { AsyncapiServer } from "./asyncapi-options.ts";
 
-/** Marks a server that the project did not declare, with its kind. Its address depends on the deployment, so it is not compared. */
+/**
+ * The extension key that marks a server that the project did not declare; its value is the server's kind. Such a server
+ * is not compared, because its address depends on the deployment.
+ */
 export const GENERATED = "x-sagascope-server";
 
-/** The console's HTTP endpoint, at the address of a local stack. The console replaces that with its own. */
+/**
+ * The server object for the console's HTTP endpoint. It has the address of a local stack, which the console replaces
+ * with its own address.
+ */
 export function httpServer(topics: readonly string[]): AsyncapiServer {
   const paths = topics.map((topic) => `/api/events/${encodeURIComponent(topic)}`).join(", ");
   return {

@@ -62,7 +62,7 @@ describe("importing AsyncAPI", { timeout: 120_000 }, () => {
   it.each([
     ["behind a merge key", merged],
     ["in 2.x", versionTwo],
-  ])("finds a breaking change %s", async (_name, text) => {
+  ])("detects a breaking change %s", async (_name, text) => {
     const read = async (type: string) => (await readComparableDocument(text(type))).document;
     expect(
       countChanges(compareDocuments(await read("integer"), await read("string"))).breaking,
@@ -87,7 +87,7 @@ describe("importing AsyncAPI", { timeout: 120_000 }, () => {
       /info.title .*\(line 4\)/,
       JSON.stringify({ asyncapi: "3.0.0", info: { title: 1, version: "1" } }, null, 2),
     ],
-  ])("names the field and line: %s", async (message, text) => {
+  ])("reports an error with its field and line: %s", async (message, text) => {
     await expect(readForeignDocument(text)).rejects.toThrow(message);
   });
 
@@ -114,14 +114,14 @@ describe("importing AsyncAPI", { timeout: 120_000 }, () => {
     expect((await readSplit()).notFetched).toHaveLength(3);
   });
 
-  it("reads no files for a text without a location", async () => {
+  it("follows no file references when the text's own file is not given", async () => {
     expect(await readForeignDocument(`${head()}x-a: {$ref: package.json}`)).toMatchObject({
       files: [],
       notFetched: [{ ref: "package.json" }],
     });
   });
 
-  it("accepts an anchor that is used often, but limits the expanded size", () => {
+  it("accepts a YAML anchor that is used often, but limits the expanded size", () => {
     const repeated = (value: string) => `a: &a {b: ${value}}\nc:\n${"- <<: *a\n".repeat(200)}`;
     expect(parseDocumentText(repeated("1")).c).toEqual(Array(200).fill({ b: 1 }));
     expect(() => parseDocumentText(repeated("x".repeat(100_000)))).toThrow("expands to more than");

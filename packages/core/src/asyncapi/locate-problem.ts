@@ -16,8 +16,8 @@ const SCHEMA =
   /^#\/components\/schemas\/[^/]+|^.*?\/messages?\/(?:.*?\/)??(?:payload|headers)(?=\/|$)/;
 
 /**
- * The most specific of the validator's problems, at the place where the author wrote it. The validator reports paths that lead
- * through references, and often stops at the root of a schema.
+ * Pick the most specific of the validator's problems, and locate it where the author wrote it. The validator's own
+ * paths lead through references, and often stop at the root of a schema.
  */
 export function locateProblem(document: JsonObject, problems: readonly AsyncapiProblem[]): Located {
   const ajv = new Ajv({ strict: false, logger: false });
@@ -31,7 +31,10 @@ export function locateProblem(document: JsonObject, problems: readonly AsyncapiP
     .reduce((best, each) => (each.path.length > best.path.length ? each : best));
 }
 
-/** Keys may contain dots, so the field is matched against the keys that exist. */
+/**
+ * Convert the validator's dotted `field` to the path at which the author wrote it. Keys may contain dots, so the field
+ * is matched against the keys that exist.
+ */
 export function writtenPath(document: JsonObject, field: string): Path {
   let path: Path = [];
   let rest = `${field}.`;

@@ -21,7 +21,7 @@ export interface Direction {
   readonly channel: string;
   readonly operation: string;
   readonly action: "receive" | "send";
-  /** Null means unknown, as in AsyncAPI 3.0. */
+  /** The topic's name; null means unknown, as in AsyncAPI 3.0. */
   readonly address: string | null;
   readonly description: string;
   readonly messages: ReadonlyMap<string, Message>;

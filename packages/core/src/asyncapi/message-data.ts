@@ -5,14 +5,14 @@ import type { OutlineMessage } from "./outline.ts";
 
 /** One field of a message's data, in reading order. */
 export interface DataField {
-  /** In the notation used by document changes: `data.lines[].price`. */
+  /** The field's path, in the notation used by document changes: `data.lines[].price`. */
   readonly path: string;
   readonly name: string;
   /** The nesting depth; 0 for top-level fields. */
   readonly depth: number;
   readonly type: string;
   readonly isRequired: boolean;
-  /** Its description and constraints as text; may be empty. */
+  /** The field's description and constraints as text; may be empty. */
   readonly meaning: string;
 }
 

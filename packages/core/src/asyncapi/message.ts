@@ -8,7 +8,7 @@ import { assignMessageKeys } from "./message-keys.ts";
 
 /** One message of a document. */
 export interface Message {
-  /** The name that its key is derived from. */
+  /** The name from which the message's key is derived. */
   readonly name: string;
   readonly type: string;
   readonly summary: string;
@@ -20,7 +20,7 @@ export interface Message {
   readonly attributes?: Readonly<Record<string, string>>;
   /** For a request's command: the chart events that are replies to it. */
   readonly replies?: readonly string[];
-  /** For a reply: its event in the chart, which may differ from the routed type. */
+  /** For a reply: its event name in the chart, which may differ from the routed type. */
   readonly replyEvent?: string;
 }
 

@@ -1,15 +1,15 @@
 import type { Direction } from "./machine-directions.ts";
 import type { Message } from "./message.ts";
 
-/** A direction with only some of its messages. */
+/** An AsyncAPI operation: a {@link Direction} that may be restricted to some of its messages. */
 export type Operation<Flow extends Direction> = Flow & {
   /** Set on the operation that sends one command of a request step. */
   readonly request?: { readonly command: string; readonly reply: Flow };
 };
 
 /**
- * The operations of one machine: one per direction, and one per command that has replies. A `reply` names a single channel, so a
- * command whose replies arrive on several stays in the operation of its direction.
+ * The operations of one machine: one per direction, and one per command that has replies. An AsyncAPI `reply` names a
+ * single channel, so a command whose replies arrive on several channels stays in the operation of its direction.
  */
 export function operationsOf<Flow extends Direction>(
   directions: readonly Flow[],

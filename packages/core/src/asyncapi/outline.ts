@@ -4,7 +4,10 @@ import { escapePointerName, unescapePointerName } from "../kernel/json-pointer.t
 import { flattened, listOf, partOf, resolved } from "../schemas/resolve-schema.ts";
 import { GENERATED } from "./generated-servers.ts";
 
-/** Marks a message as the plain JSON form of the CloudEvent with this type. An outline lists the two as one. */
+/**
+ * The extension key that marks a message as the plain JSON form of a CloudEvent; its value is the event type. An
+ * outline lists both forms as one message.
+ */
 export const PLAIN_JSON_OF = "x-sagascope-plain-json-of";
 
 /** A broker of a document. */
@@ -14,14 +17,14 @@ export interface OutlineServer {
   readonly protocol: string;
   readonly pathname: string | undefined;
   readonly description: string | undefined;
-  /** Set if Sagascope added it: `http`, `broker` or `outbox`. */
+  /** The server's kind if Sagascope generated it: `http`, `broker` or `outbox`. */
   readonly generated: string | undefined;
 }
 
 /** A channel of a document. */
 export interface OutlineChannel {
   readonly key: string;
-  /** Null if unknown. */
+  /** The channel's address; null if unknown. */
   readonly address: string | null;
   readonly description: string | undefined;
   readonly bindings: JsonObject;
@@ -31,26 +34,26 @@ export interface OutlineChannel {
 
 /** A message on one channel, in one direction. */
 export interface OutlineMessage {
-  /** Unique within the document; also its anchor on a page. */
+  /** Identifies the message within the document, and is its anchor on a page. */
   readonly key: string;
   readonly direction: "receives" | "sends";
   readonly channel: string;
   readonly topic: string | null;
-  /** Its envelope type, if the document specifies one; otherwise the message's name. */
+  /** The envelope type, if the document specifies one; otherwise the message's name. */
   readonly type: string;
   readonly title: string;
   readonly summary: string;
   readonly contentType: string;
-  /** Operations that carry it. */
+  /** The operations that carry the message. */
   readonly operations: readonly string[];
-  /** Its consumers or producers, from the tags of its operations. */
+  /** The message's consumers or producers, from the tags of its operations. */
   readonly parties: readonly string[];
   readonly payload: JsonValue | undefined;
   readonly headers: JsonValue | undefined;
-  /** The key of its data's schema in `components.schemas`, if it has one. */
+  /** The key of the data's schema in `components.schemas`, if there is one. */
   readonly dataSchema: string | undefined;
   readonly examples: readonly JsonValue[];
-  /** A sentence that describes where it is sent as plain JSON instead of as a CloudEvent. */
+  /** A sentence that describes where the message is sent as plain JSON instead of as a CloudEvent. */
   readonly plainJson: string | undefined;
   readonly bindings: JsonObject;
 }
@@ -199,7 +202,7 @@ function messageOf(
   };
 }
 
-/** A payload is either a schema or a `{ schemaFormat, schema }` wrapper. */
+/** Unwrap a payload, which is either a schema or a `{ schemaFormat, schema }` wrapper. */
 function schemaOf(found: JsonValue | undefined, source: JsonValue | undefined) {
   const { schemaFormat, schema } = partOf(found);
   return schemaFormat === undefined ? source : schema;

@@ -7,9 +7,9 @@ const SCHEMA_FORMATS = /^application\/(vnd\.aai\.asyncapi|schema)(\+json|\+yaml)
 const IN_SCHEMA = /\/(?:payload|headers)\/|^#\/components\/schemas\//;
 const SERVER = /^#(?:\/components)?\/servers\/[^/]+$/;
 const OPERATION = /^#(?:\/components)?\/operations\/[^/]+$/;
-/** Locations that accept only a reference. */
+/** Matches document locations where AsyncAPI accepts only a reference. */
 const LINK = /\/(?:messages|servers)\/\d+$|\/reply\/channel$/;
-/** Locations where a note would not be valid. */
+/** Matches document locations where a placeholder note would not be valid AsyncAPI. */
 const NO_NOTE =
   /\/(?:correlationId|externalDocs|reply|reply\/address|bindings(?:\/[^/]+)?|(?:security|tags|examples)\/\d+)$|^#(?:\/components)?\/(?:operations|securitySchemes|correlationIds|externalDocs|tags|replies|replyAddresses|\w+Bindings)\/[^/]+$/;
 
@@ -56,7 +56,7 @@ function replacement(
 ): JsonObject | undefined {
   const isStructure = !IN_SCHEMA.test(place);
   if (isStructure && NO_NOTE.test(place)) return undefined;
-  if (followPointer(root, ref) !== undefined) return { $ref: ref }; // Its target is replaced by the note.
+  if (followPointer(root, ref) !== undefined) return { $ref: ref }; // Keep a local reference, because its target is replaced by the note.
   if (isStructure && LINK.test(place)) return undefined;
   const note = { description: `Defined elsewhere: ${external}`, "x-not-fetched": external };
   if (!SERVER.test(place)) return note;
@@ -64,7 +64,10 @@ function replacement(
   return { [address]: "unknown", protocol: "unknown", ...note };
 }
 
-/** The external reference that `ref` is, points at or leads through. */
+/**
+ * The external reference behind `ref`: `ref` itself, or an external `$ref` on the local path that it points to.
+ * Undefined if there is none.
+ */
 function externalTarget(ref: string, root: JsonObject): string | undefined {
   if (isExternal(ref)) return ref;
   let part = root;

@@ -16,7 +16,7 @@ describe("servicesOf", () => {
     ]);
   });
 
-  it("lets the choreography link a documented service", () => {
+  it("lets the choreography link an imported service to the machine that consumes its events", () => {
     const chart = parseChart({ id: "order", initial: "a", states: { a: { on: { MAILED: "a" } } } });
     const { links, unsaid } = choreographyOf({
       machines: [{ chart, topic: "orders" }],

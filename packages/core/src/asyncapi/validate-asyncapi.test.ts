@@ -40,7 +40,7 @@ describe("validateAsyncapi", () => {
     expect(await broken({ servers: { main: { protocol: "kafka" } } })).toContain("servers.main");
   });
 
-  it("names the command to run when the validator is missing [API-08][TRB-32]", async () => {
+  it("names the install command when the validator package is missing [API-08] [TRB-32]", async () => {
     const validating = validateAsyncapi(document, missing("@asyncapi/parser"));
 
     await expect(validating).rejects.toThrow(MissingExtraError);
@@ -60,7 +60,7 @@ describe("loadAsyncapiSchema", () => {
     });
   });
 
-  it("names the command to run when it is missing", async () => {
+  it("names the install command when the schema package is missing", async () => {
     await expect(loadAsyncapiSchema("3.0.0", missing("@asyncapi/specs"))).rejects.toThrow(
       "npm install @asyncapi/specs",
     );

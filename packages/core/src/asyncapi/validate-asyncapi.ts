@@ -72,7 +72,10 @@ function parserOf(parsers: AsyncapiParser): InstanceType<AsyncapiParser["Parser"
   return parser;
 }
 
-/** The name is a variable so that neither the type checker nor a bundler looks for the optional package. */
+/**
+ * Import an optional package. The name is a variable so that neither the type checker nor a bundler looks for the
+ * package.
+ */
 function importExtra<Package>(name: string): Promise<Package> {
   return import(/* webpackIgnore: true */ name) as Promise<Package>;
 }

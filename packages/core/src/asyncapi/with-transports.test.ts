@@ -19,7 +19,7 @@ const machine = {
   chart: { id: "order", on: { "order.placed": { meta: { publish: "order.paid" } } } },
 };
 
-/** No broker is contacted. */
+/** A project with RabbitMQ and NATS endpoints. Defining it contacts no broker. */
 function shop({ host = "rabbit:5671", queue = "audit", exchange = "web-orders" } = {}) {
   const rabbit = rabbitMqBroker({ url: `amqps://ada:s3cret@${host}` });
   const nats = natsBroker({ url: "nats://t0ken@nats:4222" });
@@ -79,7 +79,7 @@ describe("a project's document", () => {
     });
   });
 
-  it("describes plain JSON as the data alone, and outlines it with its CloudEvent", () => {
+  it("describes a plain JSON message as the data alone, and the outline merges it with its CloudEvent", () => {
     expect(at("components/messages/consume.order.placed.json")).toMatchObject({
       contentType: "application/json",
       payload: { $ref: "#/components/schemas/order.placed.data" },
@@ -98,7 +98,7 @@ describe("a project's document", () => {
       expect(await validateAsyncapi(each)).toEqual([]);
   });
 
-  it("is the same revision on another broker host, and differs with another exchange", () => {
+  it("has the same content hash on another broker host, but differs with another exchange", () => {
     const moved = machineDocumentOf(shop({ host: "staging:5671" }), machine);
     const hashOf = (each: JsonObject) => documentRecord("machine", "order", each).contentHash;
     expect(compareDocuments(document, moved)).toEqual([]);
@@ -128,17 +128,17 @@ describe("a document of an earlier release", () => {
     },
   };
 
-  it("does not differ from that of the unchanged project, in either direction", () => {
+  it("does not differ from the current document of the unchanged project, in either direction", () => {
     expect(compareDocuments(former, document)).toEqual([]);
     expect(compareDocuments(document, former)).toEqual([]);
   });
 
-  it("differs where the project changed", () => {
+  it("differs from the current document where the project changed", () => {
     const changed = machineDocumentOf(shop({ queue: "other" }), machine);
     expect(compareDocuments(former, changed)).toMatchObject([{ about: "topic events" }]);
   });
 });
 
-it("does not extract a host from a URL with an unescaped password", () => {
+it("serverOf does not extract a host from a URL with an unescaped password", () => {
   expect(serverOf("rabbitmq", { url: "amqp://ada:12/34@rabbit" })?.host).toBeUndefined();
 });

@@ -29,8 +29,8 @@ export function withTransports(
 }
 
 /**
- * A declared server represents every broker of its protocol. If no intake or relay uses that protocol, it serves all
- * channels.
+ * Decide which servers the document lists, and which channels use them. A declared server represents every broker of
+ * its protocol; if no intake or relay uses that protocol, the server applies to all channels.
  */
 function planServers(
   given: JsonObject,
@@ -74,7 +74,9 @@ export function unusedName(name: string, taken: readonly string[], number = 1): 
   return taken.includes(candidate) ? unusedName(name, taken, number + 1) : candidate;
 }
 
-/** Add a second message beside a CloudEvent, if an intake decodes it from plain JSON or a relay encodes it so. */
+/**
+ * Add a plain JSON variant beside a CloudEvent message, if an intake receives or a relay sends the event as plain JSON.
+ */
 function withPlainJson(
   document: JsonObject,
   message: OutlineMessage,

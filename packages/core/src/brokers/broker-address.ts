@@ -14,19 +14,28 @@ import { InvalidConfigError } from "../kernel/errors.ts";
 export interface BrokerAddress {
   readonly queue?: string;
   readonly exchange?: string;
-  /** An input's binding key. In an output, `{type}` and `{subject}` stand for those of each event. */
+  /**
+   * For an input, the binding key. For an output, the routing key, in which `{type}` and `{subject}` are replaced with
+   * each event's type and subject.
+   */
   readonly routingKey?: string;
   readonly stream?: string;
-  /** An input's filter. In an output, `{type}` and `{subject}` stand for those of each event. */
+  /**
+   * For an input, the NATS subject filter. For an output, the NATS subject, in which `{type}` and `{subject}` are
+   * replaced with each event's type and subject.
+   */
   readonly subject?: string;
   readonly topic?: string;
-  /** The field of a Redis entry that holds the body; default `event`, and `ce` as well on input. */
+  /** The field of a Redis entry that holds the body; default `event`. By default, an input also accepts `ce`. */
   readonly field?: string;
   /** The consumer group, or NATS durable consumer, of an input; default `sagascope.<project>.<topic>`. */
   readonly group?: string;
-  /** States that no other service needs this input's messages. Required to observe a queue, or to read a NATS work queue. */
+  /**
+   * Whether no other service needs this input's messages. Must be true to observe a queue, or to read a NATS work
+   * queue.
+   */
   readonly dedicated?: boolean;
-  /** Whether an event that an exchange routes to no queue fails; default true. */
+  /** Whether publishing fails if the exchange routes the event to no queue; default true. */
   readonly mandatory?: boolean;
 }
 

@@ -13,7 +13,8 @@ export interface BrokerDriver {
   /**
    * Resolves once the broker has stored the message durably.
    *
-   * @throws {BrokerUnavailableError} if it cannot be reached or does not answer; any other error: it rejects this message
+   * @throws {BrokerUnavailableError} if the broker cannot be reached or does not answer. Any other error means that the
+   *   broker rejects this message.
    */
   publish(message: OutgoingMessage): Promise<void>;
   /** Start consuming a topic until closed, reconnecting automatically. */
@@ -46,8 +47,8 @@ export interface Inflow {
   /** Resolves when buffer space may have become free, or the source is closed. */
   changed(): Promise<void>;
   /**
-   * Withdraw messages that the broker is reclaiming. Buffered ones are removed and never dispatched; those in flight
-   * can still be settled.
+   * Withdraw messages that the broker is reclaiming. Buffered messages are removed and never dispatched; messages in
+   * flight can still be settled.
    *
    * @returns the messages that were removed
    */
@@ -75,7 +76,10 @@ export interface Inflow {
 export interface Arrival {
   readonly body: Uint8Array;
   readonly headers: Readonly<Record<string, string>>;
-  /** What `headers` cannot hold. Called only for a message that is not an acceptable CloudEvent. */
+  /**
+   * The raw headers and properties that `headers` cannot represent. Called only for a message that is not an acceptable
+   * CloudEvent.
+   */
   readonly details?: () => Pick<RawMessage, "rawHeaders" | "properties">;
   /** Number of earlier deliveries; undefined if the broker does not count them. */
   readonly redeliveries: number | undefined;
@@ -102,15 +106,15 @@ export type Requeued =
 /** A topic being consumed. */
 export interface BrokerSource {
   /**
-   * The broker redelivers a message to other consumers unless its lease is renewed within this time. Undefined if the
-   * broker has no leases.
+   * The lease duration: the broker redelivers a message to other consumers unless its lease is renewed within this
+   * time. Undefined if the broker has no leases.
    */
   readonly leaseMs: number | undefined;
   /** Renew the leases of these messages. Absent if the broker has no leases. */
   renew?(arrivals: readonly Arrival[]): Promise<void>;
   /**
-   * Resolves once the fetch in flight, if any, has pushed its messages or failed. A source with leases that can hold several
-   * messages of a subject needs it to keep their order when they are released.
+   * Resolves once the fetch in flight, if any, has pushed its messages or failed. Required for a source that has leases
+   * and can hold several messages of one subject, so that those messages keep their order when they are released.
    */
   fetched?(): Promise<void>;
   /** Whether the broker currently has no more messages to deliver. */
@@ -121,14 +125,20 @@ export interface BrokerSource {
   close(): Promise<void>;
 }
 
-/** How a driver reaches existing addresses. `input` and `output` do not connect, and throw `InvalidConfigError` for a wrong form. */
+/**
+ * How a driver reaches existing addresses. `input` and `output` do not connect, and throw `InvalidConfigError` for an
+ * address that has none of the broker's forms.
+ */
 export interface ExistingDriver {
   input(
     address: BrokerAddress,
     group: string,
   ): Omit<BrokerInput, "subscribe"> & { open(inflow: Inflow): BrokerSource };
   output(address: BrokerAddress): Endpoint & { publish(message: AddressedMessage): Promise<void> };
-  /** The addresses that a user who names this topic may have meant. Absent if topics keep their names. */
+  /**
+   * The existing addresses that a user who names this topic may have meant. Absent if the broker uses topic names
+   * unchanged.
+   */
   namesakes?(topic: string): readonly BrokerAddress[] | Promise<readonly BrokerAddress[]>;
 }
 

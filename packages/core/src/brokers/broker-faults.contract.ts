@@ -20,9 +20,11 @@ import {
   runUnderFault,
 } from "./contract/run-through.contract.ts";
 
-/** The faults that can be injected. An unsupported one is a string with the reason, which appears in a test title. */
+/**
+ * The faults that can be injected. For an unsupported fault, the value is the reason, which appears in a test title.
+ */
 export interface FaultAbilities {
-  /** The server can be killed and restarted with its persisted data. */
+  /** Whether the server can be killed and restarted with its persisted data. */
   readonly restarts: Capability;
 }
 
@@ -121,7 +123,8 @@ export function brokerFaultsContract(can: FaultAbilities, open: () => BrokerFaul
       return works && broker.health().healthy;
     });
     expect(events.slice(0, 2)).toEqual(["gone", "back"]);
-    // A call in flight during the reconnect may fail afterwards, which counts as another outage.
+    // Allow further disconnect and reconnect pairs: a call in flight during the reconnect may fail afterwards, which
+    // counts as another outage.
     for (const [at, word] of events.entries()) expect(word).toBe(at % 2 === 0 ? "gone" : "back");
   });
 
@@ -185,7 +188,8 @@ function restartCases(connect: () => Broker, open: () => BrokerFaults): void {
     for (let n = 0; n < EACH; n += 1) await broker.publish(topic, envelopeOf("order-1", n));
     await restart();
     const { survivesRestart } = broker.capabilities;
-    // If the capability names a condition instead (Redis: `appendonly`), the test server meets it.
+    // The capability may name a condition instead of being true (Redis: `appendonly`). The test server meets that
+    // condition.
     expect([true, expect.stringContaining("appendonly")]).toContainEqual(survivesRestart);
     await publishWithRetry(broker, topic, "order-1", EACH);
     const numbers = (await consume(connect(), topic, EACH + 1)).map(numberOf);
@@ -197,7 +201,11 @@ async function untilUnreachable(broker: Broker, topic: string): Promise<void> {
   await eventually("an outage to be noticed", async () => !(await isPublished(broker, topic)));
 }
 
-/** @returns false if the broker was not reached */
+/**
+ * Try to publish one envelope.
+ *
+ * @returns false if the broker was not reached
+ */
 async function isPublished(broker: Broker, topic: string): Promise<boolean> {
   try {
     await broker.publish(topic, envelopeOf("order-1", 1));

@@ -19,7 +19,8 @@ const SUITES = [
   ["Amazon SQS", sqsFaults, false, ""],
 ] as const;
 
-// These cases mostly wait for timeouts, so the brokers run concurrently. The cases of one broker share a server and run in turn.
+// These tests mostly wait for timeouts, so the brokers run concurrently. The tests of one broker share a server and run
+// sequentially.
 for (const [name, cases, isMissing, needed] of SUITES) {
   describe.skipIf(isMissing).concurrent(`${name}${skipReason(isMissing, needed)}`, () => {
     describe("under faults", { concurrent: false }, cases);

@@ -1,15 +1,18 @@
 import { seededDraw } from "../../sagas/seeded-draw.ts";
 import type { Death } from "../mortal-engine.ts";
 
-/** Everything happens on a tick. Deadlines fall halfway between ticks, so that nothing coincides with a deadline. */
+/**
+ * The length of a simulation tick. Every simulated action happens on a tick, and deadlines fall halfway between ticks,
+ * so that no action coincides with a deadline.
+ */
 export const TICK_MS = 10_000;
 /** Upper bound on provider delays and timeouts. */
 export const DELAY_TICKS_MAX = 7;
-/** The concurrency of every `forEach`. Each has more items than this. */
+/** The concurrency of every `forEach`. Every generated `forEach` has more items than this. */
 export const ITEM_CONCURRENCY = 2;
 const START_TICK_MAX = 70;
 const SAGAS = 8;
-/** Each entry adds one saga with requests, a sleep and conditions. */
+/** Compensation modes for request steps. Each entry adds one saga that has requests, a sleep and conditions. */
 const REQUEST_COMPENSATIONS = ["afterSuccess", "alsoOnFailure", "none"] as const;
 const COMPENSATIONS = [
   "afterSuccess",
@@ -42,7 +45,7 @@ export interface Step {
 export interface Stage {
   readonly name: string;
   readonly kind: "step" | "parallel" | "wait" | "forEach" | "request" | "sleep";
-  /** For a `forEach`, its items. */
+  /** The stage's steps; for a `forEach`, its items. */
   readonly steps: readonly [Step, ...Step[]];
 }
 
@@ -63,25 +66,28 @@ export interface Order {
   readonly startTick: number;
   /** The fraction of the order's requests that do not get a prompt, successful response. */
   readonly faultRate: number;
-  /** Every request of a step takes effect late, so that compensations overtake them. */
+  /** Whether every step request takes effect late, so that compensations overtake the requests. */
   readonly isSlow: boolean;
-  /** An operator acts on its dead letters at once, while requests may still be in flight. */
+  /** Whether an operator acts on the order's dead letters at once, while requests may still be in flight. */
   readonly isWatched: boolean;
-  /** The steps whose condition does not hold. */
+  /** The steps whose `when` condition is false for this order. */
   readonly skips: readonly string[];
-  /** In the order in which they are sent. */
+  /** The customer's messages, in the order in which they are sent. */
   readonly messages: readonly Message[];
 }
 
 /**
- * Terminates the worker. After `deploy` or `hold`, the next worker runs a new version; after `hold`, it lacks the code
- * of earlier versions.
+ * An outage terminates the worker. After `deploy` or `hold`, the next worker runs a new version; after `hold`, that
+ * worker also lacks the code of earlier versions.
  */
 export interface Outage {
   readonly kind: "crash" | "stop" | "deploy" | "hold";
   readonly tick: number;
   readonly restartTick: number;
-  /** Where a crash happens. If the worker makes fewer store calls in that tick, it crashes after the last one. */
+  /**
+   * The store call at which a crash happens. If the worker makes fewer store calls in that tick, it crashes after its
+   * last call.
+   */
   readonly death: Death;
 }
 
@@ -133,7 +139,10 @@ export function buildScenario(seed: number, orderCount: number): Scenario {
   return { seed, sagas, orders, outages, lastTick };
 }
 
-/** Compensation modes and attempt counts are assigned round-robin, because a small random sample could miss one. */
+/**
+ * Build a random saga. Compensation modes and attempt counts are assigned round-robin, because a small random sample
+ * could miss one.
+ */
 function buildSaga(dice: Dice, index: number): Saga {
   let turn = index - 1;
   const stages = times(dice.int(2, 4), (at): Stage => {
@@ -182,7 +191,7 @@ function buildForEach(dice: Dice, index: number): Stage {
   return { kind: "forEach", name: options.group, steps: [item(0), ...others] };
 }
 
-/** A random saga with two requests and a sleep after its first stage. The sagas share their reply types. */
+/** A random saga with two requests and a sleep after its first stage. All sagas built here use the same reply types. */
 function buildRequestSaga(dice: Dice, index: number, compensation: Step["compensation"]): Saga {
   const {
     name,
@@ -244,7 +253,10 @@ function buildOrder(dice: Dice, subject: string, saga: Saga): Order {
   };
 }
 
-/** A hold is ended by a deploy. Two crash loops kill further workers while they are taking over. */
+/**
+ * Build the scenario's outages. A `deploy` follows the `hold` to end it. Two crash loops kill replacement workers while
+ * they are taking over.
+ */
 function buildOutages(dice: Dice): readonly Outage[] {
   const kinds: Outage["kind"][] = ["hold", "deploy"];
   for (const kind of ["crash", "crash", "stop"] as const)

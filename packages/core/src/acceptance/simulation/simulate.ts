@@ -39,7 +39,10 @@ const LEASES = { leaseMs: 1.5 * TICK_MS, effectLeaseMs: 1.5 * TICK_MS };
 /** Ticks from a worker's start until its predecessor's leases have expired. */
 const TAKEOVER_TICKS = 1;
 const TICKS_MAX = 1_000;
-/** An order needs one pass for each consecutive unstorable result, failed compensation or unknown outcome. */
+/**
+ * The most passes that the simulated operator makes. An order needs one pass for each consecutive unstorable result,
+ * failed compensation or unknown outcome.
+ */
 const OPERATOR_PASSES_MAX = 5;
 const KEYS = parseSealKeys(`k1:${generateSealKey()}`);
 
@@ -62,7 +65,7 @@ export interface Backend {
   request(command: CommandRequest): Promise<unknown>;
 }
 
-/** What the product reports about an order, and the order's ledger entries at that time. */
+/** What Sagascope reports about an order, and the order's ledger entries at that time. */
 export interface Report {
   readonly order: Order;
   readonly state: InstanceState | undefined;
@@ -81,17 +84,20 @@ export interface LogLine {
   readonly error?: { readonly message: string };
 }
 
-/** Everything that is externally observable. */
+/** Everything that is externally observable in one simulation run. */
 export interface Run {
   readonly scenario: Scenario;
-  /** Taken once no work is left. */
+  /** Reports taken once the workers have no work left, before the operator acts. */
   readonly beforeOperator: readonly Report[];
-  /** Taken after the operator has worked through the dead letters. */
+  /** Reports taken after the operator has worked through the dead letters. */
   readonly afterOperator: readonly Report[];
   readonly requests: readonly Request[];
   readonly published: readonly { subject: string; type: string; tick: number }[];
   readonly log: readonly LogLine[];
-  /** Ticks in which a worker that held all the work, and had the code of every version, ran until nothing was due. */
+  /**
+   * The ticks in which a healthy worker ran until nothing was due. Healthy means that it held all the leases and had
+   * the code of every version.
+   */
   readonly healthyTicks: readonly number[];
 }
 
@@ -118,7 +124,11 @@ export async function simulate(scenario: Scenario, backend: Backend): Promise<Ru
   let worker: Worker | undefined = await startWorker(world, release);
   let restartTick = -TAKEOVER_TICKS;
 
-  /** @returns whether the worker had anything to do */
+  /**
+   * Simulate one tick.
+   *
+   * @returns whether the worker had anything to do
+   */
   const playTick = async (tick: number): Promise<boolean> => {
     for (const order of scenario.orders) await playCustomer(world, order, tick);
     const replies = remote.takeReplies();
@@ -186,7 +196,10 @@ interface Worker {
   idle(): Promise<void>;
 }
 
-/** Runs the same rounds as the once-runner, which is not used because it cannot be stopped gracefully. */
+/**
+ * Start a simulated worker. It runs the same rounds as the once-runner, but does not use that runner because it cannot
+ * be stopped gracefully.
+ */
 async function startWorker(world: World, release: Release): Promise<Worker> {
   const { scenario, backend, providers, tickNow } = world;
   const { clock } = backend;
@@ -206,7 +219,7 @@ async function startWorker(world: World, release: Release): Promise<Worker> {
   const charts = await backend.register(project);
   const mortality = createMortality();
   const own = backend.storesOf({ project: PROJECT, workerId: `w-${tickNow()}`, ...LEASES });
-  // Count claims as work, because a `forEach` group can progress without a step or a request.
+  // Count claimed effects as work, because a `forEach` can make progress without a chart step or a provider request.
   let claimCount = 0;
   const claimEffects: typeof own.effects.claimEffects = async (...args) => {
     const claimed = await own.effects.claimEffects(...args);
@@ -228,7 +241,8 @@ async function startWorker(world: World, release: Release): Promise<Worker> {
       newId: createIdMinter({ clock }),
       random: () => 1,
       logger: jsonLogger((line) => world.log.push({ ...JSON.parse(line), tick: tickNow() })),
-      // A round never waits for a call: by the next round, the call has either returned or is sleeping on the clock.
+      // Report every call as sleeping, so that a round never waits for one. By the next round, the call has either
+      // returned or is sleeping on the clock.
       sleepers: { count: () => Number.POSITIVE_INFINITY, onSleep: () => undefined },
     },
     () => undefined,
@@ -267,7 +281,7 @@ async function playCustomer({ backend: { client }, providers }: World, order: Or
 }
 
 /**
- * Take the action that each call's dead letter requires.
+ * Act as the operator: take the action that each service call's dead letter requires.
  *
  * @returns whether there were any such dead letters
  */

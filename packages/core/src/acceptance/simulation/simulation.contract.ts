@@ -6,7 +6,7 @@ import { BEHAVIOURS } from "./providers.ts";
 import { buildScenario } from "./scenario.ts";
 import { type Backend, simulate } from "./simulate.ts";
 
-/** Each situation must occur, or the rules could pass vacuously. */
+/** The faults and outcomes that must each occur in some scenario. Otherwise the rules could pass vacuously. */
 const SITUATIONS = [
   ...[...Object.keys(BEHAVIOURS), "lateAnswer", "lateEffect"].flatMap((fault) => [
     `step ${fault}`,
@@ -33,7 +33,10 @@ const SITUATIONS = [
   ],
 ];
 
-/** Random sagas against providers that keep their own ledgers. Call it inside a `describe` named after the stores. */
+/**
+ * Test random sagas against providers that keep their own ledgers. Call this function inside a `describe` named after
+ * the stores.
+ */
 export function simulationContract(
   { scenarios, orders }: { readonly scenarios: number; readonly orders: number },
   openBackend: () => Promise<Backend>,

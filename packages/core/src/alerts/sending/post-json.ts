@@ -45,7 +45,7 @@ function send(
         headers: { ...headers, "content-type": "application/json", "content-length": length },
       },
       (answer) => {
-        answer.destroy(); // The response body is not needed, and may be unbounded.
+        answer.destroy(); // Discard the response body: it is not needed, and may be unbounded.
         resolve(answer.statusCode ?? 0);
       },
     );

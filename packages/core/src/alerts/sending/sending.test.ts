@@ -141,19 +141,19 @@ describe("an email", () => {
   });
 });
 
-describe("addresses", () => {
+describe("the private address check", () => {
   it.each([
     ...["127.0.0.1", "10.1.2.3", "172.16.0.1", "192.168.1.1", "169.254.169.254", "0.0.0.0"],
     ...["100.64.0.1", "::1", "::", "fe80::1", "fd00::1", "::ffff:10.0.0.1", "not an address"],
-  ])("%s is private", (address) => {
+  ])("treats %s as private", (address) => {
     expect(isPrivateAddress(address)).toBe(true);
   });
 
-  it.each(["93.184.216.34", "172.32.0.1", "2606:4700::1111"])("%s is public", (address) => {
+  it.each(["93.184.216.34", "172.32.0.1", "2606:4700::1111"])("treats %s as public", (address) => {
     expect(isPrivateAddress(address)).toBe(false);
   });
 
-  it("are all checked, and a single private one is enough to refuse the host", async () => {
+  it("refuses a host if any one of its addresses is private, unless the host is allowed", async () => {
     const resolve = async () => [
       { address: "93.184.216.34", family: 4 },
       { address: "10.0.0.1", family: 4 },
