@@ -38,8 +38,8 @@ export function toWireText(value: StatementValue): string | null {
 }
 
 /**
- * A column of JSON texts for `json_array_elements`, which returns each one verbatim. An array literal would need every
- * quote escaped.
+ * Join JSON texts into one JSON array parameter for `json_array_elements`, which returns each text verbatim. A
+ * PostgreSQL array literal would need every quote escaped.
  */
 export function toJsonColumn(texts: readonly string[]): string {
   return `[${texts.join(",")}]`;
@@ -50,8 +50,8 @@ const ESCAPED = /["\\]/g;
 const ESCAPED_BY_JSON = /\\[bfnrtu]/;
 
 /**
- * A PostgreSQL array literal; numbers must be finite. Usually this is the list's JSON with braces for brackets, so
- * native `JSON.stringify` does the work.
+ * Encode a PostgreSQL array literal; numbers must be finite. The literal is usually the list's JSON with braces instead
+ * of brackets, so the native `JSON.stringify` does the work.
  */
 export function toArrayLiteral(values: readonly Element[]): string {
   const json = JSON.stringify(values);

@@ -10,7 +10,7 @@ import { watchAnswers } from "./watch-answers.ts";
 const QUIET_MS = 200;
 /** Short timeouts, so that an unreachable server is detected quickly. */
 const IMPATIENT = { quietMs: QUIET_MS, probeMs: 1_000, connectMs: 2_000 };
-/** Probes equally early, but waits long enough for a reply on a heavily loaded machine. */
+/** Probes as early as `IMPATIENT`, but waits long enough for a reply on a heavily loaded machine. */
 const PATIENT = { quietMs: QUIET_MS, probeMs: 30_000 };
 
 let database: TestDatabase;

@@ -11,7 +11,10 @@ const CHECKS_PER_QUIET_PERIOD = 5;
 /** If a session's state cannot be determined, the statement is abandoned after this many quiet periods. */
 const UNKNOWN_QUIET_PERIODS = 6;
 
-/** A session that is waiting for its client is not working: the rest of the request, or the response, was lost. */
+/**
+ * Lists the database's sessions. A session that is waiting for its client does not count as working, because the rest
+ * of the request, or the response, was lost.
+ */
 const LIST_SESSIONS = `
   SELECT pid, application_name AS name, pid = pg_backend_pid() AS "isProbe",
          state NOT LIKE 'idle%' AND coalesce(wait_event, '') NOT IN ('ClientRead', 'ClientWrite') AS "isWorking"
@@ -50,9 +53,9 @@ type Client = pg.PoolClient & {
 
 /**
  * Destroy connections whose network drops packets, so that their statements fail as in any outage instead of hanging
- * forever. There is no statement time limit, because maintenance may take many minutes. After a quiet period, a second
- * connection asks the server whether the statement is still running. The connection is destroyed only if the server is
- * unreachable or is not running it.
+ * forever. There is no statement time limit, because maintenance may take many minutes. After `quietMs` without a
+ * response, a second connection asks the server whether the statement is still running. The silent connection is
+ * destroyed only if the server is unreachable or is not running the statement.
  *
  * @returns a function that stops watching
  */
@@ -74,7 +77,7 @@ export function watchAnswers(
       sinceMs: performance.now(),
     };
     watched.set(client, seen);
-    // Runs before the driver's listener, which sends the next statement immediately.
+    // Prepended so that it runs before the driver's listener, which sends the next statement immediately.
     client.connection.prependListener("readyForQuery", () => {
       seen.answeredBytes = socketOf(client).bytesWritten;
     });
@@ -132,7 +135,8 @@ async function probeServer(
     const working = rows.filter(({ isWorking, isProbe }) => isWorking && !isProbe);
     const isPooled = probe.pooledName !== undefined;
     return ({ processID, pooledName }) => {
-      // A plain `pg` client cannot be identified behind a pooler.
+      // Behind a pooler, a plain `pg` client's session cannot be identified, so assume that any working session is this
+      // client's.
       if (isPooled && pooledName === undefined) return working.length > 0 ? "working" : "unknown";
       const isOwn = ({ pid, name }: Session) =>
         isPooled ? name === pooledName : pid === processID;

@@ -8,7 +8,7 @@ import { readSubjectFacts } from "./read-subject-facts.ts";
 
 /** A subject's diagnosis, with its status and that of each instance. */
 export interface SubjectReport extends SubjectDiagnosis {
-  /** Undefined if the subject has no instance. */
+  /** The most urgent status among the subject's instances; undefined if it has none. */
   readonly displayStatus: DisplayStatus | undefined;
   readonly instances: readonly (SubjectDiagnosis["instances"][number] & {
     readonly displayStatus: DisplayStatus;
@@ -16,9 +16,10 @@ export interface SubjectReport extends SubjectDiagnosis {
 }
 
 /**
- * Where a subject is in every machine, with the root cause followed across machines. Error texts are masked.
+ * Report the subject's state in every machine, and trace the root cause of a problem across machines. Error texts are
+ * masked.
  *
- * @param options.isPartial - `sql` shows only some machines
+ * @param options.isPartial - whether `sql` can read only some machines
  */
 export async function diagnoseSubject(
   sql: Sql,

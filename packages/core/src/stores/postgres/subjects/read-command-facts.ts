@@ -4,8 +4,9 @@ import type { Sql } from "../sql.ts";
 const RELAYING_MAX = 100;
 
 /**
- * A queue's `*` subscription is how the project dead-letters unknown types. The delivery lookup matches the expressions
- * of `delivery_subject_idx`.
+ * Reads the consumers of each topic, and the subjects' pending relay deliveries. A queue's `*` subscription is not
+ * counted as a consumer, because it exists only to dead-letter unknown types. The delivery lookup uses the same
+ * expressions as `delivery_subject_idx`.
  */
 const READ_COMMANDS = `
   SELECT
@@ -23,8 +24,8 @@ const READ_COMMANDS = `
 type CommandFacts = Pick<SubjectFacts, "outlets" | "relaying">;
 
 /**
- * Read the relays and other outlets that deliver these subjects' commands. A role limited to some machines may not read
- * them.
+ * Read the consumers (relays, feeds and routes) that can deliver the commands that these subjects publish, and their
+ * pending relay deliveries. A role limited to some machines has no access to this data.
  */
 export async function readCommandFacts(
   sql: Sql,

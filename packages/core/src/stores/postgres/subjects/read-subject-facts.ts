@@ -24,7 +24,7 @@ const CHARTS_MAX = 2_000;
 const READ_CHARTS =
   "SELECT machine_id || ' ' || content_hash AS hash, chart FROM sagascope.machine_version WHERE id = ANY ($1)";
 
-/** Parsed charts by machine and content hash; ids differ between databases. */
+/** A cache of parsed charts, keyed by machine and content hash because chart ids differ between databases. */
 const chartsByKey = new Map<string, Chart>();
 
 /** The type of `Facts` after a JSON round trip. */
@@ -127,7 +127,11 @@ export async function readSubjectFacts(
   };
 }
 
-/** @param context - values under its secret keys are masked in the message too */
+/**
+ * The last error of a list, as masked text.
+ *
+ * @param context - values under its secret keys are masked in the message too
+ */
 function lastError(errors: unknown, redactor: Redactor, context?: unknown): string | undefined {
   const last: { name?: unknown; message?: unknown } | undefined = Array.isArray(errors)
     ? errors.at(-1)

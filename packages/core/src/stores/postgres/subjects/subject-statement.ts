@@ -32,7 +32,10 @@ const CALLS = `
 const STEPS = `
   FROM sagascope.history h WHERE h.machine_id = i.machine_id AND h.subject = i.subject`;
 
-/** The snapshot is returned only if it may hold a cancellation, the end of a sleep or the failure of a saga. */
+/**
+ * Reads the subject's instances. A snapshot is returned only if it may hold a cancellation, the end of a sleep or the
+ * failure of a saga.
+ */
 const INSTANCES = `
   SELECT i.machine_id AS "machineId", i.subject, i.chart_id AS "chartId", i.status, i.phase, i.states, i.revision,
          i.correlation_id AS "correlationId", i.started_at AS "startedAt", i.updated_at AS "updatedAt",
@@ -59,7 +62,7 @@ const LETTERS = `
     FROM sagascope.dead_letter WHERE subject = s.subject AND resolved_at IS NULL
     ORDER BY captured_at, id LIMIT ${ROWS_MAX}) l`;
 
-/** Matches the expressions of `delivery_subject_idx`. */
+/** Reads pending deliveries, using the same expressions as `delivery_subject_idx` so that the index applies. */
 const DELIVERIES = `
   SELECT d.* FROM subjects s CROSS JOIN LATERAL (
     SELECT d.sink AS "machineId", d.subject, d.attempts, d.errors, ${timerWaitingFor("d")} AS "waitingTimer",
@@ -84,7 +87,10 @@ const VERSIONS = `
 const COLUMNS =
   "machine_id, subject, project, chart_id, status, phase, states, revision, correlation_id, started_at, updated_at";
 
-/** One statement, so one snapshot: otherwise an event that is processed between two reads would look lost. $1 is the subject. */
+/**
+ * Reads everything about subject $1 in one statement, and therefore from one snapshot. Otherwise an event that is
+ * processed between two reads would look lost.
+ */
 export const READ_SUBJECT = `
   WITH routes AS MATERIALIZED (
     SELECT s.topic, s.type, s.sink AS "machineId", s.event, coalesce(s.key_from, t.key_from) IS NOT NULL AS "isKeyed"

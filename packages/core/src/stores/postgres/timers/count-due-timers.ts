@@ -1,10 +1,10 @@
 import type { Sql } from "../sql.ts";
 
-/** Counting stops at this many timers within the hour. */
+/** Maximum number of timers counted for the next hour. */
 const SCAN_MAX = 100_000;
 const MINUTES = 60;
 
-/** Minute 0 is the current one. Late timers have negative minutes. */
+/** Counts timers by the minute in which they are due. Minute 0 starts now, and overdue timers have negative minutes. */
 const COUNT = `
   SELECT floor(extract(epoch FROM t.due_at - n.now) / 60)::int AS minute, count(*)::int AS count, min(t.due_at) AS "firstAt"
   FROM (SELECT clock_timestamp() AS now) n
@@ -14,9 +14,9 @@ const COUNT = `
 
 /** Counts of chart timers by due time. */
 export interface DueTimers {
-  /** Already due: a worker is about to fire them, or none is running. */
+  /** The number of timers already due: a worker is about to fire them, or no worker is running. */
   readonly late: number;
-  /** Due in each of the next sixty minutes. */
+  /** The number of timers due in each of the next sixty minutes. */
   readonly byMinute: readonly number[];
   readonly nextDueAt: Date | null;
 }

@@ -11,18 +11,19 @@ const IN_ORDER = "due_at, machine_id, subject, ref";
 
 const CURSOR = "(coalesce($5::timestamptz, '-infinity'), $6::text, $7::text, $8::text)";
 
-/** The instance has a timer that an earlier page left out, and that must fire first. */
+/** Whether the instance of timer `p` has another timer that an earlier page skipped and that must fire first. */
 const FOLLOWS_SKIPPED = `$5::timestamptz IS NOT NULL AND EXISTS (
   SELECT FROM sagascope.timer e
   WHERE e.machine_id = p.machine_id AND e.subject = p.subject
     AND ((e.due_at, e.machine_id, e.subject, e.ref) <= ${CURSOR} AND e.taken_by IS DISTINCT FROM $4) IS TRUE)`;
 
 /**
- * A timer that waits for earlier work of its instance is left out, and not counted as dispatched.
+ * Takes a page of due timers. A timer that waits for earlier work of its instance is left out, and not counted as
+ * dispatched.
  *
  * Each timer that this worker takes is counted as dispatched once; a restarted worker has a new id and counts it again.
- * Timers locked by a commit that is ending them are skipped, so that neither waits for the other. A full page repeats
- * its last row as the cursor for the next page, whichever worker that row belongs to.
+ * A timer that is locked by a commit that is ending it is skipped, so that this read and that commit do not wait for
+ * each other. A full page repeats its last row as the cursor for the next page, whichever worker that row belongs to.
  */
 const DUE_TIMERS = `
   WITH ${UNPUBLISHED}, page AS MATERIALIZED (
@@ -78,7 +79,10 @@ interface Row {
 
 interface DueRow extends Row {
   readonly dueAt: string;
-  /** A row that is not `free` only describes the page. */
+  /**
+   * `free` rows are timers to fire. `last` is the next page's cursor, and `some wait` signals that timers were left out
+   * to wait for earlier work.
+   */
   readonly role: "free" | "last" | "some wait";
 }
 

@@ -1,20 +1,23 @@
 /**
- * The order of an instance's timers and events, as SQL. The two conditions are complements for the first delivery and the first
- * timer of a lane, so exactly one of them may go next.
+ * SQL conditions that order an instance's timers and events. For the first delivery and the first timer of a lane,
+ * `waitsForDelivery` and `waitsForTimer` are complements, so exactly one of the two may run next.
  */
 import { NOW } from "../now.ts";
 import { consumersOf } from "../outbox/event-rows.ts";
 
 /**
- * How many due scheduled events one read resolves consumers for. If the backlog is larger, later timers wait until it
- * is published.
+ * Maximum number of due but unpublished scheduled events whose consumers one read looks up. If there are more, timers
+ * due after those events wait until that backlog is published.
  */
 const UNPUBLISHED_MAX = 1_000;
 
 const storedAt = (delivery: string): string =>
   `coalesce(${delivery}.scheduled_for, ${delivery}.created_at)`;
 
-/** A scheduled event joins its lane when it is published, possibly behind events that were stored after it became due. */
+/**
+ * Selects the lane's deliveries of scheduled events that were due before the timer. They can be anywhere in the lane: a
+ * scheduled event joins it when published, possibly behind events stored after it became due.
+ */
 const scheduledBefore = (timer: string): string => `
   SELECT FROM sagascope.delivery s
   WHERE s.subject = ${timer}.subject AND s.scheduled_for < ${timer}.due_at AND s.sink = ${timer}.machine_id AND s.kind = 'queue'`;
@@ -54,7 +57,7 @@ export const waitsForTimer = (delivery: string): string => `(
     AND (t.due_at <= ${storedAt(delivery)}) IS TRUE AND NOT EXISTS (${scheduledBefore("t")} AND s.id > ${delivery}.id OFFSET 0)
   LIMIT 1)`;
 
-/** The label of the first due timer that waits for a delivery, or NULL. */
+/** The label of the first due timer that is waiting for this delivery to be processed, or NULL. */
 export const timerWaitingFor = (delivery: string): string => `(
   SELECT t.label FROM sagascope.timer t
   WHERE t.machine_id = ${delivery}.sink AND t.subject = ${delivery}.subject

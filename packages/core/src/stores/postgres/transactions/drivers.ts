@@ -38,7 +38,10 @@ export function fromPostgresJs(sql: PostgresJs): Sql {
   });
 }
 
-/** Bind to Kysely, on any PostgreSQL dialect. Plugins would rename columns and parse text that looks like JSON. */
+/**
+ * Bind to Kysely, on any PostgreSQL dialect. Plugins are bypassed, because they would rename columns and parse text
+ * that looks like JSON.
+ */
 export function fromKysely(transaction: Kysely): Sql {
   return withTextParameters(async (sql, parameters) => {
     const query = { kind: "RawNode", sqlFragments: [sql], parameters: [] };
@@ -76,7 +79,10 @@ function withTextParameters(run: (text: string, values: Parameter[]) => Promise<
   };
 }
 
-/** Undo a change of case by `transform.column`. The statements that take a transaction name a column in one word, or `AS "camelCase"`. */
+/**
+ * Restore a column's name after postgres.js's `transform.column` has changed its case. This works because every
+ * statement that runs in a caller's transaction names its columns with one lowercase word or with `AS "camelCase"`.
+ */
 function originalName(name: string, text: string): string {
   const word = name.toLowerCase().replace(/[_-]/g, "");
   const aliases = Array.from(text.matchAll(/ AS "(\w+)"/g), ([, alias]) => alias);

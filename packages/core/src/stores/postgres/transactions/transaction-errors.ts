@@ -7,7 +7,7 @@ const ENDED = /The transaction has ended|^Transaction is already (committed|roll
 const NO_SCHEMA =
   /(schema "sagascope"|relation "sagascope\.(event|instance|scheduled_event)") does not exist/;
 
-/** By SQLSTATE, or by Prisma's code. */
+/** Explanations of transaction failures, by SQLSTATE or Prisma error code. */
 const PROBLEMS: Readonly<Record<string, string>> = {
   "25006": "the transaction is read-only",
   "40001": "the transaction had a serialization failure; roll it back and run it again",
@@ -15,7 +15,11 @@ const PROBLEMS: Readonly<Record<string, string>> = {
   P2028: "the transaction is not open",
 };
 
-/** @throws {InvalidConfigError} always */
+/**
+ * Report that the caller's transaction is not open.
+ *
+ * @throws {InvalidConfigError} always
+ */
 export function notOpen(): never {
   throw new InvalidConfigError(
     "transaction",

@@ -26,7 +26,7 @@ import { registerProject } from "../projects/register-project.ts";
 import { fromPg, fromPgPool, type Sql } from "../sql.ts";
 import { joinTransaction, type Transaction } from "./transaction.ts";
 
-/** Placeholders, array syntax and escapes, none of which may be interpreted. */
+/** Test text with placeholders, array syntax and escapes, none of which a library may interpret. */
 const TEXT = `a_b ? ?? \\? $1 $2::json :name 'q' "d" \\ {x,NULL} \\n 😀`;
 const JSON_TEXT = '{"snake_case":1}';
 const BYTES = Buffer.from([0, 255, 92, 39, 63]);
@@ -36,7 +36,7 @@ type Use = (transaction: Transaction) => Promise<unknown>;
 
 interface Library {
   readonly roots: readonly Transaction[];
-  /** Run `use` in a transaction. It can run more in a nested one. */
+  /** Run `use` in a transaction. `use` can call `nest` to open a nested transaction. */
   run(
     use: (transaction: Transaction, nest: (use: Use) => Promise<unknown>) => Promise<unknown>,
   ): Promise<unknown>;
@@ -234,7 +234,7 @@ async function writeEverything(transaction: Transaction): Promise<void> {
   expect(await resolveDeadLetters(transaction, outbox, ids.slice(1))).toBe(1);
 }
 
-/** What another connection sees. */
+/** Read the committed data, as another connection sees it. */
 async function committed() {
   const rows = async (text: string) => (await database.pool.query({ text, rowMode: "array" })).rows;
   return {
@@ -263,7 +263,7 @@ async function writeAndFail(transaction: Transaction): Promise<never> {
   throw new Error("roll back");
 }
 
-describe.each(Object.entries(LIBRARIES))("%s", (_name, open) => {
+describe.each(Object.entries(LIBRARIES))("a transaction of %s", (_name, open) => {
   let library: Library;
   beforeAll(async () => {
     library = await open(database.url);
@@ -277,7 +277,7 @@ describe.each(Object.entries(LIBRARIES))("%s", (_name, open) => {
     expect(await committed()).toEqual(EVERYTHING);
   });
 
-  it("follows the rollback and the commit of nested transactions", async () => {
+  it("discards the writes of a rolled-back nested transaction, and keeps those of a committed one", async () => {
     await library.run(async (_transaction, nest) => {
       await expect(nest(writeAndFail)).rejects.toThrow("roll back");
       await nest(writeEverything);
@@ -303,7 +303,7 @@ describe.each(Object.entries(LIBRARIES))("%s", (_name, open) => {
   it.each([
     ["40001", "serialization failure"],
     ["40P01", "deadlock"],
-  ])("reports SQLSTATE %s", async (sqlState, problem) => {
+  ])("explains SQLSTATE %s as a problem of the transaction", async (sqlState, problem) => {
     const raise = `DO $$ BEGIN RAISE SQLSTATE '${sqlState}'; END $$`;
     const run = library.run((transaction) => joinTransaction(transaction).query("test", raise));
     await expect(run).rejects.toMatchObject({
@@ -327,7 +327,7 @@ describe.each(Object.entries(LIBRARIES))("%s", (_name, open) => {
   });
 });
 
-it("publishes through our or the application's pool-bound Sql, but rejects it as a transaction", async () => {
+it("a pool-bound Sql, ours or the application's, works with publishEvents but is rejected as a `transaction` option", async () => {
   const sql = fromPg(database.pool);
   await expect(client.start("order", "o-1", {}, { transaction: sql })).rejects.toThrow(
     "not a pool",
@@ -337,13 +337,16 @@ it("publishes through our or the application's pool-bound Sql, but rejects it as
   expect((await committed()).events).toEqual([data, data]);
 });
 
-it.each([null, "tx", {}, () => undefined])("refuses %o as a transaction", async (transaction) => {
-  await expect(
-    client.start("order", "o-1", {}, { transaction: transaction as object }),
-  ).rejects.toThrow("must be a PostgreSQL transaction of pg");
-});
+it.each([null, "tx", {}, () => undefined])(
+  "client.start refuses %o as a transaction",
+  async (transaction) => {
+    await expect(
+      client.start("order", "o-1", {}, { transaction: transaction as object }),
+    ).rejects.toThrow("must be a PostgreSQL transaction of pg");
+  },
+);
 
-it("does not make serializable transactions conflict", async () => {
+it("starting instances does not make concurrent serializable transactions conflict", async () => {
   await client.start("order", "known");
   const connections = [await database.pool.connect(), await database.pool.connect()];
   try {
@@ -366,20 +369,23 @@ it("does not make serializable transactions conflict", async () => {
 it.each([
   [true, "the transaction is on another database"],
   [false, "the transaction is on a database without Sagascope's tables"],
-])("recognizes a transaction on another database (migrated: %s)", async (migrated, message) => {
-  const other = await createTestDatabase({ migrated });
-  const library = overPg(other.url, (connection) => connection);
-  try {
-    await expect(
-      library.run((transaction) => client.start("order", "o-1", {}, { transaction })),
-    ).rejects.toThrow(message);
-  } finally {
-    await library.close();
-    await other.drop();
-  }
-});
+])(
+  "client.start reports a transaction that is on another database (migrated: %s)",
+  async (migrated, message) => {
+    const other = await createTestDatabase({ migrated });
+    const library = overPg(other.url, (connection) => connection);
+    try {
+      await expect(
+        library.run((transaction) => client.start("order", "o-1", {}, { transaction })),
+      ).rejects.toThrow(message);
+    } finally {
+      await library.close();
+      await other.drop();
+    }
+  },
+);
 
-it("names a missing direction", async () => {
+it("publishEvents and scheduleEvents reject a missing direction, and name the setting", async () => {
   const sql = fromPg(database.pool);
   const direction = undefined as never;
   const refusal = { code: "INVALID_CONFIG", setting: "direction" };

@@ -24,11 +24,15 @@ interface Members {
 
 const LIBRARIES = "pg, postgres.js, Prisma, Drizzle, Kysely, Knex or TypeORM";
 
-/** Sent without parameters, a statement that is its own transaction starts at the same instant as that transaction. */
+/**
+ * Returns a row only inside an open transaction. A parameterless statement that runs outside one has the same start
+ * time as its own implicit transaction.
+ */
 const CHECK_OPEN = "SELECT 1 WHERE transaction_timestamp() <> statement_timestamp()";
 
 /**
- * Bind to what an application passed to a publish, schedule or outbox function. A {@link Sql} is used as it is, even on a pool.
+ * Convert the target that an application passed to a publish, schedule or outbox function to a {@link Sql}. A target
+ * that already is a `Sql` is used unchanged, even if it is bound to a pool.
  *
  * @throws {InvalidConfigError} as {@link joinTransaction}
  */
@@ -92,7 +96,7 @@ function fromKnex(knex: Members): Sql {
   return onConnection(async () => client.acquireConnection?.());
 }
 
-/** An `EntityManager` or a `QueryRunner`. */
+/** Bind to a TypeORM `EntityManager` or `QueryRunner`. */
 function fromTypeOrm(given: Members): Sql {
   const runner: Members = "isTransactionActive" in given ? given : Object(given.queryRunner);
   if (!has(runner, "connect")) {
@@ -113,12 +117,16 @@ function fromPgClient(given: Members): Sql {
   if (isPool(given)) refuse("a pool", "a client of it after BEGIN");
   if (!has(given, "query")) unsupported();
   const client = given as unknown as PoolClient;
-  // Older versions of pg do not report the status, and pg-native not during a query.
+  // Ask the server if the client cannot report its transaction status: older versions of pg never do, and pg-native
+  // does not during a query.
   if (!has(given, "getTransactionStatus") || "native" in given) return whileOpen(fromPg(client));
   return ["T", "E"].includes(client.getTransactionStatus() ?? "") ? fromPg(client) : notOpen();
 }
 
-/** For a connection that does not report whether it is in a transaction. Costs a round trip. */
+/**
+ * Check before each statement that a transaction is open, for connections that do not report this themselves. Costs a
+ * round trip.
+ */
 function whileOpen(sql: Sql): Sql {
   return {
     async query(operation, text, values) {

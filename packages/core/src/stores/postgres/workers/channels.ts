@@ -1,10 +1,12 @@
-/** New deliveries. The payload is the project's name, as for the next two channels. */
+/**
+ * The channel for new deliveries. Its payload is the project's name, as on `COMMANDS_CHANNEL` and `WORKERS_CHANNEL`.
+ */
 export const WORK_CHANNEL = "sagascope_work";
-/** New operator commands. */
+/** The channel for new operator commands. */
 export const COMMANDS_CHANNEL = "sagascope_commands";
-/** A project's workers joined, left or released shards. */
+/** The channel that announces that a project's workers joined, left or released shards. */
 export const WORKERS_CHANNEL = "sagascope_workers";
-/** New events to number on a topic that feeds read. The payload is the topic. */
+/** The channel for new events that need feed positions. The payload is the topic. */
 export const FEED_CHANNEL = "sagascope_feed";
-/** Data that the console shows has changed. The payload summarizes what, on a best-effort basis. */
+/** The channel for changes to data that the console shows. The payload is a best-effort summary of what changed. */
 export const CHANGE_CHANNEL = "sagascope_change";

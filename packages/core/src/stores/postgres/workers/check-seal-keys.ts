@@ -12,7 +12,7 @@ import { LONG_STATEMENT } from "../replay-jobs/long-statement.ts";
 import { SEALED_CHANNELS, sampleSealed } from "../sealed-columns.ts";
 import type { Sql, SqlPool } from "../sql.ts";
 
-/** If two workers start at once, the second sees the keys of the first. */
+/** Serializes key checks, so that if two workers start at once, the second sees the keys of the first. */
 const LOCK = "SELECT pg_advisory_xact_lock(hashtextextended('sagascope seal keys ' || $1, 0))";
 
 const sample = (name: string, condition: string, order: string): string => `(
@@ -69,7 +69,10 @@ export async function findProjectKeyMismatch(
   });
 }
 
-/** Only a warning: channels belong to no project, and their secrets can be entered again. */
+/**
+ * Check the keys against the alert channels' secrets. A mismatch is only a warning, because channels belong to no
+ * project and their secrets can be entered again.
+ */
 async function mismatchWithChannels(sql: Sql, ring: SealKeyRing): Promise<KeyMismatch | undefined> {
   const [unusable] = await sampleSealed(sql, ring, [SEALED_CHANNELS]);
   return (

@@ -10,10 +10,11 @@ const END = `
     AND query_start < clock_timestamp() - $2::double precision * interval '1 millisecond'`;
 
 /**
- * Terminate worker sessions whose client vanished halfway through sending a commit or reading a result. They hold row locks, and no
- * server timeout applies: they are neither idle nor executing. A role needs no privilege to terminate its own sessions.
+ * Terminate worker sessions whose client vanished halfway through sending a commit or reading a result. Such sessions
+ * hold row locks, and no server timeout applies because they are neither idle nor executing. A role needs no privilege
+ * to terminate its own sessions.
  *
- * @returns their process ids
+ * @returns the process ids of the terminated sessions
  */
 export async function endAbandonedSessions(
   sql: Sql,

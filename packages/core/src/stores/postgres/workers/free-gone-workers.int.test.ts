@@ -82,7 +82,7 @@ describe("a worker whose database session broke", () => {
     expect(await isGone("broken")).toBe(false);
   });
 
-  it("is distinguished from one whose session is alive", async () => {
+  it("does not cause a worker with a live session to be marked gone", async () => {
     const client = new pg.Client({ connectionString: database.url });
     await client.connect();
     const { rows } = await client.query("SELECT pg_backend_pid() AS pid");
@@ -95,7 +95,7 @@ describe("a worker whose database session broke", () => {
   });
 });
 
-it("does not lock a healthy worker's row, so a stalled worker cannot block its heartbeat", async () => {
+it("freeGoneWorkers does not lock a healthy worker's row, so a stalled caller cannot block that worker's heartbeat", async () => {
   await join("healthy");
   await fromPgPool(database.pool).transaction("stalled", async (sql) => {
     await freeGoneWorkers(sql, { project: "shop", workerId: "stalled", leaseMs: LEASE_MS });

@@ -2,7 +2,10 @@ import type { Logger } from "../../../kernel/logger.ts";
 import type { Sql } from "../sql.ts";
 import { withDeath } from "../worker-died.ts";
 
-/** A live worker whose session broke registers a new one well within this time. */
+/**
+ * How long a worker has to register a new database session after its old one broke. A live worker does so well within
+ * this time.
+ */
 export const DEFAULT_SESSION_GRACE_MS = 2_000;
 
 const IS_SILENT =
@@ -11,15 +14,16 @@ const IS_LOST = `(g.backend_start IS NOT NULL AND NOT EXISTS (
   SELECT 1 FROM pg_stat_activity a WHERE a.pid = g.backend_pid AND coalesce(a.backend_start = g.backend_start, true)))`;
 
 /**
- * A worker is gone if it has sent no heartbeat for the lease duration, or if its listening session is missing and it
- * has stayed silent for the grace period since that was first noticed. If the grace period counted from the last
- * heartbeat, then after all sessions broke at once the first worker to reconnect would declare the others gone.
+ * Marks workers as gone. A worker is gone if it has sent no heartbeat for the lease duration, or if its listening
+ * session is missing and it has stayed silent for the grace period since that was first noticed. If the grace period
+ * counted from the last heartbeat, then after all sessions broke at once the first worker to reconnect would declare
+ * the others gone.
  *
- * The start time of another role's session is hidden, for example during a credential rotation. Only the process id is
- * compared then.
+ * PostgreSQL hides the start time of another role's session, as happens during a credential rotation. Only the process
+ * id is compared then.
  *
- * Several workers may notice at once, so the row is locked. A healthy worker's row is not, because that would block its
- * heartbeat.
+ * Several workers may notice a gone worker at once, so its row is locked. A healthy worker's row is not locked, because
+ * that would block its heartbeat.
  */
 const MARK_GONE = `
   WITH seen AS (
@@ -62,8 +66,9 @@ const COUNT_DELIVERIES = `
   WHERE d.id = h.id`;
 
 /**
- * An unfinished attempt is refunded and counted in `deaths`. If the worker was running one call in isolation, that call
- * caused the crash and its attempt stays counted; the worker's other calls had not started.
+ * Releases a gone worker's service calls. An unfinished attempt is not counted in `attempts`, but in `deaths`. If the
+ * worker was running one call in isolation, that call caused the crash and its attempt stays counted; the worker's
+ * other calls had not started.
  */
 const FREE_EFFECTS = `
   WITH alone AS (

@@ -4,8 +4,9 @@ import type { Sql } from "../sql.ts";
 const COUNTED_MAX = 10_000;
 
 /**
- * Applies the rule of `heldBecause`, starting from the workers' reports: no instance is read unless a version is missing. The
- * order is that of `instance_list_idx`, which prevents a sequential scan and keeps the example stable.
+ * Applies the same rule as `heldBecause`, but starts from the workers' reports of missing versions, so no instance is
+ * read unless a version is missing. Instances are read in the order of `instance_list_idx`, which prevents a sequential
+ * scan and keeps `example` stable.
  */
 const LIST = `
   WITH missing AS (
@@ -32,14 +33,17 @@ export interface HeldInstances {
   readonly chartId: number;
   /** The worker's explanation, a clause that follows "because". */
   readonly why: string;
-  /** The subject of one of them. */
+  /** The subject of one of the held instances. */
   readonly example: string;
   readonly count: number;
-  /** Counting stopped at `count`. */
+  /** Whether counting stopped at the limit, so that there may be more instances than `count`. */
   readonly isLowerBound: boolean;
 }
 
-/** Held instances by chart version, the largest group first. A worker reports a version when its first instance has work. */
+/**
+ * List the instances that their worker cannot run, by chart version, the largest group first. A worker reports a
+ * missing version only once an instance of that version has work.
+ */
 export function listHeldInstances(sql: Sql): Promise<readonly HeldInstances[]> {
   return sql.query<HeldInstances>("list held instances", LIST, [COUNTED_MAX]);
 }

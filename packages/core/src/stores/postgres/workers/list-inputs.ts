@@ -7,9 +7,12 @@ import {
 import type { Sql } from "../sql.ts";
 import { workerIsAlive } from "./worker-is-alive.ts";
 
-/** Stopped workers per project whose reports still supply the last success and error. */
+/** How many stopped workers per project are read, because their reports still supply the last success and error. */
 const STOPPED_MAX = 3;
-/** If a worker's heartbeats arrive but its reports stop for this long, it no longer counts as reading anything. */
+/**
+ * How long a live worker's input report stays valid. After that the worker no longer counts as reading any input, even
+ * if its heartbeats arrive.
+ */
 const REPORT_VALID_MS = 60_000;
 
 const SOURCES = `SELECT project, name, read_at AS "readAt" FROM sagascope.letter_source`;

@@ -12,10 +12,13 @@ export interface LeaseHolder {
   /** The worker's id. */
   readonly owner: string;
   readonly shards: number;
-  /** The lowest of its shards' fencing tokens. A token increases with each takeover and is checked by each commit. */
+  /**
+   * The lowest fencing token among the worker's shards. A token increases with each takeover and is checked by each
+   * commit.
+   */
   readonly lowestToken: string;
   readonly highestToken: string;
-  /** When its first lease expires, unless it is renewed. */
+  /** When the worker's earliest lease expires, unless it is renewed. */
   readonly leasedUntil: Date;
 }
 

@@ -2,14 +2,20 @@ import type { Sql } from "../sql.ts";
 import { waitsForDelivery } from "../timers/timer-order.ts";
 import { heldBecause } from "./missing-versions.ts";
 
-/** Long enough for a lease to expire and for another worker to take over. */
+/**
+ * How long work must be overdue to count as stalled: long enough for a lease to expire and for another worker to take
+ * over.
+ */
 const STALLED_SECONDS = 60;
 /** Rows of each kind that are examined per project, which bounds the cost of a health check. */
 const EXAMINED_MAX = 10_000;
 
 const CUTOFF = "statement_timestamp() - $1::int * interval '1 second'";
 
-/** Only the first delivery of a lane can be due: later deliveries and timers wait for it, for example during its retry delay. */
+/**
+ * Lists stalled work per project. Only the first delivery of a lane counts as due, because later deliveries and timers
+ * wait for it, for example during its retry delay.
+ */
 const LIST = `
   WITH idle AS (
     SELECT l.project, array_agg(l.shard) AS shards

@@ -1,6 +1,6 @@
 import type { Sql } from "../sql.ts";
 
-/** Limits the list to the newest workers. */
+/** Maximum number of workers listed; the newest are kept. */
 const WORKERS_MAX = 200;
 
 const LIST = `
@@ -24,11 +24,11 @@ export interface WorkerView {
   readonly version: string;
   readonly startedAt: Date;
   readonly heartbeatAt: Date;
-  /** When it stopped, or was found dead. */
+  /** When the worker stopped, or was found dead. */
   readonly stoppedAt: Date | null;
-  /** Shards on which it has an unexpired lease. */
+  /** The number of shards on which the worker has an unexpired lease. */
   readonly shards: number;
-  /** All shards of its project. */
+  /** The total number of shards in the worker's project. */
   readonly shardsInAll: number;
   readonly now: Date;
 }

@@ -3,7 +3,7 @@ import { createTestDatabase, type TestDatabase } from "../../../testing/fixtures
 import { fromPgPool } from "../sql.ts";
 import { postgresUpkeepStore } from "./postgres-upkeep-store.ts";
 
-/** More than one batch. */
+/** The number of expired receipts; more than one batch. */
 const EXPIRED = 5_001;
 
 let database: TestDatabase;

@@ -10,7 +10,7 @@ import { indexFields } from "../search/index-fields.ts";
 import type { SqlPool } from "../sql.ts";
 
 const PARTITION_DAYS_AHEAD = 14;
-/** Small, so that no lock is held for long. */
+/** Receipts deleted per statement; small, so that no lock is held for long. */
 const RECEIPTS_MAX = 5_000;
 
 const DELETE_RECEIPTS = `
@@ -22,7 +22,7 @@ const DELETE_RECEIPTS = `
   )
   SELECT count(*)::int AS count FROM forgotten`;
 
-/** Usually nothing has changed, and then no lock is taken. */
+/** Adds pending changes to the dead-letter tallies. Usually there are none, and then no lock is taken. */
 const FOLD = `
   SELECT CASE WHEN EXISTS (SELECT 1 FROM sagascope.letter_tally_change) THEN sagascope.fold_letter_tallies($1) ELSE 0 END
     AS folded`;

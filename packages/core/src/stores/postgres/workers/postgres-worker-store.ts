@@ -24,7 +24,10 @@ const RELEASE_SHARDS = `
   UPDATE sagascope.lane_shard SET owner = NULL, leased_until = NULL
   WHERE project = $1 AND owner = $2 AND shard = ANY ($3::smallint[])`;
 
-/** An expired lease that no other worker has acquired is still ours, because the token is unchanged. */
+/**
+ * Renews this worker's shard leases. That includes an expired lease that no other worker has acquired, because its
+ * token is unchanged.
+ */
 const RENEW_SHARDS = `
   UPDATE sagascope.lane_shard
   SET leased_until = clock_timestamp() + $3::double precision * interval '1 millisecond'
@@ -48,7 +51,7 @@ const TAKE_SHARDS = `
     ORDER BY shard LIMIT $4 FOR UPDATE SKIP LOCKED))
   RETURNING shard, token`;
 
-/** $1: project; $2: worker. */
+/** Marks a worker as stopped, and releases its shards and claims. $1: project; $2: worker. */
 export const LEAVE = `
   WITH freed AS (
     UPDATE sagascope.lane_shard SET owner = NULL, leased_until = NULL WHERE project = $1 AND owner = $2
@@ -57,7 +60,7 @@ export const LEAVE = `
   )
   UPDATE sagascope.worker SET stopped_at = clock_timestamp() WHERE id = $2`;
 
-/** Shards may have become free, or must be rebalanced for a new worker. */
+/** Wakes the other workers, because shards may have become free or must be rebalanced for a new worker. */
 const NOTIFY_WORKERS = `SELECT pg_notify('${WORKERS_CHANNEL}', $1)`;
 
 export interface WorkerStoreSettings {
@@ -138,7 +141,10 @@ async function register(
   await sql.query("notify other workers", NOTIFY_WORKERS, [project]);
 }
 
-/** A stable order keeps the same shards surplus at each rebalance, so that they can drain. */
+/**
+ * Sort by shard number. With a stable order, each rebalance picks the same shards to release, so that their work can
+ * drain.
+ */
 function byShard(one: ShardFence, other: ShardFence): number {
   return one.shard - other.shard;
 }

@@ -10,7 +10,7 @@ beforeAll(async () => {
 });
 afterAll(() => database.drop());
 
-/** A worker that holds a shard, a delivery and a call, and whose last heartbeat is old. */
+/** Insert a worker that holds a shard, a delivery and a call, and whose last heartbeat is old. */
 beforeEach(() =>
   database.pool.query(`
     DELETE FROM sagascope.worker; DELETE FROM sagascope.lane_shard; DELETE FROM sagascope.delivery;
@@ -45,7 +45,7 @@ describe("releasing a dead worker's leases", () => {
     expect(await state()).toEqual(before);
   });
 
-  it("frees them for other workers, counts its claimed deliveries, and is audited", async () => {
+  it("frees the leases for other workers, counts a dispatch for each claimed delivery, and is audited", async () => {
     const before = await state();
     expect(await release()).toEqual({ shards: 1, deliveries: 1, calls: 0 });
     expect(await state()).toEqual({

@@ -4,7 +4,10 @@ import type { Sql, SqlPool } from "../sql.ts";
 import { WORKERS_CHANNEL } from "./channels.ts";
 import { freeLeases } from "./free-gone-workers.ts";
 
-/** The default length of a lease. A worker with a more recent heartbeat may still hold one. */
+/**
+ * How long a worker must have sent no heartbeat before its leases can be released. This is the default lease duration,
+ * so a worker with a more recent heartbeat may still hold a lease.
+ */
 const SILENT_MIN_MS = 10_000;
 const REASON_CHARACTERS_MAX = 1_000;
 
@@ -27,7 +30,7 @@ const NOTIFY_WORKERS = `SELECT pg_notify('${WORKERS_CHANNEL}', $1), pg_notify('s
 export interface HeldLeases {
   /** Leased shards. */
   readonly shards: number;
-  /** Deliveries that it may have been handling. */
+  /** Deliveries that the worker may have been handling. */
   readonly deliveries: number;
   /** Service calls in flight. */
   readonly calls: number;
@@ -38,7 +41,7 @@ export interface LeaseReleaseRequest {
   readonly actor: string;
   /** Report what would be released, and change nothing. */
   readonly dryRun: boolean;
-  /** Required unless it is a dry run. Recorded in the audit log. */
+  /** Why the leases are released; recorded in the audit log. Required except in a dry run. */
   readonly reason?: string;
 }
 

@@ -1,7 +1,10 @@
 import type { InputReport } from "../../../dead-letters/input-report.ts";
 import type { Sql } from "../sql.ts";
 
-/** A source that another worker is updating is skipped, so that no report waits or deadlocks; the next report repeats it. */
+/**
+ * Stores a worker's report. A source row that another worker is updating is skipped, so that no report waits or
+ * deadlocks; the next report updates it.
+ */
 const REPORT = `
   WITH reported AS (
     SELECT s.name, statement_timestamp() - r.read_ms * interval '1 ms' AS read_at,

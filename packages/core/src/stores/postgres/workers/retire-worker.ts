@@ -8,7 +8,10 @@ const RELEASE_CALLS = `
   SET leased_by = NULL, leased_until = NULL, alone = false, attempts = greatest(0, attempts - 1)
   WHERE project = $1 AND leased_by = $2 AND status = 'pending'`;
 
-/** Release what this process held under an earlier worker id. It did not crash, so nothing counts against any message. */
+/**
+ * Release the shards, claims and calls that this process held under an earlier worker id. The process did not crash, so
+ * no message's counters are increased.
+ */
 export function retireWorker(pool: SqlPool, project: string, workerId: string): Promise<void> {
   return pool.transaction("retire worker", async (sql) => {
     await sql.query("lock worker", LOCK_WORKER, [workerId]);
