@@ -39,7 +39,10 @@ export function resolutionLabel(resolution: string | null): string {
   return RESOLUTIONS[resolution ?? ""] ?? resolution ?? "";
 }
 
-/** A dead letter that no machine consumes is stored with the project as its consumer, and is shown as `none`. */
+/**
+ * The machine name shown for a dead letter. If no machine consumes the event, the project is stored as the consumer,
+ * and the label is `none`.
+ */
 export function letterMachineLabel(letter: {
   readonly reason: string;
   readonly project: string;
@@ -70,7 +73,10 @@ export function splitTitle(title: string): {
   return { name: match?.[1], text: sentence(text) };
 }
 
-/** Whether a dead letter's work failed. Otherwise it reports an outcome, and has no failed attempts to show. */
+/**
+ * Whether a dead letter is for work that failed. The other kinds report an outcome (an unstorable result, an unknown
+ * outcome or an unused event) and have no failed attempts to show.
+ */
 export function isFailedWork({ reason }: { readonly reason: string }): boolean {
   return !["unstorable_result", "unknown_outcome", "unused_event"].includes(reason);
 }

@@ -34,7 +34,7 @@ type Letter = RouterOutputs["deadLetters"]["get"];
 /** A dead letter's error, chart position, dry run and replay form. */
 export function LetterPage(props: {
   readonly id: string;
-  /** Passed in because the chart-drawing feature draws the chart. */
+  /** Passed in so that this feature does not import the chart-drawing feature. */
   readonly renderChart: (chart: LetterChart) => ReactNode;
 }) {
   const trpc = useTRPC();

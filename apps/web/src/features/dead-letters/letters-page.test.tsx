@@ -36,7 +36,7 @@ describe("LettersPage", () => {
     expect(await screen.findByText("No dead letters.")).toBeDefined();
   });
 
-  it("shows only that there are no more results on an empty later page", async () => {
+  it("shows 'No more results', not the all-clear message, on an empty page after the first", async () => {
     address.search = "after=cursor";
     renderWithMockServer(<LettersPage />, answers);
     expect(await screen.findByText("No more results.")).toBeDefined();

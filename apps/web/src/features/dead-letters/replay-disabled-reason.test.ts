@@ -23,7 +23,7 @@ describe("replayDisabledReason", () => {
     [{ dryRun: { answer: undefined, isRunning: false } }, "Waiting for the dry run."],
     [{ dryRun: { answer: answerOf("processed"), isRunning: true } }, "Waiting for the dry run."],
     [{ dryRun: { answer: answerOf("refused"), isRunning: false } }, "The dry run was refused."],
-  ] as const)("blocks a replay: %j", (part, words) => {
+  ] as const)("blocks a replay when the form has %j", (part, words) => {
     expect(replayDisabledReason({ ...FORM, ...part })).toBe(words);
   });
 

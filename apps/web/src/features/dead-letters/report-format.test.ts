@@ -34,10 +34,13 @@ describe("verdictOf", () => {
     ["ignored", "Would be ignored", "Ignored", "amber"],
     ["dead_lettered", "Would fail again", "Failed again", "red"],
     ["refused", "Would be refused", "Refused", "red"],
-  ] as const)("gives %s a dry-run title and a real title", (outcome, dry, real, tone) => {
-    expect(verdictOf({ ...REPORT, outcome })).toMatchObject({ title: dry, tone });
-    expect(verdictOf({ ...REPORT, outcome, dryRun: false }).title).toBe(real);
-  });
+  ] as const)(
+    "gives the outcome %s one title for a dry run and another for a real replay",
+    (outcome, dry, real, tone) => {
+      expect(verdictOf({ ...REPORT, outcome })).toMatchObject({ title: dry, tone });
+      expect(verdictOf({ ...REPORT, outcome, dryRun: false }).title).toBe(real);
+    },
+  );
 
   it("shows the error of a step that would fail again, and the reasons for a refusal", () => {
     const error = { name: "TypeError", message: "x is undefined" };
@@ -136,7 +139,7 @@ describe("branchLines", () => {
     expect(lines[1]?.steps).toEqual([]);
   });
 
-  it("does not present the fallback of guarded branches as the result of success", () => {
+  it("labels the unguarded fallback branch 'if it succeeds and no guard passes'", () => {
     const guarded = { id: "t", event: "e", from: "a", to: ["b"], guard: "isApproved", actions: [] };
     const lines = branchLines({
       outcome: "retrying",
@@ -145,7 +148,7 @@ describe("branchLines", () => {
     expect(lines[1]?.when).toBe("if it succeeds and no guard passes");
   });
 
-  it("returns no lines for other outcomes", () => {
+  it("returns no lines unless the outcome is 'retrying'", () => {
     expect(branchLines({ outcome: "processed", branches: [] })).toEqual([]);
   });
 });

@@ -108,7 +108,10 @@ function compensationVerdict(report: Report): Verdict {
   };
 }
 
-/** A broker confirms that it has a message, not that the other service handled it. */
+/**
+ * The verdict for sending an imported message. It says only that the message was sent, because the broker's
+ * confirmation does not mean that the other service handled it.
+ */
 function sentVerdict(
   dryRun: boolean,
   { kind, destination }: NonNullable<Report["delivery"]>,
@@ -133,7 +136,7 @@ function calledServices({ effects }: Report): string {
   return effects.map(({ src }) => src).join(", ") || "The service";
 }
 
-/** Undefined if the report has no resulting state. */
+/** The instance's states before and after the replay. Undefined if the report has no resulting state. */
 export function stateChangeOf(
   report: Report,
 ):

@@ -10,15 +10,15 @@ const JOBS_MAX = 20;
 export interface SelectionJobs {
   /** The selection's latest dry run with the requested `force` setting. */
   readonly dryRunJob: Job | undefined;
-  /** The real job that is running or paused, regardless of who started it. */
+  /** The selection's real (not dry-run) job that is running or paused, regardless of who started it. */
   readonly running: Job | undefined;
   readonly error: unknown;
   readonly rehearse: (force: boolean) => void;
 }
 
 /**
- * Follows a selection's jobs, and starts a dry run only if none exists, so that reopening the selection shows the same
- * one.
+ * Follows a selection's jobs. Starts a dry run only if none exists, so that reopening the selection shows the same dry
+ * run.
  */
 export function useBulkDryRun(
   selection: Selection,
@@ -39,7 +39,7 @@ export function useBulkDryRun(
   useEffect(() => {
     const key = `${selectionId} ${force}`;
     if (!isWanted || !isMissing || startedFor.current === key) return;
-    startedFor.current = key; // React may run an effect twice
+    startedFor.current = key; // prevents a second dry run, since React may run an effect twice
     mutate({ selectionId, hash, force });
   }, [isWanted, isMissing, selectionId, hash, force, mutate]);
   const running = jobs.data?.find(

@@ -13,7 +13,7 @@ const click = fc.oneof(
   { weight: 3, arbitrary: fc.constantFrom(...(["all", "all", "clear", "filter"] as const)) },
 );
 
-it("ticks and freezes exactly the dead letters that any sequence of clicks selected", () => {
+it("useChosen checks and submits exactly the dead letters that any sequence of clicks selected", () => {
   fc.assert(
     fc.property(fc.array(click, { maxLength: 20, size: "max" }), (clicks) => {
       let scope = "one";
@@ -40,7 +40,8 @@ it("ticks and freezes exactly the dead letters that any sequence of clicks selec
         }
         const expected = [...ticked].sort();
         expect(ALL.filter(result.current.has)).toEqual(expected);
-        // selections.contract.ts proves that the server executes exactly this set.
+        // The request must name exactly the checked dead letters. selections.contract.ts proves that the server acts on
+        // exactly the requested set.
         const { ids = ALL, exceptIds = [] } = previewOf("replay", {}, result.current);
         expect(ids.filter((id) => !exceptIds.includes(id)).sort()).toEqual(expected);
       }
@@ -49,7 +50,7 @@ it("ticks and freezes exactly the dead letters that any sequence of clicks selec
   );
 });
 
-it("deselects rows that are no longer shown, but keeps an all-matching selection across pages", () => {
+it("useChosen deselects rows that are no longer shown, but keeps an all-matching selection across pages", () => {
   const { result, rerender } = renderHook((cursor: string) => useChosen("filter", cursor), {
     initialProps: "one",
   });

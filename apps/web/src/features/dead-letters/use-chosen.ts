@@ -3,7 +3,7 @@ import { useState } from "react";
 /** The selected dead letters of a list: some by id, or all that match its filter except some. */
 export interface Chosen {
   readonly isEverything: boolean;
-  /** The selected ids; with `isEverything`, the excluded ones. */
+  /** The selected ids or, if `isEverything` is set, the excluded ids. */
   readonly ids: ReadonlySet<string>;
   readonly has: (id: string) => boolean;
   readonly toggle: (id: string) => void;
@@ -16,8 +16,8 @@ export interface Chosen {
 const NOTHING: Pick<Chosen, "isEverything" | "ids"> = { isEverything: false, ids: new Set() };
 
 /**
- * The selection is cleared when the filter (`scope`) changes. When the page (`cursor`) changes, only "all matching" and
- * its exceptions are kept.
+ * Tracks which dead letters are selected. The selection is cleared when the filter (`scope`) changes. When the page
+ * (`cursor`) changes, only an "all matching" selection and its exclusions are kept.
  */
 export function useChosen(scope: string, cursor?: string): Chosen {
   const [state, setState] = useState({ scope, cursor, ...NOTHING });

@@ -13,7 +13,7 @@ type Answer = RouterOutputs["operations"]["resume"];
 export interface Resume {
   readonly answer: Answer | undefined;
   readonly report: Report | undefined;
-  /** The requested revision. Undefined means just before the failure. */
+  /** The revision to resume from. Undefined means the revision just before the failure. */
   readonly askedRevision: number | undefined;
   readonly isRunning: boolean;
   readonly error: unknown;

@@ -11,7 +11,10 @@ import { PageTitle } from "@/ui/page-title.tsx";
 import { ErasureReport } from "./erasure-report.tsx";
 import { TargetForm } from "./target-form.tsx";
 
-/** Erases one customer's data in two steps. The URL holds only the dry run's id, never a name. */
+/**
+ * Erases one customer's data in two steps: a dry run, then the erasure. The URL holds only the dry run's id, never the
+ * customer's name.
+ */
 export function ErasurePage() {
   const params = useUrlParams();
   const id = params.get("id");

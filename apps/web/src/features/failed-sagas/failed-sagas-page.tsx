@@ -31,8 +31,8 @@ export function FailedSagasPage() {
   const query = useLiveQuery(
     trpc.failedSagas.groups.queryOptions({ machine, ended }),
     { anyInstance: true },
-    // A failure is added to its group shortly after it happens, without a notification, so poll until none is
-    // ungrouped.
+    // A failure is assigned to its group shortly after it happens, and no notification is sent for that. So poll until
+    // no failure is ungrouped.
     { intervalMs: REFRESH_MS, pollWhile: ({ ungrouped }) => ungrouped > 0 },
   );
   const { rows, hold } = useHeldList(query, {

@@ -12,7 +12,7 @@ export const RANGES = [
   { value: "all", label: "All", suffix: "" },
 ] as const;
 
-/** The instance filter that matches exactly the sagas counted in a group. Used for its list and its restart. */
+/** The instance filter that matches exactly the sagas counted in a group. Used to list and to restart those sagas. */
 export function filterOfGroup(
   { machineId, fingerprint }: FailureGroup,
   ended: Ended | undefined,

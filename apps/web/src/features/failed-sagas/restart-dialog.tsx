@@ -12,8 +12,8 @@ import { type Ended, endedRangeSuffix, type FailureGroup, filterOfGroup } from "
 const TITLE = "Restart failed sagas";
 
 /**
- * Creates a frozen selection of the group's sagas with the `restart` action, and opens its dry run. Open while `group`
- * is set.
+ * Creates a frozen selection of the group's sagas with the `restart` action, and opens its dry run. The dialog is open
+ * while `group` is set.
  */
 export function RestartDialog(props: {
   readonly group: FailureGroup | undefined;
@@ -30,8 +30,8 @@ export function RestartDialog(props: {
 
 function Form(props: { readonly group: FailureGroup; readonly ended: Ended | undefined }) {
   const { group, ended } = props;
-  // Keep the first subject: the group's latest saga keeps changing during an outage, and the step choices must not
-  // change with it.
+  // Keep the subject that the group had when the dialog opened. The group's latest saga keeps changing during an
+  // outage, and the steps offered in the form must not change with it.
   const [subject] = useState(group.subject);
   const [repeat, setRepeat] = useState<readonly string[]>([]);
   const dryRun = useInstanceDryRun();

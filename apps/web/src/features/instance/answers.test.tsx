@@ -11,7 +11,7 @@ afterEach(() => {
   vi.useRealTimers();
 });
 
-/** The rendered text of the four answers. */
+/** The rendered text of the four summary answers: state, last event, next states and what the instance waits for. */
 function read(moment: ReturnType<typeof makeMoment>): string[] {
   return answersOf(moment, at(30)).map(({ answer, detail }) => {
     const { container } = render(
@@ -32,7 +32,7 @@ describe("answersOf", () => {
     expect(blocker).toMatch(/^reserveStock, attempt 1, running 20 s \|/);
   });
 
-  it("reports missing code, not the awaited event or call, as blocking a held instance", () => {
+  it("reports that a held instance waits for missing code, not for its event or call", () => {
     const blocker = read(makeMoment({ calls: [makeCall()], heldBecause: "no code" })).at(-1);
     expect(blocker).toMatch(/^a worker with its code \| Held: the worker cannot run version/);
   });
@@ -69,7 +69,7 @@ describe("answersOf", () => {
     expect(why).toMatch(/^reserve failed: out of stock \|/);
   });
 
-  it("shows a dead-lettered call, even after the instance has finished", () => {
+  it("shows a dead-lettered call as the blocker, even after the instance has finished", () => {
     const dead = makeCall({
       status: "dead",
       attempts: 5,
@@ -123,7 +123,7 @@ describe("answersOf", () => {
     expect(blocker).toMatch(/^nothing \|/);
   });
 
-  it("does not evaluate blockers for a past step", () => {
+  it("does not report what the instance is waiting for when a past step is viewed", () => {
     const [where, , , blocker] = read(makeMoment({}, [makeStep(1), makeStep(2)], 1));
     expect(where).toMatch(/^reserve \|/);
     expect(blocker).toMatch(/^not evaluated for past steps/);

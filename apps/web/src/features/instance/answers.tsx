@@ -220,7 +220,7 @@ function blockingCall(call: Call, now: Date): Omit<Answer, "question"> {
   };
 }
 
-/** The answer when no call is open: the instance waits for an external event or a timer. */
+/** The "Waiting for" answer when no call is open: the instance waits for an external event or a timer. */
 function awaitedEventOrTimer({ instance, reachability }: Moment): Omit<Answer, "question"> {
   const events = reachability.possibleNext.filter(({ kind }) => kind === "event");
   const names = joinOr([...new Set(events.map(({ event }) => event))]);

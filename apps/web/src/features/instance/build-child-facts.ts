@@ -6,7 +6,8 @@ export type ChildMachine = Instance["children"]["rows"][number];
 
 /**
  * The chart facts of a child machine in its current state; undefined if the instance's chart has no such child. The
- * child's path is not drawn, because recorded transitions identify the machine but not the actor.
+ * transitions that the child took are not drawn, because recorded transitions identify the machine but not which of its
+ * actors took them.
  */
 export function buildChildFacts(now: Moment, child: ChildMachine): ChartFacts | undefined {
   const { instance } = now;

@@ -26,14 +26,14 @@ export interface ChartFacts {
     readonly error?: string;
   }[];
   readonly letters: readonly string[];
-  /** A step may have taken effect and has not been compensated. */
+  /** Whether a step may have taken effect without being compensated. */
   readonly hasUnknownOutcome?: boolean;
   readonly now: Date;
 }
 
 /**
- * Omits earlier runs of a restarted saga, and everything after the viewed step. Dead letters are shown only in the live
- * view.
+ * Builds the data for drawing an instance on its chart. Omits earlier runs of a restarted saga, and everything after
+ * the viewed step. Dead letters are shown only in the live view.
  */
 export function buildFacts(moment: Moment, now: Date): ChartFacts {
   const { instance, graph, steps, step, isLive, states, reachability } = moment;

@@ -19,7 +19,7 @@ describe("buildMoment", () => {
     expect(moment.reachability.possibleNext.flatMap(({ to }) => to)).toContain("charge");
   });
 
-  it("is live for the newest revision and for an unknown one", () => {
+  it("shows the live view when the requested revision is the newest or is unknown", () => {
     expect(makeMoment({}, steps, 3).isLive).toBe(true);
     expect(makeMoment({}, steps, 99).isLive).toBe(true);
   });

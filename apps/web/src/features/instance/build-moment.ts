@@ -35,7 +35,10 @@ export function buildMoment(
   };
 }
 
-/** A cancelled saga starts no further steps, although its stored chart has a success transition to the next one. */
+/**
+ * Removes a saga's remaining steps from the reachability. A cancelled saga starts no further steps, although its stored
+ * chart has a success transition to the next step.
+ */
 function withoutLaterSteps(reachability: Reachability): Reachability {
   return {
     ...reachability,

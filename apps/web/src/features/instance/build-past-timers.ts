@@ -7,12 +7,13 @@ export interface PastTimer {
   /** The delay's name in the machine's logic, if the chart gives a name instead of a duration. */
   readonly delay: string | undefined;
   /**
-   * Undefined if an operator command put the instance in this state and the timer's row has since been deleted: the
-   * time at which the timer restarted is not recorded.
+   * When the timer started. Undefined if an operator command put the instance in this state and the timer's row has
+   * since been deleted, because the restart time is not recorded anywhere else.
    */
   readonly scheduledAt: Date | undefined;
   /**
-   * Also undefined if the delay is named and the timer's row has since been deleted: the delay's value is not recorded.
+   * When the timer was due. Undefined if `scheduledAt` is, and also if the delay is named and the timer's row has since
+   * been deleted, because the delay's value is not recorded.
    */
   readonly dueAt: Date | undefined;
 }
@@ -28,7 +29,8 @@ export function pastTimers({ instance, graph, steps, step, states }: Moment): re
     .filter((state) => state.afters.length > 0 && isActive(state.path, states))
     .flatMap((state) => {
       const scheduledAt = enteredAt(until, state.path);
-      // The timeout of a limited call starts with the call, not on state entry, so its due time cannot be derived.
+      // If a call is subject to service limits, its timeout starts with the call, not on state entry, so the due time
+      // cannot be derived.
       const isLimited = instance.calls.some(
         (call) => call.isLimited && state.invokes.some(({ id }) => id === call.ref),
       );

@@ -3,7 +3,7 @@ import { buildRisks } from "./build-risks.ts";
 import { makeMoment, makeStep } from "./testing/make-instance.ts";
 
 describe("buildRisks", () => {
-  it("lists running services before later ones, each with its failure target", () => {
+  it("lists running services before services that may run later, each with the state that its failure leads to", () => {
     expect(buildRisks(makeMoment())).toEqual([
       { id: "reserve reserve", src: "reserveStock", state: undefined, to: ["failed"] },
       { id: "charge charge", src: "chargeCard", state: "charge", to: undefined },
@@ -18,7 +18,7 @@ describe("buildRisks", () => {
     expect(buildRisks(makeMoment({ states: ["reserve"], status: "stopped" }))).toEqual([]);
   });
 
-  it("lists the services that could fail at a past step, regardless of the outcome", () => {
+  it("lists the services that could fail at a past step, regardless of how the instance ended", () => {
     const steps = [makeStep(1), makeStep(2, { states: ["failed"] })];
     const past = makeMoment({ states: ["failed"], status: "done" }, steps, 1);
     expect(buildRisks(past).map(({ src }) => src)).toEqual(["reserveStock", "chargeCard"]);

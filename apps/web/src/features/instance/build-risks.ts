@@ -14,8 +14,8 @@ export interface Risk {
 }
 
 /**
- * The services that can still fail from the viewed step, running ones first. Empty in the live view of a finished
- * instance.
+ * The services that can still fail after the viewed step, with running services first. Empty in the live view of a
+ * finished instance.
  */
 export function buildRisks({ instance, isLive, reachability }: Moment): readonly Risk[] {
   if (isLive && instance.status !== "active") return [];

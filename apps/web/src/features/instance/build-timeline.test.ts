@@ -27,7 +27,7 @@ describe("buildTimeline", () => {
     ]);
   });
 
-  it("orders entries with one timestamp as call result, step, next call", () => {
+  it("orders entries with the same timestamp as call result, then step, then next call", () => {
     const answered = makeCall({ id: "1", status: "done", finishedAt: at(20) });
     const next = makeCall({ id: "2", src: "chargeCard", createdAt: at(20), startedAt: at(20) });
     const moment = makeMoment({ calls: [next, answered] }, [makeStep(1), makeStep(2)]);

@@ -39,7 +39,7 @@ export interface NextEntry {
 
 /**
  * Steps and service call attempts in chronological order. If older steps exist but are not loaded, calls from before
- * the first loaded step are omitted, because they would appear to have caused it.
+ * the first loaded step are omitted, because they would appear to have caused that step.
  */
 export function buildTimeline(
   { steps, instance }: Moment,

@@ -98,7 +98,7 @@ export function InstancePage({ machineId, subject, ...renderers }: InstancePageP
 
 const CONSEQUENCE = "The instance may still be running.";
 
-/** The requested revision or, while the page of steps containing it is loading, the previously shown one. */
+/** The requested revision or, while the page of steps that contains it is loading, the previously shown revision. */
 function useShownRevision(wanted: number | undefined, story: Steps): number | undefined {
   const [shown, setShown] = useState(wanted);
   const isThere = wanted === undefined || story.steps.some(({ revision }) => revision === wanted);
@@ -197,7 +197,8 @@ function InstanceDetails(props: InstanceDetailsProps) {
 }
 
 /**
- * Tells the user that the step in the URL is still loading or is not recorded, instead of silently showing another one.
+ * Tells the user that the step in the URL is still loading or is not recorded, instead of silently showing a different
+ * step.
  */
 function StepNotice({ revision, story }: { readonly revision: number; readonly story: Steps }) {
   if (story.steps.some((step) => step.revision === revision)) return null;

@@ -40,7 +40,10 @@ export function stateOfCall(graph: ChartGraph, call: Pick<Call, "ref">): string 
 
 export type CallState = "running" | "waiting" | "done" | "failed" | "cancelled" | "dead";
 
-/** A pending call is running while a worker holds its lease; otherwise it is waiting for its next attempt. */
+/**
+ * A call's display state. A pending call is running while a worker holds its lease; otherwise it is waiting for its
+ * next attempt.
+ */
 export function callStateOf(call: Call, now: Date): CallState {
   if (call.status !== "pending") return call.status as CallState;
   if (call.items !== undefined) return "running";

@@ -5,12 +5,12 @@ import { makeStep } from "./testing/make-instance.ts";
 const steps = [makeStep(201), makeStep(202)];
 
 describe("revisionBefore and revisionAfter", () => {
-  it("steps back into unloaded steps, and stops at the first recorded one", () => {
+  it("step back into steps that are not loaded yet, and stop at the first recorded step", () => {
     expect(revisionBefore({ steps, step: steps[0] }, true)).toBe(200);
     expect(revisionBefore({ steps, step: steps[0] }, false)).toBeUndefined();
   });
 
-  it("moves between loaded steps, and stops at the newest", () => {
+  it("move between loaded steps, and stop at the newest step", () => {
     expect(revisionBefore({ steps, step: steps[1] }, true)).toBe(201);
     expect(revisionAfter({ steps, step: steps[0] })).toBe(202);
     expect(revisionAfter({ steps, step: steps[1] })).toBeUndefined();

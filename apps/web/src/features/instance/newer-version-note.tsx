@@ -21,8 +21,8 @@ export function NewerVersionNote({ instance, newer }: Props) {
 }
 
 /**
- * Avoids implying that the instance can progress: a worker reports a missing version only once one of its instances has
- * work.
+ * The verb that describes the instance in the note. It avoids implying that the instance can progress, because a worker
+ * reports a missing chart version only once an instance of that version has work.
  */
 function verbOf({ status, heldBecause }: Props["instance"]): string {
   if (heldBecause !== undefined) return "is held";

@@ -1,7 +1,10 @@
 import type { ChartGraph } from "@sagascope/core/internal/charts";
 import type { Step } from "./instance.ts";
 
-/** The style of a step's dot: that of the state it entered, or `failed` if that state's service failed. */
+/**
+ * The style of a step's dot in the slider: the style of the state that the step entered, or `failed` if that state's
+ * service failed.
+ */
 export type StepTone = "failed" | "compensating" | "plain";
 
 /** A step counts as failed if the next step was caused by a failure. `steps` are ordered oldest first. */

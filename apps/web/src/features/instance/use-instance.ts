@@ -13,7 +13,8 @@ const IMMUTABLE = Number.POSITIVE_INFINITY;
 export function useInstance(key: InstanceKey) {
   const trpc = useTRPC();
   const watched = { instances: [`${key.machineId}/${key.subject}`] };
-  // A dead letter for an unknown outcome is opened and resolved without a step, so watch dead letters too.
+  // Also refetch when dead letters change, because a dead letter for an unknown outcome is opened and resolved without
+  // a step.
   const instance = useLiveQuery(trpc.instances.get.queryOptions(key), {
     ...watched,
     deadLetters: true,

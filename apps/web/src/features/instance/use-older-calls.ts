@@ -5,7 +5,7 @@ import type { Call, Instance } from "./instance.ts";
 
 /** Calls older than those loaded with the instance. */
 export interface OlderCalls {
-  /** Oldest first, without duplicates. */
+  /** The loaded older calls, oldest first and without duplicates. */
   readonly calls: readonly Call[];
   readonly more: boolean;
   readonly isReading: boolean;

@@ -4,7 +4,7 @@ export interface ChosenInstance {
   readonly subject: string;
 }
 
-/** Whether the selection can be compared, which requires two instances of one machine. */
+/** Whether the selection can be compared, which requires exactly two instances of the same machine. */
 export type CompareChoice =
   | { readonly kind: "none" }
   | { readonly kind: "pair"; readonly a: string; readonly b: string; readonly message: string }

@@ -39,7 +39,7 @@ describe("filterOf", () => {
     expect(isNarrowed(filterOf(url))).toBe(false);
   });
 
-  it("can be described as text", () => {
+  it("returns a filter that describeInstanceListFilter formats as text", () => {
     expect(
       describeInstanceListFilter(
         filterOf(urlOf("machine=fulfil&q=42&age=over-1d&ended=1h&attention=letters")),

@@ -7,7 +7,7 @@ type ListInput = RouterInputs["instances"]["list"];
 
 export type InstanceFilter = ListInput["filter"];
 
-/** A page starts after this instance. */
+/** A pagination cursor: the page starts after this instance. */
 export type Cursor = NonNullable<ListInput["cursor"]>;
 
 /** Sort order by start time. */
@@ -21,7 +21,10 @@ export const STATUS_CHOICES = DISPLAY_STATUSES.map((value) => ({
   label: STATUS_TEXTS[value].label,
 }));
 
-/** The stored phases. Links and saved views from released versions filter by them. */
+/**
+ * The options of the `phase` filter, which are the stored phases. Links and saved views from earlier releases filter by
+ * them.
+ */
 export const PHASES = [
   { value: "running", label: "Phase: running" },
   { value: "compensating", label: "Phase: compensating" },
@@ -31,7 +34,10 @@ export const PHASES = [
   { value: "cancelled", label: "Phase: cancelled" },
 ] as const satisfies Choice<NonNullable<InstanceFilter["phase"]>>;
 
-/** The stored `status` column, whose values each cover several statuses. */
+/**
+ * The options of the `status` filter, which are the values of the stored `status` column. Each covers several display
+ * statuses.
+ */
 export const STATUSES = [
   { value: "active", label: "In flight" },
   { value: "done", label: "Reached a final state" },
@@ -115,7 +121,7 @@ export function isNarrowed(filter: InstanceFilter): boolean {
   return Object.values(filter).some((value) => value !== undefined);
 }
 
-/** Describe the filter for the empty state: `machine fulfil, phase completed`. */
+/** Describe the filter, such as `machine fulfil, phase completed`, for the message shown when no instances match. */
 export function describeInstanceListFilter(filter: InstanceFilter): string {
   return FILTER_PARAMS.flatMap((name) => {
     const value = filter[name];

@@ -37,7 +37,7 @@ describe("InstancesPage", () => {
     expect(link.getAttribute("href")).toBe("/failed-sagas?machine=pay");
   });
 
-  it("keeps a filter's options, without stale counts, during a recount", async () => {
+  it("keeps a filter's options, without stale counts, while the counts reload", async () => {
     const machines = [{ value: "order", count: 3, atLeast: false }];
     const none = {
       versions: [],
@@ -62,31 +62,34 @@ describe("InstancesPage", () => {
   it.each([
     [3, "3 matching instances, on every page: machine label."],
     [1, "Not included: 1 ticked instance outside this list."],
-  ])("does not target %i rows that were checked under another filter", async (ticked, words) => {
-    HTMLDialogElement.prototype.showModal = function show() {
-      this.open = true;
-    };
-    address.search = "machine=locker&cols=machine";
-    const { draw } = renderWithMockServer(<InstancesPage views={null} />, {
-      "session.me": () => ({ permissions: ["operate"] }),
-      "instances.list": ({ filter: { machine } }: { filter: { machine: string } }) => ({
-        rows: [1, 2, 3].map((n) => ({ machineId: machine, subject: `${machine}-${n}` })),
-        count: 3,
-        countMax: 10,
-        more: false,
-      }),
-    });
-    const boxes = await screen.findAllByLabelText(/^Select locker-/);
-    for (const box of boxes.slice(0, ticked)) fireEvent.click(box);
-    fireEvent.click(await screen.findByText("Bulk action…"));
-    const target = () => screen.getByText(/The dry run leaves out/).textContent;
-    expect(target()).toMatch(new RegExp(`^${ticked} selected instances? of locker: locker-1`));
-    address.search = "machine=label&cols=machine";
-    draw(<InstancesPage views={null} />);
-    await screen.findByText("label-1");
-    expect(target()).toContain(words);
-    expect(target()).not.toContain("locker");
-  });
+  ])(
+    "excludes from a bulk action the %i rows that were checked under another filter",
+    async (ticked, words) => {
+      HTMLDialogElement.prototype.showModal = function show() {
+        this.open = true;
+      };
+      address.search = "machine=locker&cols=machine";
+      const { draw } = renderWithMockServer(<InstancesPage views={null} />, {
+        "session.me": () => ({ permissions: ["operate"] }),
+        "instances.list": ({ filter: { machine } }: { filter: { machine: string } }) => ({
+          rows: [1, 2, 3].map((n) => ({ machineId: machine, subject: `${machine}-${n}` })),
+          count: 3,
+          countMax: 10,
+          more: false,
+        }),
+      });
+      const boxes = await screen.findAllByLabelText(/^Select locker-/);
+      for (const box of boxes.slice(0, ticked)) fireEvent.click(box);
+      fireEvent.click(await screen.findByText("Bulk action…"));
+      const target = () => screen.getByText(/The dry run leaves out/).textContent;
+      expect(target()).toMatch(new RegExp(`^${ticked} selected instances? of locker: locker-1`));
+      address.search = "machine=label&cols=machine";
+      draw(<InstancesPage views={null} />);
+      await screen.findByText("label-1");
+      expect(target()).toContain(words);
+      expect(target()).not.toContain("locker");
+    },
+  );
 
   it("links back to the first page from an empty later page", async () => {
     address.search = "after=2026-08-21T14%253A47%253A03.000000Z/order/order-42";

@@ -4,8 +4,8 @@ import type { LiveState } from "@/trpc/live-store.ts";
 import { Note } from "@/ui/note.tsx";
 
 /**
- * Warnings for the top of every page: data cannot be loaded, no worker is alive, or live updates are disconnected.
- * Undefined if none applies.
+ * The warnings shown at the top of every page when data cannot be loaded, no worker is alive, or live updates are
+ * disconnected. Undefined if none applies.
  */
 export function bannersOf(
   state: LiveState,

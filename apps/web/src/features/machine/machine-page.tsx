@@ -32,7 +32,7 @@ const HEAT_LEGEND =
 const PATH_LEGEND =
   "A possible path, not a recorded instance. Red: a failed call, and the state in which the path ends.";
 
-/** The data passed to `renderChart`. Charts are drawn by another feature. */
+/** The data passed to `renderChart`, which is a prop so that this feature does not import the chart-drawing feature. */
 export interface HeatMap extends Pick<DrawnChart, "graph" | "structureHash"> {
   readonly marks: ReturnType<typeof heatMarksOf | typeof pathMarksOf>;
   readonly onSelect: (path: string) => void;

@@ -17,7 +17,7 @@ it.each([
   [{ ...EMPTY, active: 77, longestWaitMs: 240_000 }, "oldest 4 min"],
   [EMPTY, "median 594 ms"],
 ])(
-  "labels an occupied state with its oldest wait, and an empty one with the median stay",
+  "heatMarksOf labels an occupied state with its longest current wait, and an empty state with its median duration",
   (row, text) => {
     const { states } = heatMarksOf([row], { ended: false, letters: false });
     expect(states.capturing?.fact?.text).toBe(text);

@@ -9,7 +9,7 @@ type Duration = RouterOutputs["machines"]["durations"]["states"][number];
 
 export interface StateRow {
   readonly path: string;
-  /** False for a state that only other versions have. */
+  /** Whether the state is in the drawn chart. False for a state that only other versions have. */
   readonly isDrawn: boolean;
   readonly isFinal: boolean;
   readonly isContainer: boolean;
@@ -20,7 +20,9 @@ export interface StateRow {
   readonly duration: Duration | undefined;
 }
 
-/** The drawn chart's states in document order, then occupied states of other versions. */
+/**
+ * One row per state: the drawn chart's states in document order, then the states of other versions that have instances.
+ */
 export function stateRowsOf(
   graph: ChartGraph,
   counts: Machine["states"],
@@ -47,14 +49,17 @@ export function stateRowsOf(
     });
 }
 
-/** Whether a state is shown with its finished instances: a final one that holds no active instance. */
+/**
+ * Whether to show a state's count of finished instances instead of active ones. True for a final state with no active
+ * instance.
+ */
 export function showsEnded({ isFinal, active }: StateRow): boolean {
   return isFinal && active === 0;
 }
 
 /**
- * An occupied state shows the longest current wait, because during an outage the median of past stays would be
- * misleading.
+ * The duration shown on a state. A state with instances shows the longest current wait, because during an outage the
+ * median of past durations would be misleading.
  */
 function timeTextOf({ longestWaitMs, duration }: StateRow): string | undefined {
   if (longestWaitMs !== undefined)
@@ -62,7 +67,10 @@ function timeTextOf({ longestWaitMs, duration }: StateRow): string | undefined {
   return duration && `median ${formatDuration(duration.medianMs)}`;
 }
 
-/** The rows as marks on the chart. The tint follows the square root of the share, so that small counts stay visible. */
+/**
+ * Converts the rows to marks on the chart. The tint follows the square root of a state's share of instances, so that
+ * small counts stay visible.
+ */
 export function heatMarksOf(rows: readonly StateRow[], atLeast: Machine["isLowerBound"]) {
   const fullest = Math.max(
     1,

@@ -3,10 +3,13 @@ import { useEffect } from "react";
 import { useTRPC } from "@/trpc/react.tsx";
 
 const RUNNING_POLL_MS = 1_000;
-/** Keep polling slowly, because a deploy makes the result obsolete. */
+/** The polling interval while no verification runs. Polling continues because a deploy makes the result obsolete. */
 const IDLE_POLL_MS = 15_000;
 
-/** The running workers' findings for a machine. Requests a verification if there is none yet. */
+/**
+ * The verification findings that the running workers report for a machine. Requests a verification if there is none
+ * yet.
+ */
 export function useVerification(machineId: string) {
   const trpc = useTRPC();
   const query = useQuery(

@@ -6,7 +6,7 @@ import type { Overview } from "./overview.ts";
 
 const GROUPS_MAX = 3;
 
-/** Groups of failed sagas whose share rose within the last hour. */
+/** Attention items for the groups of failed sagas whose failure rate rose within the last hour. */
 export function failureAttentionItems({ risenFailures = [] }: Overview): AttentionItem[] {
   return risenFailures.slice(0, GROUPS_MAX).map((group) => ({
     key: `failure ${group.fingerprint}`,

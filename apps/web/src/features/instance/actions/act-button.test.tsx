@@ -22,7 +22,7 @@ describe("ActButton", () => {
   it.each([
     [1, "?act=rewind"],
     [undefined, "?act=send"],
-  ])("with past step %s, opens %s", (pastRevision, search) => {
+  ])("with the viewed past step %s, sets the URL query to %s", (pastRevision, search) => {
     renderWithMockServer(
       <ActButton moment={makeMoment()} pastRevision={pastRevision} renderPreview={() => null} />,
       { "session.me": () => ({ role: "viewer", permissions: [] }) },
@@ -40,7 +40,7 @@ describe("ActButton", () => {
     expect(screen.getByRole("button", { name: /again/i })).toBeDefined();
   });
 
-  it("names the user's role and the missing permission, but no built-in role", async () => {
+  it("names the user's role and the missing permission, without suggesting a built-in role", async () => {
     renderWithMockServer(button, {
       "session.me": () => ({ role: "night watch", permissions: ["view"] }),
     });

@@ -18,7 +18,7 @@ const PARAM = "act";
  */
 export function ActButton(props: {
   readonly moment: Moment;
-  /** The past step that the page shows, offered as the target of a rewind. */
+  /** The past step that the page shows. It is offered as the target of a rewind. */
   readonly pastRevision?: number | undefined;
   readonly renderPreview: (preview: ActionPreview) => ReactNode;
 }) {

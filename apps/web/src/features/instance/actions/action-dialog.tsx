@@ -29,7 +29,7 @@ interface ActionDialogProps {
   readonly moment: Moment;
   /** The past step that the page shows: the preselected target of a rewind. */
   readonly pastRevision?: number | undefined;
-  /** The preselected call of a skip. */
+  /** The service call that is preselected for the skip action. */
   readonly call?: string | undefined;
   readonly kind: ActionKind;
   readonly onKind: (kind: ActionKind) => void;
@@ -39,7 +39,8 @@ interface ActionDialogProps {
 
 /**
  * Shows the action form and reason on the left, and the dry run's result on the right. The confirm button is enabled
- * only after a dry run of exactly these inputs that was not refused. Enter never confirms.
+ * only after a dry run with exactly these inputs, and only if that dry run was not refused. The Enter key never
+ * confirms.
  */
 export function ActionDialog(props: ActionDialogProps) {
   const { moment, onClose } = props;
@@ -185,15 +186,18 @@ function segmentOf(kind: ActionKind) {
   return { label, glyph };
 }
 
-/** The event if it is a listed one, else empty, so that typing an event name does not trigger dry runs. */
+/**
+ * The form's event if it was picked from the list, else an empty string, so that typing an event name does not trigger
+ * dry runs.
+ */
 function listedEvent(moment: Moment, { event }: ActionForm): string {
   const { now, elsewhere } = eventChoices(moment);
   return now.includes(event) || elsewhere.includes(event) ? event : "";
 }
 
 /**
- * Starts a dry run as soon as a list selection changes. Typed values wait for the button, because every dry run is
- * recorded.
+ * Starts a dry run as soon as a dropdown selection changes. Typed values wait for the dry run button, because every dry
+ * run is recorded.
  */
 function useAutoDryRun(kind: ActionKind, form: ActionForm, run: () => void) {
   const { event, failure, call, revision, version } = form;

@@ -50,7 +50,8 @@ export function ActionFields({ kind, ...props }: FieldsProps & { readonly kind: 
 function SendFields({ moment, form, onChange, errors }: FieldsProps) {
   const { now, elsewhere, any } = eventChoices(moment);
   const known = [...now, ...elsewhere];
-  // Separate state keeps the typed text in its field even while it matches the name of a listed event.
+  // The typed text has its own state, so that it stays in the text field even while it matches the name of a listed
+  // event.
   const [typed, setTyped] = useState(known.includes(form.event) ? "" : form.event);
   return (
     <>

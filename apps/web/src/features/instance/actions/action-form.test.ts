@@ -24,7 +24,7 @@ describe("readForm", () => {
     expect(orderOf("rewind", form({}))).toBe("revision");
   });
 
-  it("distinguishes a call from a dead letter, whose id may contain colons", () => {
+  it("distinguishes a failed call from a dead letter as the resume target, allowing colons in the dead letter's id", () => {
     expect(orderOf("resume", form({ failure: "call:reserve" }))).toEqual({
       kind: "resume",
       call: "reserve",

@@ -6,13 +6,15 @@ import type { ActionKind } from "./action-kinds.ts";
 export interface ActionForm {
   readonly event: string;
   readonly payload: string;
-  /** `call:<ref>` or `letter:<id>`. If empty, the engine picks the instance's only failure. */
+  /**
+   * The failure to resume from: `call:<ref>` or `letter:<id>`. If empty, the engine picks the instance's only failure.
+   */
   readonly failure: string;
   readonly call: string;
   readonly output: string;
   readonly revision: string;
   readonly version: string;
-  /** Maps old state paths to new ones. An empty value keeps the path. */
+  /** For a migration, maps old state paths to new ones. An empty value keeps the path. */
   readonly states: Readonly<Record<string, string>>;
   /** Steps that a restart may run twice. */
   readonly repeat: readonly string[];

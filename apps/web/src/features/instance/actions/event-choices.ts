@@ -8,7 +8,7 @@ import type { Moment } from "../instance.ts";
 export interface EventChoices {
   readonly now: readonly string[];
   readonly elsewhere: readonly string[];
-  /** The chart has a wildcard transition, so unlisted events can be sent too. */
+  /** Whether the chart has a wildcard transition, so that unlisted events can be sent too. */
   readonly any: boolean;
 }
 

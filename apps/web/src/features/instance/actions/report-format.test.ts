@@ -134,7 +134,7 @@ describe("actionDisabledReason", () => {
     ["Waiting for the dry run.", { isRunning: true }],
     ["Enter a reason.", { reason: "  " }],
     ["In progress.", { isInFlight: true }],
-  ])("returns: %s", (words, more) => {
+  ])("returns the message '%s' when that requirement is not met", (words, more) => {
     expect(actionDisabledReason({ ...ready, ...more })).toBe(words);
   });
 });

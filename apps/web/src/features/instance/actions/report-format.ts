@@ -100,7 +100,10 @@ export interface FactLine {
   readonly mono: boolean;
 }
 
-/** The action's effects other than its transition. Empty categories are omitted, except publications. */
+/**
+ * Lists what the action does besides its transition, such as calls and timers. Empty categories are omitted, except
+ * publications.
+ */
 export function factLines(report: ActionReport): readonly FactLine[] {
   const { dryRun, effects, publications, timers, ended, kept, moved, resolves } = report;
   const would = (verb: string, real: string) => (dryRun ? `Would ${verb}` : real);
@@ -148,7 +151,7 @@ export function factLines(report: ActionReport): readonly FactLine[] {
   ];
 }
 
-/** Appends the duration if the chart refers to the delay by name. */
+/** A timer's label. The duration is appended if the chart refers to the delay by name. */
 function timerLabel(label: string, delayMs: number): string {
   const words = eventWords(label);
   return /^after\.\d+$/.test(label) ? words : `${words} (${formatDuration(delayMs)})`;

@@ -13,7 +13,7 @@ export interface ActionRequest {
   readonly ifRevision?: number;
 }
 
-/** Submits actions and tracks the latest request. The dialog has one for dry runs and one for real runs. */
+/** Submits actions and tracks the latest request. The dialog has one runner for dry runs and one for real runs. */
 export interface ActionRunner {
   readonly submit: (request: ActionRequest) => void;
   /** The latest request's command, refreshed until it finishes. */

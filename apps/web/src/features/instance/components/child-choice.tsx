@@ -33,7 +33,9 @@ export function ChildChoice(props: {
   );
 }
 
-/** Shown below a child's chart, which always shows the child's current state, whichever step is selected. */
+/**
+ * A child machine's current context, shown below its chart. Like that chart, it does not depend on the selected step.
+ */
 export function ChildContext({ child }: { readonly child: ChildMachine }) {
   return (
     <details className="flex-none border-line border-t px-3.5 py-2 text-12">

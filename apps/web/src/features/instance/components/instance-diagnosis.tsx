@@ -17,7 +17,7 @@ export function InstanceDiagnosis({ machineId, subject }: InstanceKey) {
     );
   }
   const diagnosis = data?.instances.find((one) => one.machineId === machineId)?.diagnosis;
-  // Reserve the banner's space so that the chart does not shift when it loads.
+  // Reserve the banner's space so that the chart does not shift when the diagnosis loads.
   if (diagnosis === undefined)
     return <div className="h-[50px] flex-none rounded-3 border border-line bg-surface" />;
   return (

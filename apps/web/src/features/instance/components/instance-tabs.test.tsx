@@ -12,7 +12,7 @@ vi.mock("next/navigation", () => ({
 afterEach(cleanup);
 
 describe("InstanceTabs", () => {
-  it("does not show the conversation's envelope count on the Envelopes tab, which lists only the subject's", async () => {
+  it("does not show the conversation's envelope count on the Envelopes tab, because the tab lists only the subject's envelopes", async () => {
     const moment = makeMoment({ chain: { envelopes: 812, envelopesMax: 10_000 } });
     renderWithMockServer(
       <InstanceTabs moment={moment} story={{} as unknown as Steps} onSelect={() => {}} />,

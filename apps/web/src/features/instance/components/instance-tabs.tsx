@@ -11,7 +11,7 @@ import { TimelinePanel } from "./timeline-panel.tsx";
 
 const TABS = ["timeline", "context", "envelopes", "outbox"] as const;
 
-/** The selected tab is stored in the URL. */
+/** The instance's timeline, context, envelopes and outbox tabs. The selected tab is stored in the URL. */
 export function InstanceTabs(props: {
   readonly moment: Moment;
   readonly story: Steps;
@@ -32,7 +32,7 @@ export function InstanceTabs(props: {
         tabs={[
           { value: "timeline", label: "Timeline" },
           { value: "context", label: "Context" },
-          // No count: only the conversation's total is loaded, and this tab lists the subject's envelopes.
+          // This tab has no count: it lists the subject's envelopes, and only the conversation's total is loaded.
           { value: "envelopes", label: "Envelopes" },
           {
             value: "outbox",

@@ -53,7 +53,7 @@ export function InstanceTitle(props: {
   );
 }
 
-/** Copies a link to the viewed step, including in the live view, whose URL has no step. */
+/** Copies a link to the viewed step. The link names the step even in the live view, whose own URL does not. */
 function CopyLink({ moment: { instance, step } }: { readonly moment: Moment }) {
   const { state, copy } = useCopy();
   const copyLink = () => {

@@ -9,8 +9,8 @@ import type { Instance } from "../instance.ts";
 type Row = Instance["waiting"][number];
 
 /**
- * Pending deliveries: envelopes that the instance published but a consumer has not received, and envelopes that it has
- * yet to handle.
+ * Pending deliveries in both directions: envelopes that the instance published but a consumer has not received, and
+ * envelopes that the instance has yet to handle.
  */
 export function OutboxPanel({ instance }: { readonly instance: Instance }) {
   const { waiting, moreWaiting, readAt, machineId } = instance;

@@ -22,19 +22,22 @@ describe("a restarted saga", () => {
     [undefined, [3, 4], [1]],
     [3, [3], [1]],
     [2, [1, 2], [5]],
-  ])("at step %s, shows only that step's run", (revision, steps, attempts) => {
-    const facts = buildFacts(viewing(revision), at(60));
-    expect(facts.history.map((step) => step.revision)).toEqual(steps);
-    expect(facts.effects.map(({ attempt }) => attempt)).toEqual(attempts);
-  });
+  ])(
+    "when step %s is viewed, the chart shows only the run that contains it",
+    (revision, steps, attempts) => {
+      const facts = buildFacts(viewing(revision), at(60));
+      expect(facts.history.map((step) => step.revision)).toEqual(steps);
+      expect(facts.effects.map(({ attempt }) => attempt)).toEqual(attempts);
+    },
+  );
 
-  it("omits the aggregated steps of an earlier run", () => {
+  it("the chart omits the summarised steps of an earlier run", () => {
     const earlier = { visits: [], taken: [], from: 1 };
     expect(buildFacts({ ...viewing(), earlier }, at(60)).earlier).toBeUndefined();
     expect(buildFacts({ ...viewing(2), earlier }, at(60)).earlier).toBe(earlier);
   });
 
-  it("shows when it was restarted and which run is drawn", () => {
+  it("the notice shows when the saga was restarted and which run is drawn", () => {
     expect(read(viewing())).toMatch(
       /^Restarted .+ \(step 3\)\. The earlier run failed and was compensated\. The chart shows only the latest run\.$/,
     );
@@ -42,7 +45,7 @@ describe("a restarted saga", () => {
     expect(read(makeMoment())).toBe("");
   });
 
-  it("lists the steps that were not compensated", () => {
+  it("the notice lists the steps that were not compensated", () => {
     const sent = { id: "t", event: "done.invoke.mail", from: "steps.mail", to: [], actions: [] };
     const steps = [makeStep(1, { transitions: [sent] }), ...STEPS.slice(1)];
     expect(read(makeMoment({}, steps))).toContain("except for steps without a compensation: mail.");

@@ -8,7 +8,7 @@ afterEach(cleanup);
 const lines = () => screen.getAllByRole("listitem").map((line) => line.textContent);
 
 describe("RisksList", () => {
-  it("lists running and later services, each with its failure target", () => {
+  it("lists running services and services that may run later, each with the state that its failure leads to", () => {
     render(<RisksList moment={makeMoment()} />);
     expect(screen.getByRole("region", { name: "What can still fail" })).toBeDefined();
     expect(lines()).toEqual([

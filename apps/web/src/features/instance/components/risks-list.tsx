@@ -2,7 +2,9 @@ import { formatCount } from "@/lib/format-number.ts";
 import { buildRisks, type Risk } from "../build-risks.ts";
 import type { Moment } from "../instance.ts";
 
-/** Limits the list for long sagas. The nearest services matter most, and come first. */
+/**
+ * The most services listed, which matters for long sagas. The services that run soonest matter most, and come first.
+ */
 const SHOWN_MAX = 8;
 
 export function RisksList({ moment }: { readonly moment: Moment }) {

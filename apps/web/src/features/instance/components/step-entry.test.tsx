@@ -26,8 +26,8 @@ function renderStep(more: Partial<Step>): string {
   return screen.getByRole("button").textContent ?? "";
 }
 
-describe("a step with more envelopes than are listed", () => {
-  it("shows the total and how many are listed", () => {
+describe("StepEntry for a step that published envelopes", () => {
+  it("shows the total and the number listed when only some envelopes are listed", () => {
     expect(renderStep({ published: ENVELOPES, morePublished: 1_232 })).toContain(
       "1,234 envelopes published",
     );
@@ -36,20 +36,20 @@ describe("a step with more envelopes than are listed", () => {
     ).toBeDefined();
   });
 
-  it("notes when none are listed", () => {
+  it("notes that the envelopes are not listed when none is", () => {
     renderStep({ morePublished: 40 });
     expect(
       screen.getByText("40 envelopes, not listed, published in the same commit."),
     ).toBeDefined();
   });
 
-  it("shows no note when all are listed", () => {
+  it("shows no note when all envelopes are listed", () => {
     expect(renderStep({ published: ENVELOPES })).toContain("2 envelopes published");
     expect(screen.queryByText(/newest|not listed/)).toBeNull();
   });
 });
 
-it("shows the first step as entering its state", () => {
+it("StepEntry shows the first step as a transition from start to the initial state", () => {
   const words = renderStep({ event: "sagascope.start", transitions: [], states: ["idle"] });
   expect(words).toContain("start → idle");
 });
@@ -66,7 +66,7 @@ it.each<[string, Partial<Step>]>([
     },
   ],
   ["ended as cancelled", { event: "done.invoke.compensate_reserve", phase: "cancelled" }],
-])("distinguishes a cancellation from a termination: %s", (words, step) => {
+])("StepEntry distinguishes a cancellation from a termination: %s", (words, step) => {
   expect(renderStep({ revision: 2, ...step })).toContain(words);
 });
 
@@ -74,7 +74,10 @@ it.each([
   ["steps.charge", "compensating.reserve", "charge → undo reserve"],
   ["compensating.charge", "compensating.reserve", "undo charge → undo reserve"],
   ["compensating.reserve", "failed", "undo reserve → failed"],
-])("names compensations as the chart does: %s to %s", (from, to, words) => {
-  const transitions = [{ id: "t", event: "e", from, to: [to], actions: [] }];
-  expect(renderStep({ transitions, entered: [to], states: [to] })).toContain(words);
-});
+])(
+  "StepEntry names compensations as the chart does, for the transition from %s to %s",
+  (from, to, words) => {
+    const transitions = [{ id: "t", event: "e", from, to: [to], actions: [] }];
+    expect(renderStep({ transitions, entered: [to], states: [to] })).toContain(words);
+  },
+);

@@ -100,7 +100,8 @@ function describeTransition(step: Step, graph: Moment["graph"]): string {
     return `in ${step.states.join(" and ")}, without compensation`;
   // A saga handles cancellation at its root, whose path is empty, so skip that transition.
   const first = step.transitions.find(({ from }) => from !== "" || step.event !== CANCEL_EVENT);
-  // Only a child machine moved. Its state paths are prefixed with its name and are not among the instance's own states.
+  // In this case only a child machine took a transition. The child's state paths are prefixed with its name and are not
+  // among the instance's own states.
   if (step.entered.length === 0 && first?.to.length)
     return `${first.from} → ${first.to.join(" and ")}`;
   const from = first?.from ?? "";

@@ -7,7 +7,7 @@ import type { Moment, Step } from "../instance.ts";
 import { revisionAfter, revisionBefore } from "../neighbour-steps.ts";
 import { compensationStateLabel, nameOfStep, type StepTone, toneOfStep } from "../step-tone.ts";
 
-const DOTS_MAX = 14; // with more steps, the labels do not fit
+const DOTS_MAX = 14; // the most steps drawn as labelled dots; with more, the labels do not fit
 
 interface StepSliderProps {
   readonly moment: Moment;
@@ -16,7 +16,7 @@ interface StepSliderProps {
   readonly onSelect: (revision: number | undefined) => void;
 }
 
-/** Navigates through an instance's steps. Selecting the last one returns to the live view. */
+/** Navigates through an instance's steps. Selecting the last step returns to the live view. */
 export function StepSlider({ moment, moreSteps, onSelect }: StepSliderProps) {
   const { steps, step, isLive, instance, graph } = moment;
   const at = steps.findIndex(({ revision }) => revision === step?.revision);

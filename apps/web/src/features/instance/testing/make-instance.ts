@@ -3,7 +3,7 @@ import { type ChartGraph, chartGraph } from "@sagascope/core/internal/charts";
 import { buildMoment } from "../build-moment.ts";
 import type { Call, DrawnChart, Instance, Moment, Step } from "../instance.ts";
 
-/** A fixed noon plus `seconds`. */
+/** The time `seconds` after noon on a fixed day. */
 export const at = (seconds: number) => new Date(Date.UTC(2026, 7, 21, 12, 0, seconds));
 
 /** Reserves stock, then charges a card. A failed or timed-out reservation ends in `failed`. */

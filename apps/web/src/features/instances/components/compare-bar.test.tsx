@@ -70,7 +70,7 @@ describe("selecting instances to compare", () => {
     expect(push).toHaveBeenCalledWith("/compare?a=order%2Forder-41&b=order%2Forder-42");
   });
 
-  it("explains why different machines or more than two instances cannot be compared", () => {
+  it("explains that instances of different machines, or more than two instances, cannot be compared", () => {
     render(<List />);
     fireEvent.click(box("Select order-42, order"));
     fireEvent.click(box("Select order-42, payment"));
@@ -84,7 +84,7 @@ describe("selecting instances to compare", () => {
     expect(statusText()).toBe("");
   });
 
-  it("moves focus with the highlighted row, for Enter and screen readers", () => {
+  it("moves the keyboard focus with the highlighted row, so that Enter and screen readers follow it", () => {
     render(<List />);
     const press = (key: string) => fireEvent.keyDown(document.activeElement ?? document, { key });
     const [first, second] = screen.getAllByRole("link");

@@ -14,7 +14,7 @@ export function FacetSelect(props: {
   readonly facets: readonly Facet[] | undefined;
   /** The values to offer: the last loaded facets, which may belong to the previous filter. */
   readonly choices: readonly Facet[] | undefined;
-  /** Display labels for values. These values are always offered. */
+  /** Display labels for some values. A value listed here is always offered. */
   readonly words?: readonly { readonly value: string; readonly label: string }[];
   readonly onChange: (value: string | undefined) => void;
 }) {

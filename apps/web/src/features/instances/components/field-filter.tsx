@@ -4,7 +4,7 @@ import { Select } from "@/ui/field.tsx";
 import { FilterInput } from "@/ui/filter-input.tsx";
 import type { InstanceFilter } from "../instance-filter.ts";
 
-/** Filters by a searchable field. Hidden where no machine declares one. */
+/** Filters by a searchable field. Hidden if no machine declares a searchable field. */
 export function FieldFilter(props: {
   readonly filter: InstanceFilter;
   readonly onChange: (to: Readonly<Record<string, string | undefined>>) => void;

@@ -27,7 +27,10 @@ type Facets = RouterOutputs["instances"]["facets"];
 export function FilterBar(props: {
   readonly filter: InstanceFilter;
   readonly facets: Facets | undefined;
-  /** The last loaded facets. They stay available during a recount, so that a selection in progress is not lost. */
+  /**
+   * The last loaded facets. They stay available while the counts reload, so that an open dropdown does not lose its
+   * options.
+   */
   readonly choices: Facets | undefined;
   readonly url: UrlParams;
   readonly onClear: () => void;

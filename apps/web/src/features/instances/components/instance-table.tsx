@@ -19,7 +19,7 @@ const NARROW_HIDDEN = "max-drawer:hidden";
 
 type Row = RouterOutputs["instances"]["list"]["rows"][number];
 
-/** Each row links to its instance and has a checkbox to select it. */
+/** The table of instances. Each row links to its instance and has a checkbox to select it. */
 export function InstanceTable(props: {
   readonly rows: readonly Row[];
   readonly columns: readonly ColumnId[];
@@ -64,7 +64,7 @@ export function InstanceTable(props: {
                 <Checkbox
                   label={`Select ${row.subject}, ${row.machineId}`}
                   hideLabel
-                  className="z-1 align-middle" // stacked above the link, which covers the whole row
+                  className="z-1 align-middle" // the checkbox is stacked above the link, which covers the whole row
                   checked={chosenNames.has(nameOf(row))}
                   onChange={() => onToggle(row)}
                 />

@@ -8,8 +8,8 @@ import { Note } from "@/ui/note.tsx";
 import { Time } from "@/ui/time.tsx";
 
 /**
- * Notes that the list is limited to a group saved by `project check --save`, and shows the difference found for that
- * group.
+ * Notes that the list is limited to a group of instances saved by `project check --save`, and shows the difference that
+ * the check found for that group.
  */
 export function PreviewNote({
   id,

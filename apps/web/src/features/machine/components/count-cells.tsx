@@ -26,7 +26,8 @@ export function CountCells(props: {
   const { counts, atLeast, filter } = props;
   const cells = [
     { name: "active", count: counts.active, isBound: false, query: { status: "active" } },
-    // Finished instances are done or cancelled. The list can filter by either status, but not by both.
+    // Finished instances are done or cancelled, and the list cannot filter by both statuses. So link this count only if
+    // there are no active instances to exclude.
     {
       name: "ended",
       count: counts.ended,

@@ -16,13 +16,16 @@ const SEVERITIES = {
 } as const;
 
 interface Choice {
-  /** Identifies the displayed chart. Paths can be drawn only if it is the chart that was verified. */
+  /**
+   * Identifies the displayed chart. A finding's path can be drawn only if the displayed chart is the one that was
+   * verified.
+   */
   readonly structureHash: string;
   readonly selected: string | undefined;
   readonly onSelect: (key: string | undefined) => void;
 }
 
-/** The findings of `sagascope verify` for the machine that the workers run. */
+/** The findings of `sagascope verify` for the version of the machine that the workers run. */
 export function FindingsCard(
   props: Choice & { readonly verification: ReturnType<typeof useVerification> },
 ) {

@@ -7,7 +7,7 @@ import { Table, TableHead, Td, Th, Tr } from "@/ui/table.tsx";
 import type { Machine, StateRow } from "../state-rows.ts";
 import { CountCells, CountHeads } from "./count-cells.tsx";
 
-/** Every state's counts and time in state. */
+/** A table of every state's instance counts and of how long instances stay in it. */
 export function StatesCard(props: {
   readonly machine: Machine;
   readonly version: string | undefined;

@@ -42,7 +42,10 @@ function ThroughputCard({ overview: { charts, at }, range }: Props) {
   );
 }
 
-/** Both the chart and its headline count endings, not instances. */
+/**
+ * Both the chart and its headline count how often instances ended, not distinct instances, so a restarted saga counts
+ * twice.
+ */
 function OutcomesCard({ overview: { charts }, range }: Props) {
   const completed = sum(charts.completed);
   const ended = completed + sum(charts.compensated) + sum(charts.failed);

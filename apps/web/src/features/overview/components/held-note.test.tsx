@@ -23,7 +23,7 @@ describe("HeldNote", () => {
     ["rental", "9 instances of rental are held."],
     ["repair", "9 instances of 2 machines are held."],
   ])(
-    "includes a second version, of %s, in the total and links to the largest group",
+    "adds the held instances of a second chart version, of machine %s, to the total, and links to the largest group",
     (machineId, title) => {
       render(
         <HeldNote held={[RENTAL, { ...RENTAL, machineId, chartId: 2, example: "x", count: 2 }]} />,

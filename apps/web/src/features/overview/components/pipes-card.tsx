@@ -12,7 +12,7 @@ import type { Overview } from "../overview.ts";
 /** The current backlog, live workers, due timers and in-flight calls. */
 export function PipesCard(props: {
   readonly overview: Overview;
-  /** Omits timers and service calls, which only machines have. */
+  /** Whether to omit timers and service calls, which only machines have. */
   readonly hasOnlySources?: boolean;
 }) {
   const { overview, hasOnlySources } = props;
@@ -68,7 +68,10 @@ export function PipesCard(props: {
   );
 }
 
-/** Reports "no backlog" only if every source and intake is also known to have none at its broker. */
+/**
+ * Describes the backlog. Reports "no backlog" only if every source and intake is also known to have no unread messages
+ * at its broker.
+ */
 function describeBacklog({ queue, inputs }: Overview): string {
   if (queue.waiting > 0) return `${formatPlural(queue.waiting, "delivery", "deliveries")} pending`;
   const unread = inputs.filter(isUnread);

@@ -77,7 +77,7 @@ describe("the overview's totals", () => {
     expect(tile.textContent).not.toContain("no event can move it");
   });
 
-  it("agree with the Outcomes chart after failed sagas were restarted", () => {
+  it("stay consistent with the Outcomes chart after failed sagas were restarted", () => {
     const none = { count: 0, trend: [0, 0] };
     const charts = { ...overview.charts, completed: [0, 25], compensated: [25, 0], failed: [0, 0] };
     render(
