@@ -10,7 +10,7 @@ import { callerAs } from "./trpc/testing/caller-as.ts";
 
 type Data = { readonly [key: string]: unknown; readonly secrets?: object };
 
-/** An error that quotes values without their names, so that no pattern can find them. */
+/** An error that quotes secret values without their field names, so that no redaction pattern can find them. */
 function quoting(data: unknown): Error {
   const values = Object.values((data as Data).secrets ?? {});
   const text = `rejected ${values.join(" and ")} in ${JSON.stringify(values)}`;
@@ -136,7 +136,10 @@ const letterOf = (subject: string) =>
     async () => (await database.prisma.deadLetter.findFirst({ where: { subject } })) ?? undefined,
   );
 
-/** Give each input its own secret, and make the code quote it. Returns the responses that operators received. */
+/**
+ * Give each kind of input its own secret, and make the machine's code quote it in an error. Returns the responses that
+ * operators received.
+ */
 async function plant(run: number, secretOf: (input: string) => string): Promise<unknown[]> {
   const data = (input: string) => ({ secrets: { passport: secretOf(input) } });
   const start = async (name: string, type: string, event: object = {}) => {
@@ -157,7 +160,7 @@ async function plant(run: number, secretOf: (input: string) => string): Promise<
   await reach(waiting, "waiting");
   const { snapshot } = await reach(caught, "review");
   expect(snapshot).toMatchObject({
-    context: { note: expect.stringContaining(secretOf("call")) }, // the machine's own copy
+    context: { note: expect.stringContaining(secretOf("call")) }, // the machine's context keeps its unmasked copy
   });
 
   const answers: unknown[] = [];
@@ -188,7 +191,10 @@ async function plant(run: number, secretOf: (input: string) => string): Promise<
   return [...answers, await admin().operations.rewind(rewind)];
 }
 
-/** Everything that is displayed, or stored for display, about a run's instances and dead letters, keyed by name. */
+/**
+ * Everything that is displayed, or stored for display, about the instances and dead letters of one test iteration,
+ * keyed by a descriptive name.
+ */
 async function outputs(run: number): Promise<Record<string, unknown>> {
   const api = admin();
   const where = { subject: { endsWith: `-${run}` } };
@@ -232,7 +238,7 @@ async function outputs(run: number): Promise<Record<string, unknown>> {
   return shown;
 }
 
-it("shows no secret of any input in any output, although errors quote them", async () => {
+it("no console output shows a secret from any input, even when errors quote the secrets", async () => {
   const tails = fc.string({ unit: fc.constantFrom(...'ab9 "\\/@&é'), maxLength: 6 });
   await fc.assert(
     fc.asyncProperty(tails, async (tail) => {

@@ -37,7 +37,10 @@ async function newInstance() {
   return { key, name: `m/${key.subject}`, subject: key.subject };
 }
 
-/** Watch some instances. `changed` runs a check, optionally in the future, and returns the pages that it found out of date. */
+/**
+ * Watch some instances. The returned `changed` runs a digest check, optionally with the clock moved ahead, and returns
+ * the pages that are out of date.
+ */
 async function watching(names: readonly string[]) {
   let aheadMs = 0;
   const reported: string[] = [];
@@ -81,7 +84,7 @@ describe("the cost of watching instances", () => {
 type Instance = Awaited<ReturnType<typeof newInstance>>;
 const LETTER = { consumer: "m", eventType: "go" };
 
-/** Each step of each case must refresh the page. */
+/** Kinds of change to an instance's data, each as a list of writes. Every write must refresh the instance's page. */
 const CHANGES: Record<string, (one: Instance) => (() => Promise<unknown>)[]> = {
   "a step": ({ subject }) => [
     () => run("UPDATE sagascope.instance SET revision = 2 WHERE subject = $1", subject),
@@ -135,23 +138,26 @@ const CHANGES: Record<string, (one: Instance) => (() => Promise<unknown>)[]> = {
 };
 
 describe("a change without a notification", () => {
-  it.each(Object.entries(CHANGES))("to %s refreshes that page only", async (_what, stepsOf) => {
-    const [one, bystander] = [await newInstance(), await newInstance()];
-    const { changed } = await watching([one.name, bystander.name]);
-    for (const step of stepsOf(one)) {
-      await step();
-      expect(await changed()).toEqual([one.name]);
-      expect(await changed()).toEqual([]);
-    }
-  });
+  it.each(Object.entries(CHANGES))(
+    "refreshes only the affected instance's page when the change concerns %s",
+    async (_what, stepsOf) => {
+      const [one, bystander] = [await newInstance(), await newInstance()];
+      const { changed } = await watching([one.name, bystander.name]);
+      for (const step of stepsOf(one)) {
+        await step();
+        expect(await changed()).toEqual([one.name]);
+        expect(await changed()).toEqual([]);
+      }
+    },
+  );
 
-  it("refreshes the page of an instance that did not exist", async () => {
+  it("refreshes an open page when its instance is created", async () => {
     const { changed } = await watching(["m/new", "unknown/new"]);
     await seedInstance(database.prisma, { machineId: "m", subject: "new", chartId });
     expect(await changed()).toEqual(["m/new"]);
   });
 
-  it("refreshes a page when its worker starts, holds the instance or dies, but not for a heartbeat", async () => {
+  it("refreshes a page when a worker starts, leases the instance's shard or dies, but not on a heartbeat", async () => {
     const { key, name, subject } = await newInstance();
     const { changed } = await watching([name]);
     await seedWorker(database.prisma);
@@ -172,7 +178,7 @@ describe("a change without a notification", () => {
     expect(await changed()).toEqual([name]);
   });
 
-  it("refreshes a page for another subject of its conversation once a route has a key", async () => {
+  it("refreshes a page when another subject in its conversation changes, but only once a route takes its key from another field", async () => {
     const { name, subject } = await newInstance();
     const related = { machineId: "other", subject: "parcel-1", correlationId: `c-${subject}` };
     await seedInstance(database.prisma, { ...related, chartId: otherChartId });
@@ -208,7 +214,7 @@ describe("the passing of time", () => {
     expect(await changed(126_000)).toEqual([name]);
   });
 
-  it("refreshes a page when the instance outlasts its machine's timeouts", async () => {
+  it("refreshes a page when the instance exceeds its machine's time budget", async () => {
     const { name } = await newInstance();
     await run("UPDATE sagascope.machine_version SET time_budget_ms = 60000 WHERE id = $1", chartId);
     const { changed } = await watching([name]);
@@ -217,8 +223,8 @@ describe("the passing of time", () => {
   });
 });
 
-describe("a failed check", () => {
-  it("refreshes every page, and again when the database is back", async () => {
+describe("a failed digest check", () => {
+  it("refreshes every page, and refreshes them again when the database is back", async () => {
     const { name } = await newInstance();
     const { changed } = await watching([name]);
     const query = vi

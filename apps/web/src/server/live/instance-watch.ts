@@ -1,9 +1,10 @@
 import { setTimeout as pause } from "node:timers/promises";
 
-/** One stream's interest in some instances. */
+/** The registration of the instances that one live stream watches. */
 export interface WatchedInstances {
   /**
-   * Resolves once every instance has a digest. False if any had none before, so that its earlier changes are unknown.
+   * Resolves once every instance has a digest. The value is false if an instance had no digest before, in which case
+   * its earlier changes are unknown.
    */
   readonly wereKnown: Promise<boolean>;
   end(): void;
@@ -11,28 +12,46 @@ export interface WatchedInstances {
 
 /** Detects which instance pages are out of date, for all browsers of a process at once. */
 export interface InstanceWatch {
-  /** @param names - `<machine>/<subject>` */
+  /**
+   * Start watching instances.
+   *
+   * @param names - each instance as `<machine>/<subject>`
+   */
   watch(names: readonly string[]): WatchedInstances;
-  /** Compare the digests of all watched instances. Calls share the next check, which starts after all of them. Never rejects. */
+  /**
+   * Compare the digests of all watched instances with the previous ones. Concurrent calls share one check, which starts
+   * after all of those calls. Never rejects.
+   */
   check(): Promise<void>;
 }
 
 export interface InstanceWatchOptions {
   /** See `readInstanceDigests`. */
   readonly readDigests: (names: readonly string[]) => Promise<readonly string[]>;
-  /** Called after a check that found changes or took a first digest. `changed` lists only the changes. */
+  /**
+   * Called after a check that found changes or computed an instance's first digest. `changed` lists only the instances
+   * that changed.
+   */
   readonly onChecked: (changed: readonly string[]) => void;
   /** The shortest pause between two checks. */
   readonly pauseMs?: number;
 }
 
 const PAUSE_MS = 250;
-/** A slow check lengthens the pause after it, so that checks occupy at most 20% of one connection. */
+/**
+ * The pause after a check, as a multiple of the check's duration, so that checks occupy at most 20% of one connection.
+ */
 const PAUSE_PER_CHECK = 4;
 const PAUSE_MAX_MS = 2_000;
-/** Streams reconnect every few minutes; keeping their digests meanwhile saves re-reading their pages. */
+/**
+ * How long a digest is kept after its last stream closes. Streams reconnect every few minutes, and a kept digest saves
+ * refetching the page.
+ */
 const KEPT_MS = 30_000;
-/** The digest after a failed check: pages re-read and show the outage, and re-read again when it is over. */
+/**
+ * The digest stored after a failed check. It makes pages refetch and show the outage, and refetch again when the outage
+ * is over.
+ */
 const FAILED = "failed";
 
 interface Entry {
@@ -41,14 +60,18 @@ interface Entry {
   digest?: string;
 }
 
-/** The watch checks only on request and when a stream opens. */
+/** Create an instance watch. It has no timer of its own: it checks only when `check` is called or a stream opens. */
 export function createInstanceWatch(options: InstanceWatchOptions): InstanceWatch {
   const { readDigests, onChecked, pauseMs = PAUSE_MS } = options;
   const entries = new Map<string, Entry>();
   let idle: Promise<unknown> = Promise.resolve();
   let next: Promise<void> | undefined;
 
-  /** @returns how long to pause before the next check */
+  /**
+   * Run one check.
+   *
+   * @returns how long to pause before the next check
+   */
   async function compare(): Promise<number> {
     const startedAtMs = performance.now();
     for (const [name, { streams, leftAtMs }] of entries) {
@@ -62,7 +85,7 @@ export function createInstanceWatch(options: InstanceWatchOptions): InstanceWatc
     for (const [at, [name, entry]] of watched.entries()) {
       const digest = digests?.[at] ?? FAILED;
       if (entry.digest === undefined) isAnyNew = true;
-      // While checks fail, pages re-read at each one, so that they stay correct if only the check is failing.
+      // Report a change after every failed check, so that pages stay correct if only the digest query is failing.
       else if (entry.digest !== digest || digest === FAILED) changed.push(name);
       entry.digest = digest;
     }

@@ -34,7 +34,7 @@ describe("listenForChanges", () => {
     await database.pool.query(
       "SELECT pg_terminate_backend(pid) FROM pg_stat_activity WHERE application_name = 'sagascope-live' AND datname = current_database()",
     );
-    // Once when the connection is lost, so that pages notice an outage, and once when it is back.
+    // Expect two changes: one when the connection is lost, so that pages notice an outage, and one when it is back.
     await vi.waitFor(
       () => expect(changes.slice(3)).toMatchObject([{ everything: true }, { everything: true }]),
       WAIT,

@@ -1,12 +1,15 @@
 import { z } from "zod";
 import type { Change } from "./change.ts";
 
-const NAMES_MAX = 200; // a page that watches more should use the `any…` flags
+const NAMES_MAX = 200; // the most names per list; a page that watches more should use the `any…` flags
 const names = z.array(z.string().max(2_100)).max(NAMES_MAX).optional();
 
 /** The changes that a browser subscribes to; none by default. */
 export const liveFilterSchema = z.object({
-  /** `<machine>/<subject>`: everything on the pages of these instances. A watcher that sets this needs no other field. */
+  /**
+   * Instances as `<machine>/<subject>`. Covers everything on these instances' pages, so a subscriber that sets this
+   * needs no other field.
+   */
   instances: names,
   anyInstance: z.boolean().optional(),
   correlations: names,
@@ -36,11 +39,14 @@ export function narrowChange(change: Change, filter: LiveFilter): LiveNotificati
   };
 }
 
-/** A notification to a browser of the data to refetch. */
+/** A notification that tells a browser which data to refetch. */
 export interface LiveNotification {
   readonly everything: boolean;
   readonly again: boolean;
-  /** Changes to the watched instances may have been missed. Their pages ignore `everything` and `again`. */
+  /**
+   * Whether changes to the watched instances may have been missed. Instance pages need this flag because they ignore
+   * `everything` and `again`.
+   */
   readonly resync: boolean;
   readonly instances: readonly string[];
   readonly anyInstance: boolean;

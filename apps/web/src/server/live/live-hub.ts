@@ -25,7 +25,7 @@ export interface LiveHub {
 
 const BUFFER_SIZE = 1_000; // at 200 notifications per second, covers a browser that reconnects within a few seconds
 
-/** Create an unconnected hub; see `listenForChanges`. */
+/** Create a hub that is not connected to the database. Feed it with `listenForChanges`. */
 export function createLiveHub(epoch: string = crypto.randomUUID().slice(0, 8)): LiveHub {
   const listeners = new Set<ChangeListener>();
   const buffer: NumberedChange[] = [];

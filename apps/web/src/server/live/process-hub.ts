@@ -15,7 +15,7 @@ export interface ProcessHub {
   readonly listening: ChangeListening;
 }
 
-/** Kept on the global object, so that a hot reload does not open a second listening connection. */
+/** The hub is stored on the global object, so that a hot reload does not open a second listening connection. */
 const holder = globalThis as typeof globalThis & { sagascopeHub?: ProcessHub };
 
 /** This process's hub. The first call starts listening. */
@@ -24,7 +24,9 @@ export function liveHub(): ProcessHub {
   return holder.sagascopeHub;
 }
 
-/** Notifications can be lost, so browsers also refetch periodically. They do so together and share one read. */
+/**
+ * How often all browsers refetch, in case a notification was lost. They refetch at the same time and share one read.
+ */
 const REFETCH_INTERVAL_MS = 15_000;
 
 function startHub(): ProcessHub {

@@ -10,8 +10,9 @@ export interface Sharing<T> {
 /** A short-lived cache that coalesces identical reads. */
 export interface ReadCache {
   /**
-   * Return the result of a read that started under this key since the last change. Otherwise run `read`, once `everyMs`
-   * allows. An error, or a result that `isKept` rejects, goes to the callers already waiting but is not cached.
+   * Return the result of a read that started under this key since the last change. If there is none, run `read`,
+   * waiting first if `everyMs` requires it. An error, or a result that `isKept` rejects, is passed to the callers that
+   * are already waiting but is not cached.
    */
   share<T>(key: string, read: () => Promise<T>, sharing?: Sharing<T>): Promise<T>;
   /** Invalidate all entries, so that later callers read again. */
@@ -24,7 +25,7 @@ const ENTRIES_MAX = 500; // pages × filters in use at once; when full, the cach
 interface Entry {
   readonly answer: Promise<unknown>;
   readonly begunAtMs: number;
-  /** Invalidated. The entry remains only to throttle the next read. */
+  /** Whether the entry was invalidated. A stale entry is kept only to throttle the next read. */
   stale: boolean;
   /** The throttled next read, shared by all callers that are waiting for it. */
   next?: Promise<unknown>;

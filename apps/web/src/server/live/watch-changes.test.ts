@@ -78,7 +78,7 @@ describe("watchChanges", () => {
     const hub = createLiveHub("e");
     const resyncs = async (lastId?: string) =>
       (await nextOf(watch(hub, ["a/resync"], lastId).hints)).hint.resync;
-    expect(await resyncs("e.0")).toBe(true); // no digest yet
+    expect(await resyncs("e.0")).toBe(true); // the instance has no digest yet
     expect(await resyncs("e.0")).toBe(false);
     expect(await resyncs(undefined)).toBe(true);
     expect(await resyncs("old.7")).toBe(true);

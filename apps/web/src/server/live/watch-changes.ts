@@ -15,7 +15,7 @@ export interface IdentifiedHint {
   readonly hint: LiveNotification;
 }
 
-const GATHER_MS = 100; // merges a burst into one notification, without a noticeable delay
+const GATHER_MS = 100; // how long to collect a burst of changes into one notification; too short to notice
 
 /** A subscription: its filter and, after a reconnect, the last id that it received. */
 export interface Watch {
@@ -88,8 +88,8 @@ function idOf(hub: LiveHub): string {
 }
 
 /**
- * The changes that a browser missed; `EVERYTHING` if its id is from another process. A new client gets `AGAIN`, since
- * its data is not known to have changed. A paused page then does not claim that something changed.
+ * The changes that a browser missed; `EVERYTHING` if its id is from another process. A new client gets `AGAIN` instead,
+ * because its data is not known to have changed. This keeps a paused page from wrongly reporting a change.
  */
 function changeSince(hub: LiveHub, lastId: string | undefined): Change | undefined {
   if (lastId === undefined) return AGAIN;

@@ -9,7 +9,7 @@ const ADA: Actor = { ...actorAs("viewer"), sessionId: "s-1" };
 beforeEach(() => void vi.useFakeTimers());
 afterEach(() => void vi.useRealTimers());
 
-/** Open a stream for Ada. `later` supplies the actor for each recheck. */
+/** Open a stream for the test user `ADA`. `later` supplies the actor for each recheck. */
 function stream(later: () => Promise<Actor | undefined>, request = new AbortController()) {
   const findActor = vi.fn(later);
   const { signal, end } = whileEntitled({ actor: ADA, findActor }, request.signal, EVERY_MS);
@@ -39,7 +39,7 @@ describe("whileEntitled", () => {
     expect(signal.aborted).toBe(false);
   });
 
-  it("continues while the lookup fails, and retries", async () => {
+  it("continues while the actor lookup fails, and retries the lookup", async () => {
     let isAway = true;
     const { signal } = stream(async () => {
       if (isAway) throw new Error("away");
@@ -52,7 +52,7 @@ describe("whileEntitled", () => {
     expect(signal.aborted).toBe(true);
   });
 
-  it("checks all streams at the same instants, whenever they were opened", async () => {
+  it("checks all streams at the same instants, regardless of when they were opened", async () => {
     const askedAt: number[] = [];
     const ask = async () => {
       askedAt.push(performance.now());
@@ -75,7 +75,7 @@ describe("whileEntitled", () => {
     expect(vi.getTimerCount()).toBe(0);
   });
 
-  it("aborts with the request", () => {
+  it("aborts when the request is aborted", () => {
     const { signal, request } = stream(async () => ADA);
     request.abort();
     expect(signal.aborted).toBe(true);

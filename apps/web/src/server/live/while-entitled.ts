@@ -1,6 +1,9 @@
 import type { Actor } from "../access/actor.ts";
 
-/** A stream outlives a sign-out by at most this, plus the actor cache's one second. */
+/**
+ * How often a stream's actor is rechecked. A stream outlives a sign-out by at most this interval plus the one second
+ * for which actors are cached.
+ */
 const RECHECK_INTERVAL_MS = 2_000;
 
 /** A request's actor, and a function that looks the actor up again. */
@@ -30,7 +33,7 @@ export function whileEntitled(
     try {
       if (rightsOf(await findActor()) !== rightsOf(actor)) revoked.abort();
     } catch {
-      // retried at the next interval
+      // ignore the error; the check is retried at the next interval
     } finally {
       isChecking = false;
     }

@@ -3,7 +3,7 @@ import { readManualPage } from "./read-manual-page.ts";
 
 const read = (page: string) => readManualPage(page, import.meta.dirname);
 
-it("renders a page of the docs, with links that stay in the console", async () => {
+it("readManualPage renders a docs page, with links that stay in the console", async () => {
   expect((await read("README"))?.html).toContain('href="/docs/tutorial"');
   const tutorial = await read("tutorial");
   expect(tutorial?.title).toMatch(/^Tutorial/);
@@ -12,7 +12,7 @@ it("renders a page of the docs, with links that stay in the console", async () =
 });
 
 it.each(["../README", "how-to/../../README", "/README", "missing", ""])(
-  "has no page %j",
+  "readManualPage returns undefined for the missing or invalid page %j",
   async (page) => {
     expect(await read(page)).toBeUndefined();
   },

@@ -3,7 +3,7 @@ import { readFile } from "node:fs/promises";
 import path from "node:path";
 import { Marked, Renderer, type RendererObject } from "marked";
 
-/** No dots, so a page cannot name a file outside `docs/`. */
+/** A valid page name. Dots are not allowed, so a name cannot refer to a file outside `docs/`. */
 const PAGE = /^[\w-]{1,100}(\/[\w-]{1,100}){0,3}$/;
 
 /**
@@ -24,7 +24,7 @@ export async function readManualPage(
     title: /^# (.+)$/m.exec(markdown)?.[1] ?? page,
     html: new Marked({ renderer: rendererFor(page) })
       .parse(markdown, { async: false })
-      // Code and tables scroll sideways, so the keyboard must reach them.
+      // Make code blocks and tables focusable, so that keyboard users can scroll them sideways.
       .replaceAll(/<(pre|table)>/g, '<$1 tabindex="0">'),
   };
 }
@@ -37,7 +37,10 @@ function findDocs(from: string): string | undefined {
   return above === from ? undefined : findDocs(above);
 }
 
-/** Links to other pages stay in the console. Links to other files of the repository become text, and images are left out. */
+/**
+ * A Markdown renderer that points links to other docs pages at the console, turns links to other repository files into
+ * plain text, and omits images.
+ */
 function rendererFor(page: string): RendererObject {
   return {
     link(token) {

@@ -161,7 +161,10 @@ function gaugesOf(facts: MetricFacts): readonly GaugeValues[] {
   ];
 }
 
-/** Every machine reports every status, so that a series returns to 0 instead of disappearing. */
+/**
+ * The gauge of instances by status. Every machine reports every status, so that a series returns to 0 instead of
+ * disappearing.
+ */
 function statusGauge({ totals, statuses }: MetricFacts): GaugeValues {
   const reported = DISPLAY_STATUSES.filter((one) => one !== "completed" && one !== "compensated");
   const zeros = totals.flatMap((total) =>
@@ -178,7 +181,7 @@ function statusGauge({ totals, statuses }: MetricFacts): GaugeValues {
   };
 }
 
-/** A value that is not known is left out, never reported as 0. */
+/** The gauges for dead-letter sources and intakes. An unknown value is omitted, never reported as 0. */
 function inputGauges(inputs: MetricFacts["inputs"], ageOf: (at: Date) => number): GaugeValues[] {
   const labels = ["project", "kind", "name"];
   const values = (read: (input: MetricFacts["inputs"][number]) => number | null) =>

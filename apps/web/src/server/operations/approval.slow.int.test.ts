@@ -60,7 +60,7 @@ async function requested(attempt: Promise<unknown>): Promise<string> {
 
 const approval = (id: string) => ({ id, decision: "approved" as const });
 
-it("starts a job once, for its requester, with the approved selection and options", async () => {
+it("an approval starts a job only once, only for its requester, and only with the approved selection and options", async () => {
   const run = await selected("once");
   const id = await requested(as("ada").replayJobs.start(run));
   expect(await requested(as("ada").replayJobs.start(run))).toBe(id);
@@ -81,7 +81,7 @@ it("starts a job once, for its requester, with the approved selection and option
   await requested(as("bob").replayJobs.start(run));
   await requested(as("ada").replayJobs.start({ ...run, requestOnly: true }));
 
-  // Start it as the console does, with the stored options.
+  // Start the job as the console does, with the options stored in the approval request.
   const listed = (await as("ada").approvals.list()).find((each) => each.id === id);
   const job = await finished(await as("ada").replayJobs.start({ ...run, ...listed?.options }));
   expect(job).toMatchObject({ actor: "ada@example.com", approvedBy: "bob@example.com" });
@@ -97,7 +97,7 @@ it("starts a job once, for its requester, with the approved selection and option
   ]);
 });
 
-it("needs another person, with the action's permission and machines", async () => {
+it("an approver must be a different person who has the action's permission for the affected machines", async () => {
   const id = await requested(as("ada").replayJobs.start(await selected("who")));
   const withToken = async (creator: { userId?: string; parentId?: string }) => {
     const token = await createApiToken(fromPg(database.pool), {
@@ -128,7 +128,7 @@ it("needs another person, with the action's permission and machines", async () =
 });
 
 it.each([{ banned: true }, { role: "viewer" }])(
-  "needs another approval after its approver gets %j",
+  "a request needs a new approval after its approver's account is changed to %j",
   async (change) => {
     const name = `cleo-${Object.keys(change)}`;
     const user = { id: name, name, email: `${name}@example.com`, role: "responder" };
@@ -146,7 +146,7 @@ it.each([{ banned: true }, { role: "viewer" }])(
   },
 );
 
-it("does not use an approval that was withdrawn or has expired", async () => {
+it("a withdrawn or expired approval does not start a job", async () => {
   const run = await selected("late", "resolve");
   const approved = async () => {
     const id = await requested(as("ada").replayJobs.resolve(run));
@@ -163,7 +163,7 @@ it("does not use an approval that was withdrawn or has expired", async () => {
   await requested(as("ada").replayJobs.resolve(run));
 });
 
-it("also applies to the CLI with direct database access, and to an earlier release", async () => {
+it("approval is also required of the CLI with direct database access, and of an earlier release", async () => {
   await stuckOrder("direct");
   const { id, hash } = await as("ada").instanceJobs.preview({
     machine: "order",
@@ -204,7 +204,7 @@ it("also applies to the CLI with direct database access, and to an earlier relea
   expect(started).toMatchObject({ code: 0, stdout: expect.stringMatching(/approved by\s+bob@/) });
 });
 
-it("restarts failed sagas only after approval, and only with the approved canary", async () => {
+it("failed sagas are restarted only after approval, and only with the approved canary size", async () => {
   let calls = 0;
   const saga = sagaBuilder("booking", { startEvent: "BOOK" })
     .step("book", {
@@ -247,7 +247,7 @@ it("restarts failed sagas only after approval, and only with the approved canary
   expect(calls).toBe(2);
 });
 
-it("erases after approval, and leaves the name in no request", async () => {
+it("an erasure runs after approval, and removes the erased name from all approval requests", async () => {
   const name = "zebulon-quist";
   await requested(as("ada").replayJobs.start({ ...(await selected(name)), reason: `for ${name}` }));
   const { id, hash } = await as("ada").erasure.dryRun({ subjects: [name], endRunning: true });
@@ -266,7 +266,7 @@ it("erases after approval, and leaves the name in no request", async () => {
   });
 });
 
-it("starts at once when turned off, unless only approval was asked for", async () => {
+it("with approvals turned off, a job starts at once, and a call that only requests approval is refused", async () => {
   await as("ada").approvals.setRequired({ required: false });
   const run = await selected("off", "resolve");
   await expect(as("ada").replayJobs.resolve({ ...run, requestOnly: true })).rejects.toThrow(

@@ -3,13 +3,14 @@ import { fromPgPool } from "@sagascope/core/postgres";
 import { logError } from "../http/log.ts";
 import type { Context } from "../trpc/context.ts";
 
-/** Per user or token, for all consoles together. */
+/** The maximum refused unseals audited per hour for each user or token, across all consoles. */
 export const REFUSALS_PER_HOUR = 20;
 const HOUR_MS = 3_600_000;
 
 /**
- * Audit an unseal that was refused for lack of a permission, a machine or a token scope; `unsealLetter` audits the other refusals.
- * Anonymous requests are not audited. Never rejects: the refusal stands either way.
+ * Audit an unseal that was refused because the caller lacks the permission, the token scope or access to the machine;
+ * `unsealLetter` audits other refusals. Anonymous requests are not audited. Never rejects, because the request is
+ * refused whether or not auditing succeeds.
  */
 export async function auditRefusedUnseal(ctx: Context, input: unknown, why: string): Promise<void> {
   try {
@@ -41,7 +42,10 @@ export async function auditRefusedUnseal(ctx: Context, input: unknown, why: stri
   }
 }
 
-/** The input has not been validated, and the target is permanent. */
+/**
+ * The audit target. Includes the id only if it is well formed, because the input has not been validated and audit
+ * entries cannot be changed.
+ */
 function targetOf(input: unknown): string {
   const { id } = Object(input) as { readonly id?: unknown };
   return typeof id === "string" && /^[\w-]{1,64}$/.test(id) ? `dead letter ${id}` : "dead letters";

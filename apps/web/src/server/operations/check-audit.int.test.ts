@@ -37,7 +37,7 @@ describe("audit.check", () => {
     expect(rows).toMatchObject([{ action: "audit.check", outcome: "whole", actor: last?.by }]);
   });
 
-  it("is itself an audit entry, which the next check covers", async () => {
+  it("writes its own audit entry, which the next check verifies", async () => {
     expect(await checkAudit(database.prisma, MARA)).toMatchObject({ checked: 4 });
     expect(await audit().lastCheck()).toMatchObject({ by: MARA.email, checked: 4 });
   });

@@ -5,7 +5,10 @@ import type { Actor } from "../access/actor.ts";
 import { AUDIT_CHECK } from "../reads/audit/last-check.ts";
 import { type AuditVerification, verifyAudit } from "../reads/audit/verify-audit.ts";
 
-/** Takes a few seconds, which is as long as a user will wait. The `audit verify` command has no limit. */
+/**
+ * The maximum audit entries verified from the console. Verifying this many takes a few seconds, which is as long as a
+ * user will wait. The `audit verify` command has no limit.
+ */
 const ROWS_MAX = 200_000;
 
 /** Verify the audit chain on a user's request, and audit who did so and the result. */

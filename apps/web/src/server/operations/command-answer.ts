@@ -4,12 +4,14 @@ import { type CommandView, fromPg } from "@sagascope/core/postgres";
 import type pg from "pg";
 import { CommandNotFoundError } from "../reads/dead-letters/errors.ts";
 
-/** An operator command and its progress. While it is pending, the client follows it by id. */
+/** An operator command and its progress. While the command is pending, the client tracks it by its id. */
 export interface CommandAnswer<Report extends CommandReport> {
   readonly commandId: string;
   readonly kind: string;
   readonly dryRun: boolean;
-  /** `waiting` until a worker claims it; `running` while a service call that it retried is in flight. */
+  /**
+   * `waiting` until a worker claims the command; `running` while a service call that the command retried is in flight.
+   */
   readonly status: CommandView["status"];
   readonly requestedAt: Date;
   readonly finishedAt: Date | undefined;
@@ -19,7 +21,10 @@ export interface CommandAnswer<Report extends CommandReport> {
 /** Whether a command is of the expected kind. Each kind has its own report type. */
 export type IsOfKind = (command: Pick<CommandView, "target">) => boolean;
 
-/** Short enough for a user to wait. A worker usually needs a few milliseconds. */
+/**
+ * How long a request waits for a command's result; short enough for a user to wait. A worker usually needs a few
+ * milliseconds.
+ */
 export const WAIT_MS = 5_000;
 
 /** @throws {CommandNotFoundError} if the command does not exist or is of another kind */

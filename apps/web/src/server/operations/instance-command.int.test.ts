@@ -28,7 +28,10 @@ afterAll(async () => {
 const caller = () => callerAs("responder", database).operations;
 const keyOf = (subject: string) => ({ machineId: "payment", subject });
 
-/** Start a payment whose card service either exhausts its attempts or succeeds. */
+/**
+ * Start a payment and wait for `state`. For `capturing`, the card service call exhausts its attempts; for `captured`,
+ * it succeeds.
+ */
 async function payment(subject: string, state: "capturing" | "captured"): Promise<void> {
   shop.cardIsDown = state === "capturing";
   await publish(database.pool, "commands", "shop.pay", subject, { total: 5, card: CARD });
@@ -95,7 +98,7 @@ describe("actions on an instance", () => {
     expect(await instanceOf("o-3")).toMatchObject({ states: ["captured"] });
   });
 
-  it("send, cancel, rewind and migrate as core plans them", async () => {
+  it("send, cancel, rewind and migrate with the results that the engine plans", async () => {
     await payment("o-4", "captured");
     const order = { ...keyOf("o-4"), dryRun: false, reason: REASON };
     expect(await caller().send({ ...order, event: "PAY" })).toMatchObject({

@@ -60,7 +60,7 @@ const named = ({ id, hash }: { readonly id: string; readonly hash: string }) => 
 });
 
 describe("a bulk action on instances", () => {
-  it("resumes them after a dry run that changes nothing, pausing when the canary fails", async () => {
+  it("resumes instances after a dry run that changes nothing, and pauses when the canary fails", async () => {
     const subjects = await stuckOrders("resume", 4);
     const selection = await api().instanceJobs.preview({
       machine: "payment",
@@ -186,7 +186,7 @@ describe("a bulk action on instances", () => {
     ]);
   });
 
-  it("needs the permission to operate, and keeps a limited role to its machines", async () => {
+  it("requires the operate permission, and restricts a limited role to its machines", async () => {
     const subjects = await stuckOrders("role", 1);
     const request = { machine: "order", subjects, action: { kind: "cancel" as const } };
     const own = apiWith({ machines: ["order"] });
@@ -224,7 +224,7 @@ describe("a bulk action on instances", () => {
     ).rejects.toThrow("sate");
   });
 
-  it("migrates them from the command line", async () => {
+  it("migrates instances from the command line", async () => {
     const subjects = await stuckOrders("migrate", 2);
     await engine.stop();
     engine = await startTestEngine(database, orderShop(shop, {}, "2"));
@@ -267,7 +267,7 @@ describe("a bulk action on instances", () => {
 });
 
 describe("retrying a replay job", () => {
-  it("selects only the dead letters that failed in it and are still open", async () => {
+  it("selects only the dead letters that failed in that job and are still open", async () => {
     await stuckOrders("retry", 3);
     const all = await api().replayJobs.preview({ q: "retry" });
     const job = await api().replayJobs.start({ ...named(all), canary: 1, reason: "too early" });

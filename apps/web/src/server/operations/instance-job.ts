@@ -27,7 +27,7 @@ import { chooseSource, listChartNames } from "../reads/instances/instance-source
 import { matchingInstances } from "../reads/instances/matching-instances.ts";
 import { getJob } from "./replay-job.ts";
 
-/** Only a restart applies to an instance in these phases. */
+/** The phases in which restart is the only action that applies to an instance. */
 const SETTLED_PHASES: readonly string[] = ["completed", "compensated", "cancelled"];
 
 /** The instance list's filter for one machine, optionally narrowed to some subjects. */
@@ -37,7 +37,7 @@ type TargetFilter = InstanceFilter & {
 };
 
 /**
- * Freeze the instances that the list shows for a filter and that the action can apply to.
+ * Create a frozen selection of the instances that match the instance list's filter and are eligible for the action.
  *
  * @throws {OperationRefusedError} if the action is malformed, the machine is unknown, or too many instances match
  */
@@ -84,7 +84,12 @@ async function listTargets(
   );
 }
 
-/** @throws {SelectionNotFoundError} also for a selection of dead letters, which needs another permission */
+/**
+ * Start a job on a selection of instances.
+ *
+ * @throws {SelectionNotFoundError} if the selection does not exist or is a selection of dead letters, which needs a
+ *   different permission
+ */
 export async function startInstanceJob(
   pool: pg.Pool,
   actor: Actor,
@@ -105,7 +110,8 @@ export async function startInstanceJob(
 }
 
 /**
- * Jobs on instances and jobs on dead letters are controlled with different permissions, so each has its own procedures.
+ * Require that a job acts on the given kind of item. Jobs on instances and jobs on dead letters need different
+ * permissions, so each kind has its own tRPC procedures.
  *
  * @throws {OperationRefusedError} if the job is of the other kind
  */

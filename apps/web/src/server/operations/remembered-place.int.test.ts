@@ -27,7 +27,7 @@ afterAll(() => database.drop());
 
 const as = (id: string) => callerAs("viewer", { ...database, actor: { ...actorAs("viewer"), id } });
 
-describe("remembered places", () => {
+describe("remembered places (recently visited and pinned pages)", () => {
   it("are per user, with pinned ones first and then the most recent", async () => {
     const { places } = as("ada");
     await places.visit({ kind: "instance", place: "fulfil/a/1" });
@@ -46,7 +46,7 @@ describe("remembered places", () => {
     expect((await places.list()).filter(({ pinned }) => pinned)).toEqual([]);
   });
 
-  it("omit deleted targets and keep only the newest", async () => {
+  it("omit places whose target no longer exists, and keep only the most recent visits", async () => {
     const { places } = as("bob");
     await places.visit({ kind: "instance", place: "fulfil/nobody" });
     await places.pin({ kind: "instance", place: "fulfil/a/60", pinned: true });

@@ -2,7 +2,7 @@ import type { PrismaClient } from "@sagascope/database";
 import type { Actor } from "../access/actor.ts";
 import type { PlaceKey } from "../reads/places/list-places.ts";
 
-const KEPT_MAX = 50; // unpinned places per user
+const KEPT_MAX = 50; // the most unpinned places kept per user
 
 /** Record a user's visit. Does nothing for an API token, which has no user row. */
 export async function visitPlace(
@@ -21,7 +21,6 @@ export async function visitPlace(
       WHERE user_id = ${actor.id} AND NOT pinned ORDER BY visited_at DESC OFFSET ${KEPT_MAX})`;
 }
 
-/** Pin or unpin a place. */
 export async function pinPlace(
   prisma: PrismaClient,
   actor: Pick<Actor, "id">,

@@ -37,7 +37,7 @@ describe("saved views", () => {
     expect(await audit()).toEqual([]);
   });
 
-  it("can be shared with everyone by users who may operate, which is audited", async () => {
+  it("can be shared with everyone by users with the operate permission, and sharing is audited", async () => {
     const bob = as("responder", "bob");
     const view = { page: "instances", name: "stuck sagas", query: "attention=stuck" } as const;
     await expect(as("viewer", "ada").views.share(view)).rejects.toMatchObject({
@@ -72,7 +72,7 @@ describe("saved views", () => {
     ]);
   });
 
-  it("that are private cannot be seen or removed by others, even an admin", async () => {
+  it("cannot be seen or removed by other users while private, even by an admin", async () => {
     const { id } = await as("viewer", "ada").views.save({
       page: "instances",
       name: "secret",

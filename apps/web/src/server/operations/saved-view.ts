@@ -6,7 +6,7 @@ import type { Prisma, PrismaClient } from "@sagascope/database";
 import { type Actor, mayDo } from "../access/actor.ts";
 import type { ViewPage } from "../reads/views/list-views.ts";
 
-const OWN_VIEWS_MAX = 100; // per user and page
+const OWN_VIEWS_MAX = 100; // the most views per user and page
 
 /** The view does not exist, or the user may not change it. */
 export class SavedViewNotFoundError extends SagascopeError {
@@ -23,7 +23,7 @@ export class SavedViewRefusedError extends SagascopeError {
   readonly fault = "caller";
 }
 
-/** Saving under an existing name replaces that view. */
+/** A view to save. Saving under an existing name replaces that view. */
 export interface ViewInput {
   readonly page: ViewPage;
   readonly name: string;

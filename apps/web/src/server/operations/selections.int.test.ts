@@ -54,7 +54,7 @@ describe("dead-letter selections", () => {
     await expect(replayJobs.selection({ id: "none" })).rejects.toMatchObject({ code: "NOT_FOUND" });
   });
 
-  it("exclude dead letters by id, and list a sample and the exclusions", async () => {
+  it("can exclude dead letters by id, and list a sample of their contents and the excluded dead letters", async () => {
     const { replayJobs } = responder();
     const { id } = await replayJobs.preview({ purpose: "resolve", exceptIds: ["open-2"] });
     expect(await replayJobs.selection({ id })).toMatchObject({
@@ -86,7 +86,7 @@ describe("dead-letter selections", () => {
     expect(await deadLetters.restore(restored)).toEqual(["done-2"]);
   });
 
-  it("assign all of their causes, with a reason", async () => {
+  it("assign all causes of their dead letters to a person, with a reason", async () => {
     const { replayJobs, deadLetters } = responder();
     const { id: selectionId, hash } = await replayJobs.preview({ purpose: "assign" });
     const request = { selectionId, hash, assignee: "Jonas", reason: "on call" };
@@ -102,7 +102,7 @@ describe("dead-letter selections", () => {
     ).rejects.toMatchObject({ code: "BAD_REQUEST" });
   });
 
-  it("start only one job despite concurrent requests, and allow changing its pace while it runs", async () => {
+  it("start only one job despite concurrent requests, and the job's pace can be changed while it runs", async () => {
     const { replayJobs } = responder();
     const { id: selectionId, hash } = await replayJobs.preview({ purpose: "replay" });
     const request = { selectionId, hash, reason: "the mail is back", ratePerSecond: 1 };
@@ -137,7 +137,7 @@ describe("dead-letter selections", () => {
     });
   });
 
-  it("frozen for resolving cannot be replayed, and vice versa", async () => {
+  it("cannot be replayed if they were frozen for resolving, and vice versa", async () => {
     const { replayJobs } = responder();
     const resolve = await replayJobs.preview({ purpose: "resolve" });
     const which = { selectionId: resolve.id, hash: resolve.hash, reason: "by hand" };

@@ -51,7 +51,7 @@ const reaches = (subject: string, state: string) =>
       undefined,
   );
 
-it("starts a saga with the prefilled example, and audits who did it and why", async () => {
+it("operations.start starts a saga with the prefilled example, and audits the user and the reason", async () => {
   const [offered] = await callerAs("viewer", database).machines.starts({ machineId: "booking" });
   expect(offered).toMatchObject({ takes: "input", event: "booked", route: { topic: "in" } });
   await start("b-1", JSON.stringify(offered?.example.value));
@@ -61,7 +61,7 @@ it("starts a saga with the prefilled example, and audits who did it and why", as
   ]);
 });
 
-it("starts a chart that takes no input with its first event", async () => {
+it("operations.start starts a chart that takes no input by sending its first event", async () => {
   const order = { machineId: "door", subject: "d-1", data: "{}", reason: "a test" };
   const { operations } = callerAs("responder", database);
   await operations.start({ ...order, takes: "event", event: "OPEN" });
@@ -71,7 +71,7 @@ it("starts a chart that takes no input with its first event", async () => {
   );
 });
 
-it("reports the invalid field and stores nothing", async () => {
+it("operations.start reports the invalid field and stores nothing", async () => {
   expect(await start("b-2", '{"amount":"5"}')).toEqual({
     outcome: "invalid",
     field: "data",
@@ -84,14 +84,14 @@ it("reports the invalid field and stores nothing", async () => {
   expect(await auditOf("b-2")).toEqual([]);
 });
 
-it("accepts one of several concurrent starts of a subject", async () => {
+it("operations.start accepts only one of several concurrent starts for the same subject", async () => {
   const answers = await Promise.all([start("b-3"), start("b-3"), start("b-3")]);
   const refused = answers.filter((answer) => "field" in answer && answer.field === "subject");
   expect(refused).toHaveLength(2);
   expect(await auditOf("b-3")).toHaveLength(1);
 });
 
-it("needs a reason, the permission to operate, and the machine in the role's scope", async () => {
+it("operations.start requires a reason, the operate permission, and a role that covers the machine", async () => {
   const scoped = (machine: string) =>
     callerAs(undefined, { ...database, actor: { ...actorAs("responder"), machines: [machine] } });
   await expect(start("b-4", "{}", callerAs("viewer", database))).rejects.toThrow("may not do this");

@@ -22,7 +22,7 @@ import { WAIT_MS } from "./command-answer.ts";
 export interface StartOrder {
   readonly machineId: string;
   readonly subject: string;
-  /** With `event`, this chooses one of the machine's starts. */
+  /** Together with `event`, selects one of the ways to start the machine (see `MachineStart`). */
   readonly takes: MachineStart["takes"];
   readonly event?: string | undefined;
   /** JSON text, so that long numbers keep their digits. */
@@ -30,14 +30,17 @@ export interface StartOrder {
   readonly reason: string;
 }
 
-/** `pending`: the start is stored, and no worker has processed it yet. */
+/** The result of a start. `pending` means that the start is stored but no worker has processed it yet. */
 export type StartAnswer =
   | { readonly outcome: "invalid"; readonly field: "subject" | "data"; readonly problem: string }
   | { readonly outcome: "started" | "pending" }
   | { readonly outcome: "dead-letter"; readonly letterId: string };
 
 const POLL_MS = 100;
-/** Without it, two concurrent starts would both be audited as accepted, and both would send their first event. */
+/**
+ * Serializes starts of one instance. Without this lock, two concurrent starts would both be audited as accepted, and
+ * both would send their first event.
+ */
 const LOCK =
   "SELECT pg_advisory_xact_lock(hashtextextended('sagascope start ' || $1 || '/' || $2, 0))";
 
@@ -115,7 +118,7 @@ function dataProblem({ takes, schema }: MachineStart, text: string): string | un
   return schema && mismatchWords(compileSchema(schema)(data));
 }
 
-/** The newest open dead letter of a start for this subject. */
+/** The id of the newest open dead letter for this subject's start event. */
 async function findFailure(
   prisma: PrismaClient,
   { machineId, subject }: StartOrder,

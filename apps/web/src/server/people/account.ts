@@ -13,7 +13,7 @@ export interface AccountView {
   readonly hasPassword: boolean;
   readonly hasCompanySignIn: boolean;
   readonly hasSecondFactor: boolean;
-  /** The console requires a second factor that is not set up yet. */
+  /** Whether the console requires a second factor that the user has not set up yet. */
   readonly mustEnrol: boolean;
 }
 
@@ -21,7 +21,7 @@ export interface AccountView {
 export interface SessionView {
   readonly id: string;
   readonly createdAt: Date;
-  /** Accurate to a day, because sessions are refreshed once a day. */
+  /** When the session was last used. Accurate to a day, because sessions are refreshed once a day. */
   readonly lastSeenAt: Date;
   readonly expiresAt: Date;
   readonly address: string | null;

@@ -7,7 +7,7 @@ import type { Actor } from "../access/actor.ts";
 export interface AuditedChange {
   readonly action: string;
   readonly target: string;
-  /** `done` by default. */
+  /** The outcome to record. Defaults to `done`. */
   readonly outcome?: string;
   readonly reason?: string;
   readonly detail?: Readonly<Record<string, string | number | boolean | null | readonly string[]>>;
@@ -26,7 +26,10 @@ export function audited<Result>(
   });
 }
 
-/** Audit changes in their transaction. Call it last: it locks the audit chain. */
+/**
+ * Append audit entries in the transaction that made the changes. Call this last in the transaction, because it locks
+ * the audit log's hash chain.
+ */
 export function appendAuditedChanges(
   tx: Prisma.TransactionClient,
   actor: string,

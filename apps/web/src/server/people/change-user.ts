@@ -25,12 +25,12 @@ const ACTIONS = {
 } as const satisfies Record<UserChange["kind"], string>;
 
 /**
- * Change a user's role, disable or enable them, end their sessions or remove their second factor. Disabling ends all
- * sessions in the same transaction. A user who is not an admin afterwards also loses the personal API tokens that they
- * created, since they know those secrets.
+ * Change a user's role, disable or enable the user, end their sessions or remove their second factor. Disabling ends
+ * all sessions in the same transaction. A user who is not an admin afterwards also loses the personal API tokens that
+ * they created, because they know those tokens' secrets.
  *
  * @throws {AccessNotFoundError} if there is no such user
- * @throws {AccessRefusedError} if actors would change their own role or disable themselves, or no admin would remain
+ * @throws {AccessRefusedError} if the actor would change their own role or disable themselves, or no admin would remain
  */
 export async function changeUser(
   prisma: PrismaClient,

@@ -20,14 +20,14 @@ const DAY_MS = 86_400_000;
 const VALIDITY_MS = { invitation: 7 * DAY_MS, reset: DAY_MS } as const;
 const SECRET_BYTES = 32;
 
-/** A new link's secret. It is shown once, and only its hash is stored. */
+/** A new one-time link. Its token is shown once, and only the token's hash is stored. */
 export interface MadeLink {
   readonly userId: string;
   readonly token: string;
   readonly expiresAt: Date;
 }
 
-/** The link details shown on its page. */
+/** The details of a one-time link that the link's page shows. */
 export interface OpenLink {
   readonly kind: LinkKind;
   readonly name: string;
@@ -63,8 +63,9 @@ export async function inviteUser(
 }
 
 /**
- * Invalidate a user's password, sessions and earlier link at once, and create a link that sets a new password. The second factor is kept.
- * Admins who reset their own password keep their current session, which has yet to show the link.
+ * Invalidate a user's password, sessions and earlier link at once, and create a link that sets a new password. The
+ * second factor is kept. Admins who reset their own password keep their current session, so that the console can still
+ * show them the link.
  *
  * @throws {AccessNotFoundError}
  * @throws {AccessRefusedError} if the user is disabled
@@ -120,7 +121,8 @@ export async function acceptLink(
     await deleteLinksFor(tx, userId);
     await setPassword(tx, userId, passwordHash);
     await signOutEverywhere(tx, userId);
-    // An admin gave the link to the address's owner, who must not share the account with an unverified identity.
+    // Treat the address as verified, because an admin gave the link to its owner. Remove any unverified single sign-on
+    // identity, so that the owner does not share the account with it.
     const user = await tx.user.update({ where: { id: userId }, data: { emailVerified: true } });
     const unverified = await tx.account.findFirst({ where: { userId, addressVerified: false } });
     const removed = unverified ? [await removeIdentity(tx, user, unverified)] : [];

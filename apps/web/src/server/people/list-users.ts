@@ -7,19 +7,19 @@ export interface UserView {
   readonly email: string;
   /** The stored role name. If that role no longer exists, the user has no permissions. */
   readonly role: string | null;
-  /** `invited` has no way to sign in yet. */
+  /** `invited` means that the user has no way to sign in yet. */
   readonly state: "active" | "invited" | "disabled";
   readonly hasPassword: boolean;
   readonly hasCompanySignIn: boolean;
   readonly hasSecondFactor: boolean;
-  /** A single sign-on identity without a verified address can sign in. */
+  /** Whether a single sign-on identity without a verified address can sign in to this account. */
   readonly hasUnverifiedIdentity: boolean;
-  /** Such an identity has or had access, and no admin has reviewed the account. */
+  /** Whether an unverified identity has or had access to the account, and no admin has reviewed the account yet. */
   readonly needsReview: boolean;
   readonly sessions: number;
   /**
-   * Valid API tokens that the user created. `theirs` are revoked when the user loses `administer`; `ofServices` are
-   * not.
+   * The number of valid API tokens that the user created. Personal tokens (`theirs`) are revoked when the user loses
+   * `administer`; service tokens (`ofServices`) are not.
    */
   readonly tokens: { readonly theirs: number; readonly ofServices: number };
   readonly lastSeenAt: Date | undefined;

@@ -98,7 +98,7 @@ describe("an invitation", () => {
   });
 });
 
-describe("a reset by an admin", () => {
+describe("a password reset by an admin", () => {
   it("ends every session and the old password at once", async () => {
     const { prisma } = database;
     const { token, userId } = await invited();
@@ -141,16 +141,19 @@ describe("a one-time link", () => {
     },
   );
 
-  it.each(["revokedAt", "expiresAt"])("ends with the token that created it: %s", async (id) => {
-    const { prisma } = database;
-    await prisma.apiToken.create({
-      data: { id, name: id, hash: id, scopes: ["administer"], createdBy: "cli" },
-    });
-    const token = await linkBy({ ...ADA, id, email: `token:${id}` });
-    expect(await findLink(prisma, token)).toBeDefined();
-    await prisma.apiToken.update({ where: { id }, data: { [id]: new Date(0) } });
-    await expect(acceptLink(prisma, { token, passwordHash: HASH })).rejects.toThrow("not valid");
-  });
+  it.each(["revokedAt", "expiresAt"])(
+    "becomes invalid when the API token that created it is revoked or expires: %s",
+    async (id) => {
+      const { prisma } = database;
+      await prisma.apiToken.create({
+        data: { id, name: id, hash: id, scopes: ["administer"], createdBy: "cli" },
+      });
+      const token = await linkBy({ ...ADA, id, email: `token:${id}` });
+      expect(await findLink(prisma, token)).toBeDefined();
+      await prisma.apiToken.update({ where: { id }, data: { [id]: new Date(0) } });
+      await expect(acceptLink(prisma, { token, passwordHash: HASH })).rejects.toThrow("not valid");
+    },
+  );
 
   it("stays invalid when its disabled user is enabled again", async () => {
     const { token, userId } = await invited();
@@ -159,7 +162,7 @@ describe("a one-time link", () => {
     expect(await findLink(database.prisma, token)).toBeUndefined();
   });
 
-  it("that 0.2.0 stored gets its creator from the audit log, or is invalid", async () => {
+  it("stored by version 0.2.0 gets its creator from the audit log, and is invalid if no creator is found", async () => {
     const { prisma, pool } = database;
     const gone = await invited("admin");
     await prisma.apiToken.createMany({

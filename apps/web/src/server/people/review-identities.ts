@@ -12,16 +12,20 @@ import {
 import { deleteInvalidLinks } from "./valid-links.ts";
 
 const TIMEOUT_MS = 120_000;
-/** A user with one of these entries existed before their first single sign-on, so linking required a verified address. */
+/**
+ * Audit actions that show that a user existed before their first single sign-on. Linking an identity to such a user
+ * always required a verified address.
+ */
 const CREATED_LOCALLY = ["user.invite", "user.create_first_admin", "user.remove_unproven_password"];
 
 type User = Prisma.UserGetPayload<{ include: { accounts: true } }>;
 type Account = User["accounts"][number];
 
 /**
- * Check the single sign-on identities that releases up to 0.2.0 stored. Those let an unverified address create an account.
- * Such an identity is unlinked if it shares the account, or if the issuer called its address unverified and it is not needed as an admin.
- * Otherwise it is kept until a verified owner signs in. Both are marked for review. Repeating the check changes nothing.
+ * Check the single sign-on identities stored by releases up to 0.2.0, which let an identity with an unverified address
+ * create an account. Such an identity is unlinked if the account has another way to sign in, or if the issuer reported
+ * its address as unverified and the user is not needed as an admin. Otherwise the identity is kept until a verified
+ * owner signs in. In both cases the account is marked for review. The check is idempotent.
  *
  * @returns the changes, which are audited
  */
@@ -90,7 +94,8 @@ async function settle(
   const isDenied = lastClaimOf(user, founder) === "unverified";
   if (others.length > 0 || (isDenied && !(await isIndispensable(tx, user.id)))) {
     const changes = [await removeIdentity(tx, user, founder)];
-    // The unverified identity may have set the password, which an owner with single sign-on does not need.
+    // Remove the password too, because the unverified identity may have set it and the owner can use single sign-on
+    // instead.
     const providers = new Set(others.map(({ providerId }) => providerId));
     if (providers.has(OIDC_PROVIDER) && providers.has("credential")) {
       changes.push(await removePassword(tx, user));
@@ -104,7 +109,7 @@ async function settle(
   return [{ action: "user.flag_unverified_identity", target: `user:${user.id}`, detail }];
 }
 
-/** What the ID token of the identity's last sign-in said about the user's address. */
+/** Whether the user's address was verified, according to the ID token from the identity's last sign-in. */
 function lastClaimOf(user: User, account: Account): ReturnType<typeof addressClaimOf> {
   const claims = claimsOfIdToken(account.idToken);
   if (typeof claims.email !== "string") return "omitted";

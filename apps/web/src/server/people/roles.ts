@@ -28,7 +28,9 @@ export const roleInput = z.object({
     .refine((name) => !isRole(name), "a built-in role has this name"),
   description: z.string().trim().max(200).default(""),
   permissions: z.array(z.enum(PERMISSIONS)).min(1, "choose at least one permission"),
-  /** Machines, and dead-letter sources as `source:<name>`. Empty: not limited. */
+  /**
+   * The machines that the role is limited to, and dead-letter sources as `source:<name>`. An empty list means no limit.
+   */
   machines: z.array(z.string().min(1).max(200)).max(MACHINES_MAX).default([]),
 });
 
@@ -89,7 +91,7 @@ export async function saveRole(prisma: PrismaClient, actor: Actor, role: RoleInp
   }
   const { name, description, machines } = role;
   const permissions = [...knownPermissions(role.permissions)];
-  if (!permissions.includes("view")) permissions.unshift("view"); // every other permission depends on it
+  if (!permissions.includes("view")) permissions.unshift("view"); // every other permission depends on `view`
   await audited(prisma, actor, async (tx) => {
     await tx.$executeRaw`LOCK TABLE sagascope.role IN SHARE ROW EXCLUSIVE MODE`;
     const data = { description, permissions, machines: [...new Set(machines)] };
@@ -110,7 +112,10 @@ export async function saveRole(prisma: PrismaClient, actor: Actor, role: RoleInp
   });
 }
 
-/** A user who loses `administer` must not keep access through a token that they created. */
+/**
+ * Revoke the personal API tokens of a role's users. A user who loses `administer` must not keep access through a token
+ * that they created.
+ */
 async function endTokensOfRole(tx: Prisma.TransactionClient, role: string): Promise<string[]> {
   const ended: string[] = [];
   for (const { email } of await tx.user.findMany({ where: { role }, select: { email: true } })) {
