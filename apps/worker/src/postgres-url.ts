@@ -1,8 +1,11 @@
 import querystring from "node:querystring";
 
-/** `pg` ignores the scheme, but any other scheme means that the URL is for another database or driver. */
+/**
+ * The accepted URL schemes. `pg` itself ignores the scheme, but any other scheme means that the URL is for another
+ * database or driver.
+ */
 const SCHEME = /^(postgres(ql)?|pg|socket):/i;
-/** `pg` reads any absolute path as a socket's folder. */
+/** Detects a SQLite file path, which must be rejected because `pg` reads any absolute path as a socket's folder. */
 const SQLITE_FILE = /\.(db|sqlite3?)$/i;
 const DEFAULT_PORT = "5432";
 
@@ -18,7 +21,8 @@ export function isPostgresUrl(text: string | undefined): boolean {
 export function describeDatabase(text: string): string {
   if (text.startsWith("/")) return text;
   const url = parse(text);
-  // An unescaped `/`, `?` or `#` in a password moves its parts into the port and the path.
+  // An unescaped `/`, `?` or `#` in a password moves parts of it into the port and the path. Such a URL is not shown,
+  // because that would leak the password.
   const isMisparsed =
     url !== undefined &&
     (`${url.pathname}${url.hash}`.includes("@") ||
@@ -30,7 +34,10 @@ export function describeDatabase(text: string): string {
   return `${host}:${searchParams.get("port") || url.port || DEFAULT_PORT}${pathname}`;
 }
 
-/** A URL parser refuses credentials without a host, as in Cloud SQL's `user:password@/database?host=/cloudsql/…`. */
+/**
+ * Parse the URL, inserting a placeholder host if needed, because the URL parser refuses credentials without a host, as
+ * in Cloud SQL's `user:password@/database?host=/cloudsql/…`.
+ */
 function parse(text: string): URL | undefined {
   const parsable = [text, text.replace("@/", "@localhost/")].find((each) => URL.canParse(each));
   return parsable === undefined ? undefined : new URL(parsable);

@@ -8,14 +8,16 @@ import { CannotStartError } from "../up/errors.ts";
 import type { StackSettings } from "../up/stack-settings.ts";
 import { watchProject } from "./watch-project.ts";
 
-/** Editors and formatters write several times per save. */
+/**
+ * How long to wait for further changes before reloading, because editors and formatters write several times per save.
+ */
 const DEBOUNCE_MS = 100;
 const LIFECYCLE_LOG = /\{.*"message":"worker (started|stopping)"/;
 
 export interface ReloadOptions {
   readonly worker: ProcessOptions;
   readonly settings: Pick<StackSettings, "project" | "dataDir" | "variables">;
-  /** Cancels the first start. */
+  /** Cancels the start of the first worker. */
   readonly signal: AbortSignal;
   /** Receives the worker's output and reload messages. */
   readonly print: (line: string) => void;
@@ -49,7 +51,7 @@ export async function startReloadingWorker(options: ReloadOptions): Promise<Runn
     return true;
   };
   const reload = (file: string) => {
-    attempt.abort(); // a version that is still loading is out of date, and may never finish
+    attempt.abort(); // cancel a version that is still loading: it is out of date, and may never finish
     attempt = new AbortController();
     const cancel = attempt.signal;
     const change = `after a change to ${path.relative(worker.cwd, file)}`;
@@ -104,8 +106,8 @@ function startWorker(
       env: {
         ...worker.env,
         NODE_ENV: settings.variables.NODE_ENV ?? "development",
-        SAGASCOPE_ROLLBACK_MS: settings.variables.SAGASCOPE_ROLLBACK_MS || "1200", // undoing an edit is a rollback
-        SAGASCOPE_HEALTH_PORT: "", // two workers overlap during a reload
+        SAGASCOPE_ROLLBACK_MS: settings.variables.SAGASCOPE_ROLLBACK_MS || "1200", // short, because undoing an edit counts as a rollback
+        SAGASCOPE_HEALTH_PORT: "", // no health port, because two workers overlap during a reload
       },
       logFile: undefined,
       onLine: (line) => {

@@ -46,7 +46,7 @@ async function watchApp(linked: Readonly<Record<string, string>>) {
   return { root, changed, watcher };
 }
 
-it("watches the imports of a linked workspace package, but not installed packages", async () => {
+it("watchProject watches the imports of a linked workspace package, but not installed packages", async () => {
   const { root, changed } = await watchApp({
     "billing/package.json": '{ "exports": "./index.ts" }',
     "billing/index.ts": 'import "./prices.js";',
@@ -60,7 +60,7 @@ it("watches the imports of a linked workspace package, but not installed package
   await expect.poll(edit, { timeout: 20_000 }).toEqual(["billing/prices.ts"]);
 });
 
-it("keeps watching a linked package through clean builds, and sees a file that is written late", async () => {
+it("watchProject keeps watching a linked package through clean builds, and reports a file that is written late", async () => {
   const { root, changed, watcher } = await watchApp({
     "billing/package.json": '{ "exports": "./dist/index.js" }',
     "billing/dist/index.js": "",

@@ -48,12 +48,12 @@ export async function watchProject(
   const poll = (file: string) => {
     if (isClosed || imports.has(file)) return;
     const onStats = (now: Stats, before: Stats) => {
-      if (now.nlink > 0 || before.nlink > 0) listener.onChange(file); // otherwise the file has never existed
+      if (now.nlink > 0 || before.nlink > 0) listener.onChange(file); // ignore the callback for a file that has never existed
     };
     imports.set(file, onStats);
     watchFile(file, { interval: IMPORT_POLL_MS }, onStats);
   };
-  await once(tree, "ready").catch(() => undefined); // onError has reported it
+  await once(tree, "ready").catch(() => undefined); // `onError` has already reported the error
   return {
     async followImports() {
       const files = await listImports(project, folder);
@@ -67,7 +67,10 @@ export async function watchProject(
   };
 }
 
-/** Leaves out installed packages and the engine. The real path of a linked package is outside `node_modules`. */
+/**
+ * An esbuild plugin that collects the imported files, except installed packages and the engine. Linked packages are
+ * included, because their real path is outside `node_modules`.
+ */
 const collectImports = (files: Set<string>): Plugin => ({
   name: "linked-packages",
   setup(bundler) {
@@ -77,7 +80,7 @@ const collectImports = (files: Set<string>): Plugin => ({
         if (pluginData || kind === "entry-point") return undefined;
         if (/^(sagascope|@sagascope\/core)(\/|$)/.test(name)) return { external: true };
         const found = await bundler.resolve(name, { kind, resolveDir, importer, pluginData: true });
-        // A build that is still running may write this file later.
+        // Watch an unresolved relative import too, because a build that is still running may write the file later.
         if (found.errors.length > 0 && name.startsWith("."))
           files.add(path.resolve(resolveDir, name));
         const isOwn =
@@ -91,7 +94,10 @@ const collectImports = (files: Set<string>): Plugin => ({
   },
 });
 
-/** Files reached by relative imports, tsconfig paths and linked packages, including those that do not compile, which the worker reports. */
+/**
+ * List the files that the project reaches through relative imports, tsconfig paths and linked packages. Files that do
+ * not compile are included; the worker reports their errors.
+ */
 async function listImports(project: string, folder: string): Promise<string[]> {
   const files = new Set<string>();
   await build({

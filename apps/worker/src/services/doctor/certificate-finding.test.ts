@@ -9,7 +9,7 @@ import { makeTestCertificate } from "../../../../../packages/core/src/testing/fi
 import { checkBroker, judgeBrokerError } from "./check-brokers.ts";
 
 it.skipIf(!(await hasProgram("openssl")))(
-  "names the certificate when a TLS handshake with RabbitMQ fails",
+  "doctor reports the certificate problem when a TLS handshake with RabbitMQ fails",
   async ({ onTestFinished }) => {
     const certificate = await makeTestCertificate();
     onTestFinished(() => certificate.remove());

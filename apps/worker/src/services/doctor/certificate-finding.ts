@@ -31,7 +31,7 @@ export function certificateFinding(what: string, error: unknown): Finding | unde
     const match = PROBLEMS.find(([pattern]) => pattern.test(code));
     if (match !== undefined) return problem(what, `${match[1]} (${code})`, match[2]);
   }
-  // The Kafka client has no such codes, so its errors name the certificate in their text.
+  // The Kafka client sets no TLS error codes, so match the text of its error message instead.
   if (!(error instanceof Error && /^kafka: .*(TLS|client) certificate/.test(error.message)))
     return undefined;
   return problem(

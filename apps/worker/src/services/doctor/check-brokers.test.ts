@@ -47,7 +47,7 @@ async function startSilentServer(): Promise<{ readonly server: Server; readonly 
   return { server, port: address.port };
 }
 
-it("gives certificate advice for Kafka's TLS errors without quoting them", () => {
+it("judgeBrokerError gives certificate advice for Kafka's TLS errors without quoting their messages", () => {
   for (const error of [
     new BrokerUnavailableError("kafka", `TLS certificate problem: ${PASSWORD}`),
     new BrokerDeniedError("kafka", `it rejected the client certificate: ${PASSWORD}`),
@@ -138,7 +138,7 @@ describe("checkBrokers", () => {
       relays: [{ name: "out", topic: "orders", publish: toBroker(broker) }, { name: "fn", topic: "orders", publish: async () => {} }],
       intakes: [{ broker, from: "payments" }] };`;
 
-  it("checks each broker of a project once and lists its uses", async () => {
+  it("checks each broker of a project once, and lists the intakes and relays that use it", async () => {
     const { server, port } = await startSilentServer();
     await new Promise((resolve) => server.close(resolve));
     const findings = await checkBrokers(projectFile(project(port)), LIMITS);

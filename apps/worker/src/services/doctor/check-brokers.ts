@@ -19,7 +19,10 @@ export interface BrokerCheckLimits {
 }
 
 export const LIMITS: BrokerCheckLimits = { loadMs: 15_000, answerMs: 5_000 };
-/** Checking permissions takes several round trips per destination. */
+/**
+ * The permission check gets this many times the normal time limit, because it takes several round trips per
+ * destination.
+ */
 const ADVICE_ROUND_TRIPS = 6;
 const USES_SHOWN = 3;
 const TIMED_OUT = Symbol("late");
@@ -54,7 +57,10 @@ export async function checkBrokers(
   return [...brokers, ...named.flat(), ...undeclared, ...failingInputs(state)];
 }
 
-/** Workers may have other credentials or another network than this command. */
+/**
+ * Warn about the sources and intakes that running workers cannot read. Workers may fail where this command succeeds,
+ * because their credentials or network may differ.
+ */
 function failingInputs(state: SourceState | undefined): readonly Finding[] {
   return (state?.inputs ?? [])
     .filter((input) => input.state !== "missing" && input.workers.failing > 0)
@@ -169,8 +175,8 @@ export async function checkBroker(
 }
 
 /**
- * The first ping also loads the broker's client package. On a busy CPU, that alone can exceed the time limit or a
- * handshake timeout.
+ * Ping, and retry once after a timeout or a connection failure. The first ping also loads the broker's client package,
+ * and on a busy CPU that alone can exceed the time limit or a handshake timeout.
  */
 async function withRetry<Result>(
   ping: () => Promise<Result>,

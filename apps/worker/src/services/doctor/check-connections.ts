@@ -5,7 +5,10 @@ import { type Finding, ok, problem, warning } from "./finding.ts";
 
 const ANSWER_MS = 10_000;
 
-/** Adding and dropping partitions requires table ownership, not only privileges. */
+/**
+ * Reads the server's settings, and the name of a table that the current user does not own. Ownership matters because
+ * privileges alone do not allow adding and dropping partitions.
+ */
 const SERVER_FACTS = `
   SELECT current_setting('transaction_read_only'), current_setting('server_encoding'), current_user,
     (SELECT min(c.relname::text) FROM pg_class c JOIN pg_namespace n ON n.oid = c.relnamespace

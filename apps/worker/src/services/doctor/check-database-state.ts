@@ -10,7 +10,7 @@ import { checkConnections } from "./check-connections.ts";
 import { checkHeldInstances } from "./check-held-instances.ts";
 import { type Finding, ok, problem, warning } from "./finding.ts";
 
-const CLOCK_WARN_MS = 2_000; // a smaller offset may be network delay; leases and timers use the database's clock anyway
+const CLOCK_WARN_MS = 2_000; // warn above this clock offset; a smaller one may be network delay, and leases and timers use the database's clock anyway
 const CLOCK_PROBLEM_MS = 60_000;
 const DIFFERENCES_SHOWN = 3;
 const ANY_TABLE = "SELECT FROM pg_tables WHERE schemaname = 'sagascope' LIMIT 1";

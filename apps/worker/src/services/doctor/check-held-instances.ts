@@ -4,7 +4,10 @@ import { type Finding, ok, problem } from "./finding.ts";
 
 const WHAT = "held instances";
 
-/** Only the instances of versions that a running worker has reported are read. */
+/**
+ * Counts held instances by project and cause. Reads only instances of the chart versions that a running worker has
+ * reported as missing.
+ */
 const LIST_HELD = `
   SELECT project, why, count(*)::int AS instances, min(subject) AS example
   FROM (

@@ -4,7 +4,7 @@ export interface Finding {
   readonly state: "ok" | "warning" | "problem";
   /** What the check observed. Never contains a secret. */
   readonly found: string;
-  /** How to fix it; absent if the state is `ok`. */
+  /** How to fix the problem; absent if the state is `ok`. */
   readonly mend?: string;
 }
 

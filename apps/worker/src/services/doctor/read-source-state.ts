@@ -12,7 +12,10 @@ export interface SourceState {
   readonly inputs: readonly InputStatus[];
 }
 
-/** Returns undefined if the database cannot be read; another check reports that. */
+/**
+ * Read the state of a project's sources and intakes. Returns undefined if the database cannot be read, which a separate
+ * doctor check reports.
+ */
 export async function readSourceState(
   databaseUrl: string,
   project: string,

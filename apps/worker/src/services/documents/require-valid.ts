@@ -3,7 +3,7 @@ import { SagascopeError } from "@sagascope/core/errors";
 import { UsageError } from "../../cli/errors.ts";
 import { plural } from "../plural.ts";
 
-/** Injected by tests. */
+/** The validator's type; tests inject a fake. */
 type Validate = typeof validateAsyncapi;
 
 /**

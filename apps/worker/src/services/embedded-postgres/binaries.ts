@@ -35,7 +35,7 @@ export function prepareBinaries(user: ServerUser | undefined, copiesDir: string)
   return path.join(copyPackage(packageDir, copiesDir), programs);
 }
 
-/** Adds `.exe` on Windows. */
+/** The file name of a Postgres program, with `.exe` on Windows. */
 export function programName(name: "postgres" | "initdb" | "pg_ctl"): string {
   return os.platform() === "win32" ? `${name}.exe` : name;
 }
@@ -53,8 +53,8 @@ function findPackage(): string {
 }
 
 /**
- * npm packages cannot contain symbolic links. The package's postinstall script creates them, but npm may have skipped
- * it.
+ * The symbolic links that the Postgres package needs but lacks. npm packages cannot contain links, so a postinstall
+ * script creates them, but npm may have skipped that script.
  */
 function missingLinks(packageDir: string): Link[] {
   const list = path.join(packageDir, "native/pg-symlinks.json");

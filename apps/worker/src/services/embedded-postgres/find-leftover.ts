@@ -8,7 +8,7 @@ import type { PostmasterPid } from "./postmaster-pid.ts";
 import { parsePostmasterPid } from "./postmaster-pid.ts";
 
 const POLL_MS = 25;
-const SETTLE_MS = 60_000; // crash recovery of a large write-ahead log is slow
+const SETTLE_MS = 60_000; // how long a leftover server may take to start or stop; crash recovery of a large write-ahead log is slow
 
 /** Returns `undefined` if `postmaster.pid` is missing or incomplete. */
 export function readPostmasterPid(dataDir: string): PostmasterPid | undefined {
@@ -23,8 +23,8 @@ const UNUSED_PID = 2_147_483_647;
  * Find a server left running by an earlier process, waiting for it to finish starting or stopping.
  *
  * Postgres refuses to start if a dead server's pid is still in use, by a zombie or another program. In that case the
- * pid in `postmaster.pid` is replaced. The file is kept, because Postgres uses it to detect surviving children of the
- * dead server.
+ * pid in `postmaster.pid` is replaced with an unused one. The file is not deleted, because Postgres uses it to detect
+ * surviving children of the dead server.
  *
  * @throws {EmbeddedPostgresError} if the server is stuck starting or stopping
  */
@@ -49,7 +49,7 @@ function replaceStalePid(file: string): void {
   if (text !== undefined) writeFileSync(file, text.replace(/^\d+/, String(UNUSED_PID)));
 }
 
-/** Assumes true if the process's command cannot be determined. */
+/** Whether the process is a Postgres server. Assumes true if its command line cannot be determined. */
 function isPostgres(pid: number): boolean {
   return findCommand(pid)?.includes("postgres") ?? true;
 }

@@ -14,8 +14,8 @@ import { isReachable } from "./reachable.ts";
 import type { ServerUser } from "./server-user.ts";
 
 /**
- * Used when running as root, if the unprivileged server user cannot access the requested folder (under `/root`, for
- * example).
+ * The fallback location for a server's files. Used when running as root, if the unprivileged server user cannot access
+ * the requested folder (under `/root`, for example).
  */
 export const SHARED_STATE_DIR = "/var/lib/sagascope";
 
@@ -26,7 +26,7 @@ export interface Home {
   readonly dataDir: string;
   /** The superuser's password. Owned by the current user, with mode 0600. */
   readonly passwordFile: string;
-  /** The port of the last start, kept so that the URL stays the same. */
+  /** Stores the port of the last start, so that the server's URL stays the same across restarts. */
   readonly portFile: string;
   readonly logFile: string;
 }

@@ -46,7 +46,7 @@ function initdbArguments(dataDir: string, passwordFile: string, durable: boolean
   return [
     ...["-D", dataDir],
     ...["-U", SUPERUSER],
-    ...["-A", "scram-sha-256"], // other users of this machine can reach the loopback port as well
+    ...["-A", "scram-sha-256"], // require a password, because other users of this machine can reach the loopback port too
     `--pwfile=${passwordFile}`,
     ...["-E", "UTF8"],
     "--locale=C",

@@ -88,7 +88,7 @@ async function startAsChild(home: Home, port: number, options: LaunchOptions): P
 
 async function startByPgCtl(home: Home, port: number, options: LaunchOptions): Promise<Attempt> {
   const { binDir, user } = options;
-  writeFileSync(home.logFile, "", { mode: 0o600 }); // pg_ctl appends
+  writeFileSync(home.logFile, "", { mode: 0o600 }); // empty the log first, because pg_ctl appends to it
   if (user) chownSync(home.logFile, user.uid, user.gid);
   const where = ["-D", home.dataDir, "-l", home.logFile];
   const settings = serverArguments(port, options).join(" "); // passed to a shell; no argument needs quoting
@@ -114,7 +114,7 @@ function serverArguments(port: number, options: LaunchOptions): readonly string[
   return ["-p", String(port), "-h", LOOPBACK, ...settings];
 }
 
-/** Detached, so that Ctrl-C in a terminal does not stop Postgres before its clients. */
+/** Spawn the server detached, so that Ctrl-C in a terminal does not stop Postgres before its clients have stopped. */
 function spawnPostmaster(home: Home, port: number, options: LaunchOptions): ChildProcess {
   const args = ["-D", home.dataDir, ...serverArguments(port, options)];
   const log = openSync(home.logFile, "w", 0o600);

@@ -92,7 +92,7 @@ describe("startEmbeddedPostgres", () => {
     expect((await start()).adopted).toBe(false);
   });
 
-  it("moves to another port when its own is taken", async () => {
+  it("moves to another port when its previous port is taken", async () => {
     const first = await start();
     const other = await start("other");
     await other.stop();

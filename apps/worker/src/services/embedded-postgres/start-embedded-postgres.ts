@@ -11,7 +11,7 @@ import { type LaunchedServer, launchServer } from "./launch-server.ts";
 import { runPgCtl } from "./pg-ctl.ts";
 import { chooseServerUser } from "./server-user.ts";
 
-const STOP_MS = 30_000; // after this, the server is stopped without a final checkpoint
+const STOP_MS = 30_000; // how long a clean shutdown may take; after that, the server is stopped without a final checkpoint
 
 export interface EmbeddedPostgresOptions {
   /** The folder for the data, password and log. Created on first use. */
@@ -19,13 +19,13 @@ export interface EmbeddedPostgresOptions {
   /** Whether commits survive a power failure. Only tests set this to false. */
   readonly durable?: boolean;
   readonly maxConnections?: number;
-  /** Start and stop it through pg_ctl; the default on Windows. */
+  /** Whether to start and stop the server through pg_ctl; the default on Windows. */
   readonly usesPgCtl?: boolean;
 }
 
 /** A Postgres server installed from npm, listening on the loopback address. */
 export interface EmbeddedPostgres {
-  /** Connects to the database `postgres` as the superuser. Contains the password, so never log it. */
+  /** The superuser's connection URL for the database `postgres`. Contains the password, so never log it. */
   readonly url: string;
   readonly pid: number;
   /** Whether the server was already running, left behind by a killed process. */

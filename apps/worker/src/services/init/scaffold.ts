@@ -33,7 +33,9 @@ export function scaffold(
   return { created, kept };
 }
 
-/** A new tsconfig.json would hide one in a parent folder. */
+/**
+ * Whether the folder or any parent has a tsconfig.json. Parents count, because a new tsconfig.json would hide theirs.
+ */
 function hasTsconfig(folder: string): boolean {
   const parent = path.dirname(folder);
   return (

@@ -1,7 +1,7 @@
 import { once } from "node:events";
 import net from "node:net";
 
-/** Everything listens on this address unless configured otherwise. */
+/** The loopback address, on which every server listens unless configured otherwise. */
 export const LOOPBACK = "127.0.0.1";
 
 /** A TCP port that is currently free. Bind it soon, before another process does. */

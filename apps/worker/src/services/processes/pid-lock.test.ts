@@ -25,7 +25,7 @@ describe("takeLock", () => {
 
   it("returns the holder of a lock that is already held", async () => {
     const other = spawn(process.execPath, ["-e", "console.log(); setInterval(() => {}, 1e6)"]);
-    await once(other.stdout, "data"); // while a program is being loaded, its command line is empty
+    await once(other.stdout, "data"); // wait until the child runs, because its command line is empty while it is being loaded
     writeFileSync(file, String(other.pid));
 
     expect(takeLock(file)).toEqual({ holder: other.pid });

@@ -51,7 +51,10 @@ function readHolder(file: string): number | undefined {
   }
 }
 
-/** Pids are reused. In a restarted container, this process may even have the previous holder's pid. */
+/**
+ * Whether the pid belongs to another running Sagascope process. Pids are reused: in a restarted container, this process
+ * may even have the previous holder's pid.
+ */
 function isOtherSagascopeProcess(pid: number): boolean {
   if (pid === ownPid || !isRunning(pid)) return false;
   return /node|sagascope/.test(findCommand(pid) ?? "node");

@@ -1,6 +1,9 @@
 import { readFileSync } from "node:fs";
 
-/** Read a file that another process may delete at any time. Checking for it first would race with that process. */
+/**
+ * Read a file that another process may delete at any time; undefined if it is missing. Checking for its existence first
+ * would race with that process.
+ */
 export function readIfPresent(file: string): string | undefined {
   try {
     return readFileSync(file, "utf8");

@@ -15,7 +15,8 @@ export interface ProcessOptions {
   readonly cwd: string;
   readonly env: Readonly<Record<string, string | undefined>>;
   /**
-   * Receives all of the program's output. With neither this nor `onLine`, the program inherits our stdout and stderr.
+   * The file that receives all of the program's output. With neither this nor `onLine`, the program inherits our stdout
+   * and stderr.
    */
   readonly logFile?: string;
   /** Receives each line that the program prints, if there is no `logFile`. */
@@ -62,7 +63,8 @@ export function startProcess(options: ProcessOptions): RunningProcess {
     stop: async (stopMs = options.stopMs ?? 10_000) => {
       const { pid } = child;
       if (!running || pid === undefined) return void (await ended);
-      // On Windows every signal kills at once, so `follow-parent.mjs` raises this one inside the child.
+      // On Windows every signal kills at once, so send a message instead, and `follow-parent.mjs` raises SIGTERM inside
+      // the child.
       if (platform === "win32") child.send({ raise: "SIGTERM" }, () => undefined);
       else sendSignal(pid, "SIGTERM");
       const killTimer = setTimeout(() => killTree(pid), stopMs);
@@ -85,7 +87,7 @@ function spawnLogged({
   try {
     return spawn(execPath, ["--import", FOLLOW_PARENT, ...args], {
       cwd,
-      env: env as NodeJS.ProcessEnv, // Next.js declares NODE_ENV as required
+      env: env as NodeJS.ProcessEnv, // cast because Next.js's types declare NODE_ENV as required
       detached: true,
       windowsHide: true,
       stdio: ["ignore", log, log, "ipc"],

@@ -27,18 +27,21 @@ it.each([
     text: JSON.stringify({ pid: process.pid, url: "http://127.0.0.1:3000", databaseUrl: "" }),
     read: findRunningStack,
   },
-])("reads $name while its owner keeps deleting it", async ({ name, text, read }) => {
-  const dir = mkdtempSync(path.join(os.tmpdir(), "sagascope-state-file-"));
-  const file = path.join(dir, name);
-  const owner = new Worker(CREATE_AND_DELETE, { eval: true, workerData: { file, text } });
-  onTestFinished(async () => {
-    await owner.terminate();
-    rmSync(dir, { recursive: true, force: true });
-  });
-  await once(owner, "online");
+])(
+  "the state file $name can be read without errors while its owner keeps deleting it",
+  async ({ name, text, read }) => {
+    const dir = mkdtempSync(path.join(os.tmpdir(), "sagascope-state-file-"));
+    const file = path.join(dir, name);
+    const owner = new Worker(CREATE_AND_DELETE, { eval: true, workerData: { file, text } });
+    onTestFinished(async () => {
+      await owner.terminate();
+      rmSync(dir, { recursive: true, force: true });
+    });
+    await once(owner, "online");
 
-  const pids = new Set();
-  for (let reads = 0; reads < 20_000 || pids.size < 2; reads += 1) pids.add(read(file)?.pid);
+    const pids = new Set();
+    for (let reads = 0; reads < 20_000 || pids.size < 2; reads += 1) pids.add(read(file)?.pid);
 
-  expect(pids).toEqual(new Set([undefined, process.pid]));
-});
+    expect(pids).toEqual(new Set([undefined, process.pid]));
+  },
+);

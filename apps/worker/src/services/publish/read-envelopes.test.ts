@@ -65,11 +65,14 @@ describe("readEnvelopes", () => {
     expect(refused).toMatchObject([{ index: 1, problem: expect.stringContaining("is not JSON") }]);
   });
 
-  it.each(["\n", "\r\n"])("numbers lines from 1, blank ones included, with line end %j", (end) => {
-    const good = JSON.stringify(event("a"));
-    expect(readEnvelopes([good, "", "{,}"].join(end)).refused).toMatchObject([{ line: 3 }]);
-    expect(readEnvelopes(["{,}", good].join(end)).refused).toMatchObject([{ line: 1 }]);
-  });
+  it.each(["\n", "\r\n"])(
+    "numbers lines from 1, including blank lines, with the line ending %j",
+    (end) => {
+      const good = JSON.stringify(event("a"));
+      expect(readEnvelopes([good, "", "{,}"].join(end)).refused).toMatchObject([{ line: 3 }]);
+      expect(readEnvelopes(["{,}", good].join(end)).refused).toMatchObject([{ line: 1 }]);
+    },
+  );
 
   it("names the line of a syntax error in an indented file", () => {
     const text = JSON.stringify([event("a")], undefined, 2).replace('"a",', '"a"');

@@ -11,9 +11,9 @@ import { memberTexts } from "@sagascope/core/internal/json-text";
 const LINE_BREAK = /\r\n?|\n/;
 
 export interface RefusedEnvelope {
-  /** Zero-based position in the file. */
+  /** The event's zero-based position among the file's events. */
   readonly index: number;
-  /** One-based line number in a JSON Lines file, or of a syntax error. */
+  /** The one-based line of the event in a JSON Lines file, or the line of a syntax error. */
   readonly line?: number;
   /** The invalid attribute; absent if the envelope as a whole is invalid. */
   readonly field?: string;
@@ -86,7 +86,7 @@ function readOne(
 ): { readonly envelope?: Envelope; readonly refused?: RefusedEnvelope } {
   try {
     const envelope = readEnvelope(text);
-    encodeEnvelope(envelope); // checks its size as stored
+    encodeEnvelope(envelope); // throws if the envelope is too large in its stored form
     checkPublishable(envelope, routing);
     const refused = refusalOf(envelope, index);
     return refused === undefined ? { envelope } : { refused };

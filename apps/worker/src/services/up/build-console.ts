@@ -12,7 +12,7 @@ const LOCK_POLL_MS = 250;
 
 export interface BuildOptions {
   readonly root: string;
-  /** Undefined if the console is prebuilt. */
+  /** The program that builds the console; undefined if the console is prebuilt. */
   readonly program: Program | undefined;
   readonly env: Readonly<Record<string, string | undefined>>;
   readonly logFile: string;

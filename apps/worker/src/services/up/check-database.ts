@@ -12,7 +12,8 @@ const CONNECT_MS = 5_000;
 export async function checkDatabase(databaseUrl: string): Promise<void> {
   let client: ConfiguredClient | undefined;
   try {
-    // Reads the certificate files that the URL names, and throws if one is missing.
+    // Construct the client inside the `try`: the constructor reads the certificate files that the URL names, and throws
+    // if one is missing.
     client = new ConfiguredClient({
       connectionString: databaseUrl,
       connectionTimeoutMillis: CONNECT_MS,
@@ -30,7 +31,7 @@ export async function checkDatabase(databaseUrl: string): Promise<void> {
       },
     );
   } finally {
-    await client?.end().catch(() => {}); // never connected
+    await client?.end().catch(() => {}); // the client may never have connected
   }
 }
 
@@ -40,7 +41,10 @@ function requireVersion(version: number): void {
   throw new CannotStartError(`database must be PostgreSQL 15 or newer, found ${found}`);
 }
 
-/** A refused connection to several addresses is an AggregateError with an empty message. */
+/**
+ * The error's message. Unwraps the AggregateError, whose own message is empty, that results when several addresses
+ * refuse the connection.
+ */
 function reason(error: unknown): string {
   const { errors } = error as Partial<AggregateError>;
   if (errors?.length) return reason(errors[0]);

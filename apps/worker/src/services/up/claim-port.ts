@@ -12,7 +12,7 @@ export interface ConsoleAddress {
 /**
  * Choose the console's port. A requested port of 0 means any free port.
  *
- * @param options.patienceMs - how long to wait for a port in use, which a killed stack may not have released yet
+ * @param options.patienceMs - how long to wait for a port in use, which a killed local stack may not have released yet
  * @throws {CannotStartError} if the port stays in use
  */
 export async function claimPort(

@@ -25,7 +25,7 @@ describe("the console's build", () => {
     expect(isConsoleBuilt(root, hashConsoleSources(root))).toBe(false);
   });
 
-  it("ignores tests, build output and installed packages", () => {
+  it("is not made stale by changes to tests, build output or installed packages", () => {
     const before = hashConsoleSources(root);
     write("apps/web/src/app/page.test.tsx", "test");
     write("apps/web/.next/trace", "trace");

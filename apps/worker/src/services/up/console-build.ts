@@ -15,7 +15,7 @@ const SOURCES = [
 ];
 const NOT_SOURCES = /(^|\/)(node_modules|\.next|next-env\.d\.ts)$|\.test\.tsx?$|\.tsbuildinfo$/;
 const STAMP = "apps/web/.next/sagascope-sources";
-const BUILD_ID = "apps/web/.next/BUILD_ID"; // Next writes it last
+const BUILD_ID = "apps/web/.next/BUILD_ID"; // Next.js writes this file last, so it marks a complete build
 
 /** A hash of the names and contents of all the console's source files. */
 export function hashConsoleSources(root: string): string {

@@ -7,16 +7,16 @@ import { CannotStartError } from "./errors.ts";
 export interface DataFolder {
   readonly dir: string;
   readonly lockFile: string;
-  /** Connection details of the running stack; see `running-stack.ts`. */
+  /** Connection details of the running local stack; see `running-stack.ts`. */
   readonly runningFile: string;
   readonly sealKeysFile: string;
   readonly authSecretFile: string;
   readonly ingestTokenFile: string;
-  /** Which queues `dev` may drain. */
+  /** The user's stored answers on which dead-letter queues `sagascope dev` may drain. */
   readonly drainAnswersFile: string;
   /** The embedded Postgres' folder. */
   readonly postgresDir: string;
-  /** The log file of one part of the stack. */
+  /** The log file of one part of the local stack, such as the worker. */
   logFile(part: string): string;
 }
 
@@ -44,7 +44,7 @@ export function openDataFolder(dir: string): DataFolder {
   const folder = dataFolderAt(dir);
   try {
     const isNew = mkdirSync(folder.dir, { recursive: true }) !== undefined;
-    if (isNew) writeFileSync(path.join(folder.dir, ".gitignore"), "*\n"); // it will hold keys
+    if (isNew) writeFileSync(path.join(folder.dir, ".gitignore"), "*\n"); // keep the folder out of git, because it will hold keys
     mkdirSync(path.join(folder.dir, "logs"), { recursive: true, mode: 0o700 });
     const probe = path.join(folder.dir, `.probe-${randomBytes(4).toString("hex")}`);
     writeFileSync(probe, "");

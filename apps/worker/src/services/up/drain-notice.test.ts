@@ -9,7 +9,7 @@ const request = (...names: string[]) => ({
   drains: names.map((source) => ({ source, place: `rabbitmq '${source}.dlq'`, effect: "removes" })),
 });
 
-/** Each `start` simulates a new run in the same data folder. */
+/** Each `start` simulates a new run of `up` or `dev` in the same data folder. */
 function scene() {
   const folder = dataFolderAt(mkdtempSync(path.join(os.tmpdir(), "sagascope-drains-")));
   onTestFinished(() => rmSync(folder.dir, { recursive: true }));
@@ -29,7 +29,7 @@ const answering = (reply: string | undefined) => ({
   ask: vi.fn(async () => reply),
 });
 
-it("names the queue, the embedded database, the key file and the safe settings, once per run", async () => {
+it("the drain notice names the queue, the embedded database, the key file and the safe settings, and is printed once per run", async () => {
   const { folder, printed, start } = scene();
   const notice = start();
   expect(await notice(request("billing"))).toEqual({ paused: [] });
@@ -40,7 +40,7 @@ it("names the queue, the embedded database, the key file and the safe settings, 
     expect(printed[0]).toContain(text);
 });
 
-it("names a user-supplied database and key without revealing their secrets", async () => {
+it("the drain notice names a user-supplied database and key without revealing their secrets", async () => {
   const { printed, start } = scene();
   const given = { databaseUrl: "postgresql://ops:hunter2@db:5432/ops", sealKeys: "k1:hunter2" };
   await start(undefined, given)(request("billing"));
@@ -48,7 +48,7 @@ it("names a user-supplied database and key without revealing their secrets", asy
   expect(printed[0]).not.toContain("hunter2");
 });
 
-it("asks once per data folder and queue, and keeps a declined one paused until --yes", async () => {
+it("the drain prompt appears once per data folder and queue, and a declined source stays paused until --yes is given", async () => {
   const { start } = scene();
   const [yes, no] = [answering("Y"), answering("")];
   expect(await start(yes)(request("a"))).toEqual({ paused: [] });
@@ -61,7 +61,7 @@ it("asks once per data folder and queue, and keeps a declined one paused until -
   expect(yes.ask).toHaveBeenCalledTimes(1);
 });
 
-it("stores no answer without a terminal, or if input ends", async () => {
+it("no drain answer is stored without a terminal, or if input ends", async () => {
   const { start } = scene();
   expect(await start({ isGiven: false })(request("a"))).toEqual({ paused: [] });
   expect(await start(answering(undefined))(request("a"))).toEqual({ paused: ["a"] });

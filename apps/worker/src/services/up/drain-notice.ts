@@ -5,7 +5,7 @@ import { plural } from "../plural.ts";
 import type { DataFolder } from "./data-folder.ts";
 import type { StackSettings } from "./stack-settings.ts";
 
-/** Set for a worker whose parent answers a {@link DrainRequest}. */
+/** The environment variable that tells a worker that its parent process answers a {@link DrainRequest}. */
 export const ANNOUNCE_DRAINS_VARIABLE = "SAGASCOPE_ANNOUNCE_DRAINS";
 
 const requestSchema = z.object({
@@ -20,25 +20,28 @@ export type DrainRequest = { readonly drains: readonly Drain[] };
  */
 export type Drain = z.infer<typeof requestSchema>["drains"][number];
 
-/** The sources that the worker must run paused. */
+/** The parent's reply to a {@link DrainRequest}: the dead-letter sources that the worker must keep paused. */
 export interface DrainAnswer {
   readonly paused: readonly string[];
 }
 
-/** How `up` or `dev` handles a worker's request. */
+/** How `up` or `dev` handles a worker's {@link DrainRequest}. */
 export interface DrainNoticeOptions {
   readonly settings: Pick<StackSettings, "databaseUrl" | "sealKeys" | "variables">;
   readonly folder: DataFolder;
   readonly print: (text: string) => void;
-  /** Absent for `up`, which only warns. */
+  /** How to get the user's consent to drain a queue. Absent for `up`, which only warns. */
   readonly consent?: {
     readonly isGiven: boolean;
-    /** Absent without a terminal. Resolves to undefined if input ends first. */
+    /** Prompts the user; absent without a terminal. Resolves to undefined if input ends before an answer. */
     readonly ask?: (question: string) => Promise<string | undefined>;
   };
 }
 
-/** A handler for a worker's messages. It warns about each queue once per run, and asks about it once per data folder. */
+/**
+ * Create the handler for a worker's drain requests. It warns about each queue once per run of `up` or `dev`, and asks
+ * for consent once per data folder and queue.
+ */
 export function createDrainNotice(
   options: DrainNoticeOptions,
 ): (message: unknown) => Promise<DrainAnswer | undefined> {
@@ -53,7 +56,7 @@ export function createDrainNotice(
     };
   };
   return async (message) => {
-    const { data } = requestSchema.safeParse(message); // the project's code can send messages too
+    const { data } = requestSchema.safeParse(message); // the project's code can send other IPC messages, which are ignored
     if (data === undefined) return undefined;
     const answered = turn.then(() => answer(data));
     turn = answered;

@@ -12,7 +12,7 @@ export class PartEndedError extends SagascopeError {
   readonly fault = "infrastructure";
   readonly part: string;
 
-  /** @param deaths - how many times it exited within a minute */
+  /** @param deaths - how many times the part exited within a minute */
   constructor(part: string, how: string, deaths: number) {
     super(
       deaths === 1

@@ -17,7 +17,7 @@ describe("createFirstAdminInvite", () => {
     return rows.map((row) => row.hash);
   };
 
-  it("stores the hash of the newest invite, never the invite", async () => {
+  it("stores only the hash of the newest invite, never its token", async () => {
     const first = await createFirstAdminInvite(database.pool);
     const second = await createFirstAdminInvite(database.pool);
 

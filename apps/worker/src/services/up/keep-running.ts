@@ -10,9 +10,9 @@ export interface RunningPart {
 
 /** Describes a part that will not be restarted. */
 export interface GivenUp {
-  /** How it last exited. */
+  /** How the part last exited. */
   readonly how: string;
-  /** How many times it exited within {@link DEATHS_WITHIN_MS}. */
+  /** How many times the part exited within {@link DEATHS_WITHIN_MS}. */
   readonly deaths: number;
 }
 
@@ -38,7 +38,9 @@ export interface KeepOptions {
   readonly note: (text: string) => void;
 }
 
-/** This many exits within the window mean that the failure is not transient. */
+/**
+ * A part that exits this many times within `DEATHS_WITHIN_MS` is not restarted, because its failure is not transient.
+ */
 const DEATHS_MAX = 5;
 const DEATHS_WITHIN_MS = 60_000;
 /** The first restart is almost immediate. The delay then doubles, so a crash loop stays cheap. */

@@ -8,10 +8,10 @@ import { EXAMPLE_PROJECT } from "./locate-project.ts";
 
 /** A Node program that is part of the local stack. */
 export interface Program {
-  /** Node's options, then the script and its arguments. */
+  /** The command line: Node's options, then the script and its arguments. */
   readonly args: readonly string[];
   readonly cwd: string;
-  /** How long it may take to stop; see `startProcess`. */
+  /** How long the program may take to stop before it is killed; see `startProcess`. */
   readonly stopMs?: number;
   readonly onMessage?: ProcessOptions["onMessage"];
   /** Used instead of `startProcess`, if set. */
@@ -33,7 +33,7 @@ export interface Programs {
 }
 
 const WEB_DIR = path.join(ROOT, IS_CHECKOUT ? "apps/web" : "dist/console/apps/web");
-/** Short, because event streams to open browsers never end by themselves. */
+/** How long the console may take to stop; short, because event streams to open browsers never end by themselves. */
 const WEB_STOP_MS = 3_000;
 /** Time for a worker to finish its in-flight steps and calls. */
 const WORKER_STOP_MS = 10_000;
@@ -63,7 +63,7 @@ export function consoleProgram({ port, host }: ConsoleAddress, cwd: string): Pro
   return { args: [serve, String(port), host], cwd, stopMs: WEB_STOP_MS };
 }
 
-/** The console's build; the installed package needs none. */
+/** The program that builds the console; undefined in the installed package, which is prebuilt. */
 export function findBuildProgram(): Program | undefined {
   if (!IS_CHECKOUT) return undefined;
   const next = createRequire(path.join(WEB_DIR, "package.json")).resolve("next/dist/bin/next");

@@ -17,7 +17,10 @@ const NOBODY = 65_534;
 const WAIT = { timeout: 30_000 };
 const PARTS = ["postgres", "traffic", "web", "worker", "world"];
 
-/** Under root, switch to an unprivileged user. Any other user already is one. */
+/**
+ * Spawn options for running as an unprivileged user: switch to `nobody` under root, and otherwise keep the current
+ * user.
+ */
 const ordinaryUser = getuid?.() === 0 ? { uid: NOBODY } : {};
 const canBeOrdinary = isReachable(import.meta.dirname, { uid: NOBODY, gid: NOBODY });
 
@@ -159,7 +162,7 @@ describe("sagascope up", () => {
     await second.ready;
   });
 
-  // Root cannot switch to an ordinary user if other users cannot access the checkout.
+  // Skip these tests under root if an ordinary user could not access the checkout.
   if (canBeOrdinary || getuid?.() !== 0) {
     it("works as an ordinary user too", async () => {
       const stack = startStack(ordinaryUser);

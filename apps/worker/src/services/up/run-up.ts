@@ -10,11 +10,14 @@ import { startLocalStack, type UpControl } from "./start-local-stack.ts";
 import { type Outcome, supervise } from "./supervise.ts";
 
 const POLL_MS = 100;
-/** How long to wait for a stopping stack to exit. */
+/** How long to wait for a previous local stack that is stopping to exit. */
 const STOPPING_MS = 60_000;
-/** How long a stack needs to notice that its `npm start` was killed, and to begin stopping. */
+/** How long a local stack needs to notice that its `npm start` was killed, and to begin stopping. */
 const NOTICE_MS = 2_000;
-/** How long the orphaned processes of a killed stack need to notice, exit and release the port. */
+/**
+ * How long the orphaned processes of a killed local stack need to notice that their parent is gone, exit and release
+ * the port.
+ */
 const ORPHANS_MS = 25_000;
 
 /**

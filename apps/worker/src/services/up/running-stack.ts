@@ -20,7 +20,7 @@ export function writeRunningStack(
   stack: Omit<RunningStack, "stopping"> & { stopping?: boolean },
 ): void {
   const temporary = `${file}.new`; // renamed into place, so that no command reads a partial file
-  rmSync(temporary, { force: true }); // an existing file would keep its mode
+  rmSync(temporary, { force: true }); // remove a leftover file, which would keep its old permissions
   writeFileSync(temporary, JSON.stringify(stack), { mode: 0o600 });
   renameSync(temporary, file);
 }

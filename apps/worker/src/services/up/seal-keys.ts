@@ -7,7 +7,10 @@ export function createSealKeys(): string {
   return `k1:${generateSealKey()}`;
 }
 
-/** Warn if the keys cannot decrypt stored originals. The worker decides whether it may start, but warns only in its log. */
+/**
+ * Warn if the keys cannot decrypt stored originals. The worker decides whether it may start with such keys, but its own
+ * warning appears only in its log file.
+ */
 export async function warnOfUnusableKeys(
   { databaseUrl, sealKeys }: { readonly databaseUrl: string; readonly sealKeys: string },
   note: (text: string) => void,
@@ -20,7 +23,7 @@ export async function warnOfUnusableKeys(
       `warning: stored dead letters or alert channels were sealed with a key '${keyId}' that is not loaded; see 'sagascope seal-keys list'`,
     );
   } catch {
-    // The worker reports malformed keys and database failures.
+    // Ignore errors here, because the worker reports malformed keys and database failures.
   } finally {
     await pool.end();
   }

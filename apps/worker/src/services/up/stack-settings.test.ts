@@ -39,7 +39,7 @@ describe("buildProgramEnv", () => {
     });
   });
 
-  it("sets the world's variables only if the stack runs the demo world", () => {
+  it("sets WORLD_PORT and WORLD_URL only if the demo's simulated services run", () => {
     expect(buildProgramEnv(SETTINGS, FACTS)).not.toHaveProperty("WORLD_URL");
     expect(buildProgramEnv(SETTINGS, { ...FACTS, worldPort: 4290 })).toMatchObject({
       WORLD_PORT: "4290",

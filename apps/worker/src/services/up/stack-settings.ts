@@ -1,7 +1,7 @@
 import { SECRET_SETTINGS } from "../../env.ts";
 import { LOOPBACK } from "../processes/free-port.ts";
 
-/** What Next.js needs to build and serve the console. */
+/** The environment variables that Next.js needs to build and serve the console. */
 export const NEXT_ENV = { NODE_ENV: "production", NEXT_TELEMETRY_DISABLED: "1" };
 
 /**
@@ -17,7 +17,7 @@ export interface StackSettings {
   /** The console's port; 0 for any free one. */
   readonly port: number;
   readonly host: string;
-  /** Absent for the embedded Postgres. */
+  /** The external database's URL; undefined to use the embedded Postgres. */
   readonly databaseUrl: string | undefined;
   /** The same database without a pooler. */
   readonly directDatabaseUrl?: string;
@@ -25,7 +25,7 @@ export interface StackSettings {
   readonly project: string;
   /** Whether the demo's external services run, with or without customer traffic. */
   readonly demo: Demo;
-  /** If undefined, generated and stored in the data folder. */
+  /** The seal keys. If undefined, they are generated and stored in the data folder. */
   readonly sealKeys: string | undefined;
   readonly authSecret: string | undefined;
   /** The console's external URL; undefined means localhost on `port`. */
@@ -46,7 +46,7 @@ export interface StackFacts {
   readonly sealKeys: string;
   readonly authSecret: string;
   readonly ingestToken: string;
-  /** Undefined if the stack does not run the demo's external services. */
+  /** The port of the demo's simulated external services; undefined if they do not run. */
   readonly worldPort: number | undefined;
 }
 
@@ -88,7 +88,8 @@ export function buildWorkerEnv(
   return {
     ...buildProgramEnv({ ...settings, variables }, facts),
     SAGASCOPE_DATABASE_URL: facts.databaseUrl,
-    // Empty rather than absent, so that .env cannot pair the embedded database with another server.
+    // Set to empty rather than left unset, so that .env cannot supply a direct URL for a different server than the
+    // embedded database.
     SAGASCOPE_DIRECT_DATABASE_URL: settings.directDatabaseUrl ?? "",
     SAGASCOPE_DIRECT_DATABASE_URL_FILE: "",
     // If Sagascope has its own database, the project's code keeps the application's DATABASE_URL.

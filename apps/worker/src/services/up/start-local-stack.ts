@@ -113,7 +113,7 @@ async function startDatabase(stack: LocalStack, folder: DataFolder): Promise<str
     const server = await startEmbeddedPostgres({ home: folder.postgresDir });
     firstUrl ??= server.url;
     if (server.url === firstUrl) return server;
-    await server.stop(); // the other parts still use the old URL
+    await server.stop(); // a restart on another port is useless, because the other parts still use the old URL
     throw new CannotStartError("the database port was taken by another process during the restart");
   });
   return ensureDatabase(url, DATABASE_NAME);

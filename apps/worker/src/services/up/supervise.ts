@@ -6,13 +6,13 @@ import {
   type SupervisedPart,
 } from "./keep-running.ts";
 
-/** The handle through which `build` starts the stack's parts. */
+/** The handle through which the `build` callback of `supervise` starts the local stack's parts. */
 export interface LocalStack {
   /** Aborted when the stack must stop, either on request or because a part will not be restarted. */
   readonly signal: AbortSignal;
   /**
-   * Start the next part. Parts are stopped in reverse order. After startup, `start` is called again whenever the part
-   * exits unexpectedly.
+   * Start the next part. Parts are stopped in reverse order. Once the whole stack is up, the `start` callback is called
+   * again whenever the part exits unexpectedly.
    */
   start<Part extends RunningPart>(
     name: string,
@@ -78,7 +78,10 @@ export async function supervise(
   return crash ?? { kind: "stopped" };
 }
 
-/** A part that fails to stop must not leave the others running, so its error is thrown at the end. */
+/**
+ * Stop the parts in reverse order. If one fails to stop, its error is thrown only at the end, so that the other parts
+ * are not left running.
+ */
 async function stopInReverse(parts: readonly SupervisedPart[]): Promise<void> {
   const errors: unknown[] = [];
   for (const part of parts.toReversed()) {

@@ -1,7 +1,7 @@
 import { expect, it, vi } from "vitest";
 import { createWorkerReports } from "./worker-reports.ts";
 
-it("prints a notice once, even if the worker is restarted", () => {
+it("a worker's notice is printed once, even if the worker is restarted", () => {
   const note = vi.fn();
   const reports = createWorkerReports(note);
   for (const message of [{ notice: "a" }, "from the project's code", { notice: "a" }])
@@ -9,7 +9,7 @@ it("prints a notice once, even if the worker is restarted", () => {
   expect(note.mock.calls).toEqual([["a"]]);
 });
 
-it("distinguishes a worker's refusal from a crash", () => {
+it("a worker's refusal to start is reported differently from a crash", () => {
   const reports = createWorkerReports(() => undefined);
   const messageOf = (part: string) =>
     reports.errorOf({ kind: "crashed", part, how: "exit code 1", deaths: 1 }).message;

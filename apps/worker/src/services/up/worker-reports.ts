@@ -12,9 +12,12 @@ export type WorkerReport = z.infer<typeof reportSchema>;
 
 /** Handles the reports that workers send to `up` and `dev`. */
 export interface WorkerReports {
-  /** Prints each notice once per run. Other messages are ignored. */
+  /**
+   * Handle a worker's IPC message: print each notice once, and remember a refusal for `errorOf`. Other messages are
+   * ignored.
+   */
   receive(message: unknown): void;
-  /** The error for a part that is not restarted. */
+  /** The error to report for a crashed part that will not be restarted. */
   errorOf(crash: Extract<Outcome, { kind: "crashed" }>): Error;
 }
 

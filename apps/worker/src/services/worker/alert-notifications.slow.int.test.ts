@@ -12,8 +12,8 @@ const SECRET = "a secret of some length";
 const SEAL_KEYS = `k1:${generateSealKey()}`;
 const SETTINGS = { SAGASCOPE_SEAL_KEYS: SEAL_KEYS, SAGASCOPE_ALERT_HOSTS: "127.0.0.1" };
 /**
- * Generous, so that a busy machine does not fail the test. The real bound of 30 seconds follows from the alert timing
- * constants.
+ * How long the test waits for an alert; generous, so that a busy machine does not fail it. In production the alert
+ * timing constants limit the delay to 30 seconds.
  */
 const WAIT_MS = 120_000;
 

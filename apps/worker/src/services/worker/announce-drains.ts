@@ -15,11 +15,11 @@ interface Storage {
 }
 
 /**
- * Report the queues that this worker would drain to the `up` or `dev` that started it, and wait for its answer. Only
- * the worker loads the project, and under `dev` every reload may add a source.
+ * Report the queues that this worker would drain to its parent process (`up` or `dev`), and wait for the answer. The
+ * worker must do this because only it loads the project, and under `dev` every reload may add a source.
  *
  * @returns the project, with the sources named in the answer paused
- * @throws {InvalidConfigError} if the seal key is wrong, before the parent advises backing it up
+ * @throws {InvalidConfigError} if the seal key is wrong, so that the parent does not advise backing up that key
  */
 export async function announceDrains(
   project: Project,
@@ -42,7 +42,7 @@ async function requireMatchingKey(project: string, { databaseUrl, keys }: Storag
   if (keys === undefined) return;
   const pool = openPool(databaseUrl, { max: 1 });
   const mismatch = await findProjectKeyMismatch(fromPg(pool), { project }, keys)
-    .catch(() => undefined) // the engine checks again, and reports database failures
+    .catch(() => undefined) // ignore database failures: the engine repeats this check and reports them
     .finally(() => pool.end());
   if (mismatch?.isWrongKey) throw wrongSealKey(mismatch);
 }
@@ -73,7 +73,7 @@ function ask(request: DrainRequest, signal: AbortSignal): Promise<readonly strin
     const onAbort = () => end(request.drains.map(({ source }) => source));
     process.on("message", onAnswer);
     signal.addEventListener("abort", onAbort);
-    process.channel?.ref(); // nothing else keeps the process alive meanwhile
+    process.channel?.ref(); // keep the process alive while it waits for the answer
     process.send?.(request);
   });
 }

@@ -42,7 +42,7 @@ const diagnose = async () =>
 
 describe("a database with Citus's catalog", () => {
   it.each(["hash", "reference", "single-shard"] as const)(
-    "is refused by workers and doctor, which name its %s tables",
+    "is refused by workers and doctor if Sagascope's tables are %s tables, and the error names them",
     async (type) => {
       await manage("sagascope.instance", type);
       await manage("sagascope.history", type);
@@ -70,7 +70,7 @@ describe("a database with Citus's catalog", () => {
     expect(await diagnose()).toBeUndefined();
   });
 
-  it("only warns about tables that stay on the coordinator", async () => {
+  it("only gets a warning if Sagascope's tables stay on the coordinator", async () => {
     await manage("sagascope.timer", "local");
 
     await expect(runOnce(project, options())).resolves.toBeDefined();

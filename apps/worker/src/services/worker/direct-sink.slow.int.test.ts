@@ -3,7 +3,7 @@ import { expect, it } from "vitest";
 import { startServices } from "./testing/start-services.ts";
 import { startWorker } from "./testing/start-worker.ts";
 
-it("a worker publishes to its project's direct sinks, and waits for them when it stops [OBX-15]", async () => {
+it("a worker publishes to its project's direct sinks, and waits for those publishes to finish when it stops [OBX-15]", async () => {
   const database = await createTestDatabase();
   const services = await startServices();
   let answer: () => void = () => undefined;

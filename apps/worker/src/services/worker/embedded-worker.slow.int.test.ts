@@ -76,7 +76,7 @@ it("startWorker migrates, runs a saga, and leaves neither signal handlers nor co
   await expect.poll(workerSessions, WAIT).toBe(0);
 });
 
-it("names the missing migration when it may not migrate, and writes nothing", async () => {
+it("startWorker and runOnce with migrate: false name the missing migration, and write nothing", async () => {
   const { database, project, options } = await setUp({ migrated: false });
   for (const run of [startWorker, runOnce]) {
     await expect(run(project, { ...options, migrate: false })).rejects.toMatchObject({
@@ -88,7 +88,7 @@ it("names the missing migration when it may not migrate, and writes nothing", as
   expect(rows).toEqual([{ schema: null }]);
 });
 
-it("rejects invalid arguments by name, and ignores the application's own variables", async () => {
+it("startWorker and runOnce name the invalid argument when they reject one, and ignore the application's own variables", async () => {
   const deadLetterSources = [{ name: "old", url: "redis://127.0.0.1:21499", queue: "dead" }];
   const { project, options, workerSessions } = await setUp({ more: { deadLetterSources } });
   const env = { PORT: "pipe", DATABASE_URL: "mysql://x", SAGASCOPE_DIRECT_DATABASE_URL: "none" };
@@ -110,11 +110,11 @@ it("rejects invalid arguments by name, and ignores the application's own variabl
   );
 });
 
-it("reports a fatal error through `stopped` and the log", async () => {
+it("an embedded worker reports a fatal error through `stopped` and the log", async () => {
   const { database, project, options, logger } = await setUp();
   const worker = await startWorker(project, { ...options, migrate: false });
   onTestFinished(worker.stop);
-  // As after a restore from a backup without the schema.
+  // Simulate a restore from a backup that lacks the schema.
   await database.pool.query("ALTER SCHEMA sagascope RENAME TO restored");
   await database.pool.query(
     "SELECT pg_terminate_backend(pid) FROM pg_stat_activity WHERE datname = current_database() AND application_name = 'sagascope-worker'",
@@ -151,7 +151,7 @@ it("runOnce finishes due sagas, delivers feeds and disconnects", async () => {
     hasMore: false,
   });
   expect(await client.result(order, "o-1")).toEqual({ charge: 1, ship: 2 });
-  // Another test's open transaction can delay a feed until a later run.
+  // Repeat `runOnce`, because another test's open transaction can delay the feed's delivery.
   await expect
     .poll(async () => delivered.length || void (await runOnce(project, options)), WAIT)
     .toBe(1);
@@ -168,7 +168,7 @@ it.each([
   { perMs: 3_600_000, timeLimitMs: 60_000, calls: 2, hasMore: true },
   { perMs: 3_600_000, timeLimitMs: undefined, calls: 2, hasMore: true },
 ])(
-  "runOnce waits for a rate window only within its time limit: %o",
+  "runOnce waits for the next rate-limit window only within its time limit: %o",
   async ({ perMs, timeLimitMs, calls, hasMore }) => {
     const { client, order, options, charges } = await setUp();
     const machines = [{ ...order, services: { charge: { rate: { limit: 2, perMs } } } }];
@@ -183,7 +183,7 @@ it.each([
   },
 );
 
-it("passes a large number from the client to a step as a number", async () => {
+it("a large number sent by the client reaches a saga step as a number", async () => {
   const sum = sagaBuilder<{ n: number }>("sum")
     .step("double", { invoke: async ({ context }) => context.input.n + context.input.n })
     .machine();
@@ -194,7 +194,7 @@ it("passes a large number from the client to a step as a number", async () => {
   expect(await client.result(sum, "large")).toEqual({ double: 2e16 });
 });
 
-it("does not log the pg client when an idle connection breaks", async () => {
+it("the error logged for a broken idle connection does not include the pg client", async () => {
   const { database, project, options, logger } = await setUp();
   const worker = await startWorker(project, options);
   const breakIdle = async () => {
@@ -239,7 +239,7 @@ it("runOnce renews its leases during a slow call, so an overlapping run does not
 });
 
 it.skipIf(await isServerMissing(TEST_REDIS_URL))(
-  "a later run reopens the broker that an earlier one closed (needs Redis)",
+  "a later runOnce reopens the broker that an earlier runOnce closed (needs Redis)",
   async () => {
     const settings = { url: TEST_REDIS_URL, prefix: `embedded-${crypto.randomUUID()}` };
     const broker = redisStreamsBroker(settings);

@@ -12,17 +12,23 @@ const TIME_LIMIT_MAX_MS = 2 ** 31 - 1;
 export interface Worker {
   /** Finish in-flight work within `SAGASCOPE_STOP_MS`, release the rest and close every connection. Idempotent; never rejects. */
   stop(): Promise<void>;
-  /** Resolves after `stop()`, and rejects if a fatal error ended the worker. The error is also logged, so this may be ignored. */
+  /**
+   * Resolves after `stop()`, and rejects if a fatal error ended the worker. The error is also logged, so callers may
+   * ignore this promise.
+   */
   readonly stopped: Promise<void>;
-  /** For a readiness probe. Only `ok` is ready; the worker recovers from `database-unavailable` and `stalled` by itself. */
+  /**
+   * The worker's status, for a readiness probe. Only `ok` is ready; the worker recovers from `database-unavailable` and
+   * `stalled` by itself.
+   */
   status(): "ok" | "database-unavailable" | "stalled" | "stopped";
 }
 
 /** Options for `runOnce`. */
 export interface RunOnceOptions extends WorkerOptions {
   /**
-   * After this time, no further round of up to 1,000 events starts. The round in progress and its service calls are
-   * awaited. If set, the run also waits for rate windows that open before the limit.
+   * The time after which `runOnce` starts no further batch (of up to 1,000 events). The batch in progress and its
+   * service calls are still awaited. If set, `runOnce` also waits for rate-limit windows that open within this time.
    */
   readonly timeLimitMs?: number;
 }
@@ -69,12 +75,13 @@ export async function runOnce(project: Project, options: RunOnceOptions): Promis
       `must be a number of at least 0, got ${timeLimitMs}`,
     );
   }
-  // Without a time limit, a long rate window could keep the run open for days.
+  // Wait for rate-limit windows only if there is a time limit; otherwise a long window could keep `runOnce` from
+  // returning for days.
   const waitUntilMs = performance.now() + (options.timeLimitMs ?? 0);
   const timeUp = new AbortController();
   const timer = setTimeout(() => timeUp.abort(), Math.min(timeLimitMs, TIME_LIMIT_MAX_MS));
   try {
-    // The time limit does not interrupt startup, so every run makes progress.
+    // Startup gets a signal that never aborts, so that even a short time limit lets every call make progress.
     return await withWorkerContext({ ...launch, signal: new AbortController().signal }, (context) =>
       withSession(context, false, (session) =>
         runDueWork(session.options, timeUp.signal, waitUntilMs),

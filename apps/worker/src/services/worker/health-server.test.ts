@@ -19,7 +19,7 @@ it.each<[WorkerStatus, number]>([
   expect((await get("/")).status).toBe(404);
 });
 
-it("stays ready with a failing source, and lists it without its error message", async () => {
+it("/readyz stays ready with a failing source, and lists the source without its error message", async () => {
   const source = { kind: "source", name: "billing", state: "failing" };
   const reports = [{ ...source, error: { message: "denied" } }];
   const server = await startHealthServer(
@@ -32,7 +32,7 @@ it("stays ready with a failing source, and lists it without its error message", 
   expect([ready.status, await ready.json()]).toEqual([200, { status: "ok", inputs: [source] }]);
 });
 
-it("names a health port that is in use", async () => {
+it("startHealthServer names the port in its error if the port is in use", async () => {
   const { port, close } = await startHealthServer({ host, port: 0 }, () => "ok");
   onTestFinished(close);
   await expect(startHealthServer({ host, port }, () => "ok")).rejects.toThrow(

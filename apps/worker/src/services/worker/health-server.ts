@@ -20,10 +20,11 @@ export interface HealthServer {
 }
 
 /**
- * Serve `/livez` and `/readyz`. Liveness ignores the database: restarting a worker does not fix an outage. Sources and intakes
- * are listed in the body of `/readyz` and never change its code, because the worker still does its other work.
+ * Serve `/livez` and `/readyz`. Liveness ignores the database, because restarting a worker does not fix an outage.
+ * Sources and intakes are listed in the body of `/readyz` but never change its status code, because the worker still
+ * does its other work.
  *
- * @param address - without a host, all interfaces, because an orchestrator probes from outside the container
+ * @param address - without a host, listens on all interfaces, because an orchestrator probes from outside the container
  * @throws {CannotStartError} if the address cannot be bound
  */
 export async function startHealthServer(

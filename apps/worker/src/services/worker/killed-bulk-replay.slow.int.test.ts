@@ -9,7 +9,10 @@ const LETTERS_EACH = 5;
 const LETTERS = SUBJECTS * LETTERS_EACH;
 const KILLS = 2;
 
-/** Dead letters as captured with no redaction and no seal key. All of them replay successfully. */
+/**
+ * Inserts dead letters in the form they have when captured with no redaction and no seal key. All of them replay
+ * successfully.
+ */
 const WRITE_LETTERS = `
   INSERT INTO sagascope.dead_letter (id, project, consumer, work_key, source, reason, machine_id, subject, topic,
     event_type, envelope_id, attempts, errors, fingerprint, cause_title, envelope, captured_at)
@@ -109,7 +112,8 @@ describe("a worker killed in the middle of a bulk replay", () => {
     const frozen = await freezeSelection(sql, { project: "crash", filter, actor: "mara" });
     expect(frozen).toMatchObject({ letters: LETTERS, leftOut: {} });
     const real = { dryRun: false, reason: "it listens again", actor: "mara", parallel: inFlight };
-    // Started first: the previous test's worker could otherwise finish the job meanwhile.
+    // Start this worker before the job; otherwise the previous test's worker could finish the job while this one
+    // starts.
     const worker = await scene.startWorker();
     const job = await startReplayJob(sql, { selectionId: frozen.id, hash: frozen.hash, ...real });
     await eventually("some to be delivered", async () => (await resolved("told-%")) >= LETTERS / 3);

@@ -13,7 +13,7 @@ const PROJECT = new URL(
   import.meta.url,
 );
 const MESSAGES = 10_000;
-/** Together the bodies are larger than the heap that a worker gets. */
+/** Padding per message body, so that all bodies together exceed the worker's heap. */
 const PADDING_BYTES = 8_000;
 const HEAP_MB = 128;
 /** The import's prefetch, and the bulk replay's concurrency. */

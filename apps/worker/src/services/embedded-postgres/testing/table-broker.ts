@@ -10,7 +10,10 @@ import {
 import pg from "pg";
 
 const TABLE = defineOutboxTable({ table: "messages" });
-/** Users must set these too: by default, `pg` waits forever for an unresponsive server. */
+/**
+ * Connection and query timeouts. Users of a table broker must set them too, because by default `pg` waits forever for
+ * an unresponsive server.
+ */
 const TIMEOUTS = { connectionTimeoutMillis: 2_000, query_timeout: 2_000 };
 
 /** Creates the broker's table. */

@@ -21,7 +21,7 @@ function program(name: string, script: string) {
   return { args: ["-e", `${notePid};${script}`], cwd: dir };
 }
 
-/** A root whose console is marked as built. Building has its own tests. */
+/** Create a repository root whose console is marked as built, to skip the build, which has its own tests. */
 function builtRoot(): string {
   const root = path.join(dir, "root");
   mkdirSync(path.join(root, "apps/web/.next"), { recursive: true });

@@ -7,7 +7,7 @@ import type { ReadyStack } from "../start-local-stack.ts";
 const FAKE_STACK = path.join(import.meta.dirname, "fake-stack.ts");
 
 export interface FakeStackOptions {
-  /** Where its parts write their process ids. */
+  /** The folder where the stack's parts write their process ids. */
   readonly dir: string;
   readonly dataDir: string;
   readonly port?: number;
@@ -48,7 +48,7 @@ export function startFakeStack(options: FakeStackOptions): FakeStack {
     stack.once("close", (code) => resolve({ code, stderr: stderrText }));
   });
   const ready = whenReady(stack, ended);
-  ready.catch(() => {}); // not every test waits for it
+  ready.catch(() => {}); // avoid an unhandled rejection in tests that do not await `ready`
   return {
     process: stack,
     ready,
