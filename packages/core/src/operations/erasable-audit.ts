@@ -7,7 +7,10 @@ const PLACEHOLDER = "[erasable]";
 const DIGEST_KEY = "$erasable";
 const DIGEST_AT_END = /"\$erasable":"([0-9a-f]{64})"\}$/;
 
-/** Entries about staff and the installation. Only their reason can name a customer. */
+/**
+ * Matches the targets of entries about staff and the installation. In such an entry, only the reason can name a
+ * customer.
+ */
 const ADMINISTRATIVE_TARGET =
   /^(?:users?|unknown account|all accounts|role|token|alert|worker|service|feed|schedule|erasure|approval|audit chain|dead letters|outbox)(?:[ :]|$)/;
 /** Targets that are named by an id which Sagascope generated. */
@@ -27,8 +30,8 @@ export interface AuditTexts {
 }
 
 /**
- * The erasable values, stored outside the chain. An erasure deletes them, and without the salt the digest cannot be
- * used to confirm a guess.
+ * An entry's erasable values, stored outside the audit chain. An erasure deletes them together with the salt, so the
+ * digest left in the chain cannot be used to confirm a guess at the values.
  */
 export interface AuditValue extends AuditTexts {
   readonly salt: string;

@@ -17,7 +17,10 @@ export function finding(name: string, weight: Finding["weight"], detail: string)
   return { name, weight, detail, ok: weight === "fine" };
 }
 
-/** A warning against repeating a call whose dead letter records that it succeeded; empty for any other dead letter. */
+/**
+ * A warning if the dead letter records that the call has already succeeded, so that a replay would repeat it; empty for
+ * any other dead letter.
+ */
 export function repeatedSuccessFindings(
   letter: LetterRecord | undefined,
   src: string,
@@ -27,7 +30,10 @@ export function repeatedSuccessFindings(
   return [finding("Repeated call", "warning", detail)];
 }
 
-/** Notes that a paused saga would pause again, because showing only the chart's failure branch would mislead. */
+/**
+ * A finding that a paused saga would pause again on the same error. Without it, the report would show only the chart's
+ * failure branch, which is misleading.
+ */
 export function pauseFindings(letter: LetterRecord): readonly Finding[] {
   if (letter.reason !== "paused") return [];
   const detail =

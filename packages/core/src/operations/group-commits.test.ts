@@ -64,7 +64,7 @@ describe("groupCommits", () => {
     expect(await ends).toEqual([["of a"], ["of b"], ["of c"]]);
   });
 
-  it("never puts one lane twice into a transaction, and keeps its order", async () => {
+  it("never puts two commits of one lane into a transaction, and keeps each lane's commits in order", async () => {
     const { store, groups, answer } = slowStore();
     const { ends } = await commitAll(store, ["x", "a", "a", "b"]);
     for (let turn = 0; turn < 3; turn += 1) await answer();
@@ -80,7 +80,7 @@ describe("groupCommits", () => {
     await ends;
   });
 
-  it("starts a full transaction concurrently with the one in flight", async () => {
+  it("starts a second transaction while one is in flight once a full group is waiting", async () => {
     const { store, groups, answer } = slowStore();
     const subjects = Array.from({ length: 203 }, (_subject, at) => `s${at}`);
     const { ends } = await commitAll(store, subjects);

@@ -48,7 +48,11 @@ function chooseDistinctLanes(waiting: readonly Request[]): readonly number[] {
   return chosen;
 }
 
-/** @returns for each request, only the effects of its own lanes */
+/**
+ * Commit several requests in one transaction.
+ *
+ * @returns for each request, only the effects of its own lanes
+ */
 async function commitTogether(
   store: LaneStore,
   requests: readonly Request[],

@@ -6,7 +6,10 @@ const LOADS_MAX = 200;
 
 type Request = Parameters<LaneStore["load"]>;
 
-/** A store whose concurrent loads share one round trip. A load never joins one that is in flight, so it sees every earlier commit. */
+/**
+ * Wrap a store so that concurrent loads share one round trip. A load never joins a round trip that is already in
+ * flight, so it sees every earlier commit.
+ */
 export function groupLoads(store: LaneStore): LaneStore {
   const load = groupCalls({
     async run(requests: readonly Request[]) {

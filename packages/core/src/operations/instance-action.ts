@@ -20,21 +20,21 @@ export type InstanceActionKind = (typeof INSTANCE_ACTIONS)[number];
 
 /** An operator's action on an instance. */
 export type InstanceAction =
-  /** Send it an event, as if from an external producer. */
+  /** Send the instance an event, as if from an external producer. */
   | SendAction
-  /** Supply the result of the service call that it is waiting for. */
+  /** Supply the result of the service call that the instance is waiting for. */
   | SkipAction
   /** Retry the work that failed. */
   | ResumeAction
-  /** Terminate it in its current state, without compensation. */
+  /** Terminate the instance in its current state, without compensation. */
   | CancelAction
-  /** Cancel it with compensation. */
+  /** Cancel the instance with compensation. */
   | CompensateAction
-  /** Restore its snapshot from an earlier step. */
+  /** Restore the instance's snapshot from an earlier step. */
   | RewindAction
   /** Run a failed saga again from its first step. */
   | RestartAction
-  /** Move it to another version of its chart. */
+  /** Move the instance to another version of its chart. */
   | MigrateAction;
 
 interface Guarded {
@@ -90,7 +90,7 @@ export interface RestartAction extends Guarded {
 
 export interface MigrateAction extends Guarded {
   readonly kind: "migrate";
-  /** The version's name; the current one by default. */
+  /** The name of the target version; the current version by default. */
   readonly version?: string;
   /** Maps old state paths to new ones, for states that no longer exist. */
   readonly states?: Readonly<Record<string, string>>;
@@ -108,7 +108,7 @@ const FIELDS: Readonly<Record<InstanceActionKind, readonly string[]>> = {
   migrate: ["version", "states"],
 };
 
-/** The same limit as for an envelope attribute. */
+/** The maximum length of a name; the same limit as for an envelope attribute. */
 const NAME_CHARACTERS_MAX = 1_024;
 
 /**

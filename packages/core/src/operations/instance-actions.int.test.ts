@@ -155,7 +155,7 @@ describe("an action on an instance over Postgres", () => {
     expect(events).toMatchObject([{ envelope: { data: { tx: "tx-by-hand" } } }]);
   });
 
-  it("resumes a call with the same idempotency key, and audits it through to its outcome", async () => {
+  it("resumes a call with the same idempotency key, and audits the request, the retry and the outcome", async () => {
     shop.services.chargeCard = failing;
     await publish(database.pool, "commands", "order.PLACE", "r-1", { total: 5 });
     await letterOf("r-1");

@@ -45,7 +45,7 @@ function bench() {
 }
 
 describe("migrating an instance", () => {
-  it("moves it to the current version, keeping its context and timers", async () => {
+  it("moves the instance to the current version, keeping its context and timers", async () => {
     const { first, deploy, clock } = bench();
     await first.handle(orderEvent("PLACE"));
     const due = (await first.inspect.timers())[0]?.dueAt;
@@ -124,7 +124,7 @@ describe("migrating an instance", () => {
     expect((await next.findInstance("order", "o-1"))?.states).toEqual(["sending.away"]);
   });
 
-  it("keeps a call that both versions wait for, and starts a new one", async () => {
+  it("keeps a call that both versions wait for, and starts a call that only the new version has", async () => {
     const { shop, first, deploy, clock } = bench();
     shop.services.chargeCard = () => clock.sleep(HOUR_MS).then(() => "tx");
     await first.handle(orderEvent("PLACE"));
@@ -177,7 +177,7 @@ describe("migrating an instance", () => {
     expect(await next.findInstance("order", "o-1")).toMatchObject({ chartId: 1, revision: 4 });
   });
 
-  it("fills in context that the version has added, and does not report it as missing", async () => {
+  it("fills in context fields that the new version adds, and does not report them as missing", async () => {
     const { first, deploy } = bench();
     await first.handle(orderEvent("PLACE"));
     const next = await deploy(version2({}, { ...ORDER_CHART.context, coupon: null }));
@@ -211,7 +211,7 @@ describe("a worker without the code of an instance's version", () => {
   const why =
     /^machine 'order' version 1 needs logic that is missing or has changed in this deployment \(states\.\S+: 'keepTotal' is not in logic\.actions\): start a worker with the code of that version, list that version under 'previous', or move the instance with 'sagascope instances migrate'$/;
 
-  it("names the machine and version, and explains what to do", async () => {
+  it("refuses a command with a message that names the machine and version, and explains what to do", async () => {
     const next = await deployedWithout();
     const report = await operate(next, { kind: "send", event: "SHIPPED" });
     expect(report.refusals).toEqual([expect.stringMatching(why)]);

@@ -14,7 +14,7 @@ export interface OperationDependencies {
   readonly commands: CommandStore;
   readonly charts: ChartStore;
   readonly routes: readonly Route[];
-  /** Needed only by the `verify` command. */
+  /** The project definition. Needed only by the `verify` command. */
   readonly project?: Project;
   /** Replay destinations for dead letters of relays and feeds. */
   readonly replayDestinations: ReplayDestinations;

@@ -34,7 +34,10 @@ function cancelFindings(situation: ActionContext): readonly Finding[] {
   return sagaFindings(saga, requestsOf(runtime.compiled.chart), situation);
 }
 
-/** What the saga will do after this step, which the step itself does not show. */
+/**
+ * Findings that describe what the saga will do after the cancellation step, because the step's own report does not show
+ * that.
+ */
 function sagaFindings(
   saga: SagaOutline,
   requests: readonly ChartRequest[],

@@ -19,8 +19,9 @@ interface CompensationTarget {
 }
 
 /**
- * Replay the dead letter of a saga step with an unknown outcome by calling the step's compensation. The call is a side
- * effect, so it runs whatever state the saga is in, and does not advance it. Its success resolves the dead letter.
+ * Replay the dead letter of a saga step with an unknown outcome by calling the step's compensation. The compensation is
+ * called as a side effect, so it runs in any saga state and does not advance the saga. If it succeeds, the dead letter
+ * is resolved.
  *
  * @throws {StoreUnavailableError} if the store cannot be reached
  */

@@ -14,9 +14,9 @@ import { emptyReport, type ReplayReport } from "./replay-report.ts";
 type Found = Extract<ReplayDestination, { readonly kind: "found" }>;
 
 /**
- * Redeliver the envelope of a relay's, feed's or intake's dead letter on its own. The destination's response cannot be
- * predicted, so a dry run checks everything else. A real replay delivers before it commits: if the worker dies in
- * between, the envelope is sent again with the same id.
+ * Redeliver the envelope of a relay's, feed's or intake's dead letter, separately from other envelopes. The
+ * destination's response cannot be predicted, so a dry run checks everything else. A real replay delivers before it
+ * commits: if the worker dies in between, the envelope is sent again with the same id.
  */
 export async function planDestinationReplay(
   { env, replayDestinations }: Pick<OperationDependencies, "env" | "replayDestinations">,
@@ -105,8 +105,8 @@ interface Failed {
 }
 
 /**
- * A destination outage is not the envelope's fault, so the replay is refused. Any other error counts as another
- * occurrence of the dead letter.
+ * The plan for a redelivery that threw. If the destination is down, the replay is refused, because that is not the
+ * envelope's fault. Any other error counts as another occurrence of the dead letter.
  */
 function planFailedRedelivery(
   { env, command, letter, destination: far, base }: Failed,

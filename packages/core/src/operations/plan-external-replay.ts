@@ -64,7 +64,8 @@ export async function planExternalReplay(
   const resolution = command.kind === "put-back" ? "put back" : "replayed";
   const settlements: Settlement[] = [
     { kind: "command-finished", commandId: command.id, status: "done", result: report },
-    // The message may fail and be imported again before this commits; its dead letter then stays open.
+    // Resolve only if `occurrences` is unchanged: the message may fail and be imported again before this commits, and
+    // its dead letter must then stay open.
     { kind: "letter-resolved", letterId: letter.id, resolution, occurrences: letter.occurrences },
   ];
   const { destination: to = "", sha256 = "" } = report.delivery ?? {};
@@ -107,7 +108,7 @@ function deliveryOf(
 ): ReportedDelivery {
   const { destination, consumers, message } = redelivery;
   const sent = new Set(message.rawHeaders.map(([name]) => name));
-  // Omitted in a bulk job, which would otherwise store another copy of every message.
+  // Leave the message out of the report in a bulk job, which would otherwise store another copy of every message.
   const isShown = command.dryRun && command.parameters.jobId === undefined;
   return {
     kind: command.kind === "put-back" ? "put-back" : "replay",

@@ -45,12 +45,12 @@ export async function planInstanceCommand(
   if (instance === undefined) {
     return refuse(deps, command, kind, `machine '${machineId}' has no instance '${subject}'`);
   }
-  // Read after the instance, so that a step between the two reads causes a revision conflict at commit.
+  // Read the open work after the instance, so that a step between the two reads causes a revision conflict at commit.
   const work = await deps.commands.findWork(key);
   await deps.prepareCharts([instance.chartId]);
   const lookup = deps.env.machines.version(machineId, instance.chartId);
   const situation = { env: deps.env, command, instance, lookup, work };
-  // A repeated execution does nothing while the call that this command started is in flight.
+  // If the command is executed again while the call that it started is in flight, do nothing.
   if (
     work.calls.some(({ commandId, status }) => commandId === command.id && status === "pending")
   ) {

@@ -161,7 +161,10 @@ export async function planStoredReplay(
   return planEnvelopeReplay(deps.env, edit === undefined ? replay : { ...replay, edit });
 }
 
-/** A replay runs in the lane of its dead letter, so it cannot move to another instance. */
+/**
+ * Whether the route's `keyFrom` would send the envelope to a different instance. That is not allowed, because a replay
+ * runs in the lane of its dead letter.
+ */
 function selectsOtherInstance(
   { routes }: ReplayDependencies,
   letter: LetterRecord,

@@ -139,7 +139,10 @@ function targetFinding({ instance }: ActionContext, target: MachineLookup): Find
     : finding("Version", "fine", `to version ${version}`);
 }
 
-/** A chart can change without a new version name; the chart id then distinguishes the two. */
+/**
+ * The display names of the old and new versions. A chart can change without a new version name, in which case the chart
+ * id is added to distinguish them.
+ */
 function namesOf({ record }: NonNullable<Migration["own"]>, { version, chartId }: MachineRuntime) {
   return record.version === version
     ? { from: `${version} (chart ${record.id})`, to: `${version} (chart ${chartId})` }
@@ -188,7 +191,10 @@ function workChangesOfMigration(
   };
 }
 
-/** The items that a `forEach` has finished would never be compensated, and a renamed step would repeat them with new keys. */
+/**
+ * Refusals for each running `forEach` that the migration would interrupt. Its finished items would never be
+ * compensated, and a renamed step would repeat them with new idempotency keys.
+ */
 function interruptedLists({ ends }: WorkChanges): readonly string[] {
   return ends
     .flatMap(({ src }) => serviceOfGroup(src) ?? [])
@@ -205,7 +211,10 @@ function childrenOf({ keeps, starts }: WorkChanges): JsonObject {
   return Object.fromEntries(entries);
 }
 
-/** A context function needs the start input, so a migration cannot use it to compute added fields. */
+/**
+ * Warn about fields that a context function may have added. The function needs the start input, so a migration cannot
+ * use it to compute those fields.
+ */
 function computedContextWarnings(
   compiled: CompiledMachine,
   snapshot: JsonObject,
@@ -225,8 +234,8 @@ function computedContextWarnings(
 }
 
 /**
- * The contexts from a trial start that uses the instance's context as input, because the context usually contains the
- * original input. Used only to name missing fields.
+ * The contexts that result from a trial start of the new version. The instance's context serves as the input, because
+ * it usually contains the original input. Used only to name missing fields.
  */
 function trialContexts(
   compiled: CompiledMachine,

@@ -18,7 +18,10 @@ import { emptyReport, type ReplayReport } from "./replay-report.ts";
 
 /** The resolution of a dead letter whose message was sent by another dead letter's replay. */
 const COVERED = "covered";
-/** About five seconds in total. After that the command stays claimed, and runs again when its lease expires. */
+/**
+ * Delays between attempts to reserve a message, about five seconds in total. If all attempts fail, the command stays
+ * claimed, and runs again when its lease expires.
+ */
 const RESERVE_DELAYS_MS = [10, 20, 40, 80, 150, 300, 600, 1_000, 1_000, 1_000, 1_000];
 
 /**
@@ -42,7 +45,8 @@ export async function planReplayOnce(
     const report = emptyReport(given, command.dryRun, deps.env.clock.now());
     return { report, commit: undefined, isUnderWay: true };
   }
-  // Read after the reservation: its previous holder may have resolved this dead letter.
+  // Read the dead letters after reserving the message, because the command that held the reservation before may have
+  // resolved this dead letter.
   const related = await store.listByMessageKeys([messageKey]);
   const letter = related.find(({ id }) => id === given.id) ?? given;
   const others = related.filter((other) => other !== letter && isSameSend(deps, letter, other));
@@ -66,7 +70,8 @@ async function findMessageKey(
   const source = { name: letter.consumer, queue, keys, store };
   await ensureMessageKeys(source);
   const read = async () => (await commands.findLetter(letter.id))?.messageKey;
-  // A worker of the previous release may have imported it, without a key, after `ensureMessageKeys` ran.
+  // Backfill again if there is still no key: a worker of the previous release may have imported the dead letter without
+  // one after `ensureMessageKeys` ran.
   return letter.messageKey ?? (await read()) ?? backfillMessageKeys(source).then(read);
 }
 
@@ -95,15 +100,16 @@ function isSameSend(deps: OperationDependencies, one: LetterRecord, other: Lette
       const { to } = destinationOf(open, stored.message, stored.origin.failedIn);
       return `${open.source.url ?? open.source.name}\0${to}`;
     } catch {
-      return undefined; // Its own replay would be refused.
+      return undefined; // The dead letter has no destination, so its own replay would be refused.
     }
   });
   return first !== undefined && first === second;
 }
 
 /**
- * A slow consumer's failure of the original message may be imported after the replay was sent. That consumer also
- * receives the replay, so the message is not sent again.
+ * Whether an earlier replay of the same message already covers this dead letter. A slow consumer's failure of the
+ * original message may be imported after the replay was sent. That consumer also receives the replay, so the message is
+ * not sent again.
  */
 function isCoveredAlready(
   { keys }: OperationDependencies,

@@ -16,7 +16,7 @@ export interface EnvelopeReplay {
   readonly command: CommandRecord;
   readonly letter: LetterRecord;
   readonly original: ReplayOriginal;
-  /** Undefined if there is no original. */
+  /** The decoded envelope; undefined if there is no original. */
   readonly decoded: DecodedEnvelope | undefined;
   /** The machine that dead-lettered the envelope, or the machine that its type is now routed to. */
   readonly target: ReplayTarget;
@@ -31,7 +31,7 @@ export interface EnvelopeReplay {
 export interface ReplayPlan {
   readonly report: ReplayReport;
   readonly commit: StepCommit | undefined;
-  /** The command was already executed and is waiting for its service call, so there is no result yet. */
+  /** Set if the command was already executed and is waiting for its service call, so there is no result yet. */
   readonly isUnderWay?: true;
 }
 
@@ -83,7 +83,8 @@ export function planEnvelopeReplay(env: PlanEnvironment, replay: EnvelopeReplay)
     },
     { done: [], retry: () => [] },
   );
-  // A job's successful replay reports only its outcome: the step is in the instance's history, and describing it again is expensive.
+  // A successful replay within a bulk job reports only its outcome: the step is in the instance's history, and
+  // describing it again is expensive.
   const isRoutine =
     !command.dryRun && command.parameters.jobId !== undefined && plan.outcome === "processed";
   // `Object.assign` because Node 20 is slow at overriding fields after a spread, and a bulk replay does this for every
@@ -108,7 +109,7 @@ export function planEnvelopeReplay(env: PlanEnvironment, replay: EnvelopeReplay)
 /** The fields that identify a dead letter. */
 type LetterIdentity = Pick<LetterRecord, "id" | "consumer" | "subject" | "envelopeId">;
 
-/** A refused real replay is audited; a refused dry run only returns its report. */
+/** The commit for a refused replay. A real replay is settled and audited; a dry run has no commit. */
 export function refusedCommit(
   command: CommandRecord,
   letter: LetterIdentity,
@@ -162,8 +163,8 @@ function realCommit(replay: EnvelopeReplay, plan: Plan, report: ReplayReport): S
 }
 
 /**
- * An edited envelope is a new event, so it is recorded. Its topic has no subscribers, because only the replay's target
- * machine should receive it.
+ * The event row for an edited envelope, which is a new event. It is recorded on a topic without subscribers, because
+ * only the replay's target machine should receive it.
  */
 function recordOf({ edit, letter }: EnvelopeReplay, report: ReplayReport): StepCommit["events"] {
   if (edit === undefined) return [];

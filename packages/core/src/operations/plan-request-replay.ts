@@ -24,7 +24,7 @@ interface CompensatingCommand {
   readonly request: ChartRequest;
   readonly data: JsonValue;
   readonly hasResult: boolean;
-  /** Why a late result that arrived cannot be used. */
+  /** Set if a late result arrived but cannot be used, to the reason why. */
   readonly lost: string | undefined;
 }
 
@@ -89,8 +89,8 @@ export async function planRequestReplay(
 }
 
 /**
- * Without a seal key only the masked reply is stored. It is equivalent to the original if nothing in its data was
- * masked.
+ * Treat a masked reply as the original if nothing in its data was masked. Without a seal key, only the masked reply is
+ * stored.
  */
 function withUsableData(original: ReplayOriginal, { redactedPaths }: LetterRecord): ReplayOriginal {
   const isMasked = redactedPaths.some((path) => path === "" || /^\/data(\/|_base64$|$)/.test(path));
@@ -117,7 +117,7 @@ async function loadCompensatingCommand(
   );
   if (request === undefined)
     return `step '${step}' has no compensation in version ${runtime.version}`;
-  // A masked reply cannot be used as a result, because its masks would be sent to the service.
+  // A masked reply cannot be used as a result, because the `***` placeholders would be sent to the service.
   const hasResult = original.kind === "original";
   const lost = original.kind === "redacted" ? original.why : undefined;
   const context = cloneJson((instance.snapshot as { readonly context: JsonObject }).context);

@@ -17,10 +17,11 @@ import type { InstanceReport } from "./instance-report.ts";
 
 /** A call to be made in the new revision. */
 export interface StartedCall extends PlannedEffect {
-  /** The earlier call that this one replaces, and whose causing envelope it inherits. */
+  /** The earlier call that this one replaces. The new call is attributed to the same causing envelope. */
   readonly earlier?: EarlierCall;
   /**
-   * Reuse the earlier idempotency key, so that the service can detect the repeat. Otherwise the call gets a new key.
+   * Whether to reuse the earlier call's idempotency key, so that the service can detect the repeat. Otherwise the call
+   * gets a new key.
    */
   readonly keepsKey: boolean;
 }
@@ -42,7 +43,7 @@ export interface Restoration {
   readonly standing: ActiveWork;
   /** The event name shown in the timeline. */
   readonly event: string;
-  /** Derived from the states if absent. */
+  /** The instance's new phase; derived from the states if absent. */
   readonly phase?: InstancePhase;
   readonly turnover: WorkChanges;
   /** Dead letters to resolve, in addition to those of cancelled calls. */
@@ -53,7 +54,7 @@ export interface Restoration {
 
 /**
  * Write a snapshot to an instance as a new revision; history is never rewritten. No state is entered, so no action
- * runs, and nothing is published except the command of a request that is awaited again.
+ * runs. Nothing is published, except that a saga request that is awaited again has its command sent again.
  */
 export function planRestoration(
   situation: ActionContext,
@@ -148,8 +149,8 @@ function keepingItems(turnover: WorkChanges): WorkChanges {
 }
 
 /**
- * Dead letters for deferred events that the restored snapshot lacks. Those of a finished instance are already dead
- * letters.
+ * Create dead letters for the instance's deferred events that are missing from the restored snapshot. A finished
+ * instance needs none, because its deferred events are already dead letters.
  */
 function droppedEventLetters(
   { env, instance }: ActionContext,

@@ -35,9 +35,8 @@ type TargetOf<Kind> = Extract<ResumeTarget, { readonly kind: Kind }>;
  *
  * - A dead-lettered call is retried, if the instance is still waiting for it.
  * - An instance in a state tagged `dead-letter`, such as a saga whose compensation failed, returns to the revision
- *   before
- * that step: its calls are made again and the dead letter is resolved. A compensating command confirmed late is not
- * sent again.
+ *   before it entered that state. Its calls are made again and the dead letter is resolved. A compensating command
+ *   whose success reply arrived late is not sent again.
  * - A timer whose step threw becomes due again immediately.
  *
  * @param earlier - the step to return to, if the target is a revision
@@ -185,7 +184,10 @@ function withReply(turnover: WorkChanges, request: ChartRequest | undefined): Wo
   return { ...turnover, sets };
 }
 
-/** The state that set the timer must still be active. Nothing else changes. */
+/**
+ * Make a timer whose step threw due again immediately. The state that set the timer must still be active. Nothing else
+ * about the instance changes.
+ */
 function planTimerAgain(situation: Resume, { letter, ref }: TargetOf<"timer">): InstancePlan {
   const { command, instance, lookup, work } = situation;
   const base = reportOf(situation, [

@@ -20,7 +20,7 @@ import { unknownCalls, workChangesOfRewind } from "./work-changes.ts";
 export interface EarlierStep {
   readonly revision: RevisionRecord | undefined;
   readonly lookup: MachineLookup;
-  /** For each call in the snapshot, the latest request as of that revision. */
+  /** For each service call in the snapshot, the most recent time it was requested up to that revision. */
   readonly calls: readonly EarlierCall[];
 }
 
@@ -72,7 +72,7 @@ export function planRewind(
   }
 }
 
-/** Whether the instance can be restored to the given revision. */
+/** Check that the instance can be restored to the given revision. */
 export function revisionFinding(
   { instance }: ActionContext,
   wanted: number,

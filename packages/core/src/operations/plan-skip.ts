@@ -68,7 +68,7 @@ export function planSkip(situation: ActionContext<SkipAction>): InstancePlan {
   }
 }
 
-/** The instance takes no step until the last item of its `forEach` has ended. */
+/** Skip one item of a `forEach`. The instance takes no step until the last item has ended. */
 function planItemSkip(
   { env, command, instance, work }: ActionContext,
   report: InstanceReport,

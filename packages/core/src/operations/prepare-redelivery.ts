@@ -76,7 +76,10 @@ function planPutBack(
   return queue.planPutBack(stored, marker);
 }
 
-/** `destinationFrom` is read again, so that it also applies to messages that were imported before it was set. */
+/**
+ * The destination of an imported message's replay. The source's `destinationFrom` is evaluated at replay time, so that
+ * it also applies to messages that were imported before it was configured.
+ */
 export function destinationOf(
   { source, queue }: OpenSource,
   stored: RawMessage,
@@ -100,7 +103,10 @@ export function destinationOf(
   return { to, warnings: replayTo === undefined ? [warning] : [] };
 }
 
-/** An adapter that retries a job in place may ignore the message that it is given. */
+/**
+ * Refuse the replay if the message that the adapter would send does not contain the edit. An adapter that retries a job
+ * in place may ignore the message that it is given.
+ */
 function requireEditSent(
   { message, removedHeaders }: EditedMessage,
   stored: RawMessage,

@@ -6,7 +6,7 @@ export type ReplayDestination =
       readonly kind: "found";
       /** Display name, such as `relay 'to-kafka'`. */
       readonly name: string;
-      /** Shown by a dry run instead of the name alone. */
+      /** A longer description of the destination, which a dry run shows instead of the name alone. */
       readonly detail?: string;
       /** The envelope as sent, used to capture a dead letter if delivery fails again. */
       readonly text: string;

@@ -10,7 +10,10 @@ export type ReplayOutcome =
   | "ignored"
   /** A service call is being retried; the final outcome follows when it ends. */
   | "retrying"
-  /** The compensating command of a request step is published; its reply, if it has one, resolves the dead letter. */
+  /**
+   * The compensating command of a request step was published. If the command has a reply, that reply resolves the dead
+   * letter.
+   */
   | "requested"
   | "dead_lettered"
   /** The call was aborted before its service responded, because its state was exited or an operator cancelled it. */
@@ -22,7 +25,7 @@ export interface ReplayCheck {
   readonly name: string;
   readonly ok: boolean;
   readonly detail: string;
-  /** `force` turns this check's refusal into a warning. */
+  /** Set if `force` turns this check's refusal into a warning. */
   readonly forcible?: true;
 }
 
@@ -41,7 +44,10 @@ export interface ReportedCall {
   readonly kind: string;
   readonly src: string;
   readonly ref: string;
-  /** Reported where it matters whether the call uses a new key or repeats an earlier one. */
+  /**
+   * The call's idempotency key. Reported only where it matters whether the call uses a new key or repeats an earlier
+   * one.
+   */
   readonly idempotencyKey?: string;
 }
 
@@ -73,14 +79,14 @@ export interface OperationReport {
 export interface ReportedDelivery {
   readonly kind: "replay" | "put-back";
   readonly destination: string;
-  /** Absent if the broker does not report them. */
+  /** The number of consumers at the destination; absent if the broker does not report it. */
   readonly consumers?: number;
   /** The size and digest of the body. */
   readonly bytes: number;
   readonly sha256: string;
   /** Headers of the stored message that are not sent. */
   readonly removedHeaders: readonly string[];
-  /** Body, headers and properties, masked; only in the dry run of a single dead letter. */
+  /** The message's body, headers and properties, masked. Included only in the dry run of a single dead letter. */
   readonly message?: JsonValue;
 }
 

@@ -6,7 +6,7 @@ import { everythingIn, onlyLetter, operate } from "../testing/fixtures/operation
 import { createMemoryEngine } from "../testing/kit/memory-engine.ts";
 import { simulatedClock } from "../testing/kit/simulated-clock.ts";
 
-/** Shorter than the call timeout. */
+/** How long the slow fake call takes; shorter than the call timeout. */
 const CALL_MS = 20_000;
 
 describe("resuming a saga whose compensation failed", () => {

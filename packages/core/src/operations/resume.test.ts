@@ -13,11 +13,11 @@ import {
 import { createMemoryEngine } from "../testing/kit/memory-engine.ts";
 
 const HOUR_MS = 3_600_000;
-/** Shorter than the call timeout. */
+/** How long the slow fake call takes; shorter than the call timeout. */
 const CALL_MS = 20_000;
 
 describe("resuming a dead-lettered call", () => {
-  it("retries it with the same idempotency key, and reports the outcome", async () => {
+  it("retries the call with the same idempotency key, and reports the outcome", async () => {
     const { engine, shop, find } = orderBench();
     shop.services.chargeCard = () => {
       throw new Error("card service down");
@@ -98,7 +98,7 @@ describe("resuming from a dead-letter state", () => {
     expect(await onlyLetter(engine)).toMatchObject({ revision: 5, occurrences: 1 });
   });
 
-  it("requires a revision if the instance has moved on, and returns to the chosen one", async () => {
+  it("requires a revision if the instance has moved on, and returns to the chosen revision", async () => {
     const { engine, find, shop } = orderBench();
     await engine.handle(orderEvent("PLACE"));
     await engine.advance(HOUR_MS);
@@ -167,7 +167,7 @@ describe("resuming from a dead-letter state", () => {
 });
 
 describe("resuming a timer whose step threw", () => {
-  it("makes it due again immediately, if its state is still active", async () => {
+  it("makes the timer due again immediately, if its state is still active", async () => {
     const world = { broken: true };
     const shop = fakeShop();
     const machine = orderMachine(shop, {

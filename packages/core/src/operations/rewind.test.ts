@@ -7,7 +7,7 @@ import {
 } from "../testing/fixtures/operation-bench.ts";
 
 const HOUR_MS = 3_600_000;
-/** Shorter than the call timeout. */
+/** How long the slow fake call takes; shorter than the call timeout. */
 const CALL_MS = 20_000;
 const KEY = { machineId: "order", subject: "o-1" };
 
@@ -42,7 +42,7 @@ describe("rewinding an instance", () => {
     expect(await find()).toMatchObject({ revision: 4, states: ["shipping"] });
   });
 
-  it("passes the new call the same input, event and context as the old one", async () => {
+  it("passes the new call the same input, event and context as the original call", async () => {
     const { engine, shop } = orderBench();
     const inputs: unknown[] = [];
     shop.services.chargeCard = ({ input, event, context }) => {

@@ -2,7 +2,10 @@ import { createHash } from "node:crypto";
 import { fieldKeyOf } from "../../projects/searchable-fields.ts";
 import { OperationRefusedError } from "../errors.ts";
 
-/** An erasure is one transaction, so its size is bounded. A single subject is erased whatever its size. */
+/**
+ * Limits on the size of an erasure, because it runs in one transaction. A single subject is erased regardless of its
+ * size.
+ */
 export const ERASED_SUBJECTS_MAX = 1_000;
 export const ERASED_ROWS_MAX = 200_000;
 /** How long after its dry run an erasure can be applied. */
@@ -40,14 +43,14 @@ export const ERASED_KINDS = {
 
 export type ErasedKind = keyof typeof ERASED_KINDS;
 
-/** Rows that are deleted, or from which the customer's data is removed. */
+/** The number of rows of each kind that are deleted, or from which the customer's data is removed. */
 export type ErasureCounts = Readonly<Record<ErasedKind, number>>;
 
-/** Work that an erasure abandons. Any of it may be money that is still owed. */
+/** Work that an erasure abandons. Any of it may represent money that is still owed. */
 export interface UnfinishedWork {
   readonly runningInstances: number;
   readonly openDeadLetters: number;
-  /** In flight, or waiting for their next attempt. */
+  /** Service calls that are in flight, or waiting for their next attempt. */
   readonly pendingCalls: number;
   /** Deliveries, scheduled events and outbox messages. */
   readonly pendingMessages: number;
@@ -57,12 +60,12 @@ export interface UnfinishedWork {
 export interface ErasurePlan {
   readonly target: ErasureTarget;
   readonly subjects: readonly string[];
-  /** The first instances, running ones first. */
+  /** The first few instances to be erased, with running instances listed first. */
   readonly instances: readonly {
     readonly machineId: string;
     readonly subject: string;
     readonly isRunning: boolean;
-    /** Included only because another instance with the same subject has the field value. */
+    /** Whether the instance is included only because another instance with the same subject has the field value. */
     readonly isBySubjectOnly: boolean;
   }[];
   readonly unfinished: UnfinishedWork;
@@ -78,7 +81,7 @@ export interface ErasurePlan {
 
 /** The description of an erasure that both the console and the CLI show. */
 export interface ErasureWords {
-  /** The kinds that have any rows. */
+  /** The row count of each kind, omitting kinds with no rows. */
   readonly counts: readonly { readonly label: string; readonly count: number }[];
   readonly warnings: readonly string[];
   readonly remains: readonly string[];
@@ -89,7 +92,7 @@ export interface Erasure {
   readonly id: string;
   /** Salted SHA-256 in hex over the target and the subjects. */
   readonly hash: string;
-  /** Also `expired` if another erasure removed the same customer. */
+  /** The status is `expired` when the dry run is too old, and also when another erasure removed the same customer. */
   readonly status: "planned" | "done" | "expired";
   readonly counts: ErasureCounts;
   /** Null unless the status is `planned`. */
@@ -102,7 +105,7 @@ export interface Erasure {
   readonly finishedAt: Date | null;
 }
 
-/** Messages never quote the target, because they may be logged. */
+/** Create the error for a refused erasure. `problem` must never quote the target, because the message may be logged. */
 export function erasureRefused(problem: string): OperationRefusedError {
   return new OperationRefusedError(`erase: ${problem}`);
 }

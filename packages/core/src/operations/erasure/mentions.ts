@@ -13,7 +13,10 @@ const WORD = "0-9A-Za-z\\u00c0-\\u024f";
 const JOINER = "_.@\\-";
 const BEFORE = `(^|[^${WORD}${JOINER}]|(?:^|[^${WORD}])[${JOINER}]|\\\\[nrt]|%[0-9A-F][0-9A-F])`;
 const AFTER = `($|[^${WORD}${JOINER}]|[${JOINER}](?:$|[^${WORD}]))`;
-/** PostgreSQL caches 32 compiled expressions, and refuses very large ones. */
+/**
+ * The maximum number of regular expressions, and the usual number of terms in each. PostgreSQL caches only 32 compiled
+ * expressions, and rejects very large ones.
+ */
 const PATTERNS_MAX = 24;
 const TERMS_PER_PATTERN = 25;
 
@@ -48,7 +51,7 @@ export function fieldPattern(field: string, value: string): string {
 export function withoutMentions(text: string, patterns: readonly string[]): string {
   const replaceAll = (within: string) =>
     patterns.reduce((rest, one) => rest.replace(new RegExp(one, "gi"), `$1${ERASED}$2`), within);
-  // Twice, because a match consumes the character that may separate it from the next.
+  // Replace twice, because a match consumes the separator after it, which the next mention may need in order to match.
   return replaceAll(replaceAll(text));
 }
 

@@ -19,7 +19,7 @@ describe("a group of failed sagas", () => {
     expect(failureTitle(one)).toBe("card answered 503 for <id> of <n>");
   });
 
-  it("is split by step, status code, underlying error and compensation", () => {
+  it("differs by step, status code, underlying error, and whether the failure was in a compensation", () => {
     const message = "card answered 503";
     const groups = [
       group(message),
@@ -68,7 +68,7 @@ describe("a rise in failed sagas", () => {
       { failed: steady(100), ended: steady(100), ...day(0.6) },
       0,
     ],
-  ])("%s", (_, counts, minutes) => {
+  ])("is detected or ruled out correctly for %s", (_, counts, minutes) => {
     expect(minutesSinceRise(counts)).toBe(minutes);
   });
 });
@@ -82,7 +82,7 @@ describe("a saga that failed in a release that did not record unknown outcomes",
     [{ name: "Error", message: "socket hang up", code: "ECONNRESET" }, ["charge"]],
     [{ name: "Error", message: "card answered 504" }, ["charge"]],
     [{ name: "Error", message: "card answered 503" }, []],
-  ])("is judged by its stored error %o", (error, unknown) => {
+  ])("has its unknown outcomes inferred from its stored error %o", (error, unknown) => {
     const context = { results: {}, compensated: [], error: { step: "charge", reason: "error" } };
     const call = {
       ref: "charge",

@@ -6,17 +6,20 @@ import type { StepFailure } from "./review-failure.ts";
 
 const TITLE_CHARACTERS_MAX = 200;
 
-/** The group of a failed saga, and its own error. */
+/** The group that a failed saga belongs to, with that saga's own error. */
 export interface GroupedFailure extends Pick<StepFailure, "step" | "reason"> {
   /**
    * Equal for failures with the same machine, step and reason whose errors would be grouped together as dead letters.
    */
   readonly fingerprint: string;
-  /** Masked, with its causes. */
+  /** The error text including its causes, with secrets masked. */
   readonly error: string;
 }
 
-/** A `forEach` is grouped by its first failed item, since its own message lists the items. */
+/**
+ * Assign a saga's failure to a group. A `forEach` is grouped by the error of its first failed item, because its own
+ * message lists the items and so differs between sagas.
+ */
 export function groupFailure(
   machineId: string,
   { step, reason, type, message, causes = [] }: StepFailure,

@@ -1,27 +1,30 @@
 /** The window in which a rise is detected, in minutes, including the current minute. */
 export const RISE_MINUTES = 60;
-/** Fewer failures count as isolated cases. */
+/** The fewest failures that can count as a rise; fewer are treated as isolated cases. */
 export const RISE_FAILURES_MIN = 5;
 
-/** Short spans detect an outage of a busy machine; long spans detect one of a low-traffic machine. */
+/**
+ * The time spans over which failure rates are checked. Short spans detect an outage of a busy machine; long spans
+ * detect an outage of a low-traffic machine.
+ */
 const SPANS_MINUTES = [1, 5, 15, RISE_MINUTES];
 const FACTOR = 3;
 const DEVIATIONS = 4;
 
 /** Counts of one group's failures, and of all finished sagas of its machine. */
 export interface FailureCounts {
-  /** Per minute, oldest first; both arrays have {@link RISE_MINUTES} entries. */
+  /** Counts per minute, oldest first; `failed` and `ended` both have {@link RISE_MINUTES} entries. */
   readonly failed: readonly number[];
   readonly ended: readonly number[];
-  /** Totals for the day before that window. */
+  /** Totals for the day before the {@link RISE_MINUTES} window. */
   readonly failedBefore: number;
   readonly endedBefore: number;
 }
 
 /**
- * Minutes since a group last failed within a span where its failure rate was three times the baseline and statistically
- * significant; undefined if there is no such span. Rates are compared instead of counts, so that more traffic is not a
- * rise. Without history, the baseline is 1 in 6.
+ * The minutes since the group's last failure during a rise, or undefined if there was no rise. A rise is a span in
+ * which the failure rate was three times the baseline and statistically significant. Rates are compared instead of
+ * counts, so that more traffic alone is not a rise. Without history, the baseline is 1 in 6.
  */
 export function minutesSinceRise(counts: FailureCounts): number | undefined {
   const { failed, ended, failedBefore, endedBefore } = counts;

@@ -50,9 +50,10 @@ export async function loadRestartFacts(
 }
 
 /**
- * Run a failed saga again from its first step, with its input and on its own version, as a new revision. Unlike a rewind to revision
- * 1, it needs no stored history and evaluates conditions and wake times again. Every call and request gets a new idempotency key:
- * under the old one, a provider would return the charge that has since been refunded.
+ * Run a failed saga again from its first step, with its original input and chart version, as a new revision. Unlike a
+ * rewind to revision 1, a restart needs no stored history, and evaluates conditions and wake times again. Every call
+ * and request gets a new idempotency key: with the old key, a payment provider would return the charge that has since
+ * been refunded.
  */
 export function planRestart(situation: Restart, { past, parents }: RestartFacts): InstancePlan {
   const { env, command, action, instance, lookup } = situation;
@@ -94,7 +95,10 @@ export function planRestart(situation: Restart, { past, parents }: RestartFacts)
   }
 }
 
-/** The empty `stepCalls` replaces the failed run's keys and request ids. */
+/**
+ * Compute the first step of the restarted saga. Its `stepCalls` is empty, which discards the failed run's idempotency
+ * keys and request ids.
+ */
 function firstStep({ compiled }: MachineRuntime, { snapshot }: InstanceRecord): StepResult {
   const { input = null } = (snapshot as { readonly context: JsonObject }).context;
   const [type] = Object.keys(compiled.chart.states?.idle?.on ?? {});

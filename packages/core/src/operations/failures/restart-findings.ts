@@ -56,7 +56,10 @@ export function restartFindings(
   ];
 }
 
-/** Why an instance is not a failed saga that has finished compensating; undefined if it may be one. */
+/**
+ * The reason why an instance is not a failed saga that has finished compensating; undefined if its status and phase
+ * allow that it is.
+ */
 function whyNotFailed({ status, phase }: InstanceRecord): string | undefined {
   if (status === "active") return "it is running";
   if (status === "cancelled") return "it was cancelled or terminated";
@@ -110,7 +113,10 @@ function openWorkFindings({ work }: Restart, { unknown }: FailureReview): readon
   ];
 }
 
-/** A parent that has moved on could not accept the result, so a successful restart would be wasted. */
+/**
+ * Check that a parent machine can still accept the saga's result. If the parent has moved on, a successful restart
+ * would be wasted.
+ */
 function parentFinding(parent: Parent): Finding {
   const { machineId, instance, runtime, events, needsResult } = parent;
   if (instance === undefined || !needsResult) {
@@ -131,7 +137,10 @@ function parentFinding(parent: Parent): Finding {
       );
 }
 
-/** The events that the failed run consumed are not delivered again. */
+/**
+ * Warn about steps that will wait for an event again, because the events that the failed run consumed are not
+ * redelivered.
+ */
 function awaitFindings(
   { instance }: Restart,
   chart: MachineRuntime["compiled"]["chart"],

@@ -14,7 +14,7 @@ it.each([
   ["cancelled", {}, "ship", "cancelled"],
   [null, {}, "ship", "lost"],
 ])(
-  "judges a saga that is %s with %j, after failing at %s, as %s",
+  "restartOutcomeOf a saga in phase %s with context %j, which had failed at step %s, is %s",
   (phase, context, failedStep, outcome) => {
     expect(restartOutcomeOf({ phase, snapshot: { context }, failedStep })).toBe(outcome);
   },

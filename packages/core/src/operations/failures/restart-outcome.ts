@@ -13,14 +13,19 @@ export type RestartOutcome =
 
 /** The state of a saga since its restart. */
 export interface RestartedRun {
-  /** The first phase other than `running` that the run entered, or else `running`; null if the saga has been deleted. */
+  /**
+   * The first phase other than `running` that the saga entered after its restart, or else `running`; null if the saga
+   * has been deleted.
+   */
   readonly phase: string | null;
   readonly snapshot: unknown;
-  /** The step at which the previous run failed. Without it, only completion is a success. */
+  /** The step at which the saga failed before its restart. If null, only completion counts as a success. */
   readonly failedStep: string | null;
 }
 
-/** Undefined while the saga has neither failed again nor got past the step that had failed. */
+/**
+ * The outcome of a restart. Undefined while the saga has neither failed again nor got past the step that had failed.
+ */
 export function restartOutcomeOf(run: RestartedRun): RestartOutcome | undefined {
   const { phase, snapshot, failedStep } = run;
   if (phase === null) return "lost";

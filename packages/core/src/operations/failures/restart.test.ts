@@ -18,8 +18,8 @@ const withCode = (code: string) => Object.assign(new Error("request failed"), { 
 type Call = Pick<ServiceCall, "idempotencyKey" | "stepIdempotencyKey">;
 
 /**
- * Like a payment provider, it returns the cached response for a known idempotency key, even if that charge has since
- * been refunded.
+ * A fake payment provider. Like a real one, it returns the cached response for a known idempotency key, even if that
+ * charge has since been refunded.
  */
 function fakeProvider() {
   const answered = new Set<string>();
@@ -95,7 +95,7 @@ describe("restarting a failed saga", () => {
     expect(inputs).toEqual([{ total: 5 }, { total: 5 }]);
   });
 
-  it("refunds the new charge if it fails again, and can then be restarted again", async () => {
+  it("refunds the new charge if the saga fails again, and allows another restart", async () => {
     const { bank, carrier, restart, phase } = await failed(carrierDown);
     await restart();
     expect([bank.held.size, await phase()]).toEqual([0, "compensated"]);
@@ -174,7 +174,7 @@ describe("restarting a failed saga", () => {
     ]);
   });
 
-  it("repeats a completed step without a compensation only if it is named", async () => {
+  it("repeats a completed step that has no compensation only if the step is listed in `repeat`", async () => {
     const { bank, carrier, restart } = await failed(carrierDown, shop({ compensate: undefined }));
     carrier.isDown = false;
     expect((await restart()).refusals).toEqual([
@@ -249,40 +249,43 @@ describe("restarting a failed saga", () => {
     ["cancelled", [expect.stringMatching(/^machine 'checkout' has ended in 'cancelled'/)], 0],
     ["refunding", [expect.stringMatching(/^machine 'checkout' no longer waits/)], 0],
     ["review", [], 1],
-  ])("with a parent that went to %s on the failure", async (target, refusals, charges) => {
-    const { bank, carrier, machine } = shop();
-    const chart = {
-      id: "checkout",
-      initial: "open",
-      states: {
-        open: { on: { [FAILED]: target, [COMPLETED]: "done" } },
-        review: { on: { [COMPLETED]: "done" } },
-        refunding: { on: { [FAILED]: "cancelled" } },
-        cancelled: { type: "final" },
-        done: { type: "final" },
-      },
-    };
-    const engine = createMemoryEngine(
-      defineProject({
-        name: "shop",
-        topics: [{ name: "events", onUnknown: "ignore" }],
-        machines: [machine, { chart, logic: {} }],
-        routes: [FAILED, COMPLETED].map((type) => ({
-          topic: "events",
-          type,
-          event: type,
-          machine: "checkout",
-        })),
-      }),
-    );
-    carrier.isDown = true;
-    await engine.client.start("order", "o-1");
-    await engine.advance(MINUTE_MS);
-    carrier.isDown = false;
+  ])(
+    "is allowed only if the parent still waits for the saga, when the failure moved the parent to %s",
+    async (target, refusals, charges) => {
+      const { bank, carrier, machine } = shop();
+      const chart = {
+        id: "checkout",
+        initial: "open",
+        states: {
+          open: { on: { [FAILED]: target, [COMPLETED]: "done" } },
+          review: { on: { [COMPLETED]: "done" } },
+          refunding: { on: { [FAILED]: "cancelled" } },
+          cancelled: { type: "final" },
+          done: { type: "final" },
+        },
+      };
+      const engine = createMemoryEngine(
+        defineProject({
+          name: "shop",
+          topics: [{ name: "events", onUnknown: "ignore" }],
+          machines: [machine, { chart, logic: {} }],
+          routes: [FAILED, COMPLETED].map((type) => ({
+            topic: "events",
+            type,
+            event: type,
+            machine: "checkout",
+          })),
+        }),
+      );
+      carrier.isDown = true;
+      await engine.client.start("order", "o-1");
+      await engine.advance(MINUTE_MS);
+      carrier.isDown = false;
 
-    expect((await operate(engine, RESTART)).refusals).toEqual(refusals);
-    expect(bank.held.size).toBe(charges);
-    const parent = await engine.inspect.history({ machineId: "checkout", subject: "o-1" });
-    expect(parent.at(-1)?.states).toEqual([charges === 1 ? "done" : target]);
-  });
+      expect((await operate(engine, RESTART)).refusals).toEqual(refusals);
+      expect(bank.held.size).toBe(charges);
+      const parent = await engine.inspect.history({ machineId: "checkout", subject: "o-1" });
+      expect(parent.at(-1)?.states).toEqual([charges === 1 ? "done" : target]);
+    },
+  );
 });

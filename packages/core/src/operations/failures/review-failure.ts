@@ -14,7 +14,7 @@ export interface StepFailure extends SagaFailure, Pick<ErrorRecord, "causes"> {}
 
 /** The external effects that a failed saga left behind, as step names. */
 export interface FailureReview {
-  /** In the order in which they were compensated. */
+  /** The compensated steps, in the order in which they were compensated. */
   readonly compensated: readonly string[];
   /** Steps that took effect and have no compensation. */
   readonly irreversible: readonly string[];
@@ -24,7 +24,7 @@ export interface FailureReview {
   readonly unknown: readonly string[];
 }
 
-/** The failure in a saga's snapshot; undefined if it has none, or if the snapshot is of another machine. */
+/** The failure recorded in a saga's snapshot; undefined if there is none, or if the snapshot is not a saga's. */
 export function failureIn(
   snapshot: unknown,
   calls: readonly Pick<PastCall, "ref" | "errors">[] = [],
@@ -85,10 +85,11 @@ export function stepsWithoutCompensation(chart: Chart): readonly string[] {
 }
 
 /**
- * The steps with an idempotency key that may have taken effect, and that neither succeeded nor were compensated.
+ * The steps that have a call which may have taken effect, and whose idempotency key neither succeeded nor was
+ * compensated.
  *
- * @param accounted - steps whose latest key has a result or a compensation in the saga, even one supplied by an
- *   operator
+ * @param accounted - steps whose latest key has a result or a compensation in the saga, including results supplied by
+ *   an operator
  */
 function unsettledSteps(
   saga: SagaOutline,
@@ -113,7 +114,10 @@ function mayHaveTakenEffect({ status, deaths, errors, hasSucceededLate }: PastCa
   return status === "cancelled" || deaths > 0 || hasSucceededLate || isLost;
 }
 
-/** Releases before 0.3 recorded neither `stepCalls` nor `outcomeUnknown`, so their errors are judged by what was stored of them. */
+/**
+ * Whether a stored error suggests an unknown outcome. Releases before 0.3 recorded neither `stepCalls` nor
+ * `outcomeUnknown`, so this is inferred from the error's name, code and message.
+ */
 function looksUndecided({ causes = [], ...error }: ErrorRecord): boolean {
   const chain = [error, ...causes].reduceRight<object | undefined>(
     (cause, { name, code, message }) => ({

@@ -3,10 +3,16 @@ import { BULK_ACTIONS, isBulkAction } from "../../ports/replay-jobs.ts";
 import { OperationRefusedError } from "../errors.ts";
 import { parseInstanceAction } from "../instance-action.ts";
 
-/** The most instances in one selection. The process that freezes them holds their keys in memory. */
+/**
+ * The most instances in one selection. Limited because the process that freezes a selection holds all its keys in
+ * memory.
+ */
 export const SELECTED_INSTANCES_MAX = 100_000;
 
-/** An action for many instances. It has no parameter that belongs to a single instance, such as a revision. */
+/**
+ * An action that can be applied to many instances. It has no parameter that is specific to one instance, such as a
+ * revision.
+ */
 export type BulkAction =
   | { readonly kind: "send"; readonly event: string; readonly payload?: JsonValue }
   | { readonly kind: "resume"; readonly call?: string }
@@ -38,7 +44,10 @@ export function parseBulkAction({ kind, ...parameters }: BulkAction): BulkAction
   return parseInstanceAction(kind, parameters) as BulkAction;
 }
 
-/** Actions apply to active instances, except restart, which applies only to failed sagas. Resume also applies to instances that ended in a dead-letter state. */
+/**
+ * Whether the action also applies to instances that ended in a dead-letter state, which only resume does. Otherwise
+ * actions apply to active instances, except restart, which applies only to failed sagas.
+ */
 export function appliesToFailed({ kind }: Pick<BulkAction, "kind">): boolean {
   return kind === "resume";
 }

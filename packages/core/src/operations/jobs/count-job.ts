@@ -10,8 +10,8 @@ export interface EndedLetter {
 }
 
 /**
- * Whether a replay succeeded: its work was processed, now or earlier, or its command was published. In a dry run
- * `retrying` also counts, because the service's response cannot be predicted.
+ * Whether a replay succeeded: its work was processed, now or earlier, or its compensating command was published. In a
+ * dry run `retrying` also counts, because the service's response cannot be predicted.
  */
 export function isSuccess(
   { dryRun }: Pick<ReplayJobRecord, "dryRun">,
@@ -85,8 +85,8 @@ export function withSent(
 }
 
 /**
- * Update a job's counters after messages that it sent were imported again. Messages sent before the job was last
- * resumed do not count towards its failure limit.
+ * Update a job's counters after messages that the job sent failed and were imported again. Messages sent before the job
+ * was last resumed do not count towards its failure limit.
  *
  * @param held - the number of dead letters held back because of these failures
  */

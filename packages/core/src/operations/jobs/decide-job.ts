@@ -2,7 +2,7 @@ import type { JobDecision, ReplayJobRecord } from "../../ports/replay-jobs.ts";
 
 /** The number of dead letters that must have finished before the failure share is meaningful. */
 export const PAUSE_SAMPLE_MIN = 10;
-/** Unused rate accumulates for at most this long. */
+/** Unused rate-limit allowance accumulates for at most this long. */
 const BURST_MS = 1_000;
 
 /**
@@ -22,8 +22,8 @@ export function decideJob(job: ReplayJobRecord): JobDecision {
 }
 
 /**
- * The remaining dead letters wait until the whole canary has finished, and its imported messages have had time to fail
- * again.
+ * The decision for a job whose canary has not passed yet. The remaining dead letters wait until the whole canary has
+ * finished, and any imported messages in it have had time to fail again.
  */
 function duringCanary(job: ReplayJobRecord, unchanged: JobDecision): JobDecision {
   const { canary, canaryWaitMs = 0, handedOut, counts, letters, sends } = job;
@@ -67,7 +67,7 @@ function dispatchCapacity({
   return Math.min(room, Math.floor((usableMs * ratePerSecond) / 1_000 + 1e-6));
 }
 
-/** How long unused rate may accumulate: at least long enough to permit one dead letter. */
+/** How long unused rate-limit allowance may accumulate: at least long enough to permit one dead letter. */
 export function burstMsOf(ratePerSecond: number): number {
   return Math.max(BURST_MS, 1_000 / ratePerSecond);
 }

@@ -20,14 +20,20 @@ export type DifferenceKind = (typeof DIFFERENCE_KINDS)[number];
 /** How a planned step differs from the recorded one. Everything in it is redacted. */
 export interface Difference {
   readonly kind: DifferenceKind;
-  /** Completes the sentence "The instance …". It contains no values, so that it can identify a group. */
+  /**
+   * A description that completes the sentence "The instance …". It contains no data values, so that it can identify a
+   * group.
+   */
   readonly title: string;
   /** `before` is the recorded value, and `after` the new one. */
   readonly changes: readonly ContextChange[];
   readonly error?: string;
 }
 
-/** See `sessionIdOf`. The id differs between instances, so keeping it would put each instance in its own group. */
+/**
+ * Matches the generated id of a spawned actor (see `sessionIdOf`). The id differs between instances, so keeping it in a
+ * path would put each instance in its own group.
+ */
 const SPAWNED_ID = /x:[\da-f]{24}:(\d+)/g;
 const MASKED = "***";
 const CHANGES_MAX = 10;
@@ -35,7 +41,7 @@ const NAMES_MAX = 3;
 const VALUE_CHARACTERS_MAX = 200;
 
 /**
- * Compare two outlines. Raw values are compared, and redacted for display.
+ * Compare the outlines of a recorded and a planned step. Raw values are compared, and then redacted for display.
  *
  * @param snapshots - the snapshots of both steps, which hold the masks for stored errors
  * @param known - other data with secrets that a value may quote
@@ -55,7 +61,7 @@ export function describeDifference(
     redacted(outlineJson(outline, ...snapshots), redactor),
   );
   const visible = diffContext(shownBefore, shownAfter);
-  // The path of a masked change ends at the masked value: keys below it may be secret too.
+  // Report a change inside a masked value at the path of that value, because the keys below it may be secret too.
   const masked = diffContext(shownBefore, before)
     .filter(({ kind, path }) => kind === "changed" && raw.some((one) => isWithin(one.path, path)))
     .filter(({ path }) => !visible.some((one) => one.path === path))
@@ -85,7 +91,10 @@ function redacted(value: JsonValue, redactor: Redactor): JsonValue {
   }
 }
 
-/** New code may copy a secret to a field whose name does not mask it. */
+/**
+ * Shorten a change's values for display, and mask known secrets in them: new code may copy a secret to a field that is
+ * not masked by name.
+ */
 function brief(change: ContextChange, known: unknown, redactor: Redactor): ContextChange {
   const show = (value: JsonValue): JsonValue => {
     const text = JSON.stringify(value, (_key, part) =>
@@ -148,7 +157,7 @@ function titleOf(
   );
 }
 
-/** Omits parallel regions that are the same in both outlines. */
+/** The title for a difference in active states. Omits parallel regions that are the same in both outlines. */
 function statesTitle(
   { states: was }: StepOutline,
   { states: now }: StepOutline,

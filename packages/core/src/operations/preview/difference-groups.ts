@@ -5,15 +5,15 @@ import type { DifferenceGroup } from "./history-report.ts";
 import type { RecordedStep, StoredVersion } from "./preview-source.ts";
 
 /**
- * Bounded because titles name context paths, whose keys may be data. Further differences share one group per version
- * and kind.
+ * The maximum number of groups. Limited because titles name context paths, whose keys may be data. Further differences
+ * share one group per version and kind.
  */
 const GROUPS_MAX = 200;
 const EXAMPLES_MAX = 5;
-/** Bounds the memory for the members of all groups together. */
+/** The maximum number of member instances kept across all groups, to limit memory use. */
 const MEMBERS_MAX = 10 * SELECTED_INSTANCES_MAX;
 
-/** A group and, if members were requested, up to one selection's worth of its instances. */
+/** A group and, if members were requested, its instances, up to the maximum size of a selection. */
 export interface FoundGroup {
   readonly group: DifferenceGroup;
   readonly members: readonly InstanceTarget[];
@@ -29,7 +29,7 @@ interface Tally {
 
 export interface DifferenceGroups {
   add(version: StoredVersion, step: RecordedStep, difference: Difference, isFirst: boolean): void;
-  /** Largest first. */
+  /** The groups, largest first. */
   list(): readonly FoundGroup[];
 }
 

@@ -16,7 +16,10 @@ import { errorFrom, readsUnrecorded } from "./recorded-error.ts";
 import { type NewVersion, type Repeated, repeatStep } from "./repeat-step.ts";
 import { type AfterTimers, differingDelays, itemsOf, outlineOf } from "./step-outline.ts";
 
-/** A timer's delay starts slightly before or after the commit time that `atMs` records. */
+/**
+ * The tolerance when comparing a timer's delay with the elapsed time, because the delay starts slightly before or after
+ * the commit time that `atMs` records.
+ */
 const FIRED_TOLERANCE_MS = 1_000;
 
 /** A machine's new version, with the data needed to compare its steps. */
@@ -24,9 +27,12 @@ export interface Comparison extends NewVersion {
   readonly redactor: Redactor;
   readonly states: ReadonlySet<string>;
   readonly afters: AfterTimers;
-  /** Keyed by the id of the stored version. */
+  /** The recorded versions, keyed by the id of the stored version. */
   readonly recorded: ReadonlyMap<number, RecordedVersion>;
-  /** The machine's topic stores events under a key other than the subject, so a step's events cannot be looked up. */
+  /**
+   * Whether the machine's topic stores events under a key other than the subject, in which case a step's events cannot
+   * be looked up.
+   */
   readonly hasKeyedTopic: boolean;
 }
 
@@ -37,11 +43,12 @@ export interface RecordedVersion {
 }
 
 /**
- * State that the new version produced in an instance's earlier steps, and that the recorded previous snapshot lacks.
+ * State carried from one evaluated step of an instance to the next: data that the new version produced, and that the
+ * recorded snapshots lack.
  */
 export interface Carried {
   addedFields: JsonObject;
-  /** By timer ref. */
+  /** The timers that the new version set, keyed by timer ref. */
   readonly timers: Map<string, { readonly setAtMs: number; readonly delayMs: number }>;
 }
 
@@ -84,7 +91,10 @@ function obstacleOf(
   return before?.states.some((state) => !states.has(state)) ? "state_removed" : undefined;
 }
 
-/** A computed delay is not recorded, but for a timer that fired, the elapsed time is an upper bound on it. */
+/**
+ * The difference if a recorded timer fired earlier than the new version would allow. A computed delay is not recorded,
+ * but for a timer that fired, the elapsed time is an upper bound on the delay.
+ */
 function earlyTimerOf(step: RecordedStep, { timers }: Carried): Difference | undefined {
   const timer = step.causeKind === "timer" ? timers.get(step.causeId) : undefined;
   if (timer === undefined) return undefined;
@@ -142,8 +152,8 @@ export function fieldsMissingIn(context: JsonObject, other: JsonObject): JsonObj
 }
 
 /**
- * Only an error's name, message and code are recorded. Differences that its unrecorded fields could explain are not
- * reported.
+ * Evaluate a step that handled a failed call. Only the error's name, message and code are recorded, so differences that
+ * its other fields could explain are not reported.
  */
 function evaluateFailure(
   comparison: Comparison,

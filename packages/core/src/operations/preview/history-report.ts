@@ -29,10 +29,13 @@ export interface DifferenceGroup extends Difference {
   readonly machineId: string;
   /** The version that recorded the steps. */
   readonly version: string;
-  /** That version has already been replaced, so the difference may come from an earlier deploy. */
+  /** Whether that version has already been replaced, in which case the difference may come from an earlier deploy. */
   readonly isReplaced: boolean;
   readonly event: string;
-  /** False if an earlier step of these instances differed only in stored values, or went to a state that no longer exists. */
+  /**
+   * Whether this is the instances' first difference. False if an earlier step differed only in stored values, or went
+   * to a state that no longer exists.
+   */
   readonly isFirst: boolean;
   readonly instances: number;
   readonly running: number;
@@ -50,14 +53,14 @@ export interface HistoryReport {
     readonly total: number;
     readonly reproduced: number;
     readonly different: number;
-    /** Later steps of affected instances. */
+    /** The number of steps that come after an affected instance's difference. */
     readonly afterDifference: number;
     readonly notEvaluated: number;
   };
-  /** Largest first. */
+  /** The groups of differences, largest first. */
   readonly groups: readonly DifferenceGroup[];
   readonly notEvaluated: Readonly<Partial<Record<NotEvaluated, number>>>;
   readonly notCompared: Readonly<Partial<Record<NotCompared, number>>>;
-  /** The timers behind `delay_not_recorded`. */
+  /** The timers that are counted under `delay_not_recorded`. */
   readonly timersNotCompared: readonly { readonly machineId: string; readonly label: string }[];
 }

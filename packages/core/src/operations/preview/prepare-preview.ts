@@ -14,9 +14,12 @@ export interface Preview {
   readonly source: PreviewSource;
   readonly env: PlanEnvironment & { readonly machines: LazyMachineCatalog };
   readonly versions: readonly StoredVersion[];
-  /** Later steps and dead letters are excluded, so that a preview of a busy database terminates. */
+  /**
+   * When the preview started. Later steps and dead letters are excluded, so that a preview of a busy database
+   * terminates.
+   */
   readonly startedAt: Date;
-  /** Masks what any rule masks, whether the project declares it or the database stores it. */
+  /** Applies all redaction rules: those that the project declares and those stored in the database. */
   readonly redactor: Redactor;
 }
 

@@ -14,12 +14,12 @@ import type { Preview } from "./prepare-preview.ts";
 import type { RecordedStep, StoredVersion } from "./preview-source.ts";
 import { afterTimersOf } from "./step-outline.ts";
 
-/** A timer whose delay is in its label, or in the snapshot of an XState machine. */
+/** Matches timers whose delay is recorded, either in the timer's name or in the snapshot of an XState machine. */
 const RECORDED_DELAY = /^(xstate\.after\.\d+\.|delayed\.)/;
 
 export interface HistoryPreviewOptions {
   readonly periodMs: number;
-  /** Also collect the instances of each group, to save them. */
+  /** Whether to also collect the instances of each group, so that they can be saved. */
   readonly keepsMembers?: boolean;
   /** Called after each page. If it throws, the preview is aborted. */
   readonly onProgress?: (progress: {
@@ -44,7 +44,10 @@ interface Totals {
 /** The instance whose steps are being read. */
 interface Scan extends Carried {
   readonly subject: string;
-  /** After a minor difference its later steps are still run, so that a new field or a renamed state hides nothing. */
+  /**
+   * The most significant difference found for the instance so far. After a minor difference its later steps are still
+   * run, so that a new field or a renamed state does not hide later differences.
+   */
   found: "nothing" | "minor" | "major";
 }
 

@@ -28,7 +28,7 @@ const BY_SOURCE: Readonly<Record<LetterCount["source"], Unpredictable>> = {
   state: "chart_state",
 };
 
-/** Further causes share one entry. */
+/** The maximum number of causes listed separately. Further causes share one entry. */
 const CAUSES_MAX = 1_000;
 
 const FAILURES_MAX = 5;
@@ -36,17 +36,19 @@ const FAILURES_MAX = 5;
 interface Counts {
   open: number;
   wouldSucceed: number;
-  /** Would fail again, be refused or be ignored, and stay open. */
+  /**
+   * The number of dead letters that would stay open, because their replay would fail again, be refused or be ignored.
+   */
   wouldFail: number;
   unpredictable: number;
 }
 
 /** The open dead letters of one cause. */
 export interface CausePreview extends Counts {
-  /** Its fingerprint; `*` for the causes that are not listed. */
+  /** The cause's fingerprint, or `*` for the entry that combines all unlisted causes. */
   readonly cause: string;
   readonly title: string;
-  /** How many would fail with each error; after the first few errors, `*` counts the rest. */
+  /** The number of dead letters that would fail with each error. After the first few errors, `*` counts the rest. */
   failures?: { readonly error: string; letters: number }[];
 }
 
@@ -57,7 +59,7 @@ export interface LettersReport extends Counts {
   /** How many of `wouldSucceed` have no effect, because the event was already processed or takes no transition. */
   withoutEffect: number;
   readonly unpredictableBy: Partial<Record<Unpredictable, number>>;
-  /** Largest first. */
+  /** The causes, largest first. */
   readonly causes: readonly CausePreview[];
 }
 
@@ -133,13 +135,19 @@ export async function previewLetters(
   return { ...totals, causes: [...causes.values()].sort((one, other) => other.open - one.open) };
 }
 
-/** A forced replay would send "***" in place of the masked fields, so it cannot predict a replay of the original. */
+/**
+ * Whether only a masked form of the dead letter's envelope is available. A forced replay would send "***" in place of
+ * the masked fields, so its result does not predict a replay of the original.
+ */
 function isMasked(letter: OpenLetter, keys: SealKeyRing | undefined): boolean {
   if (letter.redactedPaths.length === 0) return false;
   return openOriginal(letter, keys).kind !== "original";
 }
 
-/** Plans a real replay, because only a real plan has the commit that the subject's next dead letter builds on. */
+/**
+ * Plan one dead letter's replay as a real replay, not a dry run, because the subject's next dead letter is planned on
+ * top of the resulting commit. Nothing is written.
+ */
 async function planOne(
   { project, env }: Preview,
   keys: SealKeyRing | undefined,

@@ -23,26 +23,28 @@ export interface RecordedStep
   extends RecordedState,
     Pick<HistoryWrite, "revision" | "causeKind" | "causeId" | "event" | "entered"> {
   readonly subject: string;
-  /** When it was committed. */
+  /** When the step was committed. */
   readonly atMs: number;
-  /** What `engineNow()` returned; `atMs` if an earlier release wrote the step. */
+  /** The time that `engineNow()` returned during the step; equal to `atMs` if an earlier release wrote the step. */
   readonly timeMs: number;
-  /** Its instance is still running. */
+  /** Whether the step's instance is still running. */
   readonly isRunning: boolean;
-  /** Undefined for the first step. */
+  /** The instance before this step; undefined for the first step. */
   readonly before: RecordedState | undefined;
-  /** The envelope or call that caused it, unless that has expired. */
+  /** The envelope (or, in `effect`, the call) that caused the step, unless it has expired. */
   readonly envelope: RecordedEnvelope | undefined;
   readonly effect: (EffectRecord & { readonly output: JsonValue }) | undefined;
-  /** Envelopes whose events it handled together with a call's result; undefined if one has expired. */
+  /**
+   * The envelopes whose events the step handled together with a call's result; undefined if any of them has expired.
+   */
   readonly sent: readonly RecordedEnvelope[] | undefined;
-  /** `itemCount` is set for a `forEach` that has started. */
+  /** The calls that the step requested. `itemCount` is set for a `forEach` that has started. */
   readonly calls: readonly (EffectRecord & { readonly itemCount: number | null })[];
   /** The calls for the first 100 items of each `forEach`. */
   readonly items: readonly EffectRecord[];
-  /** Undefined if they may have expired. */
+  /** The events that the step published; undefined if they may have expired. */
   readonly published: readonly { readonly type: string; readonly data?: JsonValue }[] | undefined;
-  /** The timers that it set and that are still pending. Other timers leave no row. */
+  /** The timers that the step set and that are still pending. Fired and cancelled timers leave no row. */
   readonly timers: readonly {
     readonly ref: string;
     readonly label: string;
@@ -90,13 +92,13 @@ export interface LetterPage extends Pick<LaneStore, "load"> {
 /** The read-only data source of a preview. Each page is read in its own short transaction. */
 export interface PreviewSource {
   readonly charts: ChartStore;
-  /** The database's time. */
+  /** The database's current time. */
   now(): Promise<Date>;
   listVersions(): Promise<readonly StoredVersion[]>;
   readRedaction(): Promise<DisplayRedaction>;
   readSteps(machineId: string, from: Date, before: Date): AsyncIterable<StepPage>;
-  /** The open dead letters of envelopes. */
+  /** Read the open dead letters of envelopes, page by page. */
   readLetters(before: Date, visit: (page: LetterPage) => Promise<void>): Promise<void>;
-  /** All other open dead letters. */
+  /** Count the open dead letters that `readLetters` does not return. */
   countOtherLetters(before: Date): Promise<readonly LetterCount[]>;
 }

@@ -21,7 +21,7 @@ export function errorFrom({
   const error = new Error(message, cause && { cause: errorFrom({ ...cause, causes: rest }) });
   if (name !== error.name) error.name = name;
   if (retryAfterMs !== undefined) Object.assign(error, { retryAfterMs });
-  // Codes are recorded as text.
+  // Codes are recorded as text, so convert a numeric code back to a number.
   const isNumber = code !== undefined && String(Number(code)) === code;
   return code === undefined
     ? error

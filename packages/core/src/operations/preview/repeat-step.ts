@@ -33,7 +33,7 @@ const EDITED = /\.edited$/;
 /**
  * Plan a recorded step again with the production planner, at its recorded time. Calls no service and writes nothing.
  *
- * @param error - what the call threw, if the step handled a failure
+ * @param error - the error that the call threw, if the step handled a failure
  */
 export function repeatStep(
   version: NewVersion,

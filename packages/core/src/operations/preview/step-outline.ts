@@ -12,7 +12,10 @@ import { cloneJson, toJsonValue } from "../../kernel/to-json-value.ts";
 import type { EffectWrite, HistoryWrite } from "../../ports/step-commit.ts";
 import type { RecordedStep } from "./preview-source.ts";
 
-/** A pending timer's delay is the difference between two readings of the database's clock. */
+/**
+ * The tolerance when comparing a pending timer's delay, which is inexact because it is the difference between two
+ * readings of the database's clock.
+ */
 const PENDING_TOLERANCE_MS = 100;
 
 /** Matches the part of a ref that XState generates for an actor spawned or invoked without an id. */
@@ -47,7 +50,10 @@ export function afterTimersOf({ states }: ChartGraph): AfterTimers {
     .map(({ path, afters }) => [path, afters.toSorted()]);
 }
 
-/** A timer leaves no row once it has fired or was cancelled, so the timers of a step are read from its chart. */
+/**
+ * Build a step's outline. The step's timers are derived from its chart, because a timer leaves no row once it has fired
+ * or was cancelled.
+ */
 export function outlineOf(
   step: Pick<HistoryWrite, "revision" | "entered" | "states" | "phase" | "snapshot">,
   afters: AfterTimers,
