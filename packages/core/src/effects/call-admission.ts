@@ -9,7 +9,7 @@ import { queueOf, queueRangeOf, type ServiceLimit } from "../projects/service-li
 import { isWithdrawn } from "./cancelled-while-queued.ts";
 import { versionOf } from "./find-service.ts";
 
-/** A service that has run for this long is assumed to have reached its destination. */
+/** How long a service must have run before its request is assumed to have reached the destination. */
 const SENT_AFTER_MS = 1_000;
 
 /** Lets a call to a limited service run only with a permit, and reports each permit's state to the store. */
@@ -20,13 +20,13 @@ export interface CallAdmission {
    */
   admits(effect: EffectRecord): boolean;
   /**
-   * Call this just before the service. A service that ignores its signal keeps the permit after its timeout, for at
-   * most one more timeout.
+   * Mark the call as started; call this just before invoking the service. A service that ignores its abort signal keeps
+   * the permit after its timeout, for at most one more timeout.
    *
    * @returns a function to call when the service has returned or thrown
    */
   begin(effect: EffectRecord, timeoutMs: number): (() => void) | undefined;
-  /** Calls that are leased only until they are queued. */
+  /** The ids of calls that were not admitted. This worker keeps their leases until the next report queues them. */
   heldIds(): readonly string[];
   /** Write pending changes. With `renew`, also extend the permits in use. */
   report(options?: { readonly renew?: boolean }): Promise<void>;
@@ -36,7 +36,7 @@ export interface CallAdmissionDependencies {
   readonly store: Pick<EffectStore, "queueCalls" | "reportPermits" | "findGroupContext">;
   readonly machines: MachineCatalog;
   readonly timers: Timers;
-  /** The calls that the runner still holds. */
+  /** The ids of the calls that the effect runner still holds. */
   readonly runnerIds: () => readonly string[];
   /** Called when there is something to report. */
   readonly onChange: () => void;
@@ -146,7 +146,8 @@ async function toQueuedCalls(
   const calls: QueuedCall[] = [];
   for (const { effect, limit } of waiting) {
     const { id, token, subject, ref, call } = effect;
-    // An item of a forEach is stored without the context that its key may come from.
+    // Load the group's context, because a `forEach` item is stored without the context that its limit key may be
+    // derived from.
     const groupId = limit.perKey && call.forEach?.groupId;
     if (groupId !== undefined && !groupContexts.has(groupId))
       groupContexts.set(groupId, await store.findGroupContext?.(groupId));
@@ -158,7 +159,9 @@ async function toQueuedCalls(
   return calls;
 }
 
-/** Its key function failed when the call was queued, and has been fixed since. */
+/**
+ * Whether the call was queued without a limit key because its key function failed, and that function now returns a key.
+ */
 function hasGainedKey(limit: ServiceLimit, { queue, subject, call }: EffectRecord): boolean {
   return queue === queueRangeOf(limit).first && queueOf(limit, subject, call) !== queue;
 }

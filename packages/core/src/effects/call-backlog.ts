@@ -2,17 +2,22 @@ import { isCallback } from "../instances/actors/actor-call.ts";
 import type { EffectRecord } from "../ports/records.ts";
 
 /**
- * Maximum calls waiting for a slot in a worker's memory. Each needs its lease renewed, so holding a whole backlog costs
- * quadratic time.
+ * Maximum number of calls waiting for a slot in a worker's memory. Each needs its lease renewed, so holding a whole
+ * backlog would cost quadratic time.
  */
 export const WAITING_MAX = 2_000;
 
 /**
- * Keeps a backlog of service calls in the store. Once too many wait in memory, new calls are released and claimed in order as slots
- * become free, until a claim finds no more. Pausing deliveries instead would let one slow service delay every machine.
+ * Keeps a backlog of service calls in the store rather than in memory. Once too many calls wait in memory, new calls
+ * are released to the store. They are claimed again in order as slots become free, until a claim finds no more. Pausing
+ * deliveries instead would let one slow service delay every machine.
  */
 export interface CallBacklog {
-  /** Whether to release this call instead of holding it behind `waiting` others. */
+  /**
+   * Whether to release this call to the store instead of holding it in memory.
+   *
+   * @param waiting - the number of calls already waiting in memory
+   */
   overflows(effect: EffectRecord, waiting: number): boolean;
   /**
    * Record that calls were released or a claim finished. `hasMore` is false if the claim found fewer than it asked for.
@@ -40,8 +45,9 @@ export function createCallBacklog(): CallBacklog {
 }
 
 /**
- * A claimed call has already waited in the store. An XState machine's callbacks and actions must start in the order of
- * their step.
+ * Whether a call may be released to the store's backlog. Excluded are calls that were claimed from the store, which
+ * have already waited there, and an XState machine's callbacks and actions, which must start in the order of their
+ * step.
  */
 function canWaitInStore({ token, kind, call }: EffectRecord): boolean {
   return token === "1" && (call.actor === undefined || (kind === "invoke" && !isCallback(call)));

@@ -1,15 +1,15 @@
 import type { SignalSource } from "../kernel/with-signal.ts";
 
 /**
- * Aborts one call, like an `AbortController`. The signal is the most expensive part of a call, so it is created only if
- * the service reads it. This is a class so that all calls share its getters.
+ * Aborts one call, like an `AbortController`. Creating the signal is the most expensive part of a call, so it is
+ * created only if the service reads it. This is a class so that all calls share its getters.
  */
 export class CallControl implements SignalSource {
   onAbort: ((reason: Error) => void) | undefined;
   #controller: AbortController | undefined;
   #reason: Error | undefined;
 
-  /** Undefined until the call is aborted. */
+  /** The abort reason; undefined until the call is aborted. */
   get reason(): Error | undefined {
     return this.#reason;
   }
@@ -20,7 +20,7 @@ export class CallControl implements SignalSource {
     return this.#controller.signal;
   }
 
-  /** Calls after the first are ignored. */
+  /** Abort the call. Only the first `abort` has any effect. */
   abort(reason: Error): void {
     if (this.#reason !== undefined) return;
     this.#reason = reason;

@@ -35,7 +35,8 @@ export class AttemptProgress {
 
   readonly save = (value: unknown): Promise<void> => {
     const saved = this.#write(value, this.#saving);
-    // This also handles the rejection: a service that does not await it must not crash the worker.
+    // `allSettled` also marks a rejection as handled, so that a service that does not await `saveProgress` cannot crash
+    // the worker.
     this.#saving = Promise.allSettled([this.#saving, saved]).then(() => undefined);
     return saved;
   };
@@ -56,7 +57,10 @@ export class AttemptProgress {
   }
 }
 
-/** Whether the call retries a saga step, whose earlier calls may hold its progress. */
+/**
+ * Whether the call retries a saga step and has no progress of its own, so that progress must be loaded from the step's
+ * earlier calls.
+ */
 export function continuesStep({ call }: EffectRecord): boolean {
   return call.earlierAttempts !== undefined && call.progress === undefined;
 }

@@ -25,7 +25,7 @@ export interface CallDependencies {
   readonly log: CallLog;
   /** Used for the call's timeout. */
   readonly timers: Timers;
-  /** Only for calls of XState machines. */
+  /** The host through which an XState machine's code sends events. Absent for other calls. */
   readonly host?: OpenHost | undefined;
   /** Called with a result that arrived after the timeout. */
   readonly onLate: (outcome: EffectOutcome) => void;
@@ -91,8 +91,8 @@ async function invokeService(
 }
 
 /**
- * `fetch` resolves for any status, and a `Response` has no fields that JSON keeps, so an error response would be stored
- * as a success.
+ * Convert a `Response` that a service returned to an outcome. This needs special handling because `fetch` resolves for
+ * any status and a `Response` serialises to `{}`, so an error response would otherwise be stored as a success.
  */
 function responseAnswerOf({ src }: EffectRecord, { ok, status }: Response): EffectOutcome {
   if (ok) return { kind: "answered", output: { ok, status } };
@@ -110,7 +110,7 @@ function answerOf(machines: MachineCatalog, effect: EffectRecord, output: unknow
   }
 }
 
-/** No step reads the result of a side effect or of a saga's compensation. */
+/** Whether no step will read the call's result, as for a side-effect action or a saga's compensation. */
 function isResultUnused(machines: MachineCatalog, effect: EffectRecord): boolean {
   const lookup = versionOf(machines, effect);
   const saga = lookup.kind === "found" ? sagaOutlineOf(lookup.runtime.compiled) : undefined;

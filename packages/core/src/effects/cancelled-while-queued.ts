@@ -6,8 +6,8 @@ import { versionOf } from "./find-service.ts";
 import type { LateSuccessDependencies } from "./report-late-success.ts";
 
 /**
- * Whether the call repeats an attempt: one that a worker crash or shutdown interrupted, whose outcome must be learnt,
- * or one that an operator requested.
+ * Whether the call repeats an earlier attempt: either one that a worker crash or shutdown interrupted, so that its
+ * outcome is still unknown, or one that an operator asked to retry.
  */
 export function repeatsAttempt({ errors, deaths, commandId, attempts }: EffectRecord): boolean {
   if (commandId !== undefined && attempts === 1) return true;
@@ -19,7 +19,10 @@ export function isWithdrawn(effect: EffectRecord): boolean {
   return effect.queue === WITHDRAWN_QUEUE && !repeatsAttempt(effect);
 }
 
-/** Whether the call belongs to a step of a saga that has since been cancelled, and so must start no further step. */
+/**
+ * Whether the call belongs to a step of a saga that has since been cancelled. Such a saga must not start any further
+ * step.
+ */
 export async function isStepCancelled(
   { env, lanes }: LateSuccessDependencies,
   effect: EffectRecord,

@@ -2,7 +2,10 @@ import type { EffectStore } from "../ports/engine-store.ts";
 import type { EffectRecord } from "../ports/records.ts";
 import type { ServiceLimit } from "../projects/service-limits.ts";
 
-/** `store.claimLimited`, or a rejection that names the service if the store cannot enforce its limits. */
+/**
+ * Call `store.claimLimited`. If the store cannot enforce the service's limits, reject with an error that names the
+ * service.
+ */
 export async function claimLimitedFrom(
   store: EffectStore,
   service: ServiceLimit,

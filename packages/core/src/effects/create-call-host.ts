@@ -22,7 +22,7 @@ export interface HostDependencies {
   readonly logger: Logger;
 }
 
-/** A host whose call is running. */
+/** A {@link CallHost} for a call that is still running. */
 export interface OpenHost extends CallHost {
   /**
    * End the call, and wait until the events that it sent are stored.
@@ -35,7 +35,10 @@ export interface OpenHost extends CallHost {
 /** Maximum sent events that a call's result may carry; see `stepInSendOrder`. */
 const SENT_MAX = 1_000;
 const WARNINGS_MAX = 1_000;
-/** Warnings describe code, not instances, so each logger prints each once. */
+/**
+ * The warnings already logged, per logger. Each is logged only once, because it describes the code rather than one
+ * instance.
+ */
 const warned = new WeakMap<Logger, Set<string>>();
 
 /**
@@ -69,7 +72,8 @@ export function createCallHost(
     });
   };
 
-  // Never throws: a callback sends from timers and listeners, where an exception would crash the worker.
+  // Store an event that the call sent. Never throws: a callback sends from timers and listeners, where an exception
+  // would crash the worker.
   const store = (topic: string, id: string, type: string, data: unknown, extensions = {}): void => {
     if (hasEnded && !isCallback) {
       warn(
@@ -157,7 +161,7 @@ export function createCallHost(
   };
 }
 
-/** Events that fail this check are dead-lettered when their envelopes are delivered. */
+/** Whether an event can be delivered to the instance. The envelope of any other event is dead-lettered on delivery. */
 function isDeliverable({ type }: MachineEvent): boolean {
   return typeof type === "string" && !type.startsWith("xstate.") && type !== START_EVENT;
 }

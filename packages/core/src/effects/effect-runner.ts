@@ -21,7 +21,10 @@ export interface EffectRunner extends EffectCalls {
   isAlone(): boolean;
   /** The number of free call slots. */
   room(): number;
-  /** Record that a claim finished. If it was full, the next claim should follow as soon as a slot is free. */
+  /**
+   * Record that a claim of calls finished. If it returned as many calls as requested (`wasFull`), the next claim should
+   * follow as soon as a slot is free.
+   */
   noteClaim(wasFull: boolean): void;
   /** Report to the store which limited calls have been sent or have ended; call it before each claim. */
   reportLimited(): Promise<void>;
@@ -32,7 +35,10 @@ export interface EffectRunner extends EffectCalls {
    * expires.
    */
   renew(alsoIds: readonly string[]): Promise<void>;
-  /** A callback must run where its instance's steps are committed, or the events sent to it would not reach it. */
+  /**
+   * Stop and release the callback actors whose instances are not in these shards. A callback must run on the worker
+   * that commits its instance's steps, or the events sent to it would not reach it.
+   */
   releaseCallbacksOutside(shards: readonly number[]): Promise<void>;
   /** Whether any callback is running, and so may send an event at any time. */
   hasCallbacks(): boolean;
@@ -241,7 +247,8 @@ export function createEffectRunner(deps: EffectRunnerDependencies): EffectRunner
       for (const { controller, effect } of unfinished) {
         const error = new WorkerStoppingError();
         controller.abort(error);
-        // The error record shows that this attempt may have taken effect, in case the saga later abandons the step.
+        // Release the call with an error record that shows that this attempt may have taken effect. The saga needs that
+        // if it later abandons the step.
         release([effect], undefined, effectError(deps.env, effect, error));
       }
       release(callbacks.stop(() => true));

@@ -4,12 +4,13 @@ import { toJsonValue } from "../kernel/to-json-value.ts";
 const GROUPS_MAX = 200;
 const MASKED_ENTRIES_MAX = 100;
 
-/** The context that a group passes to its items. */
+/** The instance context that a `forEach` passes to the calls of its items. */
 export interface GroupContext {
-  /** Frozen, because all items share it. */
+  /** The whole context, frozen because all items share it. */
   readonly whole: JsonObject;
   /**
-   * The context without its large collections. Item errors are masked using the secrets in this and in the item itself.
+   * The context without its large collections. An item's errors are masked using the secrets found in this reduced
+   * context and in the item itself.
    */
   readonly forMasking: JsonObject;
 }

@@ -27,9 +27,9 @@ export interface ItemCallDependencies {
   readonly onRescheduled: (delayMs: number) => void;
 }
 
-/** Runs the groups of `forEach` steps, and prepares the calls of their items. */
+/** Runs `forEach` steps. Each has one group call, which represents the whole step, and one call per item. */
 export interface ItemCalls {
-  /** Whether a call is a group or an item. */
+  /** Whether a call is a `forEach` group or one of its items. */
   owns(effect: EffectRecord): boolean;
   /** @returns the call to make; undefined for a group, and for an item that must not start */
   prepare(effect: EffectRecord, control: CallControl): Promise<EffectRecord | undefined>;
@@ -112,7 +112,7 @@ export function createItemCalls(deps: ItemCallDependencies): ItemCalls {
   };
 }
 
-/** An item whose group stopped during its attempt. */
+/** A copy of an item's call, marked to show that its group stopped during the attempt. */
 export function withStoppedGroup(effect: EffectRecord): EffectRecord {
   const { call } = effect;
   return {
@@ -137,7 +137,10 @@ async function selectItems(
   return toJsonValue(await select({ context: toJsonValue(group.call.context) })) as JsonValue[];
 }
 
-/** A conflict means that this worker no longer holds the group. */
+/**
+ * Convert an error from running a group to its outcome. A commit conflict gives no outcome, because it means that this
+ * worker no longer holds the group's lease.
+ */
 function failureOfGroup(error: unknown): EffectOutcome | undefined {
   if (error instanceof CommitConflictError) return undefined;
   if (isInfrastructureError(error)) throw error;

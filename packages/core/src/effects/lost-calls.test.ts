@@ -17,7 +17,7 @@ const runner = () => {
 };
 const idsOf = (effects: readonly { readonly id: string }[]) => effects.map(({ id }) => id);
 
-/** Stores with scripted responses, and a record of the searches made. */
+/** Create stores with scripted responses, and record each search for lost calls. */
 function setUp() {
   const searches: { readonly lanes: string; readonly exceptIds: readonly string[] }[] = [];
   let doubts = 0;
@@ -55,7 +55,7 @@ async function loseResponse({ lost, answers }: ReturnType<typeof setUp>, ...comm
   answers.commit = commit;
 }
 
-describe("lost calls", () => {
+describe("lost calls (leased by a write whose response never arrived)", () => {
   it("are searched for once after a commit's response is lost, in the lanes that created calls", async () => {
     const set = setUp();
     await loseResponse(set, calling("o-1"), commitOf("o-2"), calling("o-3"));
@@ -150,7 +150,7 @@ describe("lost calls", () => {
     expect(set.searches).toEqual([{ lanes: "only o-1", exceptIds: ["5"] }]);
   });
 
-  it("block commits only in the lanes being searched", async () => {
+  it("block commits only in the lanes being searched, for the duration of the search", async () => {
     const set = setUp();
     await loseResponse(set, calling("o-1"));
     const committed: string[] = [];

@@ -13,9 +13,9 @@ import type { StepCommit } from "../ports/step-commit.ts";
 import { claimLimitedFrom } from "./claim-limited.ts";
 
 /**
- * Finds calls that a commit or claim leased to this worker although its response was lost, so that the worker holds
- * them without knowing. Otherwise they would wait for their lease to expire, and a lost claim would cost them an
- * attempt.
+ * Finds calls that a commit or claim leased to this worker although the store's response was lost, so that the worker
+ * holds their leases without knowing it. Otherwise the calls would wait for their leases to expire, and a lost claim
+ * would cost them an attempt.
  */
 export interface LostCalls<Stores> {
   /** The wrapped stores. Every commit and claim must go through them. */

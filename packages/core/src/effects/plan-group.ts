@@ -21,7 +21,10 @@ export interface PlannedItem {
   readonly stepIdempotencyKey?: string;
 }
 
-/** The latest call of each item of the group with this key, by index. A resumed group reuses its predecessor's key. */
+/**
+ * The latest call of each item in the group whose idempotency key is `groupKey`, by item index. A resumed group reuses
+ * its predecessor's key.
+ */
 export function itemsOfKey(
   records: readonly ItemRecord[],
   groupKey: string,
@@ -41,7 +44,8 @@ export function itemsToUndo(
   { step, isOnFailure }: NonNullable<ItemGroup["undoes"]>,
   records: readonly ItemRecord[],
 ): readonly PlannedItem[] {
-  // A step that got its compensation by a migration has no recorded key.
+  // Fall back to the key of the step's last item call, because a step whose compensation was added by a migration has
+  // no recorded key.
   const key = call.stepIdempotencyKey ?? records.at(-1)?.idempotencyKey.replace(/\/\d+$/, "");
   const made = [...itemsOfKey(records, key ?? "").values()];
   const results = (call.context.results as JsonObject | undefined)?.[step];
@@ -59,7 +63,10 @@ export function itemsToUndo(
     }));
 }
 
-/** Stores a call for each item, admits the first ones and parks the group. */
+/**
+ * Plan the start of a `forEach`: store a call for each item, let the first `concurrency` of them run, and suspend the
+ * group call until the items finish.
+ */
 export function planGroupStart(
   runtime: MachineRuntime,
   group: EffectRecord,
@@ -116,7 +123,10 @@ function itemKeyOf(groupKey: string, index: number): string {
   return `${groupKey}/${index}`;
 }
 
-/** What the chart receives once no item is open: the results in item order, or an error that names the failed items. */
+/**
+ * The outcome that the chart receives once all items have ended: the results in item order, or an error that names the
+ * failed items.
+ */
 export function outcomeOfGroup(
   { ref }: EffectRecord,
   { undoes }: ItemGroup,

@@ -36,7 +36,7 @@ function deployment(version: string, answersErrors: boolean): Project {
   });
 }
 
-it("retries a call by the policy of its instance's version, not the newest version", async () => {
+it("a service call is retried by the policy of its instance's version, not of the newest version", async () => {
   const clock = simulatedClock();
   const options = { clock, database: createMemoryDatabase({ clock }) };
   const older = createMemoryEngine(deployment("1", false), options);

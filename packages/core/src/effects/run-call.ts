@@ -45,7 +45,7 @@ export interface EffectRunnerDependencies {
   /** Load chart versions before a call's policy is read from them. */
   readonly prepareCharts: (chartIds: readonly number[]) => Promise<void>;
   readonly store: EffectStore;
-  /** For the dead letter of a call that succeeds after its saga has abandoned it. */
+  /** Used to write the dead letter of a call that succeeds after its saga has abandoned it. */
   readonly lanes: Pick<LaneStore, "load" | "commit">;
   /** Stores the events that callbacks and other code of XState machines send. */
   readonly intake: IntakeStore;
@@ -90,16 +90,18 @@ export async function runCall(
     await whenAvailable(controller.signal, () => deps.prepareCharts([version]));
   }
   if (effect.call.actor !== undefined && unknownVersionOf(deps.env, effect) !== undefined) {
-    // Inline code has no name that would mean the same in another version.
+    // Release an XState machine's call for later if this worker lacks its version. The current version cannot stand in,
+    // because the name of inline code may mean a different function there.
     return whenAvailable(controller.signal, () => deps.store.releaseEffects([effect.id], HELD_MS));
   }
   const policy = policyOf(deps.env, effect);
   if (isPoisonCall(effect, policy)) {
     const error = new CallKillsWorkerError(effect.src, effect.deaths);
-    // The claim counted an attempt that is never made.
+    // Undo the attempt that the claim counted, because it is never made.
     return deps.onResult({ ...effect, attempts: effect.attempts - 1 }, { kind: "failed", error });
   }
-  // A call admitted just before the cancellation is not marked as withdrawn.
+  // Check the saga itself too, because a call that got its permit just before the cancellation is not marked as
+  // withdrawn.
   const mayBeCancelled = effect.permitId !== undefined && !repeatsAttempt(effect);
   const isCancelled =
     (isWithdrawn(effect) && effect.call.forEach === undefined) ||
@@ -108,7 +110,7 @@ export async function runCall(
   const resumed = continuesStep(effect)
     ? await withEarlierProgress(deps.store, effect, controller)
     : effect;
-  if (controller.reason !== undefined) return; // ended or released during a read
+  if (controller.reason !== undefined) return; // the call was ended or released during one of the reads above
   if (isCancelled)
     return deps.onResult(effect, { kind: "failed", error: new CallNotMadeError(effect.src) });
   const ready = deps.items.owns(effect) ? await deps.items.prepare(effect, controller) : resumed;
@@ -143,7 +145,8 @@ async function settleAttempt(
   if (effect.call.forEach !== undefined && (await deps.items.isStopped(effect, controller))) {
     return deps.onResult(withStoppedGroup(effect), outcome);
   }
-  // A repeated attempt left `WITHDRAWN_QUEUE` to get its permit.
+  // Do not retry if the saga was cancelled. Check the saga itself, because a repeated attempt was moved out of
+  // `WITHDRAWN_QUEUE` to get its permit, and so is no longer marked as withdrawn.
   const isLast =
     effect.permitId !== undefined &&
     repeatsAttempt(effect) &&
@@ -214,14 +217,15 @@ function unknownVersionOf({ machines }: PlanEnvironment, { machineId, chartId }:
 }
 
 /**
- * The policy comes from the instance's version: an error that this version does not handle is retried, even if a newer
- * version handles it.
+ * The call's retry and timeout policy, taken from its instance's version. An error that this version does not handle is
+ * retried, even if a newer version handles it.
  */
 export function policyOf({ machines }: PlanEnvironment, effect: EffectRecord): EffectPolicy {
   const lookup = versionOf(machines, effect);
   if (lookup.kind === "missing") return effectPolicyOf({}, false);
   const { definition } = lookup.runtime;
-  // A replayed compensation gets the attempts that it has in its saga.
+  // Treat replayed compensations and `forEach` items as having their errors handled, so that a replayed compensation
+  // gets the same number of attempts as it has in its saga.
   const answered =
     (effect.call.replays ?? effect.call.forEach) !== undefined ||
     handlesError(lookup.runtime, effect);

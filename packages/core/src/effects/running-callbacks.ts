@@ -49,7 +49,7 @@ export function createRunningCallbacks(logger: Logger): RunningCallbacks {
   return {
     add(effect, callback) {
       const key = keyOf(effect);
-      stopAt(key, ({ id }) => id === effect.id); // its lease expired, and this worker claimed it again
+      stopAt(key, ({ id }) => id === effect.id); // stop an earlier copy of this callback, left running if its lease expired and this worker claimed it again
       byInstance.set(key, [...(byInstance.get(key) ?? []), { effect, callback }]);
     },
     find: (effect, serial) =>

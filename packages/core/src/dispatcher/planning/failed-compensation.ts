@@ -7,7 +7,10 @@ import type { PlanEnvironment } from "./plan-environment.ts";
 
 type Position = Pick<LetterPosition, "states" | "snapshot">;
 
-/** The name of a state dead letter's last error once the service has confirmed the compensation after all. A resume relies on it. */
+/**
+ * The name of the error record that is appended to a `compensationFailed` dead letter when the service later confirms
+ * that the compensation did succeed. Resuming the saga checks for this name.
+ */
 export const LATE_COMPENSATION = "LateCompensation";
 
 /** The compensating request whose failure or timeout ended a saga in `compensationFailed`. */
@@ -21,7 +24,7 @@ export function failedCompensationOf(
   );
 }
 
-/** The error of a {@link failedCompensationOf}, masked. */
+/** The masked error record for a compensating request that {@link failedCompensationOf} returned. */
 export function failureRecordOf(
   { capture, clock }: PlanEnvironment,
   { machineId }: MachineRuntime,

@@ -3,7 +3,7 @@ import type { NewDeadLetter } from "../../dead-letters/letter.ts";
 import type { MachineRuntime } from "../machine-runtime.ts";
 import type { PlanEnvironment } from "./plan-environment.ts";
 
-/** A machine version, or only its ids where this worker has no code for it. */
+/** A compiled machine version, or only its ids if this worker has no code for that version. */
 export type LetterMachine = MachineRuntime | Pick<MachineRuntime, "machineId" | "chartId">;
 
 /** A dead letter of a machine's instance. */

@@ -8,12 +8,15 @@ import type { MachineRuntime } from "../machine-runtime.ts";
 import type { PlanEnvironment } from "./plan-environment.ts";
 import { unknownOutcomeLetter } from "./unknown-outcome-letter.ts";
 
-/** Whether a call is an item that its group waits for. */
+/**
+ * Whether a call is for one item of a `forEach`. A separate call, the group, represents the whole `forEach` and waits
+ * for its items.
+ */
 export function isItem({ kind, call }: Pick<EffectRecord, "kind" | "call">): boolean {
   return kind === "invoke" && call.forEach !== undefined;
 }
 
-/** The declaration of a group, by the service of its call. */
+/** The `forEach` declaration for a group call's `src`; undefined if that `src` is not a `forEach` group. */
 export function itemGroupOf({ compiled }: MachineRuntime, src: string): ItemGroup | undefined {
   const { itemGroups } = compiled.logic;
   return itemGroups !== undefined && Object.hasOwn(itemGroups, src) ? itemGroups[src] : undefined;
@@ -34,7 +37,10 @@ export function itemEnded(
   return { kind: "item-ended", machineId, subject, revision, groupId, outcome };
 }
 
-/** The dead letter of an item that may have taken effect. It has no snapshot, which would repeat all items. */
+/**
+ * The dead letter of a `forEach` item whose call may have taken effect. It omits the snapshot, which contains all the
+ * items and would be repeated in each item's dead letter.
+ */
 export function abandonedItemLetter(
   env: PlanEnvironment,
   runtime: MachineRuntime,

@@ -16,7 +16,7 @@ function deliveryOn(topic: string): PreparedWork {
 }
 
 describe("routes of a newer revision", () => {
-  it("are read for an unknown route, but not for a client's event", async () => {
+  it("are looked up in the store for a delivery with an unknown route, but not for an event that a client sent directly", async () => {
     const route = { topic: "orders", type: "placed", sink: "order", kind: "queue", event: null };
     const listSubscriptions = vi.fn(async () => [route]);
     const mark = createNewerRoutes(project, { listSubscriptions } as unknown as ChartStore);

@@ -11,16 +11,16 @@ export type MarkNewerRoutes = (
 ) => readonly PreparedWork[] | Promise<readonly PreparedWork[]>;
 
 /**
- * During a rolling deploy an old worker reads deliveries of routes that only the new revision has, and its charts would
- * dead-letter or ignore them. A route that is no longer registered is not marked, because no other worker would handle
- * its deliveries.
+ * Create a {@link MarkNewerRoutes}. During a rolling deploy, an old worker reads deliveries for routes that only the
+ * new revision has. Unless they are marked, its old charts would dead-letter or ignore them. Deliveries of a route that
+ * is no longer registered are not marked, because no other worker would handle them.
  */
 export function createNewerRoutes(project: Project, store: ChartStore): MarkNewerRoutes {
   const isOwn = routedBy(subscriptionsOf(project));
   const isUnknown = (item: PreparedWork): boolean =>
     item.work.kind === "delivery" &&
     item.work.delivery.sink !== project.name &&
-    // No revision can declare a direct topic, so none has a route for it.
+    // Skip a machine's direct topic: no revision can declare it, so no revision has a route for it.
     machineOfTopic(item.work.delivery.topic) === undefined &&
     !isOwn(item);
   return (prepared) => {

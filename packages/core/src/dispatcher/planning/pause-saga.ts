@@ -7,8 +7,9 @@ import { ItemsFailedError } from "../errors.ts";
 import type { MachineRuntime } from "../machine-runtime.ts";
 
 /**
- * Whether the saga's `pauseOn` pauses it at a failed step. Remaining attempts are used first, because a gateway's error
- * page also causes a `SyntaxError`. A cancelled saga always compensates.
+ * Whether the saga's `pauseOn` pauses the saga at a failed step. The step's remaining attempts are used first, because
+ * an apparent bug may be transient: a gateway's error page also causes a `SyntaxError`. A cancelled saga never pauses;
+ * it compensates.
  *
  * @param step - the step that the failure would cause
  */
@@ -35,11 +36,11 @@ export function matchesPausePolicy({ compiled }: MachineRuntime, error: unknown)
   try {
     return Boolean(compiled.logic.pauseOn?.(error));
   } catch {
-    return true; // A policy that throws is a programming error too.
+    return true; // Pause: a `pauseOn` that throws is itself a programming error.
   }
 }
 
-/** Whether an operator replayed this call from a pause. */
+/** Whether this call is an operator's replay of a saga step that had paused. */
 export function wasPaused({ compiled }: MachineRuntime, effect: EffectRecord): boolean {
   return (
     effect.commandId !== undefined &&

@@ -87,7 +87,8 @@ export function planDelivery(
 function planResolved(handling: ResolvedHandling): Plan {
   const { env, work, settlements, runtime, envelope } = handling;
   const { delivery, dedup } = work;
-  // The store itself rejects an erased id. This catches the same `dedupKey` under a new id.
+  // The receipt belongs to erased data, so treat the envelope as a duplicate. The store itself rejects an erased
+  // envelope id; this check catches the same `dedupKey` under a new id.
   if (work.receipt?.fingerprint === ERASED_FINGERPRINT) {
     const done = settlements.done.map((one) => ({ ...one, isErased: true }));
     return settledPlan("duplicate", work, { ...settlements, done });
@@ -100,7 +101,7 @@ function planResolved(handling: ResolvedHandling): Plan {
   if (type === START_EVENT && work.instance !== undefined) {
     return settledPlan("duplicate", work, settlements);
   }
-  // XState ignores what an actor sends after it was stopped.
+  // Ignore an actor's event once the instance is no longer active, as XState ignores events from a stopped actor.
   if (address !== undefined && work.instance?.status !== "active") {
     return settledPlan("ignored", work, settlements);
   }
@@ -146,7 +147,7 @@ function isUndone(instance: InstanceRecord | undefined): boolean {
   return instance?.phase === "compensated";
 }
 
-/** A machine need not have a consumer for everything that it publishes. */
+/** Whether one of this project's machines published the envelope. Such an event need not have a consumer. */
 function isOwnPublication({ machines }: PlanEnvironment, { source, machineid }: Envelope): boolean {
   return (
     machineid !== undefined &&
@@ -155,7 +156,10 @@ function isOwnPublication({ machines }: PlanEnvironment, { source, machineid }: 
   );
 }
 
-/** Earlier versions rounded long numbers, both in fingerprints and in the events that they stored. */
+/**
+ * Whether the receipt matches the event once its long numbers are rounded. Earlier releases rounded them, both in
+ * fingerprints and in the events that they stored.
+ */
 function matchesRounded({ work, envelope }: ResolvedHandling, { type }: MachineEvent): boolean {
   const rounded = roundedDataOf(envelope) ?? {};
   return [rounded, parseExact(JSON.stringify(rounded))].some(
@@ -174,7 +178,7 @@ function processedPlan(handling: ResolvedHandling, event: MachineEvent, fingerpr
     );
     return refusedPlan(handling, { reason: "unknown_event", error });
   }
-  // A response to the instance's own work inherits its correlation id.
+  // An event from the instance's own actor, or a reply to its request, inherits the instance's correlation id.
   const isAnswer =
     event.address !== undefined ||
     requestsOf(runtime.compiled.chart).some(
@@ -204,7 +208,10 @@ function processedPlan(handling: ResolvedHandling, event: MachineEvent, fingerpr
   return { outcome: "processed", step, commit };
 }
 
-/** A saga ignores a cancellation only when it already compensates, or is about to. */
+/**
+ * Whether a cancellation had no effect and was not deferred. Always false for a saga, which ignores a cancellation only
+ * when it is already compensating, or is about to.
+ */
 function isIgnoredCancel({ compiled }: MachineRuntime, step: StepResult): boolean {
   if (step.transitions.length > 0 || sagaOutlineOf(compiled) !== undefined) return false;
   return deferredEventsOf(step.snapshot).at(-1)?.type !== CANCEL_EVENT;

@@ -27,7 +27,10 @@ export interface EffectResultWork {
   readonly instance: InstanceRecord | undefined;
   /** The envelope that caused the call, for the dead letter if one is written. */
   readonly causeEnvelope?: string;
-  /** The step was planned but could not be written. Replanning would fail the same way, so it is dead-lettered. */
+  /**
+   * Set if the step was planned but could not be written. Replanning would fail the same way, so the call is
+   * dead-lettered.
+   */
   readonly mustGiveUp?: boolean;
 }
 
@@ -126,7 +129,10 @@ function failedPlan(
   }
 }
 
-/** The data that the error of a call, or of the step that follows it, may quote. */
+/**
+ * The data that may be quoted in the error of a call, or of the step that follows it. Its secrets are masked in the
+ * error text.
+ */
 function quotableDataOf({ effect, outcome, instance }: EffectResultWork): unknown {
   return [effect.call, outcome.kind === "answered" ? outcome.output : null, instance?.snapshot];
 }
@@ -180,7 +186,8 @@ export function deadLetterCallPlan(
     subject: effect.subject,
     correlationId: effect.causeEventId,
     ...(instance && positionOf(instance)),
-    // A compensation that fails is one more occurrence of the dead letter that was replayed.
+    // If a replayed compensation fails, add an occurrence to the dead letter that was replayed instead of creating a
+    // new one.
     workKey: replays?.workKey ?? `effect:${effect.id}`,
     source: "effect",
     reason,
@@ -218,7 +225,10 @@ function deadLetterReasonOf({ call }: EffectRecord, error: unknown): DeadLetterR
   return error instanceof UnstorableResultError ? "unstorable_result" : "max_attempts";
 }
 
-/** A saga step whose call is dead-lettered waits for an operator: its timeout would retry or abandon a call that has returned. */
+/**
+ * The timeout timers of a saga step, to cancel when its call is dead-lettered. The step then waits for an operator; its
+ * timeout would otherwise retry or abandon a call that has already returned.
+ */
 function stepTimeoutsOf({ compiled }: MachineRuntime, { ref }: EffectRecord): readonly string[] {
   const step = sagaOutlineOf(compiled)?.steps.get(ref);
   const timers = [...compiled.internals.timers];
@@ -233,21 +243,22 @@ export function doneSettlements(effect: EffectRecord, output: JsonValue): readon
   ];
 }
 
-/** A successful call that an operator requested resolves its dead letter. */
+/** The settlements that resolve a dead letter when the call that an operator requested for it succeeds. */
 export function resolved(effect: EffectRecord): readonly Settlement[] {
   if (effect.commandId === undefined) return [];
   const { id: effectId, call, replay } = effect;
   if (call.replays === undefined || replay?.letterId === undefined) {
     return [{ kind: "letters-of-effect-resolved", effectId, resolution: resolutionOf(effect) }];
   }
-  // If the step succeeded late in the meantime, the dead letter stays open.
+  // Resolve the dead letter only if it has no new occurrences: if the step succeeded late in the meantime, it must stay
+  // open.
   const { occurrences } = call.replays;
   return [
     { kind: "letter-resolved", letterId: replay.letterId, resolution: "compensated", occurrences },
   ];
 }
 
-/** Concludes the operator command that retried this call. */
+/** The settlement that concludes the operator command that retried this call, if any. */
 export function concluded(effect: EffectRecord, outcome: string): readonly Settlement[] {
   return effect.commandId === undefined
     ? []

@@ -5,24 +5,26 @@ import type { MayStart } from "../../projects/instance-starts.ts";
 import type { MachineCatalog } from "../machine-runtime.ts";
 import type { MarkNewerRoutes } from "./newer-routes.ts";
 
-/** The dependencies of planning. None of them writes. */
+/** The dependencies of planning. None of them writes to the store. */
 export interface PlanEnvironment {
   readonly project: string;
   readonly machines: MachineCatalog;
-  /** If absent, this worker plans every delivery. */
+  /**
+   * Marks deliveries that only a newer revision of the project can handle. If absent, this worker plans every delivery.
+   */
   readonly markNewerRoutes?: MarkNewerRoutes;
   readonly capture: LetterCapture;
   readonly clock: Clock;
   readonly newId: () => string;
   /** Schema checks for routes that validate their data. */
   readonly dataCheck: DataCheckOf;
-  /** If absent, every route may start an instance. */
+  /** Decides whether a route may start an instance. If absent, every route may. */
   readonly mayStart?: MayStart;
   /** Schema checks for data that an operator edited. */
   readonly declaredCheck: DeclaredCheckOf;
   /** Envelopes with a longer causation chain are dead-lettered. */
   readonly causationDepthMax: number;
-  /** Deduplication window of machines that set none; default 7 days. */
+  /** The deduplication window for machines that do not set their own; default 7 days. */
   readonly receiptTtlMs?: number;
   /** A relay's attempts per envelope before it is dead-lettered. */
   readonly relayAttemptsMax: (relay: string) => number;

@@ -61,7 +61,10 @@ export function planItemResult(env: PlanEnvironment, work: EffectResultWork): Pl
   return failedPlan(env, runtime, effect, [...effect.errors, effectError(env, effect, error)]);
 }
 
-/** A failed item stops its step. A failed compensation does not stop the others. */
+/**
+ * Plan an item's failure. A failed item stops the remaining items of its step, but a failed item compensation does not
+ * stop the other compensations.
+ */
 function failedPlan(
   env: PlanEnvironment,
   runtime: MachineRuntime,

@@ -83,8 +83,9 @@ export function planUnawaitedReply(
 }
 
 /**
- * The compensation has succeeded, or has ended the saga in `compensationFailed`. A success after that updates the saga's dead
- * letter, and opens it again if it was resolved, because the operator may have undone the step a second time.
+ * Plan a reply to a compensation that is no longer awaited, because it has succeeded or has ended the saga in
+ * `compensationFailed`. In the latter case, a late success updates the saga's dead letter. It also reopens the dead
+ * letter if it was resolved, because the operator may have undone the step a second time.
  */
 function planAfterCompensation({ handling, instance, request, event }: Reply): Plan {
   const { env, runtime, envelope, settlements } = handling;
@@ -103,7 +104,10 @@ function planAfterCompensation({ handling, instance, request, event }: Reply): P
   return { outcome: "processed", commit: settleOnly(instance, settlements.done, { deadLetters }) };
 }
 
-/** The step has ended. If it has a result, the reply must match it. Otherwise the reply settles its outcome. */
+/**
+ * Plan a reply to a step that has already ended. If the step has a result, the reply must match it. Otherwise the reply
+ * reveals the step's unknown outcome.
+ */
 function planAfterStep(reply: Reply): Plan {
   const { handling, instance, request, id, event } = reply;
   const { step, command, success } = request;
@@ -121,7 +125,8 @@ function planAfterStep(reply: Reply): Plan {
     );
   }
   const unconfirmed = { ...id, undo: "undo-unconfirmed" } as const;
-  // The dead letter of a late success has another key, so it stays open.
+  // A failure reply resolves the timeout's dead letter. The dead letter of a late success has a different key, so it
+  // stays open.
   if (event.type !== success)
     return settled(handling, "processed", [resolveRequestLetter(unconfirmed, "failure reply")]);
   if (
@@ -144,8 +149,8 @@ function planAfterStep(reply: Reply): Plan {
 }
 
 /**
- * The reply to a compensation sent by an operator's replay either resolves that dead letter or adds an occurrence to
- * it.
+ * Plan the reply to a compensation that an operator sent by replaying a dead letter. A success resolves that dead
+ * letter; a failure adds an occurrence to it.
  */
 function planReplayedUndo(reply: Reply, key: RequestLetterKey): Plan {
   const { handling, request, event } = reply;

@@ -45,7 +45,7 @@ const timer = (attempts: number): TimerRecord => ({
 });
 
 describe("planning a timer", () => {
-  it("fires a timer that crashed workers while it has attempts left", () => {
+  it("still fires a timer that has crashed workers, as long as it has attempts left", () => {
     expect(planTimer(env, timer(4), instance)).toMatchObject({
       outcome: "processed",
       step: { states: ["late"] },

@@ -10,8 +10,8 @@ export type Outcome =
   | "retry"
   | "dead_lettered"
   /**
-   * This worker cannot run it, or not yet, through no fault of the message. It is left unchanged and no attempt is
-   * counted.
+   * This worker cannot run the work, or cannot run it yet, through no fault of the message. The work is left unchanged
+   * and no attempt is counted.
    */
   | "held";
 
@@ -24,11 +24,11 @@ export interface Plan {
   /** The step, if one was taken. A dry run shows it. */
   readonly step?: StepResult;
   readonly error?: { readonly name: string; readonly message: string };
-  /** Why it is held. */
+  /** Why the work is held. */
   readonly why?: string;
   /**
-   * Held because this worker lacks the code. Another worker may have it, so the lane is dropped from memory for a
-   * while.
+   * Set if the work is held because this worker lacks the code. Another worker may have the code, so the lane is
+   * dropped from memory for a while.
    */
   readonly isElsewhere?: true;
 }

@@ -22,7 +22,10 @@ export function withQueue(
   return { ...effect, isQueued: true, queue: queueOf(limit, subject, effect.call) };
 }
 
-/** Marks the timeout of a saga step whose service has a limit, so that time spent queued does not count. */
+/**
+ * Link a timer to its call if the timer is the timeout of a saga step whose service has a limit, so that the time that
+ * the call spends queued does not count towards the timeout.
+ */
 export function callRefOf(
   { compiled, definition }: MachineRuntime,
   { state }: Pick<TimerWrite, "state">,
@@ -33,7 +36,7 @@ export function callRefOf(
   return step && serviceLimitOf(definition, step.src) ? { callRef: step.name } : {};
 }
 
-/** The ref of the timer that times out this call, if it is a saga step's. */
+/** The ref of this call's timeout timer; undefined unless the call belongs to a saga step with a timeout. */
 export function timerRefOf({ compiled }: MachineRuntime, callRef: string): string | undefined {
   const step = sagaOutlineOf(compiled)?.steps.get(callRef);
   return step && [...compiled.internals.timers].find(([, { state }]) => state === step.state)?.[0];

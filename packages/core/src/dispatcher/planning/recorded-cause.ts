@@ -1,4 +1,4 @@
-// Reconstructs the event that the chart received for a recorded step, for code that reruns the step.
+// This module reconstructs the event that the chart received for a recorded step, for code that reruns the step.
 import type { CompiledMachine } from "../../charts/compile-chart.ts";
 import type { Envelope } from "../../envelope/envelope.ts";
 import { DELAYED_EVENT } from "../../instances/actors/tree-snapshot.ts";
@@ -18,7 +18,7 @@ export function timerEventOf({ internals }: CompiledMachine, ref: string, label:
   return internals.tree === undefined ? label.slice(DELAYED_RAISE.length) : DELAYED_EVENT + ref;
 }
 
-/** The chart's event for an envelope that was accepted before. */
+/** Map an envelope that was accepted earlier to the chart's event again, without checking that the chart handles it. */
 export function acceptedEventOf(
   compiled: CompiledMachine,
   envelope: Envelope,

@@ -1,27 +1,34 @@
-/** The attribute that identifies a request. Its command carries it, and its reply must repeat it. */
+/**
+ * The envelope attribute that identifies a saga's request. The request's command carries it, and the reply must repeat
+ * it.
+ */
 export const REQUEST_ID = "requestid";
 /** The attribute of a compensating command that holds the `requestid` of the command to undo. */
 export const COMPENSATES = "compensates";
 
 /**
- * What requested a compensation: the saga itself, or the replay of a dead letter created by a timeout or a late
- * success. Each has its own id, because a compensation that ran before its command took effect did nothing.
+ * What requested a compensation: the saga itself (`undo`), or the replay of a dead letter created by a timeout
+ * (`undo-unconfirmed`) or by a late success (`undo-late`). Each gets its own request id so that it is not dropped as a
+ * duplicate: a compensation that ran before its command took effect did nothing, and must be repeated.
  */
 export type Undo = "undo" | "undo-unconfirmed" | "undo-late";
 
-/** A `requestid`: `<machine>:<step>:<unique>`, and `:<undo>` for a compensation. */
+/** A parsed `requestid`. Its format is `<machine>:<step>:<unique>`, followed by `:<undo>` for a compensation. */
 export interface RequestId {
   readonly machineId: string;
   readonly step: string;
-  /** The id of the step's own command. */
+  /** The request id of the step's own command, without the `:<undo>` suffix. */
   readonly ofStep: string;
   readonly undo: Undo | undefined;
 }
 
-/** Saga and step names are identifiers, so they contain no colon. */
+/** Matches a `requestid`. Splitting on colons is safe, because saga and step names are identifiers and contain none. */
 const FORM = /^(([^:]+):([^:]+):[^:]+)(?::(undo|undo-unconfirmed|undo-late))?$/;
 
-/** The id of a step's command. It names its machine, so that other machines can ignore a reply that is also routed to them. */
+/**
+ * The request id of a step's command. It includes the machine id, so that other machines can ignore a reply that is
+ * also routed to them.
+ */
 export function buildRequestId(machineId: string, step: string, unique: string): string {
   return `${machineId}:${step}:${unique}`;
 }
@@ -34,7 +41,7 @@ export function undoAttributes(
   return { [REQUEST_ID]: `${ofStep}:${undo}`, [COMPENSATES]: ofStep };
 }
 
-/** Undefined if the value is not a request id. */
+/** Parse a `requestid`; undefined if the value is not one. */
 export function parseRequestId(value: unknown): RequestId | undefined {
   const [, ofStep, machineId, step, undo] = (typeof value === "string" && FORM.exec(value)) || [];
   if (ofStep === undefined || machineId === undefined || step === undefined) return undefined;

@@ -20,8 +20,8 @@ export interface RequestLetterKey {
 }
 
 /**
- * The compensation's request id is used in place of a call id, so that a reply can resolve the dead letter without
- * reading it.
+ * The work key prefix of a request's dead letter. The compensation's request id follows in place of a call id, so that
+ * a reply can resolve the dead letter without reading it first.
  */
 const WORK_KEY = "effect:";
 

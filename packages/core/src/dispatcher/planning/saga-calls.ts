@@ -8,15 +8,20 @@ import type { AbandonedCall } from "./unknown-outcome-letter.ts";
 
 /** The latest call of a saga step that can be retried or compensated. */
 type StepCall = {
-  /** The revision in its idempotency key, which its attempts share. */
+  /** The instance revision in the call's idempotency key, which all its attempts share. */
   readonly revision: number;
-  /** The error of an attempt that may have taken effect. Only a success with the same key settles that. */
+  /**
+   * The error of an attempt that may have taken effect. Only a later success with the same idempotency key clears it.
+   */
   readonly unconfirmed?: string;
   /** For a request step: the id that its reply must carry. */
   readonly requestId?: string;
 };
 
-/** Keyed by step name, and stored in the snapshot as `stepCalls`. Calls made by releases before 0.3 are missing. */
+/**
+ * The latest call of each saga step, by step name. Stored in the snapshot as `stepCalls`. Calls made by releases before
+ * 0.3 are missing.
+ */
 type StepCalls = Readonly<Record<string, StepCall>>;
 
 /** Facts about a step that its `StepResult` lacks. */
@@ -24,13 +29,13 @@ export interface CallFacts {
   readonly revision: number;
   /** The failed call that led to the step, if it may have taken effect. */
   readonly unconfirmed?: { readonly ref: string; readonly message: string };
-  /** Calls that repeat an earlier one with its idempotency key. */
+  /** The refs of calls that repeat an earlier call and reuse its idempotency key. */
   readonly repeatedRefs?: readonly string[];
 }
 
 /** How a step changes a saga's tracked calls. */
 export interface TrackedCalls {
-  /** The step's snapshot, with the calls. */
+  /** The step's snapshot, with `stepCalls` updated. */
   readonly snapshot: JsonValue;
   readonly abandoned: readonly AbandonedCall[];
 }
@@ -42,7 +47,10 @@ export function stepCallsOf(snapshot: JsonValue | undefined): StepCalls | undefi
   return (snapshot as { readonly stepCalls?: StepCalls } | undefined)?.stepCalls;
 }
 
-/** A snapshot whose unfinished steps get new idempotency keys. Requests keep their ids, which their compensations name. */
+/**
+ * A copy of the snapshot without the recorded calls of unfinished steps, so that those steps get new idempotency keys.
+ * Request steps are kept, because their compensations refer to their request ids.
+ */
 export function withoutOpenCalls(snapshot: JsonValue): JsonValue {
   const calls = stepCallsOf(snapshot);
   if (calls === undefined) return snapshot;
@@ -76,7 +84,8 @@ export function trackCalls(
   const saga = sagaOutlineOf(runtime.compiled);
   if (saga === undefined) return { snapshot: step.snapshot, abandoned: [] };
   const before = stepCallsOf(instance?.snapshot) ?? {};
-  // Only a snapshot that an operator restores has calls of its own.
+  // Start from the previous snapshot's calls. The step's snapshot has its own `stepCalls` only if an operator restored
+  // it.
   const calls = new Map(Object.entries(stepCallsOf(step.snapshot) ?? before));
   for (const { ref } of step.effects) {
     const declared = saga.steps.get(ref);
@@ -125,15 +134,19 @@ function mayHaveTakenEffect(step: string, why: string): AbandonedCall["error"] {
 
 /** What a saga's call inherits from earlier calls. */
 export interface CallLineage {
-  /** The revision in its idempotency key. */
+  /** The instance revision to use in the call's idempotency key. */
   readonly keyRevision?: number;
-  /** Failed attempts of its step. */
+  /** The number of failed attempts that the call's step has already made. */
   readonly earlierAttempts?: number;
   /** For a compensation: its step, and the revision in that step's idempotency key. */
   readonly compensates?: { readonly step: string; readonly revision?: number };
 }
 
-/** @param snapshot - as {@link trackCalls} returned it */
+/**
+ * Compute what a saga's new call inherits from earlier calls.
+ *
+ * @param snapshot - the snapshot that {@link trackCalls} returned
+ */
 export function lineageOf(runtime: MachineRuntime, snapshot: JsonValue, ref: string): CallLineage {
   const saga = sagaOutlineOf(runtime.compiled);
   if (saga === undefined) return {};

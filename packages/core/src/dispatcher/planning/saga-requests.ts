@@ -10,21 +10,21 @@ import { buildRequestId, REQUEST_ID, undoAttributes } from "./request-id.ts";
 import { requestLetter } from "./request-letter.ts";
 import { stepCallsOf } from "./saga-calls.ts";
 
-/** A publication, with the attributes that it has as a command. */
+/** An event to publish. If it is a saga's command, `attributes` holds its request attributes. */
 export interface OutgoingEvent extends Publication {
   readonly attributes?: Readonly<Record<string, string>>;
 }
 
 /** The events that a step sends, and its updated snapshot. */
 export interface TrackedRequests {
-  /** Includes each command's id in `stepCalls`. */
+  /** The step's snapshot, with each command's request id recorded in `stepCalls`. */
   readonly snapshot: JsonValue;
   readonly outgoing: readonly OutgoingEvent[];
 }
 
 /**
- * These events put an instance into a state without entering it, and repeat its calls: a rewind with new idempotency
- * keys, a resume with the same ones.
+ * The operator events that put an instance into a state without entering it, and repeat that state's calls: a rewind
+ * uses new idempotency keys, and a resume uses the same ones.
  */
 const REWIND = "operator.rewind";
 const RESUME = "operator.resume";
@@ -62,7 +62,8 @@ export function trackRequests(
 }
 
 /**
- * The commands of requests whose wait restarts. A request whose timeout is kept, or only fired again, is not resent.
+ * The commands to send again: those of requests whose timeout restarts in this step. A request is not resent if its
+ * timeout is left running, or is only rescheduled to fire immediately.
  */
 function awaitedCommands(
   requests: readonly ChartRequest[],
@@ -79,7 +80,10 @@ function awaitedCommands(
     }));
 }
 
-/** The dead letters of requests that timed out in this step, if they have a compensation that the saga does not run itself. */
+/**
+ * The dead letters for requests that timed out in this step. Only requests with a compensation that the saga does not
+ * run itself get one.
+ */
 export function unansweredRequestLetters(
   env: PlanEnvironment,
   runtime: MachineRuntime,

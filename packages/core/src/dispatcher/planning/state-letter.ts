@@ -5,7 +5,7 @@ import { failedCompensationOf, failureRecordOf } from "./failed-compensation.ts"
 import { instanceLetter, type LetterPosition } from "./instance-letter.ts";
 import type { PlanEnvironment } from "./plan-environment.ts";
 
-/** What caused the instance to enter the state. */
+/** What caused the instance to enter the dead-letter state. */
 interface StateCause extends Pick<LetterFacts, "eventType" | "envelopeId"> {
   /** The errors of the failed call, if any. */
   readonly attemptErrors?: readonly ErrorRecord[] | undefined;
@@ -20,7 +20,8 @@ export function stateLetter(
   position: LetterPosition,
   { attemptErrors = [], update, ...cause }: StateCause,
 ): NewDeadLetter {
-  // A request makes no call, so only the saga's context has its error.
+  // For a failed compensating request, read the error from the saga's context: a request makes no service call, so
+  // there are no attempt errors.
   const request = failedCompensationOf(runtime, position);
   const errors = request ? [failureRecordOf(env, runtime, position, request)] : attemptErrors;
   return instanceLetter(env, runtime, {

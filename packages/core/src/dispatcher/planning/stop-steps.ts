@@ -6,7 +6,7 @@ import { sagaOutlineOf } from "../../sagas/saga-outline.ts";
 import type { MachineRuntime } from "../machine-runtime.ts";
 import { itemGroupOf } from "./item-groups.ts";
 
-/** Keeps the active steps of a cancelled saga from starting another attempt or item. */
+/** The settlements that stop a cancelled saga's active steps from starting another attempt or `forEach` item. */
 export function stopsOfStep(
   runtime: MachineRuntime,
   instance: InstanceRecord | undefined,

@@ -37,7 +37,7 @@ describe("takeStep", () => {
     expect(step.entered).toContain("idle");
   });
 
-  it("gives each side effect of the joined step a unique ref", () => {
+  it("gives each side effect a unique ref when the start and the first event are joined", () => {
     const step = takeStep(machine, undefined, { type: "GO" });
     const refs = step.effects.filter(({ kind }) => kind === "action").map(({ ref }) => ref);
     expect(refs).toEqual(["note#0", "note#1", "note#2"]);

@@ -48,7 +48,10 @@ export function toMachineEvent(
   return { kind: "event", event: mayDefer ? { ...event, envelopeId: envelope.id } : event };
 }
 
-/** `done.*`, `error.*` and `after.*` are XState 4's names, which mean nothing special to a machine object. */
+/**
+ * Whether an envelope may send this event name, that is, whether the name is not reserved. An XState machine object may
+ * receive `done.*`, `error.*` and `after.*`, because those names are special only in XState 4.
+ */
 function isOrdinary(name: string, { compiled }: Pick<MachineRuntime, "compiled">): boolean {
   if (compiled.internals.tree === undefined) return !isReservedEventName(name);
   return (

@@ -8,12 +8,18 @@ import type { PlanEnvironment } from "./plan-environment.ts";
 /** A saga step's call that may have taken effect, although the saga has no result for it. */
 export interface AbandonedCall {
   readonly step: Pick<OutlineStep, "name" | "src">;
-  /** The revision that made the first attempt with the call's idempotency key, or a later one while that attempt ran. */
+  /**
+   * The instance revision at which the first attempt with the call's idempotency key was made, or a later revision
+   * while that attempt was running.
+   */
   readonly revision: number;
   readonly error: Pick<ErrorRecord, "name" | "message" | "causes">;
 }
 
-/** The dead letter whose replay runs the step's compensation. Reporting the same call again opens it again. */
+/**
+ * The dead letter for an {@link AbandonedCall}. Replaying it runs the step's compensation. Reporting the same call
+ * again reopens the dead letter.
+ */
 export function unknownOutcomeLetter(
   env: PlanEnvironment,
   runtime: MachineRuntime,

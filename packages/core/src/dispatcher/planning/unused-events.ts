@@ -11,9 +11,10 @@ import { instanceLetter, type LetterMachine, type LetterPosition } from "./insta
 import type { PlanEnvironment } from "./plan-environment.ts";
 
 /**
- * Dead letters for deferred events that an instance will not use. The original envelope has a receipt, so replaying it
- * would be a duplicate. Each dead letter therefore holds a new envelope, caused by the original. Its id is derived from
- * the event, so an instance that is resumed and ends again reports it in the same dead letter.
+ * Build dead letters for deferred events that an instance will not use. The original envelope has a receipt, so
+ * replaying it would be a duplicate. Each dead letter therefore holds a new envelope, caused by the original. The new
+ * envelope's id is derived from the event, so an instance that is resumed and ends again reports the event in the same
+ * dead letter.
  *
  * @param why - completes "…was deferred and never used: "
  */

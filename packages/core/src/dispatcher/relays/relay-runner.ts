@@ -56,14 +56,15 @@ export function createRelayRunner(
       const isProbe = queue.watch.isDown();
       void offerToRelay(relay, delivery).then((outcome) => {
         queue.running -= 1;
-        // A call that began during an outage that has since ended does not start a new outage.
+        // Ignore the outcome of a call that began during an outage that has since ended, so that its failure does not
+        // start a new outage.
         if (!isProbe || queue.watch.isDown()) noteOutcome(queue, outcome);
         onOutcome(delivery, outcome);
         pump(queue, relay);
       });
     }
-    // Fail the queued deliveries during an outage. Behind calls that time out, they would occupy the worker for
-    // minutes.
+    // During an outage, fail the queued deliveries immediately. Otherwise they would wait behind calls that time out,
+    // and occupy the worker for minutes.
     const { outage } = queue;
     if (outage !== undefined)
       for (const delivery of queue.waiting.splice(0)) onOutcome(delivery, outage);
