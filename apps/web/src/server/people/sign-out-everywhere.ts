@@ -1,6 +1,9 @@
 import type { Prisma } from "@sagascope/database";
 
-/** End a user's sessions, and any sign-in that has passed the password and waits for the second factor. */
+/**
+ * End a user's sessions, and cancel any sign-in that has passed the password check and is waiting for the second
+ * factor.
+ */
 export async function signOutEverywhere(
   tx: Prisma.TransactionClient,
   userId: string,

@@ -53,7 +53,7 @@ describe("tokens of a user who loses the administer permission", () => {
   }
 
   it.each([{ kind: "disable" }, { kind: "role", role: "viewer" }] as const)(
-    "are revoked with their descendants, except service tokens: %o",
+    "are revoked together with the tokens created through them, except service tokens: %o",
     async (change) => {
       const { pool, prisma } = database;
       const { boss, own, till, child, actors } = await adminWithTokens();
@@ -85,7 +85,7 @@ describe("tokens of a user who loses the administer permission", () => {
     expect(await actors()).toEqual([undefined, undefined]);
   });
 
-  it("do not include the descendants of another admin's token with the same name", async () => {
+  it("are revoked without affecting tokens created through another admin's token of the same name", async () => {
     const { pool, prisma } = database;
     const { boss, child } = await adminWithTokens();
     const namesake = await createToken(pool, ADA, {
@@ -111,7 +111,7 @@ describe("tokens of a user who loses the administer permission", () => {
     }
   });
 
-  it("are traced from the creator's name that an earlier release records", async () => {
+  it("are traced to their owner by the creator's name, which is all that earlier releases recorded", async () => {
     const sql = fromPg(database.pool);
     const { boss } = await adminWithTokens();
     const byName = (createdBy: string) =>
@@ -124,9 +124,9 @@ describe("tokens of a user who loses the administer permission", () => {
     const [bosses, adas] = [await byName(boss.email), await byName(ADA.email)];
     expect(await findTokenOwners(sql, (await byName("cli:root")).id)).toEqual([]);
     await actorOf(bosses);
-    expect(await ownersOfChild()).toEqual([boss.id]); // the others were never used
+    expect(await ownersOfChild()).toEqual([boss.id]); // the other tokens with that name were never used
     await actorOf(adas);
-    expect(await ownersOfChild()).toEqual([ADA.id, boss.id].sort()); // ambiguous
+    expect(await ownersOfChild()).toEqual([ADA.id, boss.id].sort()); // ambiguous: both tokens have been used, so both users count as owners
     await sql.query(
       "revoke",
       "UPDATE sagascope.api_token SET revoked_at = now() - interval '1 hour' WHERE id = $1",

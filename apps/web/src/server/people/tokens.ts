@@ -70,7 +70,10 @@ export async function createToken(
   });
 }
 
-/** A token created while its creator is being disabled would escape the revocation, so wait for such a change and check again. */
+/**
+ * Wait for concurrent access changes, then check that the creator still has access. Otherwise a token created while its
+ * creator is being disabled would escape the revocation.
+ */
 async function requireUnchanged(sql: Sql, { id, role }: Actor): Promise<void> {
   await sql.query("wait for access changes", "LOCK TABLE sagascope.role IN SHARE MODE");
   const ended = await sql.query("check token creator", CREATOR_ENDED, [id, role]);
@@ -78,7 +81,10 @@ async function requireUnchanged(sql: Sql, { id, role }: Actor): Promise<void> {
     throw new AccessRefusedError("your access has changed; no token was created");
 }
 
-/** An `administer` token acts as an admin, so the user behind it is checked too. */
+/**
+ * Require the `unseal` permission. If the actor is a token, its owners are checked too, because an `administer` token
+ * always acts as an admin.
+ */
 async function requireUnseal(sql: Sql, actor: Actor): Promise<void> {
   const { tokenId } = actor;
   if (mayDo(actor, "unseal") && (tokenId === undefined || (await ownersMayUnseal(sql, tokenId))))

@@ -15,8 +15,8 @@ interface User {
 }
 
 /**
- * Remove what was set up under an address without proof of owning it, before its verified owner takes over the account.
- * A password set through a one-time link counts as proven.
+ * Remove the passwords and identities that were added to an account without proof of owning its email address. Called
+ * before the verified owner takes over the account. A password set through a one-time link counts as proven.
  *
  * @returns the changes, for the audit log
  */
@@ -69,7 +69,10 @@ export async function isIndispensable(tx: Prisma.TransactionClient, id: string):
   return !(await hasAdmin(tx, { id: { not: id }, accounts: { some: trusted } }));
 }
 
-/** Sessions, links and tokens do not record which identity created them, so all of them end. */
+/**
+ * End the user's sessions, one-time links and personal tokens. All of them must end, because they do not record which
+ * identity created them.
+ */
 async function endDerivedAccess(
   tx: Prisma.TransactionClient,
   user: User,

@@ -31,8 +31,8 @@ export function linkValue(userId: string, kind: LinkKind): string {
 }
 
 /**
- * A link is valid until it expires, while its user is enabled and its creator, who has seen it, may administer.
- * An invitation also ends when its user has another way to sign in.
+ * Return the link if it is valid: it has not expired, its user is enabled, and its creator (who has seen its secret)
+ * still has the `administer` permission. An invitation also becomes invalid once its user has another way to sign in.
  */
 export async function findValidLink(
   tx: Prisma.TransactionClient,
@@ -50,7 +50,10 @@ export async function findValidLink(
   return { ...link, name: user.name, email: user.email };
 }
 
-/** Call after removing rights, so that restoring them does not revive a link. */
+/**
+ * Delete all one-time links that are no longer valid. Call this after removing permissions, so that restoring them does
+ * not make a link valid again.
+ */
 export async function deleteInvalidLinks(tx: Prisma.TransactionClient): Promise<void> {
   const rows = await tx.verification.findMany({
     where: { identifier: { startsWith: LINK_PREFIX } },

@@ -54,7 +54,7 @@ describe("a truncated list", () => {
     expect([cut.actions.length, cut.moreActions]).toEqual([100, true]);
   });
 
-  it("reports how many published envelopes each step omits", async () => {
+  it("reports, for each step, how many published envelopes are omitted", async () => {
     const put = (revision: number, envelopes: number) =>
       run(`INSERT INTO sagascope.event (id, source, type, subject, topic, correlation_id, direction, machine_id, revision, envelope)
            SELECT 'p-${revision}-' || n, '/shop', 'sent', 'order-1', 'events', 'c', 'published', 'fulfil', ${revision}, '{}'

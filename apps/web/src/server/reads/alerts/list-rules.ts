@@ -22,7 +22,7 @@ export interface ChannelView {
   /** The non-secret part of the channel's destination. */
   readonly settings: Readonly<Record<string, unknown>>;
   readonly updatedAt: Date;
-  /** Why the console cannot decrypt its secrets. */
+  /** Why the console cannot decrypt the channel's secrets; absent if it can. */
   readonly problem?: string;
 }
 

@@ -16,7 +16,7 @@ export interface ChangesView {
   readonly since: VersionView | undefined;
   readonly counts: Readonly<Record<ChangeClass, number>>;
   readonly changes: readonly DocumentChange[];
-  /** `changes` is truncated. */
+  /** Whether `changes` is truncated. */
   readonly isCut: boolean;
 }
 

@@ -30,7 +30,7 @@ export interface DocumentKey {
 export interface VersionView {
   readonly documentId: number;
   readonly version: string;
-  /** The hash of the chart that it was generated from. */
+  /** The hash of the chart from which this document version was generated. */
   readonly structureHash: string | null;
   readonly registeredAt: Date;
   readonly isCurrent: boolean;
@@ -44,10 +44,10 @@ export interface DocumentView
   readonly title: string;
   readonly shown: VersionView;
   readonly versions: readonly VersionView[];
-  /** `versions` is truncated. */
+  /** Whether `versions` is truncated. */
   readonly moreVersions: boolean;
   readonly messages: readonly MessageView[];
-  /** The consumers of the message types that are sent. */
+  /** The consumers of the message types that this document's machine or service sends. */
   readonly consumers: readonly { readonly type: string; readonly sink: string }[];
   readonly json: string;
   readonly yaml: string;
@@ -56,7 +56,7 @@ export interface DocumentView
 export interface DocumentSource {
   readonly prisma: PrismaClient;
   readonly pool: pg.Pool;
-  /** Shown as the address of the HTTP endpoint. */
+  /** The console's URL, shown in the document as the address of the HTTP endpoint. */
   readonly consoleUrl?: string;
 }
 
@@ -113,7 +113,8 @@ export async function getDocument(source: DocumentSource, key: DocumentKey): Pro
 }
 
 /**
- * A validated example of one message. Separate from {@link getDocument}, since each costs a schema compilation.
+ * A validated example of one message. Separate from {@link getDocument}, because each example costs a schema
+ * compilation.
  *
  * @throws {DocumentNotFoundError} if there is no such document or message
  */

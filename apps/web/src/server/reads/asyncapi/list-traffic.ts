@@ -25,14 +25,17 @@ export interface TypeTraffic {
 export interface DocumentTraffic {
   readonly since: Date;
   readonly until: Date;
-  /** The period is shorter than 24 hours, because the scan limit was reached. */
+  /** Whether the period is shorter than 24 hours because the scan limit was reached. */
   readonly isCut: boolean;
   readonly types: readonly TypeTraffic[];
   /** Open dead letters per event type. */
   readonly letters: readonly { readonly type: string; readonly open: number }[];
 }
 
-/** The table has no index on type, so only the newest envelopes are scanned. This takes about 50 ms. */
+/**
+ * How many of the newest envelopes are scanned, which takes about 50 ms. A limit is needed because the event table has
+ * no index on type.
+ */
 const SCANNED_MAX = 20_000;
 const SPAN_HOURS = 24;
 const TREND_PARTS = 24;
@@ -100,8 +103,8 @@ interface TypeCount {
 }
 
 /**
- * A machine's own events are matched by its name on the envelope. Other producers' events are matched by topic and type
- * only.
+ * Count traffic per event type. A machine's own events are matched by the machine name on the envelope. Other
+ * producers' events are matched by topic and type only.
  */
 async function countTypes(
   prisma: PrismaClient,

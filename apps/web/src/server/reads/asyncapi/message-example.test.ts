@@ -55,7 +55,7 @@ describe("a message's example", () => {
     expect(exampleFor(requiring({ odd: IMPOSSIBLE }))?.problem).toMatch(/^data\.odd must/);
   });
 
-  it("is an imported document's own only if that is valid", () => {
+  it("comes from an imported document only if the document's example is valid", () => {
     const given = (n: JsonObject[string]) => ({
       payload: { specversion: "1.0", id: "1", source: "/s", type: "xsm.m.GO", data: { n } },
     });
@@ -72,6 +72,6 @@ it.each<JsonObject>([
   { type: "record" },
   { $ref: "#/missing" },
   { type: "string", minLength: 4e8 },
-])("generates nothing for %j, and gives the reason", (schema) => {
+])("exampleOf generates no value for the unusable schema %j, and gives the reason", (schema) => {
   expect(exampleOf(schema)).toEqual({ value: undefined, problem: expect.any(String) });
 });

@@ -4,13 +4,13 @@ import { exampleOf, type SchemaExample } from "./schema-example.ts";
 
 /** A validated example of a message's payload. */
 export interface MessageExample extends SchemaExample {
-  /** The document's author wrote it. */
+  /** Whether the example comes from the document, as opposed to being generated. */
   readonly isFromDocument: boolean;
 }
 
 /**
- * A valid example from an imported document, or else one generated from the schema. The examples in our own documents
- * are recorded envelopes, which must not be sent again.
+ * A valid example from an imported document, or else one generated from the schema. Examples in Sagascope's own
+ * documents are not used, because they are recorded envelopes, which must not be sent again.
  */
 export function messageExample(
   document: JsonObject,
@@ -24,7 +24,8 @@ export function messageExample(
       ? examples.map((each) => partOf(each).payload).filter((each) => each !== undefined)
       : [];
   const { isEnvelope } = messageData(document, message);
-  // The sampler loses a constant if one part of an `allOf` requires the field and another fixes it, as with `type`.
+  // Set the envelope's attributes explicitly. The JSON Schema sampler loses a constant if one part of an `allOf`
+  // requires the field and another gives its value, as happens with `type`.
   const envelopeOf = (required: JsonValue, from: JsonValue): JsonObject => ({
     ...partOf(required),
     specversion: "1.0",

@@ -2,7 +2,7 @@ import { InvalidDocumentError } from "@sagascope/core";
 import { memoizeByTextHash } from "./memoize-by-text-hash.ts";
 import { runParser } from "./run-parser.ts";
 
-const CACHE_SIZE_MAX = 20; // a parsed document is larger than its source
+const CACHE_SIZE_MAX = 20; // kept small, because a parsed document is larger than its source
 
 /**
  * Parse a document on the server for the official viewer. The viewer's parser compiles schemas to code, which the

@@ -4,9 +4,9 @@ import { compileSchema } from "@sagascope/core/internal";
 import { sample } from "openapi-sampler";
 
 export interface SchemaExample {
-  /** Undefined if none could be generated. */
+  /** The example; undefined if none could be generated. */
   readonly value: JsonValue | undefined;
-  /** Why it is not known to be valid. Undefined only if it passed validation. */
+  /** Why the example is not known to be valid. Undefined only if it passed validation. */
   readonly problem: string | undefined;
 }
 
@@ -16,17 +16,24 @@ interface Samples {
   readonly required: JsonValue;
 }
 
-/** Imported schemas are untrusted: nested references or a backtracking pattern could otherwise block the console. */
+/**
+ * The CPU time limit for generating an example. Imported schemas are untrusted, so nested references or a backtracking
+ * pattern could otherwise block the console.
+ */
 const CPU_MAX_MS = 2_000;
 const CHARACTERS_MAX = 100_000;
-/** The sampler builds a long string or array in one step, which the time limit cannot interrupt. */
+/**
+ * Detects a huge `minLength` or `minItems`. Such schemas are rejected in advance, because the sampler builds a long
+ * string or array in one step that the time limit cannot interrupt.
+ */
 const HUGE = /"min(Length|Items)":(\d{5,}|[\d.]+e)/;
 
 /**
- * The first candidate that is valid, or else the first one with its problem. Never throws.
+ * Generate an example for a schema. Returns the first valid candidate, or else the first candidate with its validation
+ * problem. Never throws.
  *
- * @param schema - self-contained: its references point into itself
- * @param candidatesOf - in order of preference
+ * @param schema - must be self-contained, with no external references
+ * @param candidatesOf - returns the candidate values, in order of preference
  */
 export function exampleOf(
   schema: JsonObject,
@@ -60,7 +67,10 @@ export function exampleOf(
   }
 }
 
-/** Undefined if it needs too much CPU time. Node can only limit elapsed time, so on a busy machine it gets another, longer attempt. */
+/**
+ * Call `run`, or return undefined if it needs too much CPU time. Node can only limit elapsed time, so if the timeout
+ * was caused by a busy machine, `run` is retried with a longer timeout.
+ */
 function withinCpuLimit<Result>(run: () => Result, timeout = 1.5 * CPU_MAX_MS): Result | undefined {
   const before = process.cpuUsage();
   try {
@@ -72,7 +82,7 @@ function withinCpuLimit<Result>(run: () => Result, timeout = 1.5 * CPU_MAX_MS): 
   }
 }
 
-/** A mismatch as a sentence whose field is relative to the checked value: `amount must be number`. */
+/** Describe a schema mismatch, with the field's path relative to the checked value: `amount must be number`. */
 export function mismatchWords(
   mismatch: ReturnType<ReturnType<typeof compileSchema>>,
 ): string | undefined {
@@ -81,7 +91,10 @@ export function mismatchWords(
 
 const CLASSES: Readonly<Record<string, string>> = { "\\d": "[0-9]", "\\w": "[a-z]" };
 
-/** A reviver for the sampler's copy of a schema. The sampler takes `\d` and `\w` for literal text, but understands brackets. */
+/**
+ * A `JSON.parse` reviver that rewrites `\d` and `\w` in a schema's patterns as bracket classes. The sampler treats the
+ * shorthands as literal text, but understands brackets.
+ */
 function withPlainClasses(key: string, value: unknown): unknown {
   if (key !== "pattern" || typeof value !== "string") return value;
   return value.replace(/\[(?:\\.|[^\]\\])*\]|\\./g, (part) => CLASSES[part] ?? part);

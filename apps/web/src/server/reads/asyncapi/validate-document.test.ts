@@ -10,7 +10,7 @@ const document = asyncapiDocument(
 
 describe("validateDocument", () => {
   it(
-    "names the field of each problem, and checks the same document once",
+    "names the field of each problem, and validates the same document only once",
     async () => {
       const broken = JSON.stringify({ ...document, channels: { inbound: { address: 5 } } });
 

@@ -23,9 +23,9 @@ export interface MessageView
   readonly data: MessageData;
   readonly bindings: JsonObject;
   readonly examples: readonly JsonValue[];
-  /** The chart event that it maps to. */
+  /** The chart event that the message maps to. */
   readonly event: string | undefined;
-  /** Where the chart publishes it. */
+  /** The places in the chart that publish the message. */
   readonly publishedAt: readonly { readonly from: string; readonly event: string | null }[];
 }
 

@@ -9,8 +9,9 @@ export type AttentionKind = "stuck" | "overdue" | "letters";
 export const KEYS_MAX = 5_000;
 
 /**
- * A query for the distinct `machine_id` and `subject` of instances that need attention for this reason. Every row has
- * the same `looked_at`, the number of rows scanned. A value above `KEYS_MAX` means that the result is truncated.
+ * A query for the distinct `machine_id` and `subject` of instances that need attention for the given reason. Every row
+ * has the same `looked_at`, the number of rows scanned. A `looked_at` above `KEYS_MAX` means that the result is
+ * truncated.
  */
 export async function attentionKeys(
   prisma: PrismaClient,
@@ -28,8 +29,8 @@ export async function attentionKeys(
 }
 
 /**
- * When truncated, this keeps the instances with the newest dead letters. The order matches the index, so that only the
- * returned rows are read.
+ * The keys of instances with open dead letters. If truncated, the result keeps the instances with the newest dead
+ * letters. The sort order matches the index, so that only the returned rows are read.
  */
 const WITH_OPEN_LETTERS = Prisma.sql`
   SELECT machine_id, subject, sum(count(*)) OVER () AS looked_at

@@ -17,7 +17,7 @@ const facts: AttentionFacts = {
 };
 
 describe("attentionOf", () => {
-  it("mirrors the display status stuck", () => {
+  it("flags an instance as stuck if its display status is stuck", () => {
     expect(attentionOf({ ...facts, displayStatus: "stuck" }, now)).toEqual({ kind: "stuck" });
   });
 

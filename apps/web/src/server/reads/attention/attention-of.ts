@@ -6,15 +6,15 @@ export interface AttentionFacts {
   readonly status: string;
   readonly phase: string;
   readonly startedAt: Date;
-  /** When an operator last restarted, resumed or rewound it. */
+  /** When an operator last restarted, resumed or rewound the instance. */
   readonly resumedAt: Date | null;
-  /** The sum of its machine's timeouts; null if unbounded. */
+  /** The sum of the machine's timeouts; null if unbounded. */
   readonly timeBudgetMs: number | null;
   readonly effects: readonly {
     readonly status: string;
     readonly dueAt: Date;
     readonly leasedUntil: Date | null;
-    /** A call that waits for a limit is not late. */
+    /** Whether the call is waiting for a service limit. Such a call does not count as late. */
     readonly isLimited?: boolean;
   }[];
   readonly timers: readonly { readonly dueAt: Date }[];
@@ -25,8 +25,9 @@ export type Attention =
   | { readonly kind: "overdue"; readonly since: Date };
 
 /**
- * The released `attention` field. `overdue` adds since when work has been late, and is also set for an instance with a more urgent
- * status, such as `held`. Show `displayStatus` as the status.
+ * Compute the `attention` field, which earlier releases already return. An `overdue` result includes the time since
+ * which work has been late, and is returned even if the instance has a more urgent status, such as `held`. To show an
+ * instance's status, use `displayStatus` instead.
  */
 export function attentionOf(facts: AttentionFacts, now: Date): Attention | undefined {
   if (facts.status !== "active") return undefined;

@@ -11,7 +11,10 @@ export interface OverdueCount {
   readonly byMs: number;
 }
 
-/** Every instance with late work, which includes all with the status `overdue`, and when its earliest work was due. */
+/**
+ * A query for every instance with late work, with the due time of its earliest late work. The result includes all
+ * instances whose status is `overdue`.
+ */
 export const OVERDUE_INSTANCES = Prisma.sql`
     SELECT machine_id, subject, min(due_at) AS due_at FROM (${Prisma.raw(lateWorkSql("clock_timestamp()"))}) AS late
     GROUP BY machine_id, subject`;

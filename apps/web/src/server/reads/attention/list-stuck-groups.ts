@@ -7,15 +7,16 @@ export interface StuckGroup {
   readonly machineId: string;
   readonly chartId: number;
   readonly states: readonly string[];
-  /** Whether one of their service calls was dead-lettered. */
+  /** Whether a service call of these instances was dead-lettered. */
   readonly gaveUp: boolean;
   readonly count: number;
   readonly oldestAt: Date;
 }
 
 /**
- * The `FROM` and `WHERE` clauses of a query for the stuck instances `i`. The status implies the two anti-joins, which let the
- * planner discard most active instances in one pass.
+ * The `FROM` and `WHERE` clauses of a query for stuck instances, aliased `i`. The two anti-joins in
+ * `HAS_NO_PENDING_WORK` are implied by the stuck status, but they let the query planner discard most active instances
+ * in one pass.
  */
 export async function fromStuckInstances(prisma: PrismaClient): Promise<Prisma.Sql> {
   return Prisma.sql`

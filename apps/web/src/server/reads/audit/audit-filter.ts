@@ -8,9 +8,9 @@ export const auditFilterSchema = z.object({
   action: z.string().max(100).optional(),
   /** A substring of the target, reason or outcome. */
   q: z.string().trim().max(1_024).optional(),
-  /** Inclusive. */
+  /** The start of the time range, inclusive. */
   from: z.date().optional(),
-  /** Exclusive. */
+  /** The end of the time range, exclusive. */
   before: z.date().optional(),
 });
 

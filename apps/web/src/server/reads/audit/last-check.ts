@@ -1,10 +1,10 @@
 import type { PrismaClient } from "@sagascope/database";
 import { z } from "zod";
 
-/** The audit entry written by a check of the chain. */
+/** The action and target of the audit entry that records a check of the audit log's hash chain. */
 export const AUDIT_CHECK = { action: "audit.check", target: "audit chain" } as const;
 
-/** Who last checked the chain, and the result. */
+/** Who last checked the audit log's hash chain, and the result. */
 export interface AuditCheck {
   readonly by: string;
   readonly at: Date;
@@ -21,7 +21,7 @@ const detailSchema = z.object({
   brokenSeq: z.string().nullable(),
 });
 
-/** The latest check of the chain; null if there has been none. */
+/** The latest check of the audit log's hash chain; null if there has been none. */
 export async function findLastCheck(prisma: PrismaClient): Promise<AuditCheck | null> {
   const row = await prisma.audit.findFirst({
     where: AUDIT_CHECK,

@@ -89,7 +89,7 @@ describe("audit.list", () => {
 });
 
 describe("audit.verification", () => {
-  it("verifies an intact chain in pages", async () => {
+  it("verifies an intact hash chain page by page", async () => {
     expect(await verifyAudit(database.prisma, 100, 2)).toMatchObject({
       checked: 6, // includes the entry for the export above
       isPartial: false,

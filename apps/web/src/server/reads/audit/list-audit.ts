@@ -9,7 +9,7 @@ export interface AuditRow {
   readonly actor: string;
   readonly action: string;
   readonly target: string;
-  /** Set if the target is a user who still exists. */
+  /** The target's email address, if the target is a user who still exists. */
   readonly targetEmail?: string;
   readonly reason: string | null;
   readonly outcome: string;
@@ -27,8 +27,8 @@ export interface AuditPage {
 }
 
 /**
- * Only the built-in rules apply. Machine data was masked by the machines' rules when it was written, and email
- * addresses must stay visible because they identify actors.
+ * Audit entries are masked with the built-in redaction rules only. Machine data was already masked by the machines'
+ * rules when it was written, and email addresses must stay visible because they identify actors.
  */
 const builtIn = createRedactor();
 
@@ -83,7 +83,7 @@ async function emailsByTarget(
 /** The values that the audit log can be filtered by. */
 export interface AuditFacets {
   readonly actors: readonly string[];
-  /** `actors` is truncated. */
+  /** Whether `actors` is truncated. */
   readonly moreActors: boolean;
   readonly actions: readonly string[];
   readonly moreActions: boolean;

@@ -5,14 +5,14 @@ import type { PrismaClient } from "@sagascope/database";
 export interface AuditVerification {
   /** The number of rows checked: all rows, or only the newest if `isPartial`. */
   readonly checked: number;
-  /** Older rows were not checked. */
+  /** Whether older rows were left unchecked. */
   readonly isPartial: boolean;
-  /** The first row that failed verification: it or its predecessor was changed or deleted. */
+  /** The first row that failed verification, which means that this row or its predecessor was changed or deleted. */
   readonly brokenSeq: string | undefined;
   readonly checkedAt: Date;
 }
 
-const ROWS_MAX = 20_000; // about 0.3 s; more would be too slow for a page load
+const ROWS_MAX = 20_000; // verifying this many takes about 0.3 s; more would be too slow for a page load
 const PAGE_ROWS = 2_000;
 
 /** Verify the hashes of the newest `rowsMax` audit rows, oldest first, in pages. */

@@ -4,8 +4,8 @@ import type { PrismaClient } from "@sagascope/database";
 const CHARTS_MAX = 2_000;
 
 /**
- * Cache what `derive` computes from a chart version. The key includes the content hash: after a failover or a restore,
- * the same id can name another chart.
+ * Cache what `derive` computes from a chart version. The cache key includes the content hash, because after a failover
+ * or a restore the same id can refer to a different chart.
  *
  * @returns a lookup by chart ids, whose result omits unknown ids
  */

@@ -6,7 +6,7 @@ export interface ChartVersion {
   readonly version: string;
   readonly structureHash: string;
   readonly registeredAt: Date;
-  /** New instances start on this version. */
+  /** Whether new instances start on this version. */
   readonly isCurrent: boolean;
 }
 

@@ -167,7 +167,7 @@ describe("the choreography map", () => {
   });
 });
 
-describe("findings", () => {
+describe("the choreography map's findings", () => {
   const saga = sagaBuilder("trip", { startEvent: "BOOK" })
     .step("hotel", { invoke: async () => null, compensate: async () => null })
     .request("flight", {

@@ -4,7 +4,10 @@ import type { Choreography } from "@sagascope/core/choreography";
 import { choreographyOf } from "@sagascope/core/internal";
 import { isSagaProgress, needsNoProducer } from "./expected-gaps.ts";
 
-/** `outside` is a producer that is neither a machine nor an observed service. */
+/**
+ * The kind of a node on the choreography map. `outside` is a producer that is neither a machine nor an observed
+ * service.
+ */
 export type MapNodeKind = "machine" | "service" | "outside" | "relay" | "feed";
 
 interface TopicType {
@@ -27,10 +30,10 @@ export interface ChoreographyFacts {
     readonly project: string;
     readonly version: string;
     readonly chart: Chart;
-    /** The topic that it publishes to. */
+    /** The topic that the machine publishes to. */
     readonly topic: string;
     readonly active: number;
-    /** The event that `client.start` and schedules send it. */
+    /** The event with which `client.start` and schedules start the machine. */
     readonly startEvent?: string | undefined;
   }[];
   /** What each recurring schedule starts or publishes. */
@@ -39,7 +42,7 @@ export interface ChoreographyFacts {
   readonly observers: readonly {
     readonly name: string;
     readonly topic: string;
-    /** The types that it is known to publish; empty means any. */
+    /** The event types that the observed service is known to publish; empty means any. */
     readonly types: readonly string[];
   }[];
   /** Consumers other than machines. The type `*` matches the whole topic. */
@@ -64,7 +67,7 @@ export interface MapNode {
   /** Machines only: the current chart version and the number of active instances. */
   readonly version?: string;
   readonly active?: number;
-  /** The number of envelopes that it published recently, to any consumer. */
+  /** The number of envelopes that this node published recently, to any consumer. */
   readonly said: number;
   readonly openLetters: number;
 }
@@ -80,9 +83,9 @@ export interface MapLink extends TopicType {
   readonly lastAt: Date | null;
   /** This consumer's open dead letters of this type, from any producer. */
   readonly openLetters: number;
-  /** Part of a cycle that has no exit in the charts. */
+  /** Whether the link is part of a cycle that has no exit in the charts. */
   readonly isEndless: boolean;
-  /** The receiving chart has no transition for this event, so every envelope is dead-lettered. */
+  /** Whether the receiving chart has no transition for this event, so that every envelope is dead-lettered. */
   readonly isUnhandled: boolean;
 }
 
@@ -96,9 +99,12 @@ export interface ChoreographyMap {
     readonly types: readonly string[];
     readonly isEndless: boolean;
   }[];
-  /** Published without a consumer, except for the progress events of sagas. */
+  /** Event types that are published but have no consumer. Excludes the progress events of sagas. */
   readonly unheard: readonly (TopicType & { readonly machine: string; readonly count: number })[];
-  /** Routed without a producer: no machine, observed service or schedule, and no recent sender or client. */
+  /**
+   * Event types that have a route but no known producer: no machine, observed service or schedule, and no recent sender
+   * or client.
+   */
   readonly unsaid: readonly (TopicType & { readonly machine: string })[];
 }
 

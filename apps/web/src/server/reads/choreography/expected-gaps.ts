@@ -5,7 +5,7 @@ import { machineOfTopic, requestsOf, START_EVENT } from "@sagascope/core/interna
 type TopicType = { readonly topic: string; readonly type: string };
 type Route = TopicType & { readonly machine: string; readonly event?: string };
 
-/** The facts of a choreography that explain a missing producer or consumer. */
+/** The inputs needed to decide whether a missing producer or consumer is expected. */
 interface GapFacts {
   readonly machines: readonly {
     readonly machineId: string;
@@ -18,8 +18,8 @@ interface GapFacts {
 }
 
 /**
- * Whether `sagaBuilder` publishes this type only to report the saga's progress or outcome. Nothing has to consume those, unlike the
- * command of a request step.
+ * Whether `sagaBuilder` publishes this type only to report the saga's progress or outcome. Such events need no
+ * consumer, unlike the command of a request step.
  */
 export function isSagaProgress(
   { machines }: GapFacts,
@@ -32,7 +32,10 @@ export function isSagaProgress(
   return chart !== undefined && isSaga && requestsOf(chart).every((one) => one.command !== type);
 }
 
-/** Whether a route needs no producer: the project did not declare it, or a schedule or client supplies its event. */
+/**
+ * Whether a route needs no producer, because it is a default route that the project did not declare, or because a
+ * schedule or client supplies its event.
+ */
 export function needsNoProducer(facts: GapFacts, route: Route): boolean {
   const { machine, topic, type, event = defaultEventName(type) } = route;
   const own = facts.machines.find(({ machineId }) => machineId === machine);

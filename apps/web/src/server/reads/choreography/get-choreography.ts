@@ -14,7 +14,7 @@ import { attributeEnvelopes, listRecentEnvelopes, type Recent } from "./list-see
 export interface ChoreographyView extends ChoreographyMap {
   readonly since: Date;
   readonly isCut: boolean;
-  /** Some machines are omitted from the map. */
+  /** Whether some machines are omitted from the map. */
   readonly more: boolean;
 }
 
@@ -112,7 +112,7 @@ async function listScheduleTargets(prisma: PrismaClient): Promise<ScheduleTarget
   return rows.map(({ definition }) => (definition as { readonly target: ScheduleTarget }).target);
 }
 
-/** An imported service is part of the choreography only if a machine consumes its events. */
+/** Whether a machine consumes an imported service's events. Only such services are part of the choreography. */
 function isConsumed(
   { topic, types }: DocumentedService,
   routes: ChoreographyFacts["routes"],
@@ -120,7 +120,10 @@ function isConsumed(
   return routes.some((route) => route.topic === topic && types.includes(route.type));
 }
 
-/** Earlier worker versions registered machines without their topic. For those, use the topic of the latest envelope. */
+/**
+ * The topic of each machine's latest envelope. Used as a fallback for machines that earlier worker versions registered
+ * without a topic.
+ */
 function outboundTopics({ groups }: Recent): ReadonlyMap<string, string> {
   const oldestFirst = [...groups].sort(
     (one, other) => one.lastAt.getTime() - other.lastAt.getTime(),

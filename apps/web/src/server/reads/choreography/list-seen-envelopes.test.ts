@@ -24,7 +24,7 @@ describe("an envelope's producer", () => {
     ]);
   });
 
-  it("is grouped under other senders when there are too many to draw, keeping the total", () => {
+  it("is grouped into an 'other senders' node when there are too many producers to draw, with the total count unchanged", () => {
     const groups = Array.from({ length: 30 }, (_source, at) => group(`/till/${at}`, at + 1));
     const seen = attributeEnvelopes(groups, nobody);
     const others = seen.find(({ from }) => from === `outside:${OTHER_SENDERS}`);

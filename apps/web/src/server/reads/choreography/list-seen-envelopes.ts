@@ -2,13 +2,16 @@ import type { PrismaClient } from "@sagascope/database";
 import type { NameSender } from "../observers/name-observed.ts";
 import { nodeId, type SeenEnvelopes } from "./choreography-map.ts";
 
-/** The table has no index on type, so only the newest envelopes are scanned. This takes about 50 ms. */
+/**
+ * How many of the newest envelopes are scanned, which takes about 50 ms. A limit is needed because the event table has
+ * no index on type.
+ */
 const SCANNED_MAX = 20_000;
 const SPAN_HOURS = 24;
 const GROUPS_MAX = 5_000;
 /**
- * External producers that get their own node. Applications that use a new source per event would otherwise flood the
- * map.
+ * The most external producers that get their own node. Applications that use a new source per event would otherwise
+ * flood the map.
  */
 const OUTSIDE_MAX = 8;
 /** The node for all remaining external producers. */
@@ -16,9 +19,12 @@ export const OTHER_SENDERS = "other senders";
 
 /** Recent envelope counts by producer and type. */
 export interface Recent {
-  /** 24 hours ago, or the time of the oldest scanned envelope if later. Rates are computed over the time since then. */
+  /**
+   * The start of the period over which rates are computed: 24 hours ago, or the time of the oldest scanned envelope if
+   * that is later.
+   */
   readonly since: Date;
-  /** The period is shorter than 24 hours, because the scan limit was reached. */
+  /** Whether the period is shorter than 24 hours because the scan limit was reached. */
   readonly isCut: boolean;
   readonly groups: readonly EnvelopeGroup[];
 }
@@ -67,7 +73,10 @@ export async function listRecentEnvelopes(prisma: PrismaClient): Promise<Recent>
   };
 }
 
-/** Attribute each group to a producer node. Only the busiest external producers keep their names. Pure. */
+/**
+ * Attribute each group to a producer node. Only the external producers with the most envelopes keep their names; the
+ * rest share one node. Pure.
+ */
 export function attributeEnvelopes(
   groups: readonly EnvelopeGroup[],
   nameSender: NameSender,

@@ -120,7 +120,7 @@ describe("getSkeleton", () => {
     await prisma.event.deleteMany({ where: { correlationId: "c-7" } });
   });
 
-  it("continues after a position", async () => {
+  it("returns only the envelopes after a given position", async () => {
     const [first] = decodeSkeleton(
       await getSkeleton(database, { correlationId: "c-1", after: "0" }),
     );

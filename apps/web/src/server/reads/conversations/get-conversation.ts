@@ -36,8 +36,8 @@ export interface Participant {
 }
 
 /**
- * Everything that shares a correlation id, except the envelopes themselves. There may be many of those; see
- * `getSkeleton`.
+ * Everything that shares a correlation id, except the envelopes themselves. Envelopes can be numerous, so `getSkeleton`
+ * reads them in pages.
  */
 export interface Conversation {
   readonly correlationId: string;
@@ -58,7 +58,7 @@ export interface Conversation {
 }
 
 const WAITING_MAX = 1_000;
-const LETTERS_MAX = 500; // lower, because each carries an error text
+const LETTERS_MAX = 500; // lower than `WAITING_MAX`, because each dead letter carries an error text
 const PARTICIPANTS_MAX = 100;
 
 /** @throws {EnvelopeNotFoundError} if no envelope or instance has this correlation id */
@@ -103,7 +103,10 @@ export async function getConversation(
   };
 }
 
-/** The join includes the event's time, so that only its partition is scanned. */
+/**
+ * List a conversation's pending deliveries. The join includes the event's time, so that only the event's partition is
+ * scanned.
+ */
 async function listWaiting(
   prisma: PrismaClient,
   correlationId: string,
@@ -130,7 +133,8 @@ async function listWaiting(
 }
 
 /**
- * `envelope_id` is withheld if the conversation has an event with that id which is not known to be this dead letter's.
+ * A conversation's open dead letters. `envelope_id` is returned as null if the conversation has an event with that id
+ * that is not known to be the dead letter's event.
  */
 const LIST_LETTERS = `
   SELECT d.id, d.consumer, d.cause_title AS "causeTitle", d.attempts, e.seq,

@@ -5,7 +5,7 @@ import { encodeSkeleton, type SkeletonPage } from "../../../lib/conversation-ske
 import { readEventRefs } from "../envelopes/event-refs.ts";
 import { nameObserved } from "../observers/name-observed.ts";
 
-/** A larger page would block the event loop for over 100 ms. */
+/** Envelopes per page. A larger page would block the event loop for over 100 ms. */
 const PAGE = 10_000;
 
 interface Row {
@@ -27,8 +27,9 @@ const READ_PAGE = `
   FROM sagascope.event WHERE correlation_id = $1 AND event.seq > $2::bigint ORDER BY event.seq LIMIT $3`;
 
 /**
- * The metadata of a conversation's envelopes, in recorded order, 10,000 per page. A late commit can appear before a
- * position that was already read, so a client that continues must compare counts.
+ * The metadata of a conversation's envelopes, in recorded order, 10,000 per page. An envelope that commits late can
+ * appear before a position that was already read, so a client that reads incrementally must compare envelope counts to
+ * detect a gap.
  */
 export async function getSkeleton(
   { pool, prisma }: { readonly pool: pg.Pool; readonly prisma: PrismaClient },
@@ -50,7 +51,10 @@ const FIND_CAUSES = `
   SELECT e.seq::text AS effect, e.causation_id AS id, ${causeSeqOf("e.causation_id", "e.machine_id", "e.subject", "e.revision")}::text AS seq
   FROM sagascope.event e WHERE e.seq = ANY($1::bigint[])`;
 
-/** If several events share a cause's id, refer to the one that the publishing instance consumed. */
+/**
+ * Disambiguate causation ids. If several events have the causation id as their id, refer to the event that the
+ * publishing instance consumed.
+ */
 async function withOwnCauses(
   { pool, prisma }: { readonly pool: pg.Pool; readonly prisma: PrismaClient },
   rows: readonly Row[],

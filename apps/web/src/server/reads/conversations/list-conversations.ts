@@ -7,7 +7,7 @@ import { rowSelect } from "../instances/describe-instances.ts";
 export interface ConversationRow {
   readonly correlationId: string;
   readonly subject: string;
-  /** The most urgent status among its instances. */
+  /** The most urgent status among the conversation's instances. */
   readonly displayStatus: DisplayStatus;
   readonly machines: readonly string[];
   readonly envelopes: number;
@@ -19,12 +19,18 @@ export interface ConversationRow {
   readonly updatedAt: Date;
 }
 
-/** The page's text quotes this number. */
+/**
+ * How many of the newest instances are scanned for conversations. The conversations page quotes this number in its
+ * text.
+ */
 const INSTANCES_SCANNED = 300;
 
 const RELATED_MAX = 10_000;
 
-/** The conversations of the newest 300 instances, each described by all its instances. */
+/**
+ * The conversations of the newest 300 instances. Each row summarises all instances of its conversation, not only the
+ * newest ones.
+ */
 export async function listConversations(prisma: PrismaClient): Promise<ConversationRow[]> {
   const newest = await prisma.instance.findMany({
     select: { correlationId: true },

@@ -1,7 +1,7 @@
 import { isCauseOfStep, PAUSED_DUE_AT } from "@sagascope/core/internal";
 import type { PrismaClient } from "@sagascope/database";
 
-/** A service call that an envelope led to, directly or through calls and timers after it. */
+/** A service call that an envelope caused, either directly or through intermediate calls and timers. */
 export interface EnvelopeActivityCall {
   readonly machineId: string;
   readonly subject: string;
@@ -24,7 +24,7 @@ export interface EnvelopeActivity {
     readonly event: string;
     readonly kind: string;
   } | null;
-  /** The steps that consumed it, oldest first. */
+  /** The steps that consumed the envelope, oldest first. */
   readonly taken: readonly {
     readonly machineId: string;
     readonly subject: string;
@@ -32,7 +32,7 @@ export interface EnvelopeActivity {
     readonly atMs: number;
   }[];
   readonly calls: readonly EnvelopeActivityCall[];
-  /** Pending timers that it caused. */
+  /** Pending timers that the envelope caused. */
   readonly timers: readonly {
     readonly machineId: string;
     readonly label: string;
@@ -41,7 +41,7 @@ export interface EnvelopeActivity {
   }[];
 }
 
-/** The maximum envelopes per request. The page requests only those that it draws. */
+/** The maximum envelopes per request. The page requests activity only for the envelopes that it draws. */
 export const ACTIVITY_ENVELOPES_MAX = 100;
 const ROWS_MAX = 2_000;
 

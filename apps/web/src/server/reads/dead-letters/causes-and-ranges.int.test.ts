@@ -46,7 +46,7 @@ beforeAll(async () => {
 });
 afterAll(() => database.drop());
 
-describe("causes", () => {
+describe("dead-letter causes", () => {
   it("show a real message, masked by the current rules, even if they were stored with placeholders", async () => {
     const [newest, ...older] = (await causesOf()).map(({ title }) => title);
     expect(older).toEqual(["Error: card answered 503", "Error: card answered 503"]);
@@ -132,7 +132,7 @@ describe("the dead letters of an outage", () => {
     }
   });
 
-  it("have causes titled without one order's id, and with their service, wherever they are listed", async () => {
+  it("have cause titles that name the service and omit the individual order's id, wherever causes are listed", async () => {
     const { replayJobs } = callerAs("responder", database);
     const { kinds = [] } = await replayJobs.selection(
       await replayJobs.preview({ machine: "card" }),
@@ -143,7 +143,7 @@ describe("the dead letters of an outage", () => {
     }
   });
 
-  it("count as recent only while more are arriving", async () => {
+  it("count as recent only while their cause keeps producing new dead letters", async () => {
     const spans = { since: minutesAgo(120), bucketMs: 3_600_000 };
     const { causes } = await measureOpenLetters(fromPgPool(database.pool), spans, 2);
     expect(causes.map(({ title, lately }) => [title, lately])).toEqual([
@@ -159,7 +159,7 @@ describe("the dead letters of an outage", () => {
     ["order-3-", 0],
     ["(", 0],
   ])(
-    "are the same in the list, its count, a selection and an export for the subject %s",
+    "match identically in the list, its count, a selection and an export when the subject filter is %s",
     async (q, count) => {
       const { deadLetters, replayJobs } = callerAs("responder", database);
       const { rows } = await deadLetters.list({ filter: { q } });

@@ -7,7 +7,7 @@ import { DeadLetterNotFoundError } from "./errors.ts";
 /** The schema for a dead letter's event data. */
 export interface LetterSchema {
   readonly machineId: string;
-  /** The version of the machine's current document, against which an edited envelope is validated. */
+  /** The version of the machine's current AsyncAPI document, against which an edited envelope is validated. */
   readonly version: string;
   readonly data: MessageData;
 }

@@ -64,22 +64,22 @@ export interface LetterView
     "effectId" | "errors" | "redactedPaths" | "sealKeyId" | "snapshot" | "envelope"
   > {
   readonly errors: readonly LetterError[];
-  /** Masked at capture, and again by the current rules. */
+  /** The envelope, masked at capture and again by the current redaction rules. */
   readonly envelope: unknown;
   readonly envelopeBytes: number;
   readonly redacted: number;
   /** The instance's state value and masked context at the time of the failure. */
   readonly snapshot: { readonly value: unknown; readonly context: unknown } | undefined;
-  /** Set if the sealed original is stored. */
+  /** The id of the key that sealed the original; null if no sealed original is stored. */
   readonly sealKeyId: string | null;
   /** The chart event that the type maps to, if the dead letter is for an envelope. */
   readonly event: string | undefined;
   readonly call: LetterCall | undefined;
-  /** Set for an imported message that was replayed. */
+  /** The status of the replay; set only for an imported message that was replayed. */
   readonly replay?: SendStatus;
-  /** Open dead letters with the same cause, including this one. */
+  /** The number of open dead letters with the same cause, including this one. */
   readonly openOfCause: number;
-  /** The subject's pending deliveries for this consumer. */
+  /** The number of the subject's pending deliveries for this consumer. */
   readonly waiting: number;
   readonly instance:
     | { readonly phase: string; readonly status: string; readonly states: readonly string[] }

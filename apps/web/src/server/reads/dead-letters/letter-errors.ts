@@ -17,7 +17,7 @@ const errorSchema = z.object({
     .catch(undefined),
 });
 
-/** One error in a dead letter's chain, masked at capture and again by the current rules. */
+/** One of a dead letter's stored errors, masked at capture and again by the current redaction rules. */
 export type LetterError = z.infer<typeof errorSchema>;
 
 /** A dead letter's display title: its last error message, or else its cause's title. */

@@ -16,7 +16,7 @@ export const letterFilterSchema = z.object({
   /** Fingerprint of the cause. */
   cause: z.string().max(100).optional(),
   type: z.string().max(1_024).optional(),
-  /** Captured within this time. */
+  /** Only dead letters captured within this period before now. */
   since: z.enum(["15m", "1h", "24h", "7d", "30d"]).optional(),
   /** Captured at or after this instant; overrides `since`. */
   from: instantSchema.optional(),
@@ -38,7 +38,7 @@ function capturedFromOf({ since, from }: LetterFilter, now: Date): Date | undefi
 export function searchOf(filter: LetterFilter, now: Date): LetterSearch {
   const { state, machine, reason, cause, type, q, since, from, before } = filter;
   const capturedFrom = capturedFromOf(filter, now);
-  // Tallies are hourly, which is too coarse for these.
+  // These time filters need exact counts, because the precomputed tallies are only hourly.
   const isExact = from !== undefined || before !== undefined || since === "15m" || since === "1h";
   return {
     state,

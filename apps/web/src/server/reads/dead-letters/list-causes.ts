@@ -6,7 +6,7 @@ import { type LetterFilter, searchOf } from "./letter-filter.ts";
 /** The causes that match a filter, most recently seen first. */
 export interface CauseList {
   readonly causes: readonly LetterGroup[];
-  /** `causes` is truncated. */
+  /** Whether `causes` is truncated. */
   readonly more: boolean;
 }
 

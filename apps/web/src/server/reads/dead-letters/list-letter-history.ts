@@ -36,12 +36,12 @@ export interface LetterAuditView {
   readonly commandId: string | null;
 }
 
-/** Each list is sorted newest first. */
+/** A dead letter's failures, operator commands and audit entries, each sorted newest first. */
 export interface LetterHistory {
   readonly occurrences: readonly OccurrenceView[];
   readonly commands: readonly LetterCommandView[];
   readonly audit: readonly LetterAuditView[];
-  /** At least one list is truncated. */
+  /** Whether at least one list is truncated. */
   readonly more: boolean;
 }
 
