@@ -15,7 +15,10 @@ export const RANGE_WORDS = {
   "7d": "7 d",
 } as const satisfies Record<ChartRange, string>;
 
-/** Dead letters are counted per hour, so ranges of an hour or less are widened to 24 h. */
+/**
+ * The time range used for dead-letter trends. Dead letters are counted per hour, so ranges of an hour or less are
+ * widened to 24 h.
+ */
 export function letterRangeOf(range: ChartRange): Exclude<ChartRange, "15m" | "1h"> {
   return range === "7d" ? "7d" : "24h";
 }

@@ -20,7 +20,10 @@ const row = fc.record({
   causationId: fc.option(text),
   atMs: fc.integer({ min: 0, max: 4e12 }),
 });
-/** Sequence numbers in one conversation are close enough for their differences to fit in a number. */
+/**
+ * Generates sequence numbers that are close together, as in a real conversation, so that their differences fit in a
+ * JavaScript number.
+ */
 const rows = fc.array(row, { maxLength: 30 }).map((made): SkeletonEnvelope[] => {
   const base = made[0]?.seq ?? 0n;
   return made.map((one, at) => ({ ...one, seq: String(base + BigInt(at * 7)) }));

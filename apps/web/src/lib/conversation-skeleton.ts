@@ -2,7 +2,7 @@
  * The fields of an envelope that the conversation graph needs for layout. Its data and outcome are fetched separately.
  */
 export interface SkeletonEnvelope {
-  /** The sequence number at which it was recorded. Unique, unlike `id`, which a sender may repeat. */
+  /** The sequence number at which the envelope was recorded. Unique, unlike `id`, which a sender may repeat. */
   readonly seq: string;
   readonly id: string;
   readonly type: string;
@@ -10,18 +10,18 @@ export interface SkeletonEnvelope {
   readonly topic: string;
   readonly machineId: string | null;
   readonly machineVersion: string | null;
-  /** The project's name for the observer that sent it. */
+  /** The project's name for the observer that sent the envelope. */
   readonly service: string | null;
   readonly causationId: string | null;
-  /** When it was recorded, in milliseconds since 1970. */
+  /** When the envelope was recorded, in milliseconds since 1970. */
   readonly atMs: number;
 }
 
 type Kind = Omit<SkeletonEnvelope, "seq" | "id" | "causationId" | "atMs">;
 
 /**
- * A page of a conversation in columnar form. Shared fields are stored once, and a cause on the same page is an index.
- * An envelope takes about 55 bytes of JSON instead of 400.
+ * A page of a conversation's envelopes in columnar form. Shared fields are stored once, and a cause on the same page is
+ * stored as an index. An envelope takes about 55 bytes of JSON instead of 400.
  */
 export interface SkeletonPage {
   readonly ids: readonly string[];
@@ -32,7 +32,10 @@ export interface SkeletonPage {
    * For each envelope's cause: an index into `ids`, the cause's id if it is not on this page, or null if there is none.
    */
   readonly causes: readonly (number | string | null)[];
-  /** A string, because it may exceed the safe integer range. `seqSteps` holds the deltas that follow. */
+  /**
+   * The first envelope's sequence number, as a string because it may exceed the safe integer range. `seqSteps` holds
+   * the differences between consecutive sequence numbers.
+   */
   readonly firstSeq: string;
   readonly seqSteps: readonly number[];
   readonly firstAtMs: number;

@@ -1,6 +1,9 @@
 type Headers = Readonly<Record<string, string>>;
 
-/** The shell expands it, so that the command sends a new event each time. An event with a known id is dropped as a duplicate. */
+/**
+ * A `ce-id` header that the shell expands, so that each run of the command sends a new event. An event with a known id
+ * would be dropped as a duplicate.
+ */
 const NEW_ID = '-H "ce-id: $(date +%s)-$$-$RANDOM"';
 
 /** Quote text as one POSIX shell word, with no expansion. */
@@ -50,7 +53,7 @@ export function startCurl(
   return post(`${origin}/api/v1/machines/${machine}/instances/${instance}/start`, {}, { input });
 }
 
-/** A lone surrogate has no UTF-8 form. */
+/** Percent-encodes a character. A lone surrogate has no UTF-8 form, so it is replaced with U+FFFD. */
 function percentEncoded(character: string): string {
   return encodeURIComponent(character.replace(/\p{Surrogate}/u, "\uFFFD"));
 }

@@ -2,7 +2,7 @@ import { expect, it } from "vitest";
 import { z } from "zod";
 import { describeRefusal } from "./describe-refusal.ts";
 
-it("names each invalid field with its problem", () => {
+it("describeRefusal names each invalid field with its problem", () => {
   const schema = z.object({
     name: z.string("is missing"),
     scopes: z.array(z.string()).min(1, "choose one"),
@@ -11,6 +11,9 @@ it("names each invalid field with its problem", () => {
   expect(describeRefusal(error?.message ?? "")).toBe("name: is missing; scopes: choose one");
 });
 
-it.each(["not allowed", "[1]", "[]", "42", "null", "[draft] is taken"])("keeps %s", (message) => {
-  expect(describeRefusal(message)).toBe(message);
-});
+it.each(["not allowed", "[1]", "[]", "42", "null", "[draft] is taken"])(
+  "describeRefusal leaves the message %s unchanged",
+  (message) => {
+    expect(describeRefusal(message)).toBe(message);
+  },
+);

@@ -1,4 +1,7 @@
-/** Time-ordered ids share a prefix, so keep a recognisable head and the random tail. */
+/**
+ * The characters kept at the start (`HEAD`) and end (`TAIL`) of a long id. Time-ordered ids share a prefix, so the
+ * random end is needed to tell them apart.
+ */
 const HEAD = 8;
 const TAIL = 4;
 

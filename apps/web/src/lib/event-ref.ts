@@ -1,6 +1,7 @@
 /**
- * Within a conversation an event is referred to by its id. If an earlier, different event of that conversation has the same id, the
- * reference also has the position at which the event was first recorded.
+ * The reference to an event whose id is not unique in its conversation. An event is normally referred to by its id. If
+ * an earlier, different event has the same id, the reference also includes the sequence number at which this event was
+ * first recorded.
  */
 export function disambiguatedEventRef(id: string, seq: string): string {
   return `${id}#${seq}`;

@@ -1,10 +1,10 @@
 import { formatDuration } from "./format-duration.ts";
 
-/** The event of `client.cancel` and of "Cancel and compensate". */
+/** The event sent by `client.cancel` and by the "Cancel and compensate" action. */
 export const CANCEL_EVENT = "sagascope.cancel";
-/** The event that history records for "Terminate". */
+/** The event recorded in an instance's history for the "Terminate" action. */
 export const TERMINATE_EVENT = "operator.cancel";
-/** The event that history records for "Restart", as the first step of the new run. */
+/** The event recorded in an instance's history for the "Restart" action, as the first step of the new run. */
 export const RESTART_EVENT = "operator.restart";
 
 /**

@@ -5,10 +5,16 @@ import type { Overview } from "./overview.ts";
 
 type Input = Overview["inputs"][number];
 
-/** A broker outage breaks all its sources at once. Above this many, they are combined into one line. */
+/**
+ * The most sources and intakes listed separately for one problem. More are combined into one line, because a broker
+ * outage breaks all of its sources at once.
+ */
 const LINES_MAX = 3;
 
-/** Sources and intakes that no worker reads, then those that some workers cannot read, then optional queues that do not exist. */
+/**
+ * Attention items for sources and intakes: first those that no worker reads, then those that some workers cannot read,
+ * then optional queues that do not exist.
+ */
 export function inputAttentionItems({ inputs, workersAlive, at }: Overview): AttentionItem[] {
   const action = { label: "Status", href: `${paths.pipes()}#sources` };
   const lines = (
@@ -37,7 +43,7 @@ export function inputAttentionItems({ inputs, workersAlive, at }: Overview): Att
   };
   return [
     ...lines("failed", "cannot be read", ({ failingMs }) => failingMs !== null),
-    // If no worker is alive at all, the first item already reports that.
+    // Skipped if no worker is alive at all, because the first attention item already reports that.
     ...lines(
       "failed",
       "without a live worker",

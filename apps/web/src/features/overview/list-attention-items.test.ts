@@ -59,7 +59,7 @@ describe("listAttentionItems", () => {
     ]);
   });
 
-  it("puts held instances before the backlog that they cause, and links to one", () => {
+  it("lists held instances before the backlog that they cause, and links to one of the instances", () => {
     const queue = { waiting: 4, oldestMs: 60_000 } as Overview["queue"];
     expect(read({ held: [HELD], queue })).toEqual([
       "7 instances of rental are held because its logic is missing",

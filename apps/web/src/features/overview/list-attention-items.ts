@@ -8,8 +8,8 @@ import { inputAttentionItems } from "./input-attention.ts";
 import type { Overview } from "./overview.ts";
 
 const CAUSES_MAX = 3;
-const GROWING_MIN = 3; // dead letters in this hour and the previous one; fewer are isolated failures
-const BACKLOG_LATE_MS = 10_000; // a delivery pending this long is no longer explained by a burst
+const GROWING_MIN = 3; // the fewest dead letters in this hour and the previous one for a cause to count as growing; fewer are isolated failures
+const BACKLOG_LATE_MS = 10_000; // a delivery pending this long is reported, because a burst no longer explains it
 
 /**
  * Problems that need an operator, most severe first: no worker, sources and intakes, held instances, backlog, failed
@@ -28,7 +28,10 @@ export function listAttentionItems(overview: Overview): AttentionItem[] {
   ];
 }
 
-/** Without a worker nothing is processed, even while no backlog has built up yet. */
+/**
+ * Reports that no worker is alive. This is shown even before a backlog has built up, because nothing is being
+ * processed.
+ */
 function workerItems(overview: Overview): AttentionItem[] {
   if (overview.workersAlive > 0 || backlogItems(overview).length > 0) return [];
   const action = { label: "Workers", href: `${paths.pipes()}#workers` };

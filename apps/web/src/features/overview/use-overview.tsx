@@ -4,7 +4,7 @@ import { useTRPC } from "@/trpc/react.tsx";
 import { useLiveQuery } from "@/trpc/use-live-query.ts";
 import { RangeChoice } from "@/ui/range-choice.tsx";
 
-const REFRESH_MS = 1_000; // the query aggregates whole tables
+const REFRESH_MS = 1_000; // limited, because the query aggregates whole tables
 
 /** The live overview for the time range in the URL, and the control that changes the range. */
 export function useOverview() {
@@ -14,7 +14,7 @@ export function useOverview() {
   const query = useLiveQuery(
     trpc.overview.get.queryOptions({ range: chosen }, { placeholderData: (old) => old }),
     { anyInstance: true, deadLetters: true, workers: true },
-    // No notification announces a change in a source's status.
+    // Poll while there are sources or intakes, because no notification is sent when their status changes.
     { intervalMs: REFRESH_MS, pollWhile: ({ inputs }) => inputs.length > 0 },
   );
   const rangeChoice = (

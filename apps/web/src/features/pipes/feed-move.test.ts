@@ -25,7 +25,7 @@ describe("describing a feed move", () => {
     ],
     [["4"], "4", "Would stay after position 4. Nothing changes."],
     [[null], null, "Would stay at the beginning. Nothing changes."],
-  ])("from %j to %j", (from, to, words) => {
+  ])("describes the direction and effect of a move from %j to %j", (from, to, words) => {
     expect(describeFeedMove({ from, to })).toEqual([words]);
   });
 
@@ -36,7 +36,7 @@ describe("describing a feed move", () => {
     ]);
   });
 
-  it("defaults to the position of the next event", () => {
+  it("nextPositionOf returns the position of the next event, which is the default target", () => {
     expect(nextPositionOf({ position: "9600" })).toBe("9601");
     expect(nextPositionOf({ position: null })).toBe("1");
   });

@@ -29,7 +29,7 @@ import {
   type Worker,
 } from "./pipes.ts";
 
-const REFRESH_MS = 1_000; // the query counts whole tables
+const REFRESH_MS = 1_000; // limited, because the query counts whole tables
 
 /** The "Queues and workers" page: sources, schedules, backlogs, feeds, timers and workers. */
 export function PipesPage() {
@@ -42,7 +42,8 @@ export function PipesPage() {
   const query = useLiveQuery(
     trpc.pipes.get.queryOptions({ range }, { placeholderData: (old) => old }),
     { anyInstance: true, anyCorrelation: true, deadLetters: true, workers: true, audit: true },
-    // No notification announces a change in a source's status, or a skipped occurrence.
+    // Poll while there are sources, intakes or schedules, because no notification is sent when a source's status
+    // changes or a scheduled occurrence is skipped.
     {
       intervalMs: REFRESH_MS,
       pollWhile: ({ inputs, schedules }) => inputs.length + schedules.length > 0,

@@ -89,7 +89,7 @@ describe("the status of an outbox row", () => {
     [{ dead: 2 }, "dead", "2 dead letters"],
     [{ waiting: 3 }, "waiting", "running"],
     [{ waiting: 3, retrying: 1 }, "overdue", "1 awaiting retry"],
-  ])("%j is %s: %s", (fields, state, text) => {
+  ])("for the row %j is %s, with the text '%s'", (fields, state, text) => {
     expect(outboxPipeStatus(line(fields))).toEqual({ state, text });
   });
 });
@@ -99,7 +99,7 @@ describe("the consumer kind of an outbox row", () => {
     [{}, "relay"],
     [{ kind: "queue", name: "order" } as const, "machine"],
     [{ kind: "queue", name: "shop" } as const, "unrouted"],
-  ])("%j is %s", (fields, text) => {
+  ])("for the row %j is %s", (fields, text) => {
     expect(consumerKindLabel(line(fields))).toBe(text);
   });
 });
@@ -116,22 +116,22 @@ describe("the status of a feed", () => {
     [{ streamState: "waiting", leader: null }, "waiting", "its topic is being sequenced"],
     [{ lastError: error, leader: null }, "failed", "no"],
     [{ declared: false, leader: null }, "unreachable", "no longer declared"],
-  ])("%j is %s: %s", (fields, state, text) => {
+  ])("for the feed %j is %s, with the text '%s'", (fields, state, text) => {
     expect(feedPipeStatus(feed(fields))).toEqual({ state, text });
   });
 
-  it("includes events without a position in the lag", () => {
+  it("includes events that have no position yet in the lag", () => {
     expect(feedPartitionLag({ behind: "3", notNumbered: "2", oldestAt: NOW })).toBe(5);
-    expect(feedPartitionLag({ behind: "3", notNumbered: "2", oldestAt: null })).toBe(0); // all of these events belong to other partitions
+    expect(feedPartitionLag({ behind: "3", notNumbered: "2", oldestAt: null })).toBe(0); // no lag: without an oldest event, all of the pending events belong to other partitions
   });
 });
 
-describe("the status of a worker", () => {
+describe("a worker", () => {
   it.each([
     [{}, "done", "alive"],
     [{ heartbeatAt: ago(41_000) }, "failed", "no heartbeat for 41 s"],
     [{ heartbeatAt: ago(41_000), stoppedAt: ago(30_000) }, "unreachable", "stopped"],
-  ])("%j is %s: %s", (fields, state, text) => {
+  ])("with %j has the status %s and the text '%s'", (fields, state, text) => {
     expect(workerPipeStatus(worker(fields))).toEqual({ state, text });
   });
 
@@ -141,7 +141,7 @@ describe("the status of a worker", () => {
     [{ heartbeatAt: ago(41_000), stoppedAt: ago(30_000), shards: 0 }, true],
     [{ heartbeatAt: ago(99_000), stoppedAt: ago(90_000), shards: 0 }, false],
     [{ heartbeatAt: ago(99_000), stoppedAt: ago(90_000) }, true],
-  ])("%j may hold leases: %j", (fields, may) => {
+  ])("with %j, mayHoldLeases returns %j", (fields, may) => {
     expect(mayHoldLeases(worker(fields))).toBe(may);
   });
 
@@ -152,7 +152,7 @@ describe("the status of a worker", () => {
 });
 
 describe("a consumer's backlog trend", () => {
-  it("is looked up by kind, project and name, and is undefined without a backlog", () => {
+  it("is looked up by kind, project and name, and is undefined for a consumer without a backlog", () => {
     const of = { kind: "relay", project: "shop", name: "kafka" } as const;
     const trend = { ...TREND, lines: [{ ...of, waiting: [0, 4], ageMs: [0, 9] }] };
 
@@ -224,7 +224,7 @@ describe("a transaction that blocks a topic", () => {
     now: NOW,
     oldestPendingAt: NOW,
   };
-  it("is described by its process and age, where these are visible", () => {
+  it("is described by its process and age, if they are known", () => {
     expect(describeBlockingTransaction(holder)).toBe(
       "A transaction of billing-import (server process 4182, open for 4 min 12 s) is older than the pending events.",
     );
@@ -236,7 +236,7 @@ describe("a transaction that blocks a topic", () => {
     );
   });
 
-  it("is reported only when it has been open longer than a normal publish", () => {
+  it("is reported only when it has been open longer than a publish normally takes", () => {
     const brief = { ...holder, openSince: ago(800) };
     const unknown = { ...holder, openSince: null };
     expect(longRunningBlockers([brief, holder, unknown])).toEqual([holder, unknown]);

@@ -22,12 +22,14 @@ export interface PipeStatus {
 /** A worker without a heartbeat for this long is considered dead. Heartbeats are sent every few seconds. */
 const HEARTBEAT_TIMEOUT_MS = 15_000;
 /**
- * A feed is stalled, not just working through a burst, once its oldest event and its last progress are both this old.
+ * A feed counts as stalled, rather than working through a burst, once both its oldest pending event and its last
+ * progress are this old.
  */
 const FEED_STALLED_MS = 60_000;
 
 /**
- * The kind of consumer. A row named after the project holds events that no route matches, which become dead letters.
+ * The kind of consumer that an outbox row shows. A row named after the project is `unrouted`: it holds events that
+ * match no route and will become dead letters.
  */
 export function consumerKindLabel({
   kind,
@@ -73,8 +75,8 @@ export function workerPipeStatus(worker: Worker): PipeStatus {
 }
 
 /**
- * Whether a worker that is no longer alive may still hold leases to release. One that stopped, or was marked as gone,
- * holds none once they have expired.
+ * Whether a worker that is no longer alive may still hold leases that an operator can release. A worker that stopped,
+ * or was marked as gone, holds none once its leases have expired.
  */
 export function mayHoldLeases(worker: Worker): boolean {
   if (workerPipeStatus(worker).state === "done") return false;
@@ -82,15 +84,24 @@ export function mayHoldLeases(worker: Worker): boolean {
   return worker.stoppedAt === null || worker.shards > 0 || silentMs < LEASES_EXPIRED_MS;
 }
 
-/** By this time all of a worker's leases have expired. Call leases last longest: 15 s by default, unless renewed. */
+/**
+ * This long after a worker's last heartbeat, all of its leases have expired. Service call leases last longest: 15 s by
+ * default, unless renewed.
+ */
 const LEASES_EXPIRED_MS = 60_000;
 
-/** An upper bound on a partition's undelivered events. It includes interleaved events of other partitions. */
+/**
+ * An upper bound on the number of a partition's undelivered events. The count includes interleaved events of other
+ * partitions.
+ */
 export function feedPartitionLag(feed: Pick<Feed, "behind" | "notNumbered" | "oldestAt">): number {
   return feed.oldestAt === null ? 0 : Number(feed.behind) + Number(feed.notNumbered);
 }
 
-/** Every publishing transaction blocks its topic briefly. Only those open for this long are reported. */
+/**
+ * A transaction that blocks a topic's feeds is reported only once it has been open this long, because every publishing
+ * transaction blocks its topic briefly.
+ */
 const LONG_TRANSACTION_MS = 5_000;
 
 /** The transactions that have blocked feeds long enough to report, or whose age is unknown. */
@@ -107,7 +118,7 @@ export function workerName(id: string): string {
   return pid === undefined ? host : `${host} ${pid}`;
 }
 
-/** A consumer's backlog per time bucket; undefined if it had none. */
+/** A consumer's backlog per time bucket; undefined if the consumer had no backlog. */
 export function trendOf(
   { trend }: Pick<Pipes, "trend">,
   of: Pick<TrendLine, "kind" | "project" | "name">,

@@ -4,7 +4,10 @@ import type { Pipes } from "./pipes.ts";
 /** A recurring schedule with its runs. */
 export type Schedule = Pipes["schedules"][number];
 
-/** A run overdue by this much is late, since workers poll about once per second. */
+/**
+ * A run that is overdue by this much is shown as late. Workers poll about once per second, so shorter delays are
+ * normal.
+ */
 const LATE_MS = 10_000;
 
 const SKIP_REASONS = {

@@ -50,7 +50,7 @@ const ITEM = {
 
 afterEach(cleanup);
 
-it("shows a dry run on instances with its action, and links each row to its instance", async () => {
+it("JobPage shows a dry run on instances with its action, and links each row to its instance", async () => {
   renderWithMockServer(<JobPage id="j-1" />, {
     "session.me": () => ({ permissions: ["operate"], role: "operator" }),
     "replayJobs.get": () => JOB,
@@ -70,7 +70,7 @@ it("shows a dry run on instances with its action, and links each row to its inst
   }
 });
 
-it("does not offer to apply a dry run in which no instance would succeed", async () => {
+it("JobPage does not offer to apply a dry run in which no instance would succeed", async () => {
   renderWithMockServer(<JobPage id="j-1" />, {
     "session.me": () => ({ permissions: ["operate"], role: "operator" }),
     "replayJobs.get": () => ({ ...JOB, letters: 3, succeeded: 0, failed: 2, skipped: 1 }),
@@ -84,19 +84,22 @@ it("does not offer to apply a dry run in which no instance would succeed", async
 it.each([
   [1, true],
   [0, false],
-])("with %i failures left to retry, offers a retry: %s", async (left, isOffered) => {
-  renderWithMockServer(<JobPage id="j-1" />, {
-    "session.me": () => ({ permissions: ["operate"], role: "operator" }),
-    "replayJobs.get": () => ({ ...JOB, dryRun: false, succeeded: 0, failed: 1 }),
-    "replayJobs.items": () => [],
-    "replayJobs.leftToRetry": () => left,
-  });
-  await screen.findByText(isOffered ? "Retry failed" : /^Nothing is left to retry/);
-  expect(screen.queryByText("Retry failed") !== null).toBe(isOffered);
-  expect(screen.queryByText(/the cause is fixed/) !== null).toBe(isOffered);
-});
+])(
+  "JobPage offers a retry only if failures are left to retry (%i left, offered: %s)",
+  async (left, isOffered) => {
+    renderWithMockServer(<JobPage id="j-1" />, {
+      "session.me": () => ({ permissions: ["operate"], role: "operator" }),
+      "replayJobs.get": () => ({ ...JOB, dryRun: false, succeeded: 0, failed: 1 }),
+      "replayJobs.items": () => [],
+      "replayJobs.leftToRetry": () => left,
+    });
+    await screen.findByText(isOffered ? "Retry failed" : /^Nothing is left to retry/);
+    expect(screen.queryByText("Retry failed") !== null).toBe(isOffered);
+    expect(screen.queryByText(/the cause is fixed/) !== null).toBe(isOffered);
+  },
+);
 
-it("describes a group of failed sagas by its step and error", async () => {
+it("JobPage describes a group of failed sagas by its step and error", async () => {
   const filter = { machine: "pay", failure: "b0d9", failedStep: "ship", failedWith: "timed out" };
   renderWithMockServer(<JobPage id="j-1" />, {
     "session.me": () => ({ permissions: [], role: "viewer" }),

@@ -50,7 +50,7 @@ describe("job labels", () => {
     ).toBe("held back");
   });
 
-  it("include the selected filter, even if it is link-only or has no matches", () => {
+  it("include the selected item filter, even if it has no matches or can be selected only by a link", () => {
     const job = {
       kind: "replay",
       dryRun: true,
@@ -113,7 +113,7 @@ describe("a finished job", () => {
     [{ failed: 78, dryRun: true }, "Would fail", "red"],
     [{ succeeded: 77, failed: 1 }, "Partly failed", "amber"],
     [{ skipped: 78 }, "All skipped", "plain"],
-  ])("with %j is %s", (counts, label, tone) => {
+  ])("with the counts %j is labelled '%s'", (counts, label, tone) => {
     expect(jobStatusBadge({ ...job, ...counts })).toMatchObject({ label, tone });
   });
 

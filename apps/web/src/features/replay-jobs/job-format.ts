@@ -130,7 +130,10 @@ export function jobSucceededLabel({ kind, dryRun }: Pick<Job, "kind" | "dryRun">
   return kind === "resolve" ? "resolved" : "succeeded";
 }
 
-/** A restarted saga is in flight until it fails again or gets past the step that had failed. */
+/**
+ * The label for this job's in-flight items. A restarted saga counts as in flight until it fails again or gets past the
+ * step that had failed.
+ */
 function inFlightLabel({ kind, dryRun }: Pick<Job, "kind" | "dryRun">): string {
   return kind === "restart" && !dryRun ? "awaiting outcome" : "in flight";
 }

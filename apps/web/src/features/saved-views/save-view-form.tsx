@@ -19,7 +19,8 @@ export function SaveViewForm(props: {
   const onSubmit = (event: FormEvent) => {
     event.preventDefault();
     if (name.trim() === "") return;
-    // The submit button is about to be disabled, which would drop the focus out of the panel.
+    // Move the focus to the input. The submit button is about to be disabled, which would drop the focus out of the
+    // panel.
     event.currentTarget.querySelector("input")?.focus();
     change.mutate({ page, name: name.trim(), query }, { onSuccess: () => setName("") });
   };

@@ -14,7 +14,7 @@ import { viewQueryOf } from "./view-query.ts";
 const BUTTON =
   "inline-flex h-7.5 cursor-pointer items-center rounded-2 border border-line-strong bg-surface px-[11px] font-medium shadow-1 hover:bg-surface-2";
 
-/** Lists the user's own and shared views of a page, with a form to save the current one. */
+/** Lists the user's own and shared views of a page, with a form to save the current view. */
 export function ViewsMenu({ page }: { readonly page: ViewPage }) {
   const pathname = usePathname();
   const query = viewQueryOf(useSearchParams().toString());

@@ -12,8 +12,11 @@ it.each<[Pick<Hit, "kind" | "displayStatus" | "attention">, string | undefined]>
   [{ kind: "subject", displayStatus: "stuck", attention: "letters" }, "Stuck"],
   [{ kind: "subject", displayStatus: "completed", attention: "letters" }, "Completed"],
   [{ kind: "machine" }, undefined],
-])("shows the status of %j, never how well it matched", (hit, status) => {
-  const group = { kind: hit.kind, hits: [{ ...HIT, ...hit }], more: false };
-  const [first] = toGroups({ groups: [group] } as unknown as Answer);
-  expect(first?.items.map(({ aside }) => aside)).toEqual([status]);
-});
+])(
+  "toGroups labels the search hit %j with its status, never with how well it matched",
+  (hit, status) => {
+    const group = { kind: hit.kind, hits: [{ ...HIT, ...hit }], more: false };
+    const [first] = toGroups({ groups: [group] } as unknown as Answer);
+    expect(first?.items.map(({ aside }) => aside)).toEqual([status]);
+  },
+);

@@ -12,7 +12,7 @@ describe("placeOfPath", () => {
     ["/dead-letters", undefined],
     ["/dead-letters/jobs/j-1", undefined],
     ["/", undefined],
-  ])("identifies the item shown at %s", (path, place) => {
+  ])("identifies the instance, conversation or dead letter shown at %s, if any", (path, place) => {
     expect(placeOfPath(path)).toEqual(place);
   });
 });

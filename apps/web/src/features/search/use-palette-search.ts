@@ -4,7 +4,7 @@ import { useTRPC } from "@/trpc/react.tsx";
 import type { PaletteResults } from "@/ui/palette-types.ts";
 import { toGroups } from "./palette-groups.ts";
 
-const FRESH_MS = 2_000; // deleting the last character reuses the cached results
+const FRESH_MS = 2_000; // how long results are cached, so that deleting the last character reuses them
 
 /** The palette's search function. Its identity is stable for the lifetime of the page. */
 export function usePaletteSearch(): (text: string, signal: AbortSignal) => Promise<PaletteResults> {

@@ -6,7 +6,10 @@ import { useReadAgain } from "@/trpc/read-again.ts";
 import type { PlaceKey } from "./place-of-path.ts";
 import { placeOfPath } from "./place-of-path.ts";
 
-/** The user's recent and pinned places, and the mutation that pins one. The query runs only while `enabled` is true. */
+/**
+ * The user's recent and pinned places (instances, conversations and dead letters), and the mutation that pins a place.
+ * The query runs only while `enabled` is true.
+ */
 export function usePlaces(enabled: boolean) {
   const trpc = useTRPC();
   const refresh = useReadAgain(trpc.places.list.queryFilter());

@@ -5,7 +5,10 @@ import type { PaletteGroup, PaletteSiblings } from "@/ui/palette-types.ts";
 import { toGroups } from "./palette-groups.ts";
 
 const FRESH_MS = 2_000;
-/** Each sibling has its own request, so that a slow one delays neither the local results nor another sibling's. */
+/**
+ * Each sibling console gets its own unbatched request, so that a slow console delays neither the local results nor
+ * another sibling's.
+ */
 const ALONE = { ...UNBATCHED, abortOnUnmount: true } as const;
 
 /** Search every sibling console. Empty text sends no requests. */
@@ -48,7 +51,10 @@ export function useSiblingSearch(text: string): PaletteSiblings {
   return { groups, notes, busy: pending.length > 0 || (isAsked && listed.isPending) };
 }
 
-/** The ids begin with `sibling`, so that an item is never previewed or pinned as this console's own. */
+/**
+ * Converts a sibling console's results to one group. Item ids begin with `sibling`, so that an item is never previewed
+ * or pinned as if it belonged to this console.
+ */
 function toSiblingGroup(name: string, answer: RouterOutputs["search"]["all"]): PaletteGroup {
   const items = toGroups(answer).flatMap((group) => group.items);
   const isCut = answer.groups.some(({ more }) => more);

@@ -29,7 +29,7 @@ export function ReviewBanner(): ReactNode {
   );
 }
 
-/** Which accounts need review, and what was done about them. */
+/** Lists the accounts that need review, and what was done about them. */
 export function ReviewNotice({ users }: { readonly users: readonly UserRow[] }): ReactNode {
   const trpc = useTRPC();
   const refresh = useReadAgain(trpc.users.list.queryFilter());

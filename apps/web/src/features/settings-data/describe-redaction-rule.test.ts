@@ -26,7 +26,7 @@ describe("describeRedactionRule", () => {
         values: "not scanned",
       },
     ],
-  ])("%j", (settings, words) => {
+  ])("describes the settings %j", (settings, words) => {
     expect(describeRedactionRule(settings)).toEqual(words);
   });
 });

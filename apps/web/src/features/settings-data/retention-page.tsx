@@ -16,7 +16,7 @@ import { PurgePreview } from "./components/purge-preview.tsx";
 type Retention = RouterOutputs["settings"]["retention"];
 
 const DAY_MS = 86_400_000;
-/** Unlike other data, receipts expire by default. */
+/** The default retention of receipts. Unlike other data, receipts expire even if no retention is configured. */
 const DEFAULT_RECEIPTS_MS = 7 * DAY_MS;
 const DATA_KINDS = ["events", "history", "instances", "receipts", "operations"] as const;
 

@@ -33,8 +33,8 @@ async function diagnose(): Promise<Diagnosis> {
 }
 
 /**
- * Replaces a page that failed to render. Reports an outage and reloads when it ends. Shows no data, because the visitor
- * may not be signed in.
+ * Replaces a page that failed to render. If the cause is an outage, reports it and reloads when the outage ends. Shows
+ * no data, because the visitor may not be signed in.
  */
 export function FailedPage(props: {
   /** The id under which the server logged the error. */

@@ -10,7 +10,7 @@ export interface NavEntry {
   readonly count?: number;
   /** `bad` shows the count in red, meaning that the page needs attention. */
   readonly tone?: "plain" | "bad";
-  /** Entries in `more` appear below a separator. */
+  /** Entries in the group `more` appear below a separator. */
   readonly group?: "main" | "more";
 }
 

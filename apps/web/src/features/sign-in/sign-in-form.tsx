@@ -12,7 +12,7 @@ import { CodeForm } from "./code-form.tsx";
 import { AccountCard } from "./components/account-card.tsx";
 import { redirectToSso, safeRedirectPath, signIn } from "./sign-in.ts";
 
-/** After signing in, opens the page that was originally requested. */
+/** The sign-in form. After signing in, it opens the page that was originally requested. */
 export function SignInForm(props: {
   readonly next: string | null;
   readonly error: string | null;

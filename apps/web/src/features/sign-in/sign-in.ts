@@ -114,7 +114,7 @@ const PLACEHOLDER_ORIGIN = "http://nowhere.invalid";
  */
 export function safeRedirectPath(next: string | null): string {
   if (next === null || !next.startsWith("/") || !URL.canParse(next, PLACEHOLDER_ORIGIN)) return "/";
-  // Parse it as a browser would: line breaks and tabs are dropped, and a backslash counts as a slash.
+  // Parse `next` as a browser would: line breaks and tabs are dropped, and a backslash counts as a slash.
   const { origin, pathname, search, hash } = new URL(next, PLACEHOLDER_ORIGIN);
   return origin === PLACEHOLDER_ORIGIN && !pathname.startsWith("//")
     ? pathname + search + hash

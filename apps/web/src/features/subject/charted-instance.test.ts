@@ -29,7 +29,7 @@ describe("chartedInstance", () => {
     expect(chartedInstance(instances, causes, chosen)?.machineId).toBe(expected);
   });
 
-  it("selects the last to finish if none is active, and nothing from an empty list", () => {
+  it("selects the last instance to finish if none is active, and nothing from an empty list", () => {
     const done = instances.map((instance) => ({ ...instance, status: "done" }));
     expect(chartedInstance(done, [], undefined)?.machineId).toBe("warehouse");
     expect(chartedInstance([], [], undefined)).toBeUndefined();

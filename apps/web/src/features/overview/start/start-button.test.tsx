@@ -21,7 +21,7 @@ const type = (label: RegExp, value: string) =>
   fireEvent.change(screen.getByLabelText(label), { target: { value } });
 const submit = () => screen.getByRole<HTMLButtonElement>("button", { name: "Start" });
 
-it("prefills the input, requires a reason, shows a refusal at its field, and opens the new instance", async () => {
+it("StartButton prefills the input, requires a reason, shows a validation error at its field, and opens the new instance", async () => {
   renderWithMockServer(<StartButton machineIds={["booking"]} />, {
     "session.me": () => ({ permissions: ["view", "operate"] }),
     "machines.starts": () => [{ takes: "input", example: { value: { amount: 0 } } }],

@@ -41,7 +41,7 @@ export function StartButton(props: {
 function StartChoices(props: {
   readonly machineId: string;
   readonly machineIds: readonly string[];
-  /** Undefined closes the form. */
+  /** Selects a machine. Passing undefined closes the form. */
   readonly onChoose: (machineId: string | undefined) => void;
 }) {
   const { machineId, machineIds, onChoose } = props;

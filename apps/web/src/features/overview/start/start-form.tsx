@@ -11,10 +11,10 @@ import { ReasonField } from "@/ui/reason-field.tsx";
 import { SchemaFields } from "@/ui/schema-fields.tsx";
 import { Td } from "@/ui/table.tsx";
 
-/** One way to start a machine. */
+/** One way to start an instance of a machine: with an event, with an input, or with neither. */
 export type Start = RouterOutputs["machines"]["starts"][number];
 
-/** The subject, data and reason of a new instance. Opens the instance once a worker has created it. */
+/** The form for a new instance's subject, data and reason. Opens the instance once a worker has created it. */
 export function StartForm(props: {
   readonly machineId: string;
   readonly start: Start;

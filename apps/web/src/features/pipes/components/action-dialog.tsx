@@ -5,7 +5,7 @@ import { ReasonField } from "@/ui/reason-field.tsx";
 
 /**
  * Dialog for an action on a feed, schedule or worker, with its fields, dry run result and reason. Confirming requires a
- * dry run of the same inputs. Enter never confirms.
+ * dry run with the same inputs. The Enter key never confirms.
  */
 export function ActionDialog(props: {
   readonly title: string;
@@ -16,7 +16,7 @@ export function ActionDialog(props: {
   readonly dryRunResult: ReactNode | undefined;
   readonly error: string | undefined;
   readonly isBusy: boolean;
-  /** Absent if the result is known without a dry run. */
+  /** Starts the dry run. Absent if the action's result is known without a dry run. */
   readonly onDryRun?: () => void;
   readonly verb: string;
   readonly onConfirm: (reason: string) => void;

@@ -6,7 +6,7 @@ import { Table, TableHead, Td, Th, Tr } from "@/ui/table.tsx";
 import { Time } from "@/ui/time.tsx";
 import { formatInputDepth, type Input, inputPipeStatus, worstFirst } from "../inputs.ts";
 
-/** Whether each dead-letter source and intake is being read. */
+/** Shows whether each dead-letter source and intake is being read. */
 export function InputsCard({ inputs }: { readonly inputs: readonly Input[] }) {
   const hasProjects = new Set(inputs.map(({ project }) => project)).size > 1;
   return (

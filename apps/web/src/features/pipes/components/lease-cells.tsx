@@ -2,7 +2,7 @@ import { formatDuration } from "@/lib/format-duration.ts";
 import { Td } from "@/ui/table.tsx";
 import { formatFencingTokens, type Lease, workerName } from "../pipes.ts";
 
-/** Further lease holders are shown only as a count. */
+/** The most lease holders listed by name. Further holders are shown only as a count. */
 const SHOWN = 3;
 
 /** Two cells: the lease holders with their fencing tokens, and the time left on their leases. */

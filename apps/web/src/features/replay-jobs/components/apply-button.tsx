@@ -16,7 +16,7 @@ import { ReasonField } from "@/ui/reason-field.tsx";
 import { describeJobAction, isNothingToApply } from "../instance-job-format.ts";
 import type { Job } from "../job-format.ts";
 
-/** Starts the real job for a dry run on instances, with a reason, a canary and a rate limit. */
+/** Applies an instance dry run for real: asks for a reason, a canary size and a rate limit, and starts the job. */
 export function ApplyButton({ job }: { readonly job: Job }) {
   const [open, setOpen] = useState(false);
   const title = `Apply to ${formatPlural(job.letters, "instance")}`;

@@ -78,7 +78,8 @@ function Request(props: {
     onSettled,
     onSuccess: (started: { readonly id: string }) => {
       if (permission !== "erase") return router.push(paths.replayJob(started.id));
-      // The cache still holds the erased customer's data, and the dry run under the same id.
+      // Clear the query cache, which still holds the erased customer's data, and holds the dry run under the same id as
+      // the erasure.
       void client.resetQueries({ queryKey: trpc.erasure.get.queryKey() });
       void client.invalidateQueries();
       router.push(paths.erasure(started.id));

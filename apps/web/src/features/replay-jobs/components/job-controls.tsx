@@ -99,7 +99,8 @@ function LimitsFacts({ job }: { readonly job: Job }) {
 }
 
 /**
- * New limits apply to the next items dispatched. Another user's changes appear in the fields that have not been edited.
+ * The form for a job's rate limit and concurrency. New limits apply to the next items dispatched. Another user's
+ * changes appear in the fields that this user has not edited.
  */
 function LimitsForm({ job }: { readonly job: Job }) {
   const trpc = useTRPC();

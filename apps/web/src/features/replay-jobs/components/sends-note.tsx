@@ -3,7 +3,10 @@ import { Note } from "@/ui/note.tsx";
 import { Time } from "@/ui/time.tsx";
 import type { Job } from "../job-format.ts";
 
-/** For a job that sent imported messages, shows what it is waiting for, or their known outcome. */
+/**
+ * For a job that sent imported messages, shows what the job is waiting for, or what is known about the messages'
+ * outcome.
+ */
 export function SendsNote({ job }: { readonly job: Job }) {
   const { replay, waitsUntil, sent = 0, failedAgain = 0 } = job;
   if (replay === undefined || failedAgain === sent) return null;

@@ -22,7 +22,7 @@ describe("InstancePreview", () => {
   it.each([
     ["active", "an event"],
     ["done", "nothing"],
-  ])("shows what an instance that is %s waits for", async (status, words) => {
+  ])("shows what an instance with the status %s is waiting for", async (status, words) => {
     renderWithMockServer(<InstancePreview machineId="order" subject="order-42" />, {
       "instances.get": () => ({ ...INSTANCE, status }),
       "instances.history": () => ({ steps: [], more: false }),

@@ -14,7 +14,7 @@ describe("browserName", () => {
     ],
     ["curl/8.1", "Unknown client"],
     [null, "Unknown client"],
-  ])("reads %s", (userAgent, name) => {
+  ])("names the browser and operating system of the user agent %s", (userAgent, name) => {
     expect(browserName(userAgent)).toBe(name);
   });
 });

@@ -1,4 +1,6 @@
-/** Order matters: a user agent string also names the browsers that it imitates. */
+/**
+ * The first match wins, and the order matters, because a user agent string also names the browsers that it imitates.
+ */
 const BROWSERS: readonly (readonly [RegExp, string])[] = [
   [/\bEdg\//, "Edge"],
   [/\bOPR\//, "Opera"],

@@ -14,7 +14,7 @@ export interface EnrolmentKey {
   readonly backupCodes: readonly string[];
 }
 
-/** Shows the TOTP key and asks for a first code, which proves that the authenticator app has it. */
+/** Shows the TOTP key and asks for a first code, which proves that the authenticator app has the key. */
 export function Enrolment(props: {
   readonly enrolment: EnrolmentKey;
   readonly onDone: () => void;

@@ -11,7 +11,7 @@ import { NewPasswordField } from "@/ui/new-password-field.tsx";
 import { Note } from "@/ui/note.tsx";
 import { callAuth } from "./auth-call.ts";
 
-/** Changing the password requires the current one, and ends all other sessions. */
+/** The form for changing the password. It requires the current password, and ends all other sessions. */
 export function PasswordForm() {
   const trpc = useTRPC();
   const refresh = useReadAgain(trpc.account.sessions.queryFilter());

@@ -43,7 +43,7 @@ function RoleForm(props: { readonly role: RoleRow | undefined; readonly onClose:
     event.preventDefault();
     const form = new FormData(event.currentTarget);
     const machines = isLimited ? form.getAll("machine").map(String) : [];
-    // An empty list would be saved as no limit at all.
+    // Reject a limited role with no machines, because an empty list would be saved as access to all machines.
     const isEmpty = isLimited && machines.length === 0;
     setEmptyLimit(isEmpty);
     if (isEmpty) return;

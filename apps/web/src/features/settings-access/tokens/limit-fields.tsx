@@ -1,12 +1,12 @@
 import { TextField } from "@/ui/field.tsx";
 import { Note } from "@/ui/note.tsx";
 
-/** Whether a token with these scopes can be limited. */
+/** Whether a token with these scopes can be limited to certain machines or topics. */
 export function canBeLimited(scopes: readonly string[]): boolean {
   return scopes.length > 0 && !scopes.includes("administer") && !scopes.includes("metrics");
 }
 
-/** The machine and topic lists that a limited token with these scopes requires. */
+/** The fields for the machine and topic lists that a limited token with these scopes requires. */
 export function LimitFields({ scopes }: { readonly scopes: readonly string[] }) {
   if (!canBeLimited(scopes)) {
     return (

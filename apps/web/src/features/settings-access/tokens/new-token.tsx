@@ -37,8 +37,8 @@ export function NewToken(props: { readonly open: boolean; readonly onClose: () =
 }
 
 /**
- * Holds the token in state that unmounts with the dialog, so that a response arriving after it closes does not appear
- * the next time it opens.
+ * Holds the new token in state that unmounts with the dialog, so that a response that arrives after the dialog closes
+ * is not shown the next time it opens.
  */
 function TokenCreation({ onClose }: { readonly onClose: () => void }) {
   const [token, setToken] = useState<string>();

@@ -9,7 +9,7 @@ import { Dialog } from "@/ui/dialog.tsx";
 import { Note } from "@/ui/note.tsx";
 import type { TokenRow } from "./token-row.ts";
 
-/** Asks for confirmation, because clients that use the token are rejected immediately. */
+/** Asks for confirmation before revoking a token, because clients that use the token are rejected immediately. */
 export function RevokeToken(props: {
   readonly token: TokenRow | undefined;
   readonly onClose: () => void;

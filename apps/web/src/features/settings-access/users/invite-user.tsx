@@ -23,8 +23,8 @@ export function InviteUser(props: { readonly open: boolean; readonly onClose: ()
 }
 
 /**
- * Holds the token in state that unmounts with the dialog, so that a link arriving after it closes does not appear in
- * the next user's invitation.
+ * Holds the link's token in state that unmounts with the dialog, so that a link that arrives after the dialog closes is
+ * not shown in the next user's invitation.
  */
 function Invitation({ onClose }: { readonly onClose: () => void }) {
   const [token, setToken] = useState<string>();

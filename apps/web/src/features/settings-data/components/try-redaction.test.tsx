@@ -38,21 +38,18 @@ describe("TryRedaction", () => {
   it.each([
     ["BAD_REQUEST", "this is no JSON"],
     ["FORBIDDEN", "the role 'clerk' may not do this"],
-  ] as const)(
-    "shows the error instead of reporting that nothing is masked: %s",
-    async (code, why) => {
-      renderWithMockServer(<TryRedaction />, {
-        ...RULES,
-        [PATH]: () => {
-          throw refusal(code, why);
-        },
-      });
-      fireEvent.click(show());
-      expect((await screen.findByText(why)).getAttribute("role")).toBe("alert");
-      expect(screen.queryByText(NOTHING)).toBeNull();
-      expect(show().disabled).toBe(false);
-    },
-  );
+  ] as const)("shows a %s error instead of reporting that nothing is masked", async (code, why) => {
+    renderWithMockServer(<TryRedaction />, {
+      ...RULES,
+      [PATH]: () => {
+        throw refusal(code, why);
+      },
+    });
+    fireEvent.click(show());
+    expect((await screen.findByText(why)).getAttribute("role")).toBe("alert");
+    expect(screen.queryByText(NOTHING)).toBeNull();
+    expect(show().disabled).toBe(false);
+  });
 
   it("lists each masked field with its reason, or reports that there are none", async () => {
     const answers = [preview([{ path: "/email", by: "key" }]), preview([])];
@@ -67,7 +64,7 @@ describe("TryRedaction", () => {
     expect(screen.queryByText("/email")).toBeNull();
   });
 
-  it("previews with the selected rules: typed, shared or a machine's", async () => {
+  it("previews with the selected rule set: rules typed in the form, the shared rules or a machine's rules", async () => {
     const { callsOf } = renderWithMockServer(<TryRedaction />, {
       ...RULES,
       [PATH]: () => preview([]),

@@ -13,7 +13,7 @@ const results: PaletteResults = {
 };
 
 describe("the palette's results", () => {
-  it("wrap around at both ends, across groups", () => {
+  it("are navigated across groups with the arrow keys, wrapping around at both ends", () => {
     const groups = visibleGroups(results, undefined);
     expect(movedItem(groups, "b", 1)?.id).toBe("c");
     expect(movedItem(groups, "c", 1)?.id).toBe("a");

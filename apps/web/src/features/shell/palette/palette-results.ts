@@ -2,7 +2,7 @@ import type { PaletteGroup, PaletteItem, PaletteResults } from "../../../ui/pale
 
 export const NO_RESULTS: PaletteResults = { groups: [], found: 0 };
 
-/** The non-empty groups, or only the one selected with Tab. */
+/** The non-empty groups, or only the group selected with Tab. */
 export function visibleGroups(
   results: PaletteResults,
   only: string | undefined,

@@ -107,7 +107,7 @@ describe("Palette", () => {
     await screen.findByText(/The search failed: the database did not answer. There may be matches/);
   });
 
-  it("on Enter, waits for the full query's results instead of opening a stale one", async () => {
+  it("on Enter, waits for the full query's results instead of opening a stale result", async () => {
     const order = (name: string): PaletteResults => ({
       found: 1,
       groups: [

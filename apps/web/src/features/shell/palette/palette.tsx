@@ -92,8 +92,8 @@ function PaletteBody(props: PaletteProps) {
       document.getElementById(`${id}-${item.id}`)?.scrollIntoView({ block: "nearest" });
     }
   };
-  // If Enter was pressed before the current query's results arrived, open the first of them once they do, not a stale
-  // result.
+  // If Enter was pressed before the current query's results arrived, wait for those results and open the first, instead
+  // of opening a stale result.
   useEffect(() => {
     if (pendingOpen === undefined || areResultsPending) return;
     setPendingOpen(undefined);

@@ -4,13 +4,13 @@ import { useEffect, useState } from "react";
 import type { PaletteResults } from "../../../ui/palette-types.ts";
 import { NO_RESULTS } from "./palette-results.ts";
 
-/** Long enough to skip keystrokes within a word, and short enough not to be noticed. */
+/** The delay before searching: long enough to skip keystrokes within a word, and short enough not to be noticed. */
 const DEBOUNCE_MS = 80;
 
 /** Runs a search. `signal` is aborted when a newer query replaces this one. */
 export type PaletteSearch = (query: string, signal: AbortSignal) => Promise<PaletteResults>;
 
-/** Previous results stay visible while a newer search is in flight. */
+/** The state of the palette's search. Previous results stay visible while a newer search is in flight. */
 export interface PaletteSearchState {
   readonly results: PaletteResults;
   /** The query that produced `results` or `failed`. */

@@ -7,7 +7,7 @@ import { Card, CardHeader } from "@/ui/card.tsx";
 import { Select } from "@/ui/field.tsx";
 import { chartedInstance } from "../charted-instance.ts";
 
-/** Draws the current chart of an instance; charts belong to another feature. */
+/** Draws the current chart of an instance. Passed in so that this feature does not import the chart-drawing feature. */
 export type RenderChart = (key: {
   readonly machineId: string;
   readonly subject: string;
