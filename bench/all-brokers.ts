@@ -36,7 +36,10 @@ for (const server of BROKER_SERVERS) {
 const machine = { processors: describeProcessors(), node: process.version, loadBefore };
 writeResults(new Date(), "brokers", { machine, measured });
 
-/** Run one measurement, starting a new server for a stand-in. A failed run returns its error instead of figures. */
+/**
+ * Run one measurement. If the broker is a stand-in, a new server is started for it. A failed measurement returns its
+ * error instead of figures.
+ */
 async function measure(server: BrokerServer, options: readonly string[]): Promise<object> {
   const { url, close } = await server.open();
   const size = ["--envelopes", values.envelopes];

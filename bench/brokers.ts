@@ -86,7 +86,10 @@ console.log(
 );
 if (arrived !== envelopes || outOfOrder > 0) process.exitCode = 1;
 
-/** Publish this lane's share of the round. Each subject's envelopes are numbered and published in order. */
+/**
+ * Publish one concurrent publisher's (`lane`) share of the current round. Each subject's envelopes are numbered and
+ * published in order.
+ */
 async function publishFrom(from: number, lane: number, lanes: number): Promise<void> {
   for (let at = from; at < goal; at += 1) {
     const s = at % subjects;
@@ -107,8 +110,8 @@ function isOver(): boolean {
 }
 
 /**
- * Run one consumer after another until everything has arrived. The length of the first turn depends on the lane, so
- * that consumers are replaced one at a time.
+ * Run one consumer after another in this slot (`lane`) until everything has arrived. The first consumer's lifetime
+ * depends on the slot, so that consumers are replaced one at a time.
  */
 async function consumeInTurn(lane: number, lanes: number): Promise<void> {
   for (let turn = 0; !isOver(); turn += 1) {
@@ -125,7 +128,7 @@ async function consume(opened: OpenedBroker, isDone: () => boolean): Promise<voi
   const ended = (async () => {
     while (!isDone()) await new Promise((resolve) => setTimeout(resolve, POLL_MS));
     if (isOver()) await subscription.close();
-    else await broker.close({ drainMs: 0 }); // abandons its in-flight messages
+    else await broker.close({ drainMs: 0 }); // closing without draining abandons the consumer's in-flight messages
   })();
   for (;;) {
     const deliveries = await subscription.take(TAKE);

@@ -27,7 +27,7 @@ const ROUNDS = 5;
 const DRAWN = 200;
 const OPENINGS = 7;
 
-/** Time the first layout, which a newly opened page pays, and the median of several. */
+/** Time a chart's layout: the first run, which a newly opened page must wait for, and the median of several runs. */
 async function measure(shape: string, states: number, chart: object) {
   const graph = chartGraph(parseChart(chart));
   const times: number[] = [];
@@ -119,9 +119,9 @@ async function draw(page: Page, shape: string) {
   return {
     shape,
     states: await page.locator("[data-state]").count(),
-    /** From the chart's response to the first frame that shows it. */
+    /** The time from the chart's response to the first frame that shows the chart. */
     drawn: { p50Ms: quantile(drawn, 0.5), p95Ms: quantile(drawn, 0.95) },
-    /** From the start of navigation to that frame. */
+    /** The time from the start of navigation to the first frame that shows the chart. */
     page: { p50Ms: quantile(pages, 0.5), p95Ms: quantile(pages, 0.95) },
     longestTaskMs: quantile(
       openings.map(({ longestTaskMs }) => longestTaskMs),
@@ -146,7 +146,7 @@ for (const states of SIZES) {
     console.info(JSON.stringify(layouts.at(-1)));
   }
 }
-// ELK needs far longer for the other shapes.
+// Compare the layout engines on two shapes only, because ELK needs far longer for the others.
 const engines = [];
 for (const shape of ["tree", "nested"]) {
   engines.push(await compareEngines(shape, largeCharts(DRAWN)[shape] ?? {}));

@@ -48,7 +48,7 @@ function progressOf({ round, contender, task, outcome }: Trial): string {
   return `${what}: ${readings.join(", ")}`;
 }
 
-/** Omits the per-operation timings. */
+/** A trial as stored in the results file, without its per-operation timings. */
 function toRecord({ outcome, ...trial }: Trial) {
   if (outcome.kind === "failed") return { ...trial, outcome };
   const { timesMs, afterCommitMs, ...measured } = outcome.measurement;

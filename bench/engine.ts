@@ -36,7 +36,10 @@ const serverCpu = await openServerCpu(engine.pool);
 let cpu = process.cpuUsage();
 let serverAt = serverCpu();
 
-/** Also prints the CPU time used since the previous line, which is the more reliable figure on a busy machine. */
+/**
+ * Print a result, with the CPU time used since the previous result. CPU time is the more reliable figure on a busy
+ * machine.
+ */
 function report(what: string, figure: string): void {
   const { user, system } = process.cpuUsage(cpu);
   const server = (serverCpu() ?? 0) - (serverAt ?? 0);

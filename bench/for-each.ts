@@ -1,4 +1,7 @@
-/** The time of a `forEach` at two lengths; see bench/README.md. `DATABASE_URL=… npx tsx bench/for-each.ts` */
+/**
+ * Measures the time of a saga's `forEach` step at two list lengths; see bench/README.md. `DATABASE_URL=… npx tsx
+ * bench/for-each.ts`
+ */
 import { parseArgs } from "node:util";
 import { defineProject, sagaBuilder } from "@sagascope/core";
 import pg from "pg";
@@ -74,7 +77,7 @@ async function measure(count: number) {
   const client = new pg.Client(url);
   try {
     const timing = await runPayroll(url, count);
-    // The engine's sessions flushed their statistics when they closed.
+    // The statistics are complete by now, because the engine's sessions flushed them when they closed.
     await client.connect();
     const pages: number = (await client.query(PAGES)).rows[0].pages;
     console.log(count, "items:", { ...timing, pages });

@@ -1,4 +1,7 @@
-/** `project check --history` against the engine's transitions per second; see bench/README.md. `DATABASE_URL=… npx tsx bench/history.ts` */
+/**
+ * Compares the speed of `project check --history` with the engine's transitions per second; see bench/README.md.
+ * `DATABASE_URL=… npx tsx bench/history.ts`
+ */
 import { parseArgs } from "node:util";
 import { postgresPreviewSource, preparePreview, previewHistory } from "@sagascope/core/internal";
 import { fromPgPool, openPool } from "@sagascope/core/postgres";
@@ -18,7 +21,7 @@ import { type Timing, timed } from "./replaying/timed.ts";
 import { openServerCpu } from "./server-cpu.ts";
 
 const SUBJECTS = 2_000;
-/** A start and three results. */
+/** Steps per saga: the start event and three service call results. */
 const STEPS_PER_SAGA = 4;
 const RATIO_GOAL = 0.5;
 
@@ -70,7 +73,10 @@ async function record(url: string, workload: keyof typeof WORKLOADS): Promise<Ti
   }
 }
 
-/** Uses the CLI's pool. Checks that the steps were reproduced, because the figure would otherwise be meaningless. */
+/**
+ * Time the history preview, with a connection pool like the CLI's. Checks that the steps were reproduced, because the
+ * time would otherwise be meaningless.
+ */
 async function preview(url: string): Promise<Timing> {
   const pool = openPool(url, { max: 2 });
   try {

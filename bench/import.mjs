@@ -1,7 +1,7 @@
 /**
- * The time of `import "sagascope"` against DBOS, each in a new process; see bench/README.md.
- * `node bench/import.mjs [--rounds 15] [--installed FOLDER]`, after `npm ci` in bench/peers.
- * Without a folder in which the package is installed, it compiles the library as `npm pack` does.
+ * Compares the time of `import "sagascope"` with that of importing DBOS, each in a new process; see bench/README.md.
+ * `node bench/import.mjs [--rounds 15] [--installed FOLDER]`, after `npm ci` in bench/peers. Without `--installed`, it
+ * compiles the library as `npm pack` does.
  */
 import { execFileSync } from "node:child_process";
 import { cpSync, mkdirSync, mkdtempSync, rmSync, symlinkSync } from "node:fs";
@@ -20,7 +20,7 @@ const { values } = parseArgs({
   },
 });
 
-/** Deferred imports are paid for on first use, so that is measured too. */
+/** Code that uses the library once. This is measured too, because lazy imports move their cost to the first use. */
 const FIRST_USE = `
   const saga = loaded.sagaBuilder("order").step("pay", { invoke: async () => 1 }).machine();
   loaded.defineProject({ name: "shop", machines: [saga] });
@@ -62,7 +62,7 @@ try {
     { label: "sagascope", name: "sagascope", cwd: folder },
     { label: "sagascope, a project and a client", name: "sagascope", cwd: folder, use: FIRST_USE },
   ];
-  contenders.forEach(timeOf); // fills the file cache
+  contenders.forEach(timeOf); // warm-up; fills the file cache
   const rounds = Array.from({ length: Number(values.rounds) }, (_, round) =>
     round % 2 === 0 ? contenders.map(timeOf) : contenders.toReversed().map(timeOf).reverse(),
   );

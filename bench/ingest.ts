@@ -1,6 +1,6 @@
 /**
- * HTTP ingest, one event per request, against a bare `node:http` server with one INSERT per request; see bench/README.md.
- * `DATABASE_URL=… npx tsx bench/ingest.ts [--rounds 5] [--seconds 5] [--connections 50] [--no-worker]`
+ * Compares HTTP ingest, one event per request, with a bare `node:http` server that runs one INSERT per request; see
+ * bench/README.md. `DATABASE_URL=… npx tsx bench/ingest.ts [--rounds 5] [--seconds 5] [--connections 50] [--no-worker]`
  */
 
 import { fork } from "node:child_process";
@@ -31,7 +31,7 @@ interface Run {
   readonly perSecond: number;
   /** Events that the worker had not handled when the last request was answered. */
   readonly backlog: number;
-  /** Per request. */
+  /** CPU microseconds per request, here and in the next two fields. */
   readonly workerCpuUs: number;
   readonly serverCpuUs: number;
   readonly databaseCpuUs: number;
@@ -130,7 +130,7 @@ try {
   await databases.close();
 }
 
-/** The worker's backlog must not take CPU from the bare server's turn. */
+/** Wait for the worker to finish its backlog, so that it takes no CPU while the bare server is measured. */
 async function awaitDrained(): Promise<void> {
   const endsAtMs = performance.now() + DRAIN_MAX_MS;
   while ((await countRows("delivery")) > 0) {

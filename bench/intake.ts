@@ -1,6 +1,7 @@
 /**
- * From a broker's backlog to committed steps, against that broker's plain client with one INSERT per message; see bench/README.md.
- * `DATABASE_URL=… node --import ./apps/worker/bin/typescript.mjs bench/intake.ts [rabbitmq] [nats] [redis] [--rounds 5] [--messages 10000] [--shards 16] [--prefetch 1]`
+ * Measures the throughput from a broker's backlog to committed steps, compared with that broker's plain client running
+ * one INSERT per message; see bench/README.md. `DATABASE_URL=… node --import ./apps/worker/bin/typescript.mjs
+ * bench/intake.ts [rabbitmq] [nats] [redis] [--rounds 5] [--messages 10000] [--shards 16] [--prefetch 1]`
  */
 import { randomUUID } from "node:crypto";
 import { parseArgs } from "node:util";
@@ -51,7 +52,7 @@ const INSERT = { name: "insert", text: "INSERT INTO plain_event (envelope) VALUE
 
 interface Run {
   readonly perSecond: number;
-  /** Per message. */
+  /** CPU microseconds per message, here and in the next field. */
   readonly consumerCpuUs: number;
   readonly databaseCpuUs: number;
 }
@@ -112,7 +113,10 @@ try {
   await databases.close();
 }
 
-/** One worker with its defaults. Each message is stored as an event, and then causes a step with its receipt, snapshot and history. */
+/**
+ * Measure one worker with default settings. Each message is stored as an event, and then causes a step with its
+ * receipt, snapshot and history.
+ */
 async function runEngine({ url, open }: Target): Promise<Run> {
   const from = `bench-${randomUUID()}`;
   const broker = open({ url, shards, prefetch });
@@ -152,7 +156,10 @@ async function runPlain({ url, openPlain }: Target): Promise<Run> {
   }
 }
 
-/** Time from the first commit to the last, which excludes both sides' connection setup. */
+/**
+ * Measure the time from the first commit to the last, which excludes connection setup for both Sagascope and the plain
+ * client.
+ */
 async function time(first: Promise<void>, last: Promise<void>): Promise<Run> {
   await first;
   const before = { database: databaseCpu() ?? 0, own: process.cpuUsage(), ms: performance.now() };

@@ -56,7 +56,7 @@ const FRAME: PageRead = {
   filter: { ...watched, workers: true },
   intervalMs: 1_000,
 };
-/** The reads of the instance list page, including the app shell. */
+/** The queries of the instance list page, including the app shell's. */
 const PAGE: readonly PageRead[] = [
   {
     path: "instances.list",
@@ -68,7 +68,10 @@ const PAGE: readonly PageRead[] = [
   FRAME,
 ];
 
-/** The reads of an instance page, with a different instance for each browser. Only the app shell's read is shared. */
+/**
+ * The queries of an instance page, with a different instance for each browser. Only the app shell's query is the same
+ * for all browsers.
+ */
 function pageOfInstance(at: number): readonly PageRead[] {
   const subject = `s-${1 + (at % INSTANCES)}`;
   const live = { filter: { instances: [`m/${subject}`] }, intervalMs: 250 };
@@ -182,4 +185,4 @@ const at = new Date();
 const machine = await describeMachine(databaseUrl);
 const result = { at, machine, seconds: SECONDS, movesASecond: MOVES, figures };
 writeResults(at, values.apart ? "live-apart" : "live", result);
-process.exit(0); // the live-update hub would keep the process running
+process.exit(0); // exit explicitly, because the live-update hub would keep the process running

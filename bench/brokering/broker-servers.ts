@@ -13,9 +13,9 @@ import { createBrokerTable } from "./open-broker.ts";
 /** A broker to measure. Its server is either already running or started for the run. */
 export interface BrokerServer {
   readonly name: string;
-  /** The substitute that is used, if this is not the real broker. */
+  /** Describes the stand-in server, if one is used in place of the real broker. */
   readonly standIn?: string;
-  /** How many small envelopes it can retain, if that is limited. */
+  /** How many small envelopes the server can retain, if that is limited. */
   readonly keeps?: number;
   open(): Promise<{ readonly url: string; close(): Promise<void> }>;
 }
@@ -46,7 +46,7 @@ export const BROKER_SERVERS: readonly BrokerServer[] = [
   {
     name: "kafka",
     standIn: "librdkafka's server in memory",
-    keeps: 50_000, // it retains 5 MiB per partition, then drops the oldest
+    keeps: 50_000, // the mock server retains 5 MiB per partition, then drops the oldest messages
     async open() {
       if (isKafkaMissing()) throw new Error("`npm run kafka` builds the server and the client");
       const server = await startMockKafka();

@@ -1,4 +1,7 @@
-/** Remove a run's topic from the broker. For unsupported broker types, print what is left behind. */
+/**
+ * Remove a benchmark's topic from the broker. For unsupported broker types, print the name of the topic that is left
+ * behind.
+ */
 export async function removeBrokerTopic(
   url: string,
   topic: string,
@@ -8,7 +11,7 @@ export async function removeBrokerTopic(
   if (protocol.startsWith("redis")) return removeRedisKeys(url, `sagascope:${topic}*`);
   if (protocol === "nats:" || protocol === "tls:") return removeStream(url, `sagascope_${topic}`);
   if (protocol.startsWith("amqp")) return removeQueues(url, `sagascope.${topic}`, shards);
-  if (protocol.startsWith("postgres")) return; // dropped with its database
+  if (protocol.startsWith("postgres")) return; // the topic is dropped with its database
   if (protocol !== "memory:") console.error(`topic '${topic}' was not deleted from the broker`);
 }
 
@@ -43,5 +46,5 @@ async function removeQueues(url: string, name: string, shards: number): Promise<
   await client.close();
 }
 
-/** The default of `rabbitMqBroker`. */
+/** The default shard count of `rabbitMqBroker`. */
 const SHARDS = 16;

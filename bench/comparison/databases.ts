@@ -6,7 +6,8 @@ export interface Databases {
   /** Create a database, and return its name and URL. */
   create(): Promise<{ readonly name: string; readonly url: string }>;
   /**
-   * Disconnects any remaining sessions. Dropping also forces a checkpoint, so the next trial starts without one due.
+   * Drop a database, disconnecting any remaining sessions. Dropping also forces a checkpoint, so the next trial does
+   * not start with a checkpoint due.
    */
   drop(name: string): Promise<void>;
   close(): Promise<void>;
@@ -24,7 +25,8 @@ export function openDatabases(serverUrl: string): Databases {
       return { name, url: url.href };
     },
     async drop(name) {
-      // Try without FORCE first, which waits for closing connections. With FORCE they would report an error.
+      // Try a plain DROP first, which waits for connections that are closing. FORCE would make those connections report
+      // an error.
       const drop = `DROP DATABASE IF EXISTS ${name}`;
       await pool.query(drop).catch(() => pool.query(`${drop} WITH (FORCE)`));
     },

@@ -12,7 +12,7 @@ const COLUMNS: Readonly<Record<Reading, string>> = {
   cpuServerUs: "server CPU, µs each",
 };
 const GAP = "  ";
-/** Below this, a number is shown with a decimal. */
+/** Numbers below this value are shown with one decimal place. */
 const EXACT_BELOW = 100;
 
 /**

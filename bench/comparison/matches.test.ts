@@ -19,7 +19,7 @@ function sidesOf(...names: string[]) {
   );
 }
 
-it("compares libraries with libraries, servers with servers, and XState with the builder", () => {
+it("matchesOf compares libraries with libraries, servers with servers, and XState with the saga builder", () => {
   expect(sidesOf(...entrants.map(({ name }) => name))).toEqual([
     ["[ours]", "dbos"],
     ["[ours over HTTP]", "restate"],
@@ -27,6 +27,6 @@ it("compares libraries with libraries, servers with servers, and XState with the
   ]);
 });
 
-it("omits a match that has no trials", () => {
+it("matchesOf omits a comparison that has no trials", () => {
   expect(sidesOf("ours", "dbos")).toEqual([["[ours]", "dbos"]]);
 });

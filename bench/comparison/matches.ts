@@ -1,7 +1,7 @@
 import type { Entrant, Kind } from "./roster.ts";
 import type { Trial } from "./summary.ts";
 
-/** Trials that are compared with each other. The one with `isOurs` is the ratio's numerator. */
+/** Trials that are compared with each other. The trial with `isOurs` is the ratio's numerator. */
 export interface Match {
   readonly title: string;
   readonly trials: readonly Trial[];

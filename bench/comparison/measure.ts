@@ -14,7 +14,8 @@ export async function measure(
   const contender = await openContender(arena);
   try {
     const work = await prepareWork(contender, task);
-    // Give every table the statistics that it would have in steady use, despite the bulk insert just before.
+    // Vacuum and analyze, so that after the bulk insert every table has the planner statistics that it would have in
+    // steady use.
     await pool.query("VACUUM (ANALYZE)");
     const stop = await startMeter(contender, pool);
     const timesMs = await work();

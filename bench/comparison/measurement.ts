@@ -19,6 +19,6 @@ export interface Measurement {
   readonly timesMs: readonly number[];
   /** For each message sent to an idle worker, the time from its commit to its handler. */
   readonly afterCommitMs?: readonly number[];
-  /** Why its completions are not durable, if they are not. */
+  /** Why the contender's completed work could be lost in a crash; absent if it is durable. */
   readonly notDurable?: string;
 }

@@ -34,7 +34,7 @@ describe("parseOptions", () => {
   });
 });
 
-it("rejects a prefix that matches no contender, and lists the contenders", () => {
+it("requireKnown rejects an --only prefix that matches no contender, and lists the contenders", () => {
   const names = ["sagascope 0.1.0", "pg-boss 12"];
   expect(() => requireKnown(["saga", "pg-boss"], names)).not.toThrow();
   expect(() => requireKnown(["saga", "pgboss"], names)).toThrow(

@@ -4,10 +4,12 @@ import { FIGURES, type Figure } from "../contenders/contender.ts";
 /** The environment variable that a contender requires, in addition to PostgreSQL. */
 export type Need = "REDIS_URL" | "ABSURD_SQL" | "RESTATE_SERVER" | "TEMPORAL_CLI";
 
-/** How an application reaches a contender. This determines which others it is compared with; see `matchesOf`. */
+/**
+ * How an application reaches a contender, which determines the contenders that it is compared with; see `matchesOf`.
+ */
 export type Kind = "library" | "server" | "xstate";
 
-/** A contender and the figures that it takes part in. */
+/** A contender and the workloads (`figures`) that it takes part in. */
 export interface Entrant {
   readonly name: string;
   readonly isOurs: boolean;
@@ -31,7 +33,7 @@ const PEERS: readonly {
   /** Set if a package is run in more than one configuration. */
   readonly variant?: string;
   readonly file: string;
-  /** Default `library`. */
+  /** How an application reaches the peer; default `library`. */
   readonly kind?: Kind;
   readonly figures: readonly Figure[];
   readonly need?: Need;

@@ -10,10 +10,10 @@ import type { Trial } from "./summary.ts";
 /** The fraction of a task that is run as a warm-up. */
 const WARM_UP_SHARE = 0.1;
 
-/** Settings shared by all trials of a run. */
+/** Settings shared by all trials of a comparison. */
 export interface Course extends Omit<Arena, "databaseUrl" | "name"> {
   readonly databases: Databases;
-  /** Aborts the run. Measurements taken so far are kept. */
+  /** Aborts the comparison. Measurements taken so far are kept. */
   readonly signal: AbortSignal;
 }
 

@@ -4,9 +4,9 @@ import type { Measurement } from "./measurement.ts";
 import type { TrialAnswer, TrialOrder } from "./trial.ts";
 
 const TRIAL = fileURLToPath(new URL("trial.ts", import.meta.url));
-/** A loader that handles our sources as the worker does, and all others as tsx does. */
+/** A loader that compiles our sources as the worker does, and all other sources as tsx does. */
 export const AS_WORKER = new URL("../../apps/worker/bin/typescript.mjs", import.meta.url).href;
-/** Ten times what the slowest contender needs for the largest usual task. */
+/** A trial's timeout: ten times what the slowest contender needs for the largest usual task. */
 const TRIAL_MAX_MS = 600_000;
 
 /**

@@ -20,7 +20,7 @@ export interface ContenderSummary {
   readonly contender: string;
   readonly isOurs: boolean;
   readonly readings: Readonly<Partial<Record<Reading, Spread>>>;
-  /** Why its completions are not durable; empty if they are. */
+  /** Why the contender's completed work could be lost in a crash; empty if it is durable. */
   readonly notDurable: readonly string[];
   readonly problems: readonly string[];
 }

@@ -1,6 +1,6 @@
-/** Lets one side wait for a named signal from the other. */
+/** Lets a benchmark wait until a handler reports that a named message has arrived. */
 export interface Arrivals {
-  /** Resolves the next time that this name arrives. */
+  /** Resolves the next time that `arrived` is called with this name. */
   of(name: string): Promise<void>;
   arrived(name: string): void;
 }

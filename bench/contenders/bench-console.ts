@@ -13,8 +13,8 @@ import { stopperOf } from "./child-servers.ts";
 
 const START_MS = 60_000;
 /**
- * The largest allowed value. With the default of 1,000 requests per second per token, a benchmark would measure only
- * the rate limit.
+ * The ingest rate limit, set to the largest allowed value. With the default of 1,000 requests per second per token, a
+ * benchmark would measure only the rate limit.
  */
 const INGEST_PER_MINUTE = "100000000";
 

@@ -23,7 +23,7 @@ import { createArrivals, createCountdown } from "./arrivals.ts";
 
 const PUBLISH_AT_ONCE = 1_000;
 const PUBLISHER_CONNECTIONS_MAX = 4;
-// The same as the worker's defaults.
+// Lease durations, the same as the worker's defaults.
 const EFFECT_LEASE_MS = 15_000;
 const SHARD_LEASE_MS = 10_000;
 

@@ -14,14 +14,14 @@ export const MESSAGES = "messages";
 
 /** The event type that the relay delivers. */
 export const MESSAGE = "message";
-/** Starts a saga of three steps. */
+/** The event type that starts a saga of three steps. */
 export const START_SAGA = "xsm.fulfil.START";
-/** Triggers one step of a counter machine. */
+/** The event type that triggers one step of a counter machine. */
 export const COUNT = "add";
-/** Triggers one step of a counter machine that also publishes its count. */
+/** The event type that triggers one step of a counter machine that also publishes its count. */
 export const COUNT_AND_PUBLISH = "enter";
 
-/** The destination responds instantly, so it can accept a whole read batch at once. */
+/** The relay's concurrency. The destination responds instantly, so it can accept a whole read batch at once. */
 const RELAY_CONCURRENCY = 1_000;
 
 const saga = sagaBuilder("fulfil", { startEvent: "START" })

@@ -3,7 +3,7 @@ import type { BenchEngine } from "./bench-engine.ts";
 import { runInLoops } from "./closed-loops.ts";
 import type { Contender } from "./contender.ts";
 
-/** The id of the three-step machine, in each of its forms. */
+/** The id of the three-step machine, whether it is written with the saga builder or with XState. */
 export const FULFIL = "fulfil";
 
 /** Starts the instance of a subject, and resolves with its result. */
@@ -26,7 +26,10 @@ export function clientWorkflows(engine: BenchEngine, databaseUrl: string): Conte
   };
 }
 
-/** The two workflow workloads, after `firstRuns` untimed workflows. Each result must show that the last step ran. */
+/**
+ * The `workflows` and `alone` workloads. Each first runs `firstRuns` untimed workflows as a warm-up, and checks that
+ * every result comes from the last step.
+ */
 export function workflowsBy(
   engine: BenchEngine,
   run: RunWorkflow,

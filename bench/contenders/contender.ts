@@ -1,12 +1,12 @@
-/** The figures that a comparison measures; bench/README.md defines them. */
+/** The workloads ("figures") that a comparison measures; bench/README.md defines them. */
 export const FIGURES = ["drain", "idle", "workflows", "alone", "transitions"] as const;
 export type Figure = (typeof FIGURES)[number];
 
 /** A contender's isolated environment. */
 export interface Arena {
-  /** Its own empty database. */
+  /** The URL of the contender's own empty database. */
   readonly databaseUrl: string;
-  /** Unique within the run, to namespace resources outside the database. */
+  /** A unique name, used to namespace resources outside the database. */
   readonly name: string;
   readonly redisUrl: string | undefined;
   /** The SQL file that creates absurd's tables, which its package does not include. */
@@ -40,11 +40,11 @@ export interface Contender {
   readonly transitions?: (count: number) => Promise<() => Promise<void>>;
   /** For each `idle` message so far, the milliseconds from the sender's commit acknowledgement to the handler call. */
   readonly afterCommitMs?: readonly number[];
-  /** Its server's CPU seconds so far, if that server is not PostgreSQL. */
+  /** The CPU seconds used so far by the contender's server, if that server is not PostgreSQL. */
   readonly serverCpuSeconds?: () => Promise<number>;
   /**
-   * Why its completions could be lost in a crash, given its server's configuration. If set, it is measured but not
-   * compared.
+   * Why the contender's completed work could be lost in a crash, given its server's configuration. If set, the
+   * contender is measured but not compared.
    */
   readonly notDurable?: string;
   /** Stop everything, and remove any resources outside the database. */

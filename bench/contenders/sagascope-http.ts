@@ -1,6 +1,7 @@
 /**
- * The saga of `sagascope.ts` through the console's HTTP API, for the comparison with Restate and Temporal: caller and worker in this
- * process, the server in others. A workflow takes two requests, `start` and `result`, each with an API token.
+ * Runs the saga of `sagascope.ts` through the console's HTTP API, for the comparison with Restate and Temporal. The
+ * caller and the worker are in this process; the console and the database are in other processes. A workflow takes two
+ * requests, `start` and `result`, each with an API token.
  */
 
 import { createApiToken } from "@sagascope/core/internal";

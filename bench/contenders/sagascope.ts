@@ -18,7 +18,10 @@ import { clientWorkflows } from "./client-workflows.ts";
 import type { Contender, OpenContender } from "./contender.ts";
 import { contenderOfQueue, type Message, type MessageQueue } from "./message-queue.ts";
 
-/** A subject's messages are handled sequentially. With 20,000 pending, each subject has ten. */
+/**
+ * The number of subjects that messages are spread over. A subject's messages are handled sequentially; with 20,000
+ * pending, each subject has ten.
+ */
 const MESSAGE_SUBJECTS = 2_000;
 const TRANSITION_SUBJECTS = 500;
 
@@ -84,7 +87,7 @@ function transitionsOf(engine: BenchEngine): Pick<Contender, "transitions"> {
   };
 }
 
-/** Verify that the work was done, because the figure would otherwise be misleading. */
+/** Verify that every transition published its envelope, because the result would otherwise be misleading. */
 async function requirePublished(pool: pg.Pool, count: number): Promise<void> {
   const { rows } = await pool.query<{ published: number }>(
     "SELECT count(*)::int AS published FROM sagascope.event WHERE direction = 'published'",

@@ -14,14 +14,14 @@ export interface Run {
   readonly work: (engine: BenchEngine, size: number) => Promise<unknown>;
 }
 
-/** Runs that share a database, at the usual size and at ten times it. */
+/** A group of measurements that share a database. The group runs at its usual size and again at ten times that size. */
 export interface Case {
   readonly name: string;
   readonly size: number;
   readonly unit: string;
   /** The factor by which the work grows at ten times the size. */
   readonly workRatio: 1 | 10;
-  /** The size is the delay of each round trip to the database. */
+  /** Whether `size` is the delay added to each database round trip, rather than an amount of work. */
   readonly isDelayed?: true;
   readonly seed?: (engine: BenchEngine, size: number) => Promise<void>;
   readonly runs: readonly Run[];
@@ -32,7 +32,7 @@ const TRANSITIONS = 10_000;
 const TRANSITION_SUBJECTS = 500;
 const SAGAS = 1_000;
 const SAGAS_AT_ONCE = 50;
-/** A START and three results. */
+/** Steps per saga: the START event and three service call results. */
 const SAGA_STEPS = 4;
 const HOT_PER_NEIGHBOUR = 40;
 

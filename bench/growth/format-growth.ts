@@ -1,7 +1,7 @@
 import type { Case } from "./cases.ts";
 import type { Readings } from "./measure-case.ts";
 
-/** One run at both sizes. */
+/** The readings of one measurement at the usual size and at ten times that size. */
 export interface Growth extends Pick<Case, "unit" | "workRatio"> {
   readonly case: string;
   readonly run: string;
@@ -23,7 +23,7 @@ const LINES: readonly (readonly [
   ["rows read", "rowsRead", 1, 0],
 ];
 
-/** Each reading at ten times the size, divided by that at the usual size. */
+/** Each reading at ten times the size, divided by the same reading at the usual size. */
 export function ratiosOf({ usual, tenfold }: Growth): Readonly<Record<string, number>> {
   return Object.fromEntries(LINES.map(([, key]) => [key, tenfold[key] / usual[key]]));
 }

@@ -41,7 +41,7 @@ const counter = (id: string, context: JsonObject, actions: readonly string[]) =>
   logic,
 });
 
-/** Calls a service once per step. */
+/** A chart that calls a service once per step. */
 const caller = {
   id: "caller",
   initial: "idle",
@@ -73,7 +73,7 @@ const actors = { item: fromPromise(async ({ input }) => input) };
 const timedCall = (target: string) =>
   ({ invoke: { src: "item", onDone: target }, after: { 60000: "late" } }) as const;
 
-/** Three calls, each with a timeout. */
+/** A machine that makes three service calls, each with a timeout. */
 const timed = setup({ actors }).createMachine({
   id: "timed",
   initial: "idle",
@@ -87,7 +87,7 @@ const timed = setup({ actors }).createMachine({
   },
 });
 
-/** Spawns `size` promises and counts their results. */
+/** A machine that spawns `size` promise actors and counts their results. */
 const fanOut = setup({ actors }).createMachine({
   id: "fan-out",
   context: { size: 0, done: 0 },

@@ -14,11 +14,14 @@ const AS_WORKER = new URL("../../apps/worker/bin/typescript.mjs", import.meta.ur
 const RUN_MAX_MS = 300_000;
 const POLL_MS = 50;
 
-/** What one run cost. */
+/** The time, memory and storage that one measurement used. */
 export interface Readings extends WorkerReadings {
   /** Rows and index entries that the server read in Sagascope's tables. Unlike time, it does not depend on the machine's load. */
   readonly rowsRead: number;
-  /** Growth of the tables and their indexes, without dead rows; for a seeded case, since before the seed. */
+  /**
+   * How much the tables and their indexes grew, not counting dead rows. For a case with seeded data, the seed is
+   * included.
+   */
   readonly storedBytes: number;
 }
 
@@ -40,7 +43,7 @@ export async function measureCase(
   signal: AbortSignal,
 ): Promise<readonly Readings[]> {
   const read = async (text: string) => Number((await query(databaseUrl, text))[0]?.value);
-  /** Sessions flush their statistics when they close. */
+  /** Wait for all other sessions to close before reading, because sessions flush their statistics when they close. */
   const readRows = async () => {
     while ((await read(OTHER_SESSIONS)) > 0) await setTimeout(POLL_MS, undefined, { signal });
     return read(ROWS_READ);
@@ -56,7 +59,8 @@ export async function measureCase(
     const worker = await runWorker(databaseUrl, measured, run, size, signal);
     const rowsRead = (await readRows()) - rowsBefore;
     if ((await read(UNFINISHED)) > 0) throw new Error(`${measured.name} left work unfinished`);
-    // Seeded rows are most of their database, and rewriting them would take most of the time.
+    // Skip VACUUM FULL for a seeded case: the seeded rows are most of its database, and rewriting them would take most
+    // of the benchmark's time.
     if (measured.seed === undefined) await query(databaseUrl, "VACUUM (FULL)");
     const bytes = await read(STORED_BYTES);
     readings.push({ ...worker, rowsRead, storedBytes: bytes - bytesBefore });
@@ -75,7 +79,7 @@ async function query(databaseUrl: string, text: string): Promise<readonly { valu
   }
 }
 
-/** The engine is not started: this process only migrates, seeds and publishes. */
+/** Run `use` with an engine that is not started, because this process only migrates, seeds and publishes. */
 async function withEngine(
   databaseUrl: string,
   use: (engine: BenchEngine) => Promise<unknown>,

@@ -1,6 +1,6 @@
 /**
- * Retention of a few minutes. The product requires at least a day and partitions by week, so a short run would delete
- * nothing.
+ * A retention period of a few minutes. The product requires at least a day and partitions by week, so with its settings
+ * a short benchmark would delete nothing.
  */
 import type { EngineOptions } from "@sagascope/core";
 import { postgresRetentionStore, type SqlPool } from "@sagascope/core/postgres";

@@ -4,7 +4,10 @@ import { openBenchEngine } from "../contenders/bench-engine.ts";
 import { growthProject } from "./growth-project.ts";
 import { KEEP_MS, PURGE_MS, shortRetention } from "./short-retention.ts";
 
-/** Memory is read after a full collection. Steps and CPU time are totals, without the time of those collections. */
+/**
+ * The worker's resource use. Memory is read after a full garbage collection. Steps and CPU time are running totals, and
+ * CPU time excludes those collections.
+ */
 export interface SoakReadings {
   readonly heapBytes: number;
   readonly heapReservedBytes: number;

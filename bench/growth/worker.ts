@@ -6,7 +6,7 @@ import { openBenchEngine } from "../contenders/bench-engine.ts";
 import { CASES } from "./cases.ts";
 import { growthProject } from "./growth-project.ts";
 
-/** What the process sends to its parent. */
+/** The readings that the worker process sends to its parent. */
 export interface WorkerReadings {
   readonly seconds: number;
   readonly workerCpuSeconds: number;

@@ -2,7 +2,7 @@
 import { createServer } from "node:http";
 import pg from "pg";
 
-const pool = new pg.Pool({ connectionString: process.env.DATABASE_URL, max: 10 }); // as many as the console has
+const pool = new pg.Pool({ connectionString: process.env.DATABASE_URL, max: 10 }); // the same pool size as the console
 await pool.query("CREATE TABLE bare_event (seq bigserial PRIMARY KEY, envelope json NOT NULL)");
 const text = "INSERT INTO bare_event (envelope) VALUES ($1)";
 

@@ -3,7 +3,7 @@ import { connect } from "node:net";
 import { COMMANDS, COUNT } from "../contenders/bench-project.ts";
 
 const SUBJECTS = 2_000;
-/** Both servers answer with a flat JSON object. */
+/** Detects the end of a response. Both servers answer with a flat JSON object, so the closing brace is enough. */
 const RESPONSE_END = /\}$/;
 
 export interface Load {

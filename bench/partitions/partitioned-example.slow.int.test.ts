@@ -10,7 +10,7 @@ describe.skipIf(isMissing)(`examples/partitioned${skipReason(isMissing, "nats-se
   let bank: Partitions;
   let one: Deployment;
   let two: Deployment;
-  /** One account in each database. */
+  /** `ada` has an account in the first database, and `bob` in the second. */
   let ada: string;
   let bob: string;
 
@@ -82,7 +82,7 @@ describe.skipIf(isMissing)(`examples/partitioned${skipReason(isMissing, "nats-se
     expect(await inBoth("SELECT reason FROM sagascope.dead_letter")).toEqual([]);
   });
 
-  it("continues in one database while the other is down, which then catches up", async () => {
+  it("keeps processing in one database while the other is down, and the other catches up after its restart", async () => {
     await two.cluster.crash();
     await bank.send("account.deposit", bob, { cents: 9 }, "while down");
     await bank.send("account.transfer", ada, { to: bob, cents: 60 }, "to the failed one");

@@ -31,9 +31,9 @@ export interface Partitions {
   run(script: string, ...args: string[]): Promise<void>;
   /** Publish as `send.mjs` does, without a process per event. */
   send(type: string, subject: string, data: object, id: string): Promise<void>;
-  /** Publish an event's JSON text as it is. */
+  /** Publish an event's JSON text unchanged. */
   resend(subject: string, text: string): Promise<void>;
-  /** The messages in the stream that no intake has acknowledged. */
+  /** The number of messages in the stream that no intake has acknowledged. */
   backlog(): Promise<number>;
   stop(): Promise<void>;
 }

@@ -21,9 +21,15 @@ const POLL_SECONDS = 0.25;
 const CONNECTIONS_MAX = 10;
 const SPAWN_AT_ONCE = 50;
 const POLL_INTERVAL_MS = 25;
-/** The usual concurrency, because a real worker would not know that only one workflow is coming. */
+/**
+ * The worker's concurrency for the `alone` workload. It is the usual one, because a real worker would not know that
+ * only one workflow is coming.
+ */
 const AT_ONCE_ALONE = 50;
-/** Shorter, because the polling delay counts towards a single workflow's time. */
+/**
+ * How often to check for completion in the `alone` workload; shorter, because this delay counts towards the single
+ * workflow's time.
+ */
 const POLL_INTERVAL_ALONE_MS = 2;
 
 // A queue's runs are stored in a table named after it.

@@ -15,9 +15,9 @@ import { contenderOfQueue, type Message } from "../contenders/message-queue.ts";
 const TASK = "take";
 const CONCURRENCY = 16;
 const LOCAL_QUEUE_SIZE = 500;
-/** The delay before refetching after a partial batch. It is short because every drain ends with one. */
+/** The delay before refetching after a partial batch. It is short because every drain ends with a partial batch. */
 const REFETCH_MS = 10;
-/** Batches the completions of one turn of the event loop. */
+/** A batch delay of zero, which groups the completions of one turn of the event loop. */
 const NEXT_TURN_MS = 0;
 
 const ADD_JOBS = `

@@ -17,9 +17,15 @@ import type { OpenContender } from "../contenders/contender.ts";
 
 const START_AT_ONCE = 50;
 const POLL_INTERVAL_MS = 25;
-/** The usual concurrency, because a real worker would not know that only one workflow is coming. */
+/**
+ * The worker's concurrency for the `alone` workload. It is the usual one, because a real worker would not know that
+ * only one workflow is coming.
+ */
 const AT_ONCE_ALONE = 50;
-/** Shorter, because the polling delay counts towards a single workflow's time. */
+/**
+ * How often to check for completion in the `alone` workload; shorter, because this delay counts towards the single
+ * workflow's time.
+ */
 const POLL_INTERVAL_ALONE_MS = 2;
 
 const RUNS = "openworkflow.workflow_runs";

@@ -15,9 +15,9 @@ import { contenderOfQueue, type Message } from "../contenders/message-queue.ts";
 const QUEUE = "take";
 const BATCH_SIZE = 500;
 const FETCHERS = 2;
-/** One for each fetcher, and two for its maintenance. */
+/** One connection for each fetcher, and two for pg-boss's maintenance. */
 const CONNECTIONS_MAX = 4;
-/** The minimum that it allows. It matters only when a notification is lost. */
+/** The shortest polling interval that pg-boss allows. It matters only when a notification is lost. */
 const POLL_SECONDS = 0.5;
 
 const FIND_OPEN = "SELECT 1 FROM pgboss.job WHERE name = $1 AND state < 'completed' LIMIT 1";

@@ -68,7 +68,8 @@ async function expectUndisturbed(subjects: readonly string[]) {
     expect(story, subject).toEqual(isCompensated ? compensatedRecords : completedRecords);
     const calls = scene.services.callsOf(subject);
     const expected = isCompensated ? COMPENSATED_CALLS : HAPPY_CALLS;
-    // Only one call was in flight, so only that call may be repeated, and the repeat must follow it directly.
+    // Each saga had at most one call in flight at the kill, so only that call may be repeated, directly after its first
+    // attempt.
     const once = calls.filter((service, at) => service !== calls[at - 1]);
     expect(once, subject).toEqual(expected);
     expect(calls.length, `${subject}: ${calls}`).toBeLessThanOrEqual(expected.length + 1);
@@ -92,7 +93,7 @@ describe("a worker killed in mid-saga", () => {
     ["while it compensates a saga", "undoing", { service: "refund" }],
     ["just after a compensation was answered", "undone", { service: "release", answered: true }],
   ] as const)(
-    "loses and duplicates no step, and repeats at most the in-flight call: %s [SAG-25] [TRB-26] [SAG-30]",
+    "causes no lost or duplicated step, and at most a repeat of the in-flight call, when killed %s [SAG-25] [TRB-26] [SAG-30]",
     async (_when, test, moment) => {
       const subjects = await runKilled(test, moment);
       await expectUndisturbed(subjects);

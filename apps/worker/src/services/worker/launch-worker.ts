@@ -9,15 +9,23 @@ const RETRY_MS = 1_000;
 const CLOSE_BROKERS_MS = 5_000;
 const LOCK_TIMEOUT_SQLSTATE = "55P03";
 
-/** Workers and runs of one process may overlap; the last one closes a broker that they share. */
+/**
+ * How many workers and `runOnce` calls in this process are using each broker. They may overlap, so only the last user
+ * closes a shared broker.
+ */
 const brokerUsers = new WeakMap<Broker, number>();
 
 /** What a worker runs, and the signal that stops it. */
 export type WorkerLaunch = Pick<WorkerContext, "project" | "env" | "logger" | "signal">;
 
-/** A worker that may still be starting. Neither promise causes an unhandled rejection. */
+/**
+ * A worker that may still be starting. Neither `started` nor `stopped` causes an unhandled rejection if it is ignored.
+ */
 export interface LaunchedWorker {
-  /** Resolves to false if the worker was stopped first. Rejects, after closing everything, if it cannot start. */
+  /**
+   * Resolves to true once the worker has started, or to false if it was stopped first. Rejects, after closing
+   * everything, if the worker cannot start.
+   */
   readonly started: Promise<boolean>;
   /** Settles when everything is closed. Rejects with the error that ended the worker. */
   readonly stopped: Promise<void>;
@@ -45,7 +53,10 @@ export function launchWorker(launch: WorkerLaunch): LaunchedWorker {
     reportStart(true);
   };
 
-  /** A first start fails fast, since the cause is usually configuration. After that, the worker waits for its database. */
+  /**
+   * Run a new engine after each database outage. A failure of the first start is thrown at once, since the cause is
+   * usually configuration; after that, the worker waits for its database.
+   */
   const runEngines = async (context: WorkerContext): Promise<void> => {
     while (!signal.aborted) {
       try {

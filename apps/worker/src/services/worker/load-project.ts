@@ -15,9 +15,10 @@ export async function loadProject(file: string | undefined): Promise<Project> {
   if (file === undefined) {
     throw new UsageError("no project: set SAGASCOPE_PROJECT to a sagascope.config.ts");
   }
-  if (!IS_CHECKOUT) await import(binUrl("register.mjs")); // a checkout has its loaders already
+  if (!IS_CHECKOUT) await import(binUrl("register.mjs")); // a checkout has already registered its TypeScript loaders
   const loaded: Exported = await import(pathToFileURL(path.resolve(file)).href);
-  // In a CommonJS package, `export default` ends up on `module.exports`, itself the default export.
+  // In a CommonJS package, `export default` becomes `module.exports.default`, and `import()` wraps that in another
+  // `default`.
   const project = loaded.default?.default ?? loaded.default;
   if (project?.name === undefined || project.machines === undefined) {
     throw new UsageError(`project '${file}' must export defineProject(…) as its default`);

@@ -1,6 +1,6 @@
 import type { BatchResult, Logger } from "@sagascope/core";
 
-/** An outage can cause thousands of dead letters per second. */
+/** The minimum time between log lines, because an outage can cause thousands of dead letters per second. */
 const QUIET_MS = 10_000;
 
 /**

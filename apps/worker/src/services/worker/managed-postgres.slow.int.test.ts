@@ -53,7 +53,10 @@ const problemsOf = async (url: string, directUrl?: string) =>
     .map(({ found }) => found)
     .join("\n");
 
-/** A database that publishes all its tables, in which `app` owns the schema and nothing else. */
+/**
+ * Create a database with a logical replication publication for all tables, in which the role `app` owns the schema and
+ * nothing else.
+ */
 async function provision(name: string): Promise<string> {
   await admin.query(`CREATE DATABASE ${name}`);
   const owner = openPool(urlOf("postgres", name));
@@ -65,7 +68,7 @@ async function provision(name: string): Promise<string> {
 }
 
 it.skipIf(!isInstalled).each(["session", "transaction"] as const)(
-  "a schema owner with unusual defaults migrates and runs a worker with %s pooling (needs pgbouncer)",
+  "a schema owner with unusual role defaults can migrate and run a worker with %s pooling (needs pgbouncer)",
   async (mode) => {
     const url = await provision(`${mode}_pooling`);
     const pooler = await startPgBouncer(url, mode);
@@ -92,7 +95,7 @@ it.skipIf(!isInstalled).each(["session", "transaction"] as const)(
   },
 );
 
-it("every table has a replica identity, and doctor finds what would stop a worker", async () => {
+it("every table has a replica identity, and doctor finds the database problems that would stop a worker", async () => {
   const url = await provision("examined");
   await migrate(url);
   const pool = openPool(url);
@@ -128,7 +131,7 @@ it("a migration reports that it is waiting for a lock, and fails on timeout", as
   expect(await migrated).not.toEqual([]);
 });
 
-it("a certificate error says what to set, and the advice works", async () => {
+it("a database certificate error names the URL parameters to set, and setting them fixes the connection", async () => {
   const verified = `${cluster.url}?sslmode=verify-full`;
   await expect(checkDatabase(verified)).rejects.toThrow(
     /self.signed.*sslrootcert=.*sslmode=no-verify/,

@@ -11,7 +11,10 @@ const CYCLES = sized(1, 3);
 const ROUND_MS = sized(100, 200);
 const FAULTS = ["kill", "freeze", "blackHole", "failover", "lockWait", "deploy"] as const;
 
-/** Each cycle has every fault once. At full size, freezes and lock waits outlast the leases and timeouts. */
+/**
+ * The fault schedule, in which each cycle has every fault once. In the full-size test, freezes and lock waits outlast
+ * the leases and timeouts.
+ */
 const SCHEDULE = fc.sample(
   fc.shuffledSubarray([...FAULTS], { minLength: FAULTS.length }).chain((faults) =>
     fc.tuple(
@@ -83,7 +86,7 @@ it(`kills, freezes, black holes, failovers, lock waits and deploys cause no loss
           .finally(() => client.release()),
       );
     },
-    /** Events of the new release flow while a worker of the old one restarts. */
+    /** A rolling deploy: events of the new release are sent while a worker of the old release restarts. */
     async deploy() {
       victim = await withTraffic(replace(victim, release + 1));
       release += 1;
@@ -96,7 +99,7 @@ it(`kills, freezes, black holes, failovers, lock waits and deploys cause no loss
     for (const { fault, isFirst, ms, table } of cycle) {
       if (!isFirst) [victim, other] = [other, victim];
       await withTraffic(delay(sized(200, 2_000)));
-      await ledger.send(release); // so that the fault hits in-flight work
+      await ledger.send(release); // send events just before the fault, so that it hits in-flight work
       await inject[fault](ms, table);
       if (fault !== "failover") continue;
       // Workers that were connected to the old primary must recover by themselves, before a later fault restarts them.

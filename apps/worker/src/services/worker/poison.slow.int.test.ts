@@ -3,7 +3,7 @@ import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { type CrashScene, openCrashScene } from "./testing/crash-scene.ts";
 
 const NEIGHBOURS = 20;
-/** The exit code with which the test project crashes on an armed event. */
+/** The exit code with which the test project crashes on an event that has `armed: true`. */
 const CRASH_EXIT_CODE = 70;
 
 let scene: CrashScene;
@@ -33,7 +33,8 @@ describe("a message that crashes its worker", () => {
     await scene.send("touch", "deadly");
     for (const subject of neighbours.slice(NEIGHBOURS / 2)) await scene.send("touch", subject);
 
-    // One crash in a batch, which cannot be attributed, then one in isolation for each of its two attempts.
+    // Three crashes: one in a batch, where no single message can be blamed, then one in isolation for each of the
+    // message's two attempts.
     expect(await runUntilDrained()).toBe(3);
 
     const letters = await scene.rows(
@@ -60,7 +61,7 @@ describe("a message that crashes its worker", () => {
 });
 
 describe("a service call that crashes its worker", () => {
-  it("is dead-lettered after using its own attempts, and its crashes use none of a concurrent slow call's [LEA-11]", async () => {
+  it("is dead-lettered after using its own attempts, and its crashes use none of the attempts of a concurrent slow call [LEA-11]", async () => {
     const { services } = scene;
     const countOf = (service: string) =>
       services.calls.filter((call) => call.service === service).length;
@@ -110,7 +111,7 @@ describe("a timer that crashes its worker", () => {
     await scene.send("plant", "deadly-timer", { armed: true });
     for (const subject of neighbours) await scene.send("plant", subject);
 
-    // One crash alongside other timers, then one in isolation for each attempt.
+    // Three crashes: one alongside other timers, then one in isolation for each of the timer's two attempts.
     expect(await runUntilDrained()).toBe(3);
 
     const letters = await scene.rows(

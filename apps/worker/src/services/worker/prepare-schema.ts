@@ -47,7 +47,7 @@ export async function prepareSchema(
     if (mayMigrate && hasFiles) {
       const onWait = (reason: string) => logger.warn("waiting to migrate", { reason });
       await migrate(databaseUrl, undefined, { onWait });
-      await refuseDistributedTables(pool); // schema-based sharding distributes tables as they are created
+      await refuseDistributedTables(pool); // check again, because schema-based sharding distributes tables as they are created
       return;
     }
     const missing = hasFiles

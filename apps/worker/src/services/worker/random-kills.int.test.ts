@@ -9,7 +9,7 @@ const OPEN_MAX = 40;
 const WORKERS = sized(2, 4);
 const KILLS = sized(3, 10);
 const SEED = 20_261_130;
-/** The test takes 30 seconds on two idle cores, and several times that on a busy machine. */
+/** The test's timeout. It takes 30 seconds on two idle cores, and several times that on a busy machine. */
 const TIMEOUT_MS = 600_000;
 
 /** Six in ten sagas succeed; the rest fail, covering each of the three steps. */
@@ -70,7 +70,7 @@ const withoutAttempts = ({ calls, letters: _letters, ...story }: SubjectStory) =
   })),
 });
 
-/** A run's row counts in the tables where no row may be lost or duplicated. */
+/** The row counts for one set of sagas (`calm` or `killed`), in the tables where no row may be lost or duplicated. */
 async function countsOf(run: string) {
   const [counts] = await scene.rows(
     `SELECT (SELECT count(*)::int FROM sagascope.event WHERE subject LIKE $1) AS events,
@@ -100,7 +100,10 @@ const COUNTED = `
   SELECT ${COLUMNS.map((column) => `sum(${column})::int AS ${column}`).join(", ")} FROM (
     SELECT ${COLUMNS} FROM sagascope.work_count WHERE grain = '$grain'
     UNION ALL SELECT ${COLUMNS} FROM sagascope.work_entry) AS c`;
-/** Each saga was started by one envelope, and the events that the sagas publish have no consumer. */
+/**
+ * Computes the expected work counters from the stored rows. It assumes that each saga was started by one envelope, and
+ * that the events that the sagas publish have no consumer.
+ */
 const DONE = `
   SELECT (SELECT count(*) FROM sagascope.instance)::int AS started,
          (SELECT count(*) FROM sagascope.instance WHERE phase = 'completed')::int AS completed,

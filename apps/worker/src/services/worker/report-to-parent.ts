@@ -4,13 +4,13 @@ import { openDeadLetterQueue } from "@sagascope/core/internal";
 import type { WorkerReport } from "../up/worker-reports.ts";
 
 /**
- * Send a report to the `up` or `dev` that started this worker, because under `up` the worker's log goes to a file.
- * Never rejects.
+ * Send a report to the parent process (`up` or `dev`) so that the user sees it; under `up` the worker's own log goes to
+ * a file. Never rejects.
  */
 export function reportToParent(report: WorkerReport): Promise<void> {
   return new Promise((resolve) => {
     if (!process.connected || process.send === undefined) return resolve();
-    process.channel?.ref(); // there may be nothing else keeping the process alive meanwhile
+    process.channel?.ref(); // keep the process alive until the report is sent
     process.send(report, () => {
       process.channel?.unref();
       resolve();
@@ -18,7 +18,7 @@ export function reportToParent(report: WorkerReport): Promise<void> {
   });
 }
 
-/** Report the queues that the sources create, or have left behind, at their brokers. Never rejects. */
+/** Report the copy queues that the dead-letter sources create, or have left behind, at their brokers. Never rejects. */
 export async function reportCopyQueues({ name, deadLetterSources = [] }: Project): Promise<void> {
   const reporting = deadLetterSources.map(async (source) => {
     const queue = openDeadLetterQueue(name, source);
@@ -34,5 +34,5 @@ export async function reportCopyQueues({ name, deadLetterSources = [] }: Project
       await queue.close();
     }
   });
-  await Promise.allSettled(reporting); // the import reports a broker that is unreachable
+  await Promise.allSettled(reporting); // ignore failures here: the import itself reports an unreachable broker
 }

@@ -36,7 +36,7 @@ import { readProcessFacts } from "./process-facts.ts";
 import { aborted, unlessAborted } from "./waits.ts";
 
 const SESSION_SWEEP_MS = 10_000;
-/** For each shutdown step that the engine's own deadline does not cover. */
+/** The time limit for each shutdown step that the engine's own deadline does not cover. */
 const CLEANUP_MS = 2_000;
 
 export type EngineSettings = Pick<
@@ -51,7 +51,7 @@ export type EngineSettings = Pick<
   | "alertHosts"
 > & {
   readonly databaseUrl: string;
-  /** If false, pending migrations are an error. */
+  /** Whether to apply pending migrations. If false, a pending migration is an error. */
   readonly migrate?: boolean;
 };
 
@@ -62,7 +62,7 @@ export interface WorkerContext {
   readonly keys: SealKeyRing | undefined;
   readonly logger: Logger;
   readonly signal: AbortSignal;
-  /** Ids under which this process may still hold leases. */
+  /** The worker ids under which this process may still hold leases. */
   readonly workerIds: Set<string>;
 }
 

@@ -55,7 +55,7 @@ const stepsTaken = async () => {
   return row?.n ?? 0;
 };
 
-/** Every entry was applied exactly once, in the order it was sent. */
+/** Assert that every entry was applied exactly once, in the order it was sent. */
 async function expectAllInOrder(): Promise<void> {
   const accounts = await scene.rows<{ subject: string; entries: number[]; revision: number }>(
     "SELECT subject, revision, snapshot->'context'->'entries' AS entries FROM sagascope.instance",

@@ -35,7 +35,7 @@ async function startOne(): Promise<WorkerProcess> {
   return worker;
 }
 
-/** Each id contains the subject and the event's sequence number. */
+/** Publish `each` events per subject, numbered from `from`. An event's id contains its subject and its number. */
 async function publish(from: number, each: number, type = "t"): Promise<void> {
   for (let n = from; n < from + each; n += 1) {
     const envelopes = Array.from({ length: SUBJECTS }, (_subject, s) =>
@@ -58,8 +58,8 @@ async function shares(): Promise<Map<number, number>> {
   return byPid;
 }
 /**
- * All four partitions have a leader, and no process leads more than its share, rounded up. So one of three processes
- * may lead none.
+ * Whether all four partitions have a leader, and no process leads more than its share, rounded up. With three
+ * processes, one may therefore lead none.
  */
 const isShared = async (processes: number) => {
   const all = [...(await shares()).values()];
@@ -67,7 +67,7 @@ const isShared = async (processes: number) => {
   return isFair && all.reduce((sum, one) => sum + one, 0) === 4;
 };
 
-it("spreads a feed's partitions over processes and reassigns a killed process's share, with no loss and each subject in order [LIM-18] [RLY-25] [LEA-18]", async () => {
+it("a shared feed spreads its partitions over processes and reassigns those of a killed process, with no loss and each subject in order [LIM-18] [RLY-25] [LEA-18]", async () => {
   await startOne();
   await eventually("one process to lead all", () => isShared(1));
   await Promise.all([startOne(), startOne()]);
@@ -89,12 +89,12 @@ it("spreads a feed's partitions over processes and reassigns a killed process's 
     expect(own).toEqual(Array.from({ length: 8 }, (_event, n) => `s${s}.${n + 1}`));
   }
   expect(arrived().length - firsts().length).toBeGreaterThan(0);
-  expect(arrived().length - firsts().length).toBeLessThanOrEqual(2 * BATCH); // at most one batch for each partition that the killed process led
+  expect(arrived().length - firsts().length).toBeLessThanOrEqual(2 * BATCH); // at most one duplicate batch for each partition that the killed process led
   const used = new Set(services.calls.map(({ service }) => service));
   expect(used.size).toBe(3);
 });
 
-it("hands the feed over when its leader is asked to stop [LEA-18]", async () => {
+it("a shared feed moves to another process when its leader is asked to stop [LEA-18]", async () => {
   services.onCall = () => undefined;
   const stopped = await startOne();
   await eventually("one process to lead all", () => isShared(1));
@@ -108,7 +108,7 @@ it("hands the feed over when its leader is asked to stop [LEA-18]", async () => 
   expect([...(await shares()).keys()]).toEqual([next.pid]);
 });
 
-it("dead-letters an event that crashes every process that delivers it, and continues with later events [DLQ-19]", async () => {
+it("a shared feed dead-letters an event that crashes every process that delivers it, and continues with later events [DLQ-19]", async () => {
   services.onCall = () => undefined;
   const before = services.calls.length;
   const ids = () => services.calls.slice(before).flatMap(({ subject }) => subject.split("+"));

@@ -69,7 +69,7 @@ afterEach(() => {
   for (const api of [trace, context, propagation]) api.disable();
 });
 
-/** What a collector receives for one span under these variables. */
+/** Export one span with these environment variables, and return the request that the collector receives. */
 async function exportWith(variablesOf: (url: string) => Record<string, string>) {
   const receiver = await startReceiver();
   const variables = { OTEL_EXPORTER_OTLP_ENDPOINT: receiver.url, ...variablesOf(receiver.url) };
@@ -103,7 +103,7 @@ describe("OpenTelemetry's variables", () => {
     },
   );
 
-  it("may be specific to traces", async () => {
+  it("may be given in their trace-specific OTEL_EXPORTER_OTLP_TRACES_* form", async () => {
     const { request } = await exportWith((url) => ({
       OTEL_EXPORTER_OTLP_ENDPOINT: "",
       OTEL_EXPORTER_OTLP_TRACES_ENDPOINT: `${url}/spans`,

@@ -8,7 +8,8 @@ import type { WorkerLaunch } from "./launch-worker.ts";
 import { readProcessFacts } from "./process-facts.ts";
 
 /**
- * Variables that locate a database, a console or a port. They may refer to a different deployment than the options do.
+ * Matches the variables that an embedded worker ignores: those that locate a database, a console or a port. They may
+ * refer to a different deployment than the options do.
  */
 const NOT_FOR_EMBEDDED = /DATABASE_URL|^SAGASCOPE_(CONSOLE|TOKEN|HEALTH)/;
 
@@ -23,8 +24,8 @@ export interface WorkerOptions {
   /** Whether to apply pending migrations; default true. If false, a pending migration is an error. */
   readonly migrate?: boolean;
   /**
-   * Default: redacted JSON lines on standard output. A custom logger receives the fields unredacted, and must not
-   * throw.
+   * Receives the worker's logs. The default writes redacted JSON lines to standard output. A custom logger receives the
+   * fields unredacted, and must not throw.
    */
   readonly logger?: Logger;
   /** Where the worker's `SAGASCOPE_*` settings, such as `SAGASCOPE_CALLS_MAX`, are read; default `process.env`. */

@@ -56,7 +56,7 @@ export default defineProject({
   machines: [
     {
       chart: saga.build(),
-      // Longer than any test delays a call.
+      // A service timeout longer than any test delays a call.
       services: Object.fromEntries(names.map((name) => [name, { timeoutMs: 600_000 }])),
       logic: {
         ...saga.logic(),

@@ -1,10 +1,15 @@
 import type { CrashScene } from "./crash-scene.ts";
 import type { WorkerProcess } from "./start-worker.ts";
 
-/** After a replacement worker has started, the next kill is delayed by a random number of calls below this. */
+/**
+ * An exclusive upper bound for the random number of service calls between a replacement worker's start and the next
+ * kill.
+ */
 const CALLS_BEFORE_NEXT_MAX = 20;
 
-/** Kills are spread over this fraction of a run's calls, so that all happen before the run ends. */
+/**
+ * Kills are spread over this fraction of the expected service calls, so that all kills happen before the sagas finish.
+ */
 const SPREAD = 0.7;
 
 export interface RandomKills {
@@ -13,14 +18,14 @@ export interface RandomKills {
   readonly workers: readonly WorkerProcess[];
   readonly count: number;
   readonly seed: number;
-  /** The number of service calls in a run without kills. The kills are spread over them. */
+  /** The number of service calls that the same workload makes without kills. The kills are spread over these calls. */
   readonly calls: number;
 }
 
 /**
- * Repeatedly kill a worker and start a replacement. The seed determines the victims and moments. A moment is a count of
- * service calls, so it does not depend on the machine's speed. The other workers continue while a replacement starts.
- * If the next kill is due before it has started, service calls block until then.
+ * Repeatedly kill a worker and start a replacement. The seed determines which worker is killed and when. Time is
+ * measured in service calls, so it does not depend on the machine's speed. The other workers continue while a
+ * replacement starts. If the next kill is due before the replacement has started, service calls block until it has.
  *
  * @returns `done`, which resolves after the last kill and replacement
  */

@@ -7,8 +7,8 @@ const release = Number(env.TEST_RELEASE ?? 1);
 const call = (target: string) => ({ invoke: { src: "work", onDone: { target } } });
 
 /**
- * Records every event it receives, so that a test can detect any loss, duplicate or reordering. Each release routes one
- * more event type.
+ * A project whose machines record every event they receive, so that a test can detect any loss, duplicate or
+ * reordering. Each release routes one more event type.
  */
 export default defineProject({
   name: "ledger",

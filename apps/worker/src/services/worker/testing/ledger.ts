@@ -14,7 +14,10 @@ const OPEN_WORK = `
   SELECT FROM sagascope.delivery UNION ALL SELECT FROM sagascope.timer
   UNION ALL SELECT FROM sagascope.effect WHERE status = 'pending' LIMIT 1`;
 
-/** Traffic and workers for the ledger project, with the test's own record of what was acknowledged. Closed with the test. */
+/**
+ * Sends events to the ledger project and starts its workers, keeping the test's own record of the acknowledged events.
+ * Everything is closed when the test finishes.
+ */
 export function openLedger(databaseUrl: string) {
   const folder = mkdtempSync(path.join(os.tmpdir(), "sagascope-ledger-"));
   const feedFile = path.join(folder, "feed");
@@ -40,7 +43,7 @@ export function openLedger(databaseUrl: string) {
 
   return {
     pool,
-    /** The acknowledged rounds. A test removes those lost in a failover. */
+    /** The numbers of the acknowledged `send` rounds. A test removes the rounds that a failover lost. */
     rounds,
     async startWorker(url: string, settings: Readonly<Record<string, string>> = {}) {
       const worker = startWorker(url, "", PROJECT, { TEST_FEED_FILE: feedFile, ...settings });
@@ -48,14 +51,14 @@ export function openLedger(databaseUrl: string) {
       await worker.started;
       return worker;
     },
-    /** One round: an entry for each account, and a job with two service calls and a timer. */
+    /** Send one round of events: an entry for each account, and a job with two service calls and a timer. */
     async send(release = 1) {
       lastRound += 1;
       await publish("entries", `entry.v${release}`, accounts, lastRound);
       await publish("jobs", "start", [`job-${lastRound}`], lastRound);
       rounds.push(lastRound);
     },
-    /** Wait until all work is done, then compare the machines and the feed with the record. */
+    /** Wait until all work is done, then check the instances and the feed against the acknowledged `rounds`. */
     async verify() {
       await eventually(
         "all work to finish",

@@ -25,7 +25,7 @@ const SETTINGS = [
   "wal_retrieve_retry_interval = 100ms",
 ];
 
-/** A PostgreSQL server that a test may reconfigure, crash and replicate. It is created stopped. */
+/** A PostgreSQL server that a test may reconfigure, crash and replicate. It does not run until `start` is called. */
 export interface OwnCluster {
   readonly port: number;
   readonly url: string;
@@ -34,7 +34,7 @@ export interface OwnCluster {
   start(settings?: readonly string[]): Promise<void>;
   crash(): Promise<void>;
   promote(): Promise<void>;
-  /** A copy of this cluster, which must be stopped. */
+  /** Copy this cluster. The cluster must be stopped first. */
   copy(): Promise<OwnCluster>;
   remove(): Promise<void>;
 }

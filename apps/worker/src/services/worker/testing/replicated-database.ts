@@ -5,7 +5,10 @@ import { createCluster, type OwnCluster } from "./own-cluster.ts";
 
 const host = "127.0.0.1";
 
-/** A primary with a chain of asynchronous standbys, behind endpoints that follow the primary. Removed with the test. */
+/**
+ * Start a primary with a chain of asynchronous standbys, behind proxies that always point at the current primary.
+ * Everything is removed when the test finishes.
+ */
 export async function startReplicatedDatabase(standbyCount: number) {
   let primary = await createCluster();
   onTestFinished(primary.remove);
@@ -24,13 +27,16 @@ export async function startReplicatedDatabase(standbyCount: number) {
   const target = { host, port: primary.port };
 
   return {
-    /** A separate network path to the current primary. */
+    /** Open a new fault-injecting proxy to the current primary. */
     async endpoint() {
       const proxy = await startFaultProxy(target);
       onTestFinished(proxy.close);
       return { ...proxy, url: `postgresql://postgres@${host}:${proxy.port}/postgres` };
     },
-    /** Promote the next standby. It has everything committed before the call, and nothing committed by `whileLagging`. */
+    /**
+     * Promote the next standby. The standby has everything committed before this call, and nothing committed by
+     * `whileLagging`.
+     */
     async failOver(whileLagging: () => Promise<void>) {
       const next = standbys.shift();
       if (next === undefined) throw new Error("no standby is left");
@@ -43,7 +49,7 @@ export async function startReplicatedDatabase(standbyCount: number) {
       await whileLagging();
       await primary.crash();
       primary = next.cluster;
-      target.port = primary.port; // clients reach it while it is still read-only
+      target.port = primary.port; // redirect before promoting, so that clients reach the standby while it is still read-only
       await primary.promote();
     },
   };

@@ -5,8 +5,8 @@ import { BUNDLED_CLI, findBundled, SOURCE_CLI } from "../../../cli/testing/bundl
 
 const CRASH_PROJECT = new URL("./crash-project.ts", import.meta.url);
 /**
- * A killed worker is detected immediately. The lease keeps its default length, so that a slow worker on a busy machine
- * is not considered dead.
+ * Settings that make other workers detect a killed worker immediately. The lease keeps its default length, so that a
+ * slow worker on a busy machine is not considered dead.
  */
 const QUICK_TAKEOVER = { SAGASCOPE_HEARTBEAT_MS: "200", SAGASCOPE_SESSION_GRACE_MS: "0" };
 

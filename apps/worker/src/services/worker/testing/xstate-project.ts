@@ -22,7 +22,10 @@ const oven = createMachine({
   output: ({ context }) => context.trays * 12,
 });
 
-/** Waits for `NEXT` between its parts: a child machine, a callback, a fan-out and a delayed event. */
+/**
+ * A machine that exercises a child machine, a callback actor, a fan-out and a delayed event, and waits for `NEXT`
+ * between them.
+ */
 export const bakery = setup({
   actors: {
     oven,
