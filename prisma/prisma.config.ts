@@ -3,8 +3,8 @@ import { defineConfig } from "prisma/config";
 
 const here = import.meta.dirname;
 
-// Prisma's CLI would download a native schema engine on each command; this replacement uses the WebAssembly build from
-// npm.
+// Use the WebAssembly schema engine from npm, because Prisma's CLI would otherwise download a native one on each
+// command.
 process.env.PRISMA_SCHEMA_ENGINE_BINARY ??= path.join(here, "tools/schema-engine.mjs");
 
 /** Configuration for the Prisma CLI only. At run time the URL is passed to `makePrisma` and `migrate`. */
@@ -14,7 +14,7 @@ export default defineConfig({
   datasource: { url: inSagascopeSchema(process.env.DATABASE_URL) },
 });
 
-/** All tables, and Prisma's own record of migrations, live in the Postgres schema `sagascope`. */
+/** Set the URL's schema to `sagascope`, which holds all tables and Prisma's own record of migrations. */
 function inSagascopeSchema(databaseUrl: string | undefined): string {
   const url = new URL(databaseUrl ?? "postgresql://postgres@127.0.0.1:5432/sagascope");
   url.searchParams.set("schema", "sagascope");

@@ -12,19 +12,25 @@ export { MigrationError } from "./errors.ts";
 export { hasMigrationFiles, MIGRATIONS_DIR, readMigrations } from "./read-migrations.ts";
 
 /**
- * A migration may run for a long time, but must not wait long for a table lock, because all other statements queue
- * behind it.
+ * Session settings for migrations. A migration may run for a long time, but must not wait long for a table lock,
+ * because all other statements queue behind it.
  */
 const SETTINGS = { statement_timeout: "0", lock_timeout: "5s" };
-/** Lock timeout and deadlock. */
+/** The SQLSTATEs of a lock timeout and a deadlock. */
 const LOCKED_SQLSTATES = new Set(["55P03", "40P01"]);
 const RETRY_MS = 1_000;
 const DEFAULT_WAIT_MS = 600_000;
-/** Requires CREATE on the database even if the schema exists, so it runs only if the schema is missing. */
+/**
+ * This statement needs the CREATE privilege on the database even if the schema exists, so it is run only if the schema
+ * is missing.
+ */
 const CREATE_SCHEMA = "CREATE SCHEMA IF NOT EXISTS sagascope;";
 const PRISMA_LOCK_KEY = 72_707_369; // the same advisory lock that `prisma migrate` takes
 
-/** The table as Prisma creates it, so that `prisma migrate status` and `deploy` read the same history. */
+/**
+ * Creates the migration history table exactly as Prisma does, so that `prisma migrate status` and `deploy` read the
+ * same history.
+ */
 const CREATE_RECORD = `
   CREATE TABLE IF NOT EXISTS sagascope._prisma_migrations (
     id VARCHAR(36) PRIMARY KEY NOT NULL,
@@ -47,7 +53,10 @@ const INSERT_APPLIED = `
     (id, checksum, migration_name, started_at, finished_at, applied_steps_count)
   VALUES ($1, $2, $3, now(), clock_timestamp(), 1)`;
 
-/** Queries the catalog tables, because `to_regclass` may use a cache that predates the wait for the lock. */
+/**
+ * Checks for the schema and its history table in the catalog tables, because `to_regclass` may use a cache from before
+ * the wait for the migration lock.
+ */
 const FIND_RECORD = `
   SELECT EXISTS (SELECT FROM pg_class c WHERE c.relnamespace = n.oid AND c.relname = '_prisma_migrations') AS "hasRecord"
   FROM pg_namespace n WHERE n.nspname = 'sagascope'`;

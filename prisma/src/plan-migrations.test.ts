@@ -21,7 +21,7 @@ describe("planMigrations", () => {
     ["one that never finished", { ...applied("1"), finishedAt: undefined }, /'1' failed earlier/],
     ["one that was changed since", { ...applied("1"), checksum: "other" }, /'1' was changed/],
     ["one of a newer version", applied("9"), /'9' is unknown here/],
-  ])("refuses a database with %s", (_case, row, message) => {
+  ])("refuses a database whose applied migrations include %s", (_case, row, message) => {
     expect(() => planMigrations([file("1")], [row])).toThrow(message);
   });
 });

@@ -42,7 +42,8 @@ function checkApplied(row: AppliedMigration, file: MigrationFile | undefined): v
   if (file === undefined) {
     throw new MigrationError(row.name, "is unknown here: the database belongs to a newer version");
   }
-  // Earlier releases recorded the checksum without normalising line endings, and Git on Windows checks out CRLF.
+  // Also accept the checksum of the CRLF form: earlier releases did not normalise line endings, and Git on Windows
+  // checks out CRLF.
   if (
     file.checksum !== row.checksum &&
     checksumOf(file.sql.replaceAll("\n", "\r\n")) !== row.checksum

@@ -1,4 +1,4 @@
-// `sagascope/client/postgres`: both forms of the client, without the engine.
+// `sagascope/client/postgres`: the client over PostgreSQL or HTTP, without the engine.
 export { createClient } from "../../core/src/stores/create-client.ts";
 export {
   type CancelOptions,

@@ -1,5 +1,5 @@
-// `sagascope`: what a project author needs. The root package.json lists the other entry points.
-// Values come from their own files, because the index of `@sagascope/core` loads the whole engine.
+// `sagascope`: the exports that a project author needs. The root package.json lists the other entry points. Values are
+// re-exported from the files that define them, because the index of `@sagascope/core` loads the whole engine.
 export type {
   Chart,
   Client,

@@ -15,20 +15,23 @@ import {
   unknownValue,
 } from "./unknown-data.ts";
 
-/** The delay of a timer whose real delay depends on unknown data. */
+/** The placeholder delay for a timer whose real delay depends on unknown data. */
 export const UNKNOWN_DELAY_MS = 987_654_321;
 
 type Code = (args: object, params?: unknown) => unknown;
 type Fields = Record<string, unknown>;
 
-/** Wraps the code that runs inside a step, so that it copes with unknown data. Anything that is not such code is returned as it is. */
+/**
+ * Wraps the user code that runs inside a step, so that the search can run it on unknown data. Each method returns a
+ * value unchanged if it is not such code.
+ */
 export interface CodeAbstraction {
   guard(guard: unknown, name: string): unknown;
   action(action: unknown): unknown;
   delay(delay: unknown): unknown;
-  /** For a function that computes an input, an output or parameters. */
+  /** Wrap a function that computes an input, an output or parameters. */
   value(value: unknown): unknown;
-  /** For the function that computes the initial context. */
+  /** Wrap the function that computes the initial context. */
   context(context: unknown): unknown;
 }
 
@@ -39,16 +42,20 @@ interface GuardArgs {
 }
 
 /**
- * @param owner - a `child` may run several times, each with its own context, so its guard results are not carried over
- *   to later
- *   steps. The assigners of a `saga` are the builder's own, and always write the same fields.
+ * Create the wrappers for one machine's code.
+ *
+ * @param owner - the kind of machine. A `child` may run several times, each with its own context, so its guard results
+ *   are not carried over to later steps. The assigners of a `saga` come from the saga builder, and always write the
+ *   same fields.
  */
 export function abstractCode(
   choices: GuardChoices,
   owner: "machine" | "child" | "saga",
 ): CodeAbstraction {
   const ids = new Map<unknown, number>();
-  /** The function that computed the latest parameters. XState calls it just before their guard. */
+  /**
+   * The `params` function that ran most recently. XState calls it just before the guard that takes those parameters.
+   */
   let paramsCode: unknown;
 
   function idOf(code: unknown): number {
@@ -69,7 +76,8 @@ export function abstractCode(
       const seen = observe(given as Code, args, params);
       if (seen.unknown === "none") return seen.result;
       const text = String(JSON.stringify(params));
-      // Unknown parameters are indistinguishable, although they may come from any field or event.
+      // All unknown parameters look the same, although they may come from any field or event. So the key also includes
+      // the `params` function and the event type.
       const isVague = text.includes(UNKNOWN);
       const isOfEvent = seen.hasReadEvent || isVague;
       const key = [id, text, isVague && idOf(paramsCode), isOfEvent && args.event?.type].join(" ");
@@ -99,13 +107,16 @@ export function abstractCode(
     });
   }
 
-  /** The options of `raise`, `sendTo` and `spawnChild`. */
+  /** Wrap the options of `raise`, `sendTo` and `spawnChild`. */
   function options(given: Fields): Fields {
     const all = { delay: delay(given.delay), input: value(given.input), id: name(given.id) };
     return Object.fromEntries(Object.entries(all).filter(([key]) => key in given));
   }
 
-  /** {@link observe} for code that is given `spawn`. The search cannot force it to spawn, or not to. */
+  /**
+   * {@link observe} for code that is given `spawn`. The search cannot choose whether the code spawns, so it is marked
+   * as bounded if that may depend on unknown data.
+   */
   function observeSpawning(
     code: Code,
     args: object,
@@ -127,8 +138,9 @@ export function abstractCode(
   }
 
   /**
-   * The fields that a function assigns; undefined if it may write any field. Only numbers keep their exact new values,
-   * so that a counter next to a stored error still ends its loop, while a growing list does not create new states.
+   * The fields that a function assigns; undefined if it may write any field. Only numbers keep their exact new values.
+   * A retry counter that is assigned together with an unknown error therefore still ends its loop, while a growing list
+   * does not create new search states.
    */
   function computedChange(
     code: Code,
@@ -168,7 +180,10 @@ export function abstractCode(
     };
   }
 
-  /** A branch inside `enqueueActions` cannot be forced, unless it calls `check`. */
+  /**
+   * Wrap the callback of `enqueueActions`. The search can explore both sides of a branch in it only if the branch calls
+   * `check`.
+   */
   function collect(given: Code): Code {
     return (args, params) => {
       const { enqueue, check } = args as { enqueue: (action: unknown) => void; check: Code };
@@ -206,14 +221,14 @@ export function abstractCode(
       const { result, unknown } = seen;
       const fields = generalFields(given, seen);
       if (unknown === "none" || (fields !== undefined && !isUnknown(fields.type ?? UNKNOWN))) {
-        // A forwarded event still counts as external.
+        // Do not record a forwarded event as internal, because it still comes from outside.
         if (result === args.event) return result;
         const isOpen = fields !== undefined && unknown === "used" && UNKNOWN in fields;
         return note(isOpen ? { ...openContext(fields), type: fields.type } : (fields ?? result));
       }
       const type = isData(result) ? result.type : undefined;
       const isNamed = typeof type === "string" && !isUnknown(type);
-      // An emitted event does not reach the machine.
+      // An emitted event does not reach the machine, so its type may stay unknown.
       if (!isInternal) return { type: isNamed ? type : "unknown", ...unknownValue() };
       if (!isNamed) throw new TypeError("the type of an event depends on unknown data");
       choices.bounds.add(
@@ -223,7 +238,7 @@ export function abstractCode(
     };
   }
 
-  /** The id of an actor or timer, or an actor reference. */
+  /** Wrap a function that computes the id of an actor or timer, or an actor reference. */
   function name(given: unknown): unknown {
     if (typeof given !== "function") return given;
     return (args: object, params: unknown) => {
@@ -257,7 +272,10 @@ export function abstractCode(
     return { ...given, params };
   }
 
-  /** Literal fields are kept, even next to fields that come from the input. */
+  /**
+   * Wrap the initial context function. Fields with literal values stay known, even next to fields that come from the
+   * unknown input.
+   */
   function context(given: unknown): unknown {
     if (typeof given !== "function") return given;
     return (args: object) => {
@@ -271,7 +289,7 @@ export function abstractCode(
   return { guard, action, delay, value, context };
 }
 
-/** XState's built-in actions and guards are functions with properties. */
+/** Copy a built-in XState action or guard with some properties replaced. Built-ins are functions with properties. */
 function copyOf(builtin: object, changes: Fields): unknown {
   const own = Object.entries(changes).filter(([key]) => key in builtin);
   return Object.assign(() => undefined, builtin, Object.fromEntries(own));

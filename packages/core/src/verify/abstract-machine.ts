@@ -12,9 +12,9 @@ import type { GuardChoices } from "./guard-choices.ts";
 import { mapValues, observe } from "./unknown-data.ts";
 
 /**
- * A machine's logic for the search: its guards, assigners and delays accept unknown data. The original is not changed.
+ * A copy of a machine's logic for the search, whose guards, assigners and delays accept unknown data.
  *
- * @param sagaChart - its chart, if `sagaBuilder` wrote it
+ * @param sagaChart - the machine's chart, if `sagaBuilder` wrote it
  */
 export function abstractLogic(
   logic: MachineLogic,
@@ -28,20 +28,29 @@ export function abstractLogic(
   return { ...logic, ...named, actions, ...pausePolicy(logic, choices) } as MachineLogic;
 }
 
-/** A custom policy may test anything about an error, so both results are explored. */
+/**
+ * Replace a custom `pauseOn` policy with a choice that the search explores both ways, because the policy may test
+ * anything about an error.
+ */
 function pausePolicy({ pauseOn }: MachineLogic, choices: GuardChoices): MachineLogic {
   if (pauseOn === undefined || pauseOn === pauseLogic("programming-error").pauseOn) return {};
   return { pauseOn: () => choices.decide("pauseOn", "pauseOn", { fields: [], lasts: false }) };
 }
 
-/** The data of a request's command does not affect the saga's control flow. */
+/**
+ * Replace the actions that compute the data of request commands with ones that assign `{}`. That data does not affect
+ * the saga's control flow.
+ */
 function commandActions(chart: Chart) {
   return Object.fromEntries(
     requestsOf(chart).map(({ dataField }) => [dataField, assign({ [dataField]: {} })]),
   );
 }
 
-/** A `sleep` whose end comes from unknown data either gets a date, or fails its step. */
+/**
+ * Replace the actions that compute when a `sleep` ends. If the time comes from unknown data, the search explores both a
+ * valid date and a failure of the step.
+ */
 function wakeTimeActions({ actions = {} }: MachineLogic, choices: GuardChoices) {
   const entries = Object.entries(actions).flatMap(([name, action]) => {
     const [, step] = /^(.+)SetWakeTime$/.exec(name) ?? [];
@@ -69,7 +78,10 @@ function namedCode(
   };
 }
 
-/** Loading makes a private copy of each machine of the tree, whose code can then be replaced in place. */
+/**
+ * Wrap the code of every machine in an XState actor tree. `loadMachine` makes a private copy of each machine, so its
+ * code can be replaced in place.
+ */
 function abstractTree({ original, chart, classes }: LoadedMachine, choices: GuardChoices) {
   const tree = loadMachine(original, { id: chart.id, classes });
   for (const { machine } of machinesOf(tree)) {

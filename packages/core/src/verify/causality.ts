@@ -7,17 +7,24 @@ import { machineIdOf, type Project } from "../projects/define-project.ts";
 import type { MachineDefinition, Route } from "../projects/project.ts";
 import { eventOf, publishersOf, routesOf, sourceOf } from "./event-sources.ts";
 
-/** What an instance has exchanged with the other machines, as sorted marks: `sent <type>` and `got <type>`. */
+/**
+ * The event types that an instance has sent to and received from other machines, as sorted strings ("marks"): `sent
+ * <type>` and `got <type>`.
+ */
 export type Exchanged = readonly string[];
 
 /**
  * Determines when the project's other machines can send an event to an instance. A reply cannot come before its
- * request, and a machine that has published "captured" cannot go back and publish "declined". It reads only their
- * charts, and assumes that every guard can pass or fail.
+ * request, and a machine that has published "captured" cannot go back and publish "declined". The analysis reads only
+ * the other machines' charts, and assumes that every guard can pass or fail.
  */
 export interface Causality {
   canArrive(event: string, exchanged: Exchanged): boolean;
-  /** @param event - the event that the instance received in the step, if any */
+  /**
+   * Add one step's received and published events to `exchanged`.
+   *
+   * @param event - the event that the instance received in the step, if any
+   */
   after(exchanged: Exchanged, event: string | undefined, published: readonly string[]): Exchanged;
 }
 
@@ -25,7 +32,9 @@ interface Peer {
   readonly definition: MachineDefinition;
   readonly chart: Chart;
   readonly graph: ChartGraph;
-  /** What it publishes, in which state, and on which event; null means on entry. */
+  /**
+   * The event types that the machine publishes, each with its state and triggering event; a null event means on entry.
+   */
   readonly publications: readonly { type: string; state: string; event: string | null }[];
 }
 
@@ -52,7 +61,8 @@ export function causalityOf(project: Project, self: MachineDefinition): Causalit
   const publishable = memo((key): ReadonlySet<string> => {
     const marks = new Set(JSON.parse(key) as Exchanged);
     const types = new Set<string>();
-    // A lane is ordered: if an event is also routed to this instance, any event that follows from it arrives after it.
+    // A type is settled if it is not routed to this instance, or has already arrived. Lanes are ordered, so events
+    // caused by an unsettled type cannot arrive before it.
     const isSettled = (type: string) => !ownTypes.has(type) || marks.has(`got ${type}`);
     const isAvailable = (type: string) =>
       marks.has(`sent ${type}`) || (types.has(type) && isSettled(type));
@@ -117,7 +127,10 @@ function peerOf(definition: MachineDefinition): Peer {
   return { definition, chart, graph: chartGraph(chart), publications };
 }
 
-/** The types that a machine can publish with these events, without going past a publication that is not settled. */
+/**
+ * The types that a machine can publish using only the events that `canTake` allows. The walk stops at a transition that
+ * publishes a type for which `isSettled` is false.
+ */
 function publishedBy(
   { graph, publications }: Peer,
   canTake: (event: string) => boolean,
@@ -137,7 +150,7 @@ function publishedBy(
     .map(({ type }) => type);
 }
 
-/** The states that may be active after a transition to this one. */
+/** The states that may be active after a transition to `target`. */
 function enteredWith({ states }: ChartGraph, target: string): readonly string[] {
   const byPath = (path: string | undefined) => states.find((state) => state.path === path);
   const childrenOf = (path: string | undefined) => states.filter(({ parent }) => parent === path);

@@ -1,26 +1,29 @@
 import { CONDITION } from "../sagas/conditions.ts";
 
 /**
- * What a function's source reveals about its result. A run on proxies for unknown data follows one branch, and `===` or
- * a truthiness test on a proxy cannot be observed, so only the source can show that there is no other branch. Source
- * that is not understood counts as branching.
+ * What a function's source text reveals about its result. Running the function on proxies for unknown data follows only
+ * one branch, and a proxy cannot observe `===` or a truthiness test, so only the source can show that there is no other
+ * branch. Source that is not understood counts as branching.
  */
 export interface CodeShape {
-  /** It compares, branches or loops. */
+  /** Whether the function compares, branches or loops. */
   readonly hasTest: boolean;
-  /** It has no test and calls nothing. */
+  /** Whether the function has no comparison, branch, loop or call. */
   readonly isStraight: boolean;
-  /** The fields of the object literal that it returns; undefined unless every run returns the same keys. */
+  /** The fields of the object literal that the function returns; undefined unless every run returns the same keys. */
   readonly fields: ReadonlyMap<string, FieldShape> | undefined;
-  /** That literal spreads another object, and nothing else in the function does. */
+  /** Whether the returned literal spreads another object, and the function has no other spread. */
   readonly spreadsIntoResult: boolean;
-  /** `direct`: it calls `spawn` itself. */
+  /** How the function uses `spawn`; `direct` means that it calls `spawn` itself. */
   readonly spawn: "none" | "direct" | "indirect";
-  /** It names the environment or an actor's snapshot, whose reads cannot be observed. */
+  /** Whether the source mentions environment variables or `getSnapshot`, whose reads the proxies cannot observe. */
   readonly readsOutside: boolean;
 }
 
-/** `exact`: a literal or a plain copy. `straight`: computed without a test or a call. */
+/**
+ * How a returned field gets its value. `exact`: a literal or a plain copy. `straight`: computed without a comparison,
+ * branch or call. `computed`: anything else.
+ */
 export type FieldShape = "exact" | "straight" | "computed";
 
 const COMMENT_OR_STRING =
@@ -79,7 +82,7 @@ function isStraight(text: string): boolean {
   return !TEST.test(text) && !CALL.test(text);
 }
 
-/** The parts of the object literal that is a body's only result, and the statements before it. */
+/** If a function body's only result is an object literal, return the literal's entries and the statements before it. */
 function returnedLiteral(body: string): { prelude: string; parts: readonly string[] } | undefined {
   const [, prelude = "", literal] =
     /^()\(\s*(\{[\s\S]*\})\s*\)$/.exec(body) ??

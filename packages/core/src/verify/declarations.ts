@@ -6,7 +6,7 @@ import { InvalidProjectError } from "../projects/errors.ts";
 import type { VerifySettings } from "../projects/verify-settings.ts";
 import type { SagaOutline } from "../sagas/saga-outline.ts";
 
-/** A call as the engine names it. */
+/** The engine's names for a call: its invoke id (`ref`) and its service (`src`). */
 interface CallNames {
   readonly ref: string;
   readonly src: string;
@@ -17,13 +17,16 @@ export interface Declarations {
   readonly settings: VerifySettings;
   /** The call's name in the ledger; undefined if its effect is not tracked. */
   nameOf(call: CallNames): string | undefined;
-  /** By compensation: the names of the calls that it undoes. */
+  /** For each compensation, the names of the calls that it undoes. */
   readonly undoes: ReadonlyMap<string, readonly string[]>;
   /** The names of the calls that have a compensation. */
   readonly compensable: ReadonlySet<string>;
 }
 
-/** A call's name in messages: its invoke id, or its service if the id was generated, as `0.order.charging` is. */
+/**
+ * A call's name in messages: its invoke id, or its service's name if XState generated the id (such as
+ * `0.order.charging`).
+ */
 export function callLabel({ ref, src }: CallNames): string {
   return /(^|\/)\d+\.[^/]*$/.test(ref) && !src.includes("xstate.invoke.") ? src : ref;
 }

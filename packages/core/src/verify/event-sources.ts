@@ -44,7 +44,7 @@ export function sourceOf(project: Project, machine: MachineDefinition, event: st
   if (machine.verify?.externalEvents?.includes(event) || event === machine.logic.startEvent)
     return "outside";
   const routes = routesOf(project, machineIdOf(machine), event);
-  // A request names the service that replies.
+  // A reply to a request step comes from the external service that the request names.
   if (routes.length > 0 && replyTypesOf(requestsOf(parseChart(machine.chart))).includes(event))
     return "outside";
   const sources = routes.map((route) => routeSource(project, route));
@@ -76,7 +76,8 @@ function routeSource(project: Project, route: Route): EventSource {
 }
 
 /**
- * The events to try on a machine. Those without a source are tried too, so that the states after them are checked.
+ * The events that the search tries on a machine. Events without a source are tried too, so that the states after them
+ * are checked.
  *
  * @param internal - events that the machine sends to itself; they are left out unless they also have a source
  */

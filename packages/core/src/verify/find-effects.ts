@@ -7,7 +7,10 @@ import type { Entry } from "./ledger.ts";
 import type { Model } from "./model.ts";
 import { type Edge, hasEnded, type Node, pathTo, statesOf } from "./search.ts";
 
-/** Effects that are not compensated after a failure or are applied twice, and compensations that get one attempt. */
+/**
+ * Find effects that are not compensated after a failure, effects that are applied twice, and compensations that get
+ * only one attempt.
+ */
 export function findEffectDefects(model: Model, nodes: readonly Node[]): readonly Defect[] {
   return [
     ...nodes.filter(hasEnded).flatMap((node) => leftInPlace(model, node)),
@@ -42,7 +45,8 @@ function leftInPlace(model: Model, node: Node): readonly Defect[] {
       return [{ ...base, severity, message, fix: leftFix(model, entry, severity === "silent") }];
     }
     if (saga !== undefined && isReported) return [];
-    // The last step of a saga often cannot be undone. That is a defect only if a later failure is certain to leave its effect.
+    // The last step of a saga often has no compensation, by design. So this counts as silent only if the effect is
+    // confirmed and the instance was not cancelled; otherwise it is a warning.
     const unreported = isConfirmed && !isCancelled ? "silent" : "warning";
     const severity = isReported ? "dead_letter" : unreported;
     const message = `'${name}' has no compensation, so its effect remains although ${end}`;
@@ -65,7 +69,8 @@ function leftFix({ saga }: Model, { isConfirmed, isReported }: Entry, isSilent: 
 function appliedTwice(model: Model, node: Node): readonly Defect[] {
   const { saga, declared } = model;
   const { ledger } = node.world;
-  // A saga dead-letters the first attempt when the second one starts, and may still compensate the second.
+  // Judge a saga only once it has ended: it dead-letters the first attempt when the second one starts, and may still
+  // compensate the second.
   if (saga !== undefined && !hasEnded(node)) return [];
   return ledger.flatMap(({ name, status }, at): Defect[] => {
     const copies = ledger

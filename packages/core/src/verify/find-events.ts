@@ -8,7 +8,10 @@ import type { Model } from "./model.ts";
 import type { Pausable } from "./pausable.ts";
 import { type Edge, isWaiting, type Node, statesOf } from "./search.ts";
 
-/** A node, reached on a path that the other machines allow, with what is being tracked along that path. */
+/**
+ * A search node reached on a path that the other machines' events allow, with the events exchanged and the phase
+ * tracked along that path.
+ */
 interface Visit<Phase> {
   readonly node: Node;
   readonly exchanged: Exchanged;
@@ -23,7 +26,7 @@ interface Scope {
   readonly sources: ReadonlyMap<string, EventSource>;
 }
 
-/** Waits that no event can end, and events that arrive too early or too late. */
+/** Find waits that no event can end, and events that arrive too early or too late. */
 export function* findEventDefects(
   project: Project,
   model: Model,
@@ -92,7 +95,8 @@ function* unansweredWaits(scope: Scope): Pausable<readonly Defect[]> {
     if (first === undefined) return [];
     const { node } = first;
     const awaited = [...sources.keys()].filter((event) => accepts(model, statesOf(node), event));
-    // An event that can arrive early is reported as lost instead.
+    // Ignore whether the event has already been received on this path: an event that can arrive early is reported as
+    // lost instead.
     const canCome = (event: string) =>
       ["outside", "machines"].includes(sources.get(event) ?? "") &&
       visits.some(({ exchanged }) =>
@@ -104,7 +108,8 @@ function* unansweredWaits(scope: Scope): Pausable<readonly Defect[]> {
     const missing = awaited.filter((event) => !canCome(event));
     const isForever = missing.length === awaited.length && node.world.timers.length === 0;
     const needed = missing.filter((event) => isForever || continuesSaga(model, node, event));
-    // An event that is ruled out on one path may still arrive on another.
+    // Unless the instance needs them, do not report events from other machines: an event ruled out on one path may
+    // still arrive on another.
     const reported =
       needed.length > 0 ? needed : missing.filter((one) => sources.get(one) !== "machines");
     if (reported.length === 0) return [];
@@ -137,9 +142,13 @@ function continuesSaga({ saga }: Model, { edges = [] }: Node, event: string): bo
 }
 
 /**
- * The phases around an event's first arrival. Before it: `expected`, or once its wait has ended, `overdue` if the wait
- * was for this event alone and `unwanted` otherwise. After it: `deferred`; `missed` if it was ignored and the instance
- * has since advanced only by itself; `overtaken` if there were failures or other events too.
+ * The phase of a path relative to an event's first arrival.
+ *
+ * Before the arrival, the phase is `expected`. Once the wait for the event has ended, it is `overdue` if the wait was
+ * for this event alone, and `unwanted` otherwise.
+ *
+ * After the arrival, it is `deferred` if the event was deferred. If the event was ignored, it is `missed` while the
+ * instance advances only by itself, and `overtaken` once there were failures or other events too.
  */
 type Course = "expected" | "overdue" | "unwanted" | "deferred" | "missed" | "overtaken";
 

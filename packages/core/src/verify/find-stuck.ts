@@ -4,14 +4,16 @@ import { type Defect, quoted, stimulusName } from "./findings.ts";
 import type { Model } from "./model.ts";
 import { type Edge, type Node, pathTo, statesOf } from "./search.ts";
 
-/** States from which no path reaches a final state, and calls and steps at which an instance waits for an operator. */
+/**
+ * Find states from which no path reaches a final state, and calls and steps at which an instance waits for an operator.
+ */
 export function findStuckStates(model: Model, nodes: readonly Node[]): readonly Defect[] {
   const edges = nodes.flatMap((node) => node.edges ?? []);
   return [...deadEnds(model, nodes, edges), ...edges.flatMap((edge) => halted(model, edge))];
 }
 
 function deadEnds(model: Model, nodes: readonly Node[], all: readonly Edge[]): readonly Defect[] {
-  // An instance that only a cancellation can end is stuck.
+  // Ignore cancellations, because an instance that only a cancellation can end counts as stuck.
   const edges = all.filter(({ stimulus, from, to }) => stimulus.kind !== "cancel" && from !== to);
   const incoming = new Map<Node, Node[]>(nodes.map((node) => [node, []]));
   for (const { from, to } of edges) incoming.get(to)?.push(from);
@@ -34,7 +36,7 @@ function deadEnds(model: Model, nodes: readonly Node[], all: readonly Edge[]): r
   const moving = new Set(all.filter(isProgress).map(({ from }) => from));
   const stopped = stuck.filter((node) => !moving.has(node) && !hasCallback(node));
   const defects = stopped.map((node) => defectOf(node, "has no way out"));
-  // A machine without a final state is meant to run forever.
+  // Do not report cycles for a machine without a final state, which is meant to run forever.
   if (!model.runtime.graph.states.some(({ kind }) => kind === "final")) return defects;
   const explained = leadingTo(stopped);
   for (const node of stuck) {
@@ -54,7 +56,7 @@ function hasCallback({ world }: Node): boolean {
   return world.calls.some(({ call }) => isCallback(call));
 }
 
-/** A node reachable from this one, to which all of its own successors lead back. */
+/** Find a node, reachable from `start`, that lies in a cycle with no exit: every node after it leads back to it. */
 function cycleAfter(start: Node, leadingTo: (targets: readonly Node[]) => Set<Node>): Node {
   const before = leadingTo([start]);
   const after = new Set([start]);

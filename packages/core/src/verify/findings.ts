@@ -8,10 +8,10 @@ import {
 } from "./report.ts";
 import { type Edge, statesOf } from "./search.ts";
 
-/** A finding before its path is written out. */
+/** A finding whose path has not been computed and formatted yet. */
 export interface Defect {
   readonly kind: FindingKind;
-  /** The call, state or event that it is about. */
+  /** The call, state or event that the defect concerns. */
   readonly name: string;
   readonly severity: Severity;
   readonly message: string;
@@ -22,7 +22,7 @@ export interface Defect {
 /**
  * One finding for each id and severity, most severe first. A warning is dropped if a silent finding has the same id.
  *
- * @param defects - among those with the same id and severity, the one with the shortest path comes first
+ * @param defects - must be ordered so that, among defects with the same id and severity, the shortest path comes first
  */
 export function findingsOf(
   defects: readonly Defect[],

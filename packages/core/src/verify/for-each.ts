@@ -10,8 +10,9 @@ import { UNKNOWN } from "./unknown-data.ts";
 import type { OpenCall, World } from "./world.ts";
 
 /**
- * A `forEach` is one call of its chart, and the stores count its items. Items do not affect each other, so two
- * represent all of them: when the step fails, the first has succeeded and the second has failed.
+ * The index of the item that fails in a modelled `forEach`. The chart sees a `forEach` as one call, and the stores
+ * count its items. Items do not affect each other, so two represent all of them: when the step fails, item 0 has
+ * succeeded and item 1 has failed.
  */
 const FAILING_ITEM = 1;
 
@@ -21,7 +22,10 @@ export function isForEach({ runtime }: Model, { src }: Pick<OpenCall, "src">): b
   return group !== undefined && group.undoes === undefined;
 }
 
-/** Plan the failure of an item and then, unless the item pauses the saga, that of its step. Any other work is planned as it is. */
+/**
+ * For a failed `forEach` call, plan the item's failure and then, unless that pauses the saga, the step's failure. Any
+ * other work is planned unchanged.
+ */
 export function planWithItems(
   model: Model,
   { instance }: World,
@@ -47,8 +51,8 @@ export function planWithItems(
 }
 
 /**
- * The ledger key of an item with an unknown outcome. The step's compensation skips such an item, unless the step has
- * `compensateOnFailure`, so the item gets the key that its dead letter uses.
+ * The ledger key of a `forEach` item with an unknown outcome. Unless the step has `compensateOnFailure`, its
+ * compensation skips such an item, so the item gets the key that its own dead letter uses.
  */
 export function failedItemKey({ runtime }: Model, call: OpenCall, subject: string): string {
   return itemGroupOf(runtime, call.src)?.compensation?.isOnFailure

@@ -16,7 +16,10 @@ export function generalValue(code: object, seen: Observation): unknown {
   return generalFields(code, seen) ?? toUnknownResult(code, seen.result);
 }
 
-/** {@link generalValue} for an object; undefined if other data could have given it other keys. */
+/**
+ * {@link generalValue} for a result that is an object; undefined if different input data could have given it different
+ * keys.
+ */
 export function generalFields(code: object, seen: Observation): Fields | undefined {
   const { result, unknown } = seen;
   if (!isData(result)) return undefined;
@@ -44,7 +47,10 @@ function isExact(code: object, { unknown }: Observation): boolean {
   return unknown === "none" || (unknown === "copied" && shapeOf(code).isStraight);
 }
 
-/** A newly spawned actor is kept. An existing one becomes unknown, because it may have been chosen from several. */
+/**
+ * Replace a computed value with an unknown one. A newly spawned actor is kept, but an existing actor becomes unknown,
+ * because it may have been chosen from several.
+ */
 function toUnknownResult(code: object, value: unknown): unknown {
   return shapeOf(code).spawn === "none" ? unknownValue() : toUnknown(value);
 }

@@ -4,11 +4,11 @@ import type { PathStep } from "./report.ts";
 interface Assumption {
   readonly passes: boolean;
   readonly fields: readonly string[];
-  /** It also holds in later steps. */
+  /** Whether the assumption also holds in later steps. */
   readonly lasts: boolean;
 }
 
-/** By guard and parameters. */
+/** Assumed guard results, keyed by guard and parameters. */
 export type Assumptions = ReadonlyMap<string, Assumption>;
 
 /** One path through a step. */
@@ -18,12 +18,12 @@ export interface Branch<Result> {
   readonly assumptions: Assumptions;
 }
 
-/** The most combinations of guard results explored for one step. */
+/** Maximum number of combinations of guard results explored for one step. */
 const BRANCHES_MAX = 1_024;
 
 /** Decides the guards that depend on unknown data, and collects what the search learns from running user code. */
 export class GuardChoices {
-  /** Why the search is not complete. */
+  /** The reasons why the search is incomplete; empty if it is complete. */
   readonly bounds = new Set<string>();
   /** Events that the machine and its children send to each other. */
   readonly internalEvents = new Set<string>();
@@ -32,7 +32,10 @@ export class GuardChoices {
   #taken: PathStep["guards"][number][] = [];
   #assumptions = new Map<string, Assumption>();
 
-  /** @param passesMax - how many lasting assumptions of a path may pass; further guards fail */
+  /**
+   * @param passesMax - how many guards on one path may be assumed to pass beyond their own step; further such guards
+   *   are assumed to fail
+   */
   constructor(passesMax = Number.POSITIVE_INFINITY) {
     this.#passesMax = passesMax;
   }

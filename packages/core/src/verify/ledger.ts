@@ -10,9 +10,9 @@ export interface Entry {
   readonly key: string;
   /** `repeated`: a compensation that found its effect undone already. */
   readonly status: "applied" | "undone" | "repeated";
-  /** The machine received its result. */
+  /** Whether the machine received the result of the call that caused this effect. */
   readonly isConfirmed: boolean;
-  /** A dead letter names it. */
+  /** Whether a dead letter reports this effect. */
   readonly isReported: boolean;
 }
 
@@ -23,14 +23,14 @@ export type Ledger = readonly Entry[];
 export interface AppliedCall {
   readonly name: string;
   readonly key: string;
-  /** For a saga's compensation, the key to undo. */
+  /** For a saga's compensation, the idempotency key of the step that it undoes. */
   readonly stepKey?: string | undefined;
   readonly isConfirmed: boolean;
 }
 
 /**
- * Two equal entries are enough to show that something happened twice. More would keep the search from terminating on a
- * loop.
+ * Maximum number of equal entries in a ledger. Two show that something happened twice; without a limit, the search
+ * would not terminate on a loop.
  */
 const COPIES_MAX = 2;
 
@@ -46,7 +46,7 @@ export function applyCall({ undoes }: Declarations, ledger: Ledger, call: Applie
   return append(rest, { ...entry, status: "applied" });
 }
 
-/** Compensating a call that never took effect does nothing. */
+/** Apply a compensation to the ledger. Compensating a call that never took effect changes nothing. */
 function undo(
   ledger: Ledger,
   names: readonly string[],
@@ -62,7 +62,7 @@ function undo(
   return latest.reduce((all, one) => update(all, one, { status: "undone" }), ledger);
 }
 
-/** Mark the effects that `unknown_outcome` dead letters name. */
+/** Mark as reported the effects that `unknown_outcome` dead letters refer to. */
 export function reportCalls(ledger: Ledger, letters: readonly NewDeadLetter[]): Ledger {
   const keys = letters.flatMap((letter) => {
     const request = requestOfLetter(letter);

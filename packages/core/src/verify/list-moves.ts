@@ -12,7 +12,7 @@ import { replyIdOf } from "./saga-steps.ts";
 import type { Move } from "./take-move.ts";
 import type { OpenCall, World } from "./world.ts";
 
-/** What can arrive from outside the instance. */
+/** The events that can arrive from outside the instance. */
 export interface Alphabet {
   readonly events: readonly string[];
   /** The events whose routes may create the instance. */
@@ -20,9 +20,9 @@ export interface Alphabet {
 }
 
 /**
- * What can happen next, successes first.
+ * List the moves (call results, events, timers and cancellation) that can happen next, successes first.
  *
- * @param isReduced - leave out moves that lead to no other finding and no shorter path
+ * @param isReduced - leave out moves that cannot lead to a new finding or a shorter path
  */
 export function listMoves(
   model: Model,
@@ -48,8 +48,8 @@ export function listMoves(
     instance.status === "active" &&
     isDeferred(runtime.compiled.internals.deferrals, instance.states, event) &&
     !accepts(model, instance.states, event);
-  // Using a deferred event is equivalent to its arrival at that moment, so deferring one at a time is enough to find
-  // those that are never used.
+  // The reduced search defers only one event at a time. Handling a deferred event is equivalent to its arrival at that
+  // moment, so one at a time is enough to find events that are never handled.
   const isRedundant = (event: string) =>
     (isReduced ? deferred.length > 0 : deferred.includes(event)) && wouldBeKept(event);
   const arrivals = (event: string): readonly Move[] => {
@@ -57,7 +57,8 @@ export function listMoves(
     const requestId = replyIdOf(model, world, event);
     return requestId === undefined ? [] : [{ ...eventMove(event), requestId }];
   };
-  // A saga ignores a cancellation once it compensates or has accepted one.
+  // The reduced search skips cancellation here, because a saga ignores it once it is compensating or has already
+  // accepted one.
   const isUndoing =
     model.saga !== undefined &&
     (instance.phase !== "running" || isCancelling(runtime.compiled, instance.snapshot));
@@ -82,8 +83,9 @@ export function listMoves(
 }
 
 /**
- * With `keyPerAttempt`, a saga continues although an attempt with an unknown outcome stays in place. That does not
- * affect its other steps, so one such step per path is enough.
+ * Whether the move would give a second `keyPerAttempt` step an unknown outcome. A saga continues after such an attempt,
+ * whose effect stays in place. That does not affect its other steps, so the reduced search needs only one such step per
+ * path.
  */
 function abandonsSecondStep(
   { saga, runtime }: Model,
@@ -102,10 +104,11 @@ function abandonsSecondStep(
 /**
  * The running steps of a saga's `parallel` stage, while all are in their first attempt.
  *
- * These steps share no data and do not interrupt each other, so their order does not matter. The fate of one step's
- * effect depends only on its own attempts, on whether any step failed, and on cancellation. It is therefore enough that
- * each step in turn is the last one running, and is then exposed to every failure, timer and event. Letting either of
- * the first two succeed reaches each such state, and visits a quadratic number of states instead of an exponential one.
+ * The search uses this list to avoid trying every order of the steps. They share no data and do not interrupt each
+ * other, so their order does not matter. What happens to one step's effect depends only on its own attempts, on whether
+ * any step failed, and on cancellation. It is therefore enough that each step in turn is the last one running, and then
+ * meets every failure, timer and event. Letting only the first or the second running step succeed reaches each such
+ * state, and visits a quadratic number of states instead of an exponential one.
  */
 function parallelStepsOf({ saga, runtime }: Model, { calls }: World): readonly OpenCall[] {
   const stages = runtime.graph.states.filter(({ kind }) => kind === "parallel");
@@ -136,7 +139,7 @@ export function accepts({ runtime }: Model, states: readonly string[], event: st
   );
 }
 
-/** Whether a state is one of these leaves, or contains one. */
+/** Whether the state at `path` is one of the active leaf `states`, or an ancestor of one. */
 export function isActive(path: string, states: readonly string[]): boolean {
   return path === "" || states.some((state) => state === path || state.startsWith(`${path}.`));
 }

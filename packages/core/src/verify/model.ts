@@ -15,12 +15,12 @@ export interface Model {
   readonly runtime: MachineRuntime;
   readonly env: PlanEnvironment;
   readonly choices: GuardChoices;
-  /** Undefined unless `sagaBuilder` wrote the chart. */
+  /** The saga's steps; undefined unless `sagaBuilder` wrote the chart. */
   readonly saga: SagaOutline | undefined;
   readonly declared: Declarations;
 }
 
-/** The search has no real data, so there is nothing to mask or seal. */
+/** A no-op dead-letter capture: the search has no real data, so there is nothing to mask or seal. */
 const NO_CAPTURE: LetterCapture = {
   redact: (value) => ({ value, paths: [] }),
   scrub: (text) => text,
@@ -30,8 +30,8 @@ const NO_CAPTURE: LetterCapture = {
 };
 
 /**
- * Each finding of a saga involves at most two steps, one with an effect and one that fails, and skipping the others only shortens its
- * path. So it is enough to try the paths on which at most two `when` conditions hold.
+ * Maximum number of a saga's `when` conditions that hold on one searched path. Two are enough: each finding involves at
+ * most two steps, one with an effect and one that fails, and skipping the others only shortens its path.
  */
 const CONDITIONS_MAX = 2;
 
@@ -48,7 +48,7 @@ export function modelOf(project: string, definition: MachineDefinition, isReduce
   const logic = abstractLogic(definition.logic, choices, saga && original.chart);
   const runtime = buildMachineRuntime(
     { id: 1, ...chartVersionOf(definition.chart) },
-    // A step is pure, so one that throws would throw in every attempt.
+    // Allow one attempt, because a step is pure: if it throws once, it would throw on every attempt.
     { ...definition, logic, attemptsMax: 1 },
     () => null,
   );

@@ -1,7 +1,7 @@
 import type { DeadLetterReason } from "../dead-letters/letter.ts";
 import { plural } from "../kernel/plural.ts";
 
-/** What can go wrong. */
+/** The kinds of defect that verification finds. */
 export type FindingKind =
   | "effect_left"
   | "effect_twice"
@@ -18,10 +18,13 @@ export const SEVERITIES = ["silent", "warning", "dead_letter"] as const;
 
 export type Severity = (typeof SEVERITIES)[number];
 
-/** How a call ends, after the engine's own attempts. The last two have taken effect although the caller sees an error. */
+/**
+ * How a call ends, after the engine's own attempts. With `timeout` and `bug`, the call has taken effect although the
+ * caller sees an error.
+ */
 export type CallResult = "success" | "failure" | "final_failure" | "timeout" | "bug";
 
-/** What happens to an instance. `name` is the event, the call's invoke id, or the timer's label. */
+/** An input that makes an instance take a step. `name` is the event, the call's invoke id, or the timer's label. */
 export type Stimulus =
   | { readonly kind: "start" | "event" | "cancel"; readonly name: string }
   | { readonly kind: "call"; readonly name: string; readonly result: CallResult }
@@ -30,13 +33,13 @@ export type Stimulus =
 /** One step of a path. */
 export type PathStep = Stimulus & {
   readonly text: string;
-  /** The active states afterwards. */
+  /** The active states after the step. */
   readonly states: readonly string[];
   /** Ids of the transitions taken, as in `chartGraph`. */
   readonly transitions: readonly string[];
   /** Guards that depend on unknown data, and their assumed results. */
   readonly guards: readonly { readonly name: string; readonly passes: boolean }[];
-  /** Running calls whose state the step left. */
+  /** Running calls that the step interrupted by leaving their state. */
   readonly interrupted: readonly { readonly call: string; readonly tookEffect: boolean }[];
   readonly deadLetters: readonly DeadLetterReason[];
 };
@@ -63,7 +66,7 @@ export interface MachineVerification {
   readonly states: number;
   /** Why the search was bounded; empty if it was complete. A bounded search may have missed findings. */
   readonly bounds: readonly string[];
-  /** What was assumed or not checked. */
+  /** Notes on what the search assumed or did not check. */
   readonly notes: readonly string[];
   /** Most severe first. */
   readonly findings: readonly Finding[];

@@ -7,8 +7,9 @@ import type { Model } from "./model.ts";
 import type { World } from "./world.ts";
 
 /**
- * The effects of a saga's steps that make no call: a request, and the event that a wait with a compensation received, such as a
- * payment. Each runs once, so its name serves as its key.
+ * Add to the ledger the effects of saga steps that make no service call: a request's command, and the event (such as a
+ * payment) received by a wait that has a compensation. Each runs once, so the step's name serves as its idempotency
+ * key.
  */
 export function applySagaStep(model: Model, ledger: Ledger, step: StepResult | undefined): Ledger {
   const { saga, declared, runtime } = model;
@@ -29,7 +30,9 @@ export function applySagaStep(model: Model, ledger: Ledger, step: StepResult | u
   return next;
 }
 
-/** The commands that got no reply in time. The worst case is that they took effect. */
+/**
+ * The requests whose reply timed out in this step. The search assumes the worst case, that their commands took effect.
+ */
 export function timedOutRequests(
   { runtime }: Model,
   step: StepResult | undefined,

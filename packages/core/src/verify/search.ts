@@ -7,9 +7,9 @@ import { EMPTY_WORLD, keyOf, type World } from "./world.ts";
 /** A state of the search. */
 export interface Node {
   readonly world: World;
-  /** The last edge of a shortest path to it; undefined for the root. */
+  /** The last edge of a shortest path to this node; undefined for the root. */
   readonly via: Edge | undefined;
-  /** Undefined if the search stopped before it got here. */
+  /** The outgoing edges; undefined if the search stopped before expanding this node. */
   edges?: readonly Edge[];
 }
 

@@ -20,7 +20,7 @@ import { applySagaStep, timedOutRequests } from "./saga-steps.ts";
 import { UNKNOWN, unknownValue } from "./unknown-data.ts";
 import type { OpenCall, OpenTimer, World } from "./world.ts";
 
-/** A stimulus, and the call or timer that it ends. */
+/** One move of the search: a stimulus, and the call or timer that it completes. */
 export interface Move {
   readonly stimulus: Stimulus;
   readonly call?: OpenCall;
@@ -34,7 +34,7 @@ export interface Outcome extends Move, Pick<PathStep, "guards" | "interrupted"> 
   readonly isForEach: boolean;
   readonly transitions: readonly TakenTransition[];
   readonly letters: readonly Pick<NewDeadLetter, "reason" | "eventType">[];
-  /** The types of the events that it published. */
+  /** The types of the events that the step published. */
   readonly published: readonly string[];
   /** Why the step could not be taken, if the machine's code threw. */
   readonly thrown: string | undefined;
@@ -54,8 +54,8 @@ function errorOf(Class: ErrorConstructor, facts: object): Error {
 }
 
 /**
- * Plan a move with the production planner, and apply its commit. There is one result for each possible combination of
- * unknown facts.
+ * Plan a move with the production planner, and apply its commit. Returns one result for each combination of the
+ * unknowns: guard results, and whether interrupted compensations took effect.
  */
 export function takeMove(model: Model, world: World, move: Move): readonly [Outcome, World][] {
   const work = workOf(model, move);
@@ -94,7 +94,7 @@ function workOf({ runtime }: Model, { stimulus, call, timer, requestId }: Move):
   const data = hasData ? unknownValue() : undefined;
   const extensions = { [REQUEST_ID]: requestId };
   const envelope = createEnvelope({ id: "event", type: event, subject: SUBJECT, data, extensions });
-  // Only a route can start an instance with an event of the chart.
+  // Use a routed topic for chart events, because they can start an instance only through a route.
   const topic = stimulus.kind === "event" ? "routed" : directTopicOf(lane.machineId);
   const delivery = {
     id: "delivery",
@@ -143,7 +143,8 @@ function applyPlan(
   const ledger = ledgerAfter(model, world, move, plan);
   const hasThrown = plan.reason === "max_attempts" && error?.message !== UNKNOWN;
 
-  // The worst case for an interrupted call is that it took effect. For a compensation, either case can be the worst.
+  // Assume that an interrupted call took effect, which is the worst case. For an interrupted compensation either case
+  // can be the worst, so explore both.
   return (stopped.some(isUndo) ? [true, false] : [true]).map((undoTookEffect) => {
     const applied = stopped.filter((call) => undoTookEffect || !isUndo(call));
     const all = applied.reduce((sum, call) => withCall(model, sum, call, false), ledger);
@@ -205,7 +206,10 @@ function withCall(
   return applyCall(declared, ledger, { name, ...keys, isConfirmed });
 }
 
-/** A timer cannot overtake one that was set no later and has a shorter delay. */
+/**
+ * The pending timers after a commit. Each records the timers that must fire before it: those that were set no later and
+ * have a shorter delay.
+ */
 function timersAfter(
   before: readonly OpenTimer[],
   fired: OpenTimer | undefined,

@@ -45,7 +45,7 @@ const [set, send, sendToActor, cancelTimer, stop, enqueue] = [
 ] as unknown as [Creator, Creator, Creator, Creator, Creator, Creator];
 type Creator = (...parts: unknown[]) => unknown;
 
-/** Charges, and then decides between `done` and `failed`, where the charge is not refunded. */
+/** Verify a machine that charges, and then goes to `done` or `failed`. In `failed`, the charge is not refunded. */
 function verify({ context = {}, actions = [], deciding = byFlag, verify: settings }: Parts) {
   const child = createMachine({
     context: ({ input }: Args) => ({ flag: input.flag }),
@@ -87,7 +87,7 @@ const flagsOf = ({ status }: { status: string }) =>
   status === "review" ? { flag: true } : { status };
 const isNight = () => new Date().getUTCHours() === 25;
 
-describe("verify finds the failure behind", () => {
+describe("verify, on code that branches on unknown data", () => {
   it.each<[string, Parts]>([
     [
       "an assign that writes a field only for some data",
@@ -190,7 +190,7 @@ describe("verify finds the failure behind", () => {
     ["Math.random()", { deciding: failsIf(() => Math.random() > 1) }],
     ["a stored random number", { actions: set({ flag: () => Math.random() > 1 }) }],
     ["process.env", { deciding: failsIf(() => process.env.NO_SUCH_SWITCH === "1") }],
-  ])("%s", (_title, parts) => {
+  ])("finds a failure that is reachable through %s", (_title, parts) => {
     const globals = [Date, Date.now, Math.random, performance.now];
 
     expect(verify(parts)).toMatchObject({ bounds: [], silent: ["effect_left:charge"] });
@@ -212,7 +212,7 @@ describe("a saga's condition on the environment", () => {
   });
 });
 
-describe("verify is bounded by", () => {
+describe("verify, on code that it cannot follow", () => {
   const typed = ({ event }: Args) => ({ type: event.output.status === "review" ? "BAD" : "GOOD" });
   const id = ({ event }: Args) => (event.output.status === "review" ? "a" : "b");
 
@@ -237,14 +237,17 @@ describe("verify is bounded by", () => {
       }),
       "a spawn()",
     ],
-  ])("%s that depends on a result", (_title, actions, reason) => {
-    expect(verify({ actions, deciding: byEvent }).bounds).toEqual([
-      expect.stringContaining(reason),
-    ]);
-  });
+  ])(
+    "reports the search as bounded for %s that depends on a call's result",
+    (_title, actions, reason) => {
+      expect(verify({ actions, deciding: byEvent }).bounds).toEqual([
+        expect.stringContaining(reason),
+      ]);
+    },
+  );
 });
 
-describe("verify stays complete and exact for", () => {
+describe("verify, on code that does not branch on unknown data", () => {
   const context = { flag: false };
 
   it.each<[string, Parts]>([
@@ -290,13 +293,13 @@ describe("verify stays complete and exact for", () => {
       },
     ],
     ["a date that does not read the clock", { deciding: failsIf(() => new Date(0).getTime() > 0) }],
-  ])("%s", (_title, parts) => {
+  ])("completes without a false finding for %s", (_title, parts) => {
     expect(verify(parts)).toMatchObject({ bounds: [], silent: [] });
   });
 });
 
 describe("a call that is only declared in 'once'", () => {
-  it("is reported if its effect remains, and undeclared calls are named", () => {
+  it("is reported if its effect remains, and a note lists the calls that were not checked", () => {
     const { silent, notes } = verify({
       deciding: { always: "failed" },
       verify: { once: ["charge"], successStates: ["done"] },
@@ -307,7 +310,7 @@ describe("a call that is only declared in 'once'", () => {
   });
 });
 
-describe("messages", () => {
+describe("verify's messages", () => {
   it("name services and delays instead of generated ids", () => {
     const { findings } = verify({ deciding: { after: { 50: "failed" } } });
     const texts = findings.flatMap(({ message, path }) => [

@@ -3,10 +3,13 @@ import type { JsonObject } from "../kernel/json.ts";
 import { watchAmbientReads } from "./ambient-reads.ts";
 import { shapeOf } from "./code-shape.ts";
 
-/** Marks data that the search cannot know. An object with this key may have any other field; a text that contains it is unknown. */
+/**
+ * Marks data that the search cannot know. An object with this key may have any other field, and a string that contains
+ * this text is unknown.
+ */
 export const UNKNOWN = "sagascope$unknown";
 
-/** Bounds a loop that would follow unknown data forever. */
+/** Maximum reads of unknown data in one run of user code, which stops a loop that would follow such data forever. */
 const READS_MAX = 10_000;
 
 /**
@@ -18,36 +21,42 @@ export function unknownValue(): JsonObject {
 
 /** What happened when user code ran on partly unknown arguments. */
 export interface Observation {
-  /** Its result, with {@link unknownValue} for the unknown parts that it copied. Undefined if it threw on unknown data. */
+  /**
+   * The code's result, with {@link unknownValue} for the unknown parts that it copied. Undefined if it threw on unknown
+   * data.
+   */
   readonly result: unknown;
-  /** `copied`: every unknown value that it read is in its result. `used`: it may have computed with one, or read a changing value. */
+  /**
+   * How the code depended on unknown data. `copied`: every unknown value that it read is in its result. `used`: it may
+   * have computed with an unknown value, or it read a changing value such as the time.
+   */
   readonly unknown: "none" | "copied" | "used";
-  /** The top-level context fields that it read. */
+  /** The top-level context fields that the code read. */
   readonly fields: readonly string[];
-  /** The context fields that it copied with `...context`. */
+  /** The context fields that the code copied with `...context`. */
   readonly spread: readonly string[];
   readonly hasReadEvent: boolean;
   readonly hasReadData: boolean;
-  /** It read the time, a random number, the environment or an actor's snapshot. */
+  /** Whether the code read the time, a random number, the environment or an actor's snapshot. */
   readonly hasReadChanging: boolean;
-  /** It spawned an actor whose id or logic is unknown. */
+  /** Whether the code spawned an actor whose id or logic is unknown. */
   readonly hasSpawnedUnknown: boolean;
 }
 
 interface Watch {
-  /** Unknown values that were read, and not only on the way to one of their fields. */
+  /** The unknown values that the code read, excluding those it only passed through to reach one of their fields. */
   readonly leaves: Set<object>;
   reads: number;
 }
 
-/** The value behind each proxy; undefined for an unknown one. */
+/** The value behind each proxy; undefined for a proxy of an unknown value. */
 const originals = new WeakMap<object, object | undefined>();
 
 /**
- * Run a guard, assigner or delay, and watch what it reads.
+ * Run a guard, assigner or delay, and record what it reads.
  *
- * @param allowsSpread - `{ ...context }` is a copy, and does not count as reading the fields
- * @throws what the code throws without having read unknown data
+ * @param allowsSpread - whether `{ ...context }` counts as a plain copy instead of a read of every field
+ * @throws the code's own error, if it threw without having read unknown data
  */
 export function observe(
   code: (args: object, params?: unknown) => unknown,
@@ -107,13 +116,13 @@ export function observe(
   }
 }
 
-/** An unknown value in place of this one. Actor references stay, because the machine sends events to them. */
+/** Replace a value with an unknown one. Actor references are kept, because the machine sends events to them. */
 export function toUnknown(value: unknown, key?: string): unknown {
   const isActor = typeof value === "object" && value !== null && "sessionId" in value;
   return isActor || key === UNKNOWN ? value : unknownValue();
 }
 
-/** An object with the same keys. */
+/** Map an object's values, keeping its keys. */
 export function mapValues<Value>(
   record: Readonly<Record<string, unknown>> | undefined,
   map: (value: unknown, key: string) => Value,
@@ -121,7 +130,10 @@ export function mapValues<Value>(
   return Object.fromEntries(Object.entries(record ?? {}).map(([key, one]) => [key, map(one, key)]));
 }
 
-/** Replace the proxies in a value, and remove them from `leaves`. Parts without a proxy keep their identity. */
+/**
+ * Replace each proxy in a value with its original or with {@link unknownValue}, and remove it from `leaves`. Parts
+ * without a proxy keep their identity.
+ */
 export function settle(value: unknown, leaves?: Set<object>): unknown {
   if (Object(value) !== value) return value;
   if (originals.has(value as object)) {
@@ -141,7 +153,10 @@ export function isData(value: unknown): value is Record<string, unknown> {
   return Array.isArray(value) || Object.getPrototypeOf(value) === Object.prototype;
 }
 
-/** An error is unknown as a whole, because its name and code were made up with its message. */
+/**
+ * Whether a value is unknown. An error with an unknown message is unknown as a whole, because the search also made up
+ * its name and code.
+ */
 export function isUnknown(value: unknown): boolean {
   if (typeof value === "string") return value.includes(UNKNOWN);
   if (typeof value !== "object" || value === null) return false;
@@ -159,7 +174,7 @@ function viewOf(
   onRead?: (key: string) => unknown,
   spread?: string[],
 ): object {
-  // A proxy may not return other values than those of a frozen target.
+  // Copy frozen data, because a proxy of a frozen target must return that target's own values.
   const copy = () => (Array.isArray(data) ? [...data] : { ...data });
   const target: object = Object.isFrozen(data) ? copy() : data;
   const spreading = new Set<string>();
@@ -196,7 +211,7 @@ function anything(watch: Watch): object {
     return anything(watch);
   };
   const convert = (hint: string) => {
-    // The new leaf marks a computation, even if the value is also copied.
+    // Record another unknown read, so that the conversion counts as a computation even if the value is also copied.
     anything(watch);
     return hint === "string" ? UNKNOWN : 1;
   };

@@ -38,7 +38,7 @@ function withLogic(
 
 const publish = (target: string, type: string) => ({ target, meta: { publish: type } });
 
-describe("verify raises no alarm for", () => {
+describe("verify, on correct machines", () => {
   it.each<[string, Project]>([
     ["a chart that refunds after any failure", projectOf(chartOf(careful), REFUNDS)],
     [
@@ -109,12 +109,12 @@ describe("verify raises no alarm for", () => {
           .machine(),
       ),
     ],
-  ])("%s", (_title, project) => {
+  ])("reports no silent finding or warning for %s", (_title, project) => {
     expect(alarmsOf(project)).toEqual([]);
   });
 });
 
-describe("verify explores both results of", () => {
+describe("verify, on guards with unknown results", () => {
   const branching = chartOf({
     charging: call("charge", { target: "deciding", actions: "note" }, "alarm"),
     deciding: { always: [{ guard: "holds", target: "done" }, "failed"] },
@@ -137,18 +137,18 @@ describe("verify explores both results of", () => {
       ({ context }) => context.tries === 0,
     ],
     ["the engine's time", () => ({}), () => engineNow() > 0],
-  ])("a guard on %s", (_title, note, holds) => {
+  ])("explores both results of a guard on %s", (_title, note, holds) => {
     const machine = withLogic(branching, { guards: { holds }, actions: { note: assign(note) } });
 
     expect(alarmsOf(projectOf(machine, REFUNDS))).toEqual(["silent effect_left:charge"]);
   });
 });
 
-describe("a saga is searched completely", () => {
+describe("the search of a saga", () => {
   const names = Array.from({ length: 10 }, (_, at) => `p${at}`);
   const retried = { ...undoable, retry: twice, timeoutMs: 2_000 };
 
-  it("in under 2,000 states for ten parallel steps with timeouts and retries", () => {
+  it("completes in under 2,000 states for ten parallel steps with timeouts and retries", () => {
     const steps = Object.fromEntries(
       names.map((name) => [name, name === "p6" ? { invoke: never } : retried]),
     );
@@ -190,7 +190,7 @@ describe("the sources of events", () => {
       projectOf(waiting, {}, { routes: routes.map((one) => ({ ...one, topic: "commands" })) }),
       [],
     ],
-  ])("checks a wait with %s", (_title, project, alarms) => {
+  ])("decide whether a wait is reported as unanswered: %s", (_title, project, alarms) => {
     expect(alarmsOf(project)).toEqual(alarms);
   });
 
@@ -208,13 +208,13 @@ describe("the sources of events", () => {
   }
   const awaiting = { on: { answered: "done" } };
 
-  it("assumes that a reply cannot arrive before its request", () => {
+  it("a reply is assumed not to arrive before its request", () => {
     const states = { shipping: call("ship", publish("awaiting", "asked"), "failed"), awaiting };
 
     expect(alarmsOf(conversation(states))).toEqual([]);
   });
 
-  it("finds a reply that can overtake a call", () => {
+  it("a reply that can arrive while a call is still running is reported as lost", () => {
     const states = {
       asking: { always: publish("shipping", "asked") },
       shipping: call("ship", "awaiting", "failed"),
@@ -224,7 +224,7 @@ describe("the sources of events", () => {
     expect(alarmsOf(conversation(states))).toEqual(["silent lost_event:answered"]);
   });
 
-  it("finds two machines that wait for each other", () => {
+  it("two machines that wait for each other are reported", () => {
     const states = { awaiting: { on: { answered: publish("done", "asked") } } };
 
     expect(alarmsOf(conversation(states))).toEqual(["silent unanswered_wait:awaiting"]);

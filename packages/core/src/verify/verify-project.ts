@@ -74,7 +74,8 @@ export function* verifyMachine(
     choices.bounds.clear();
     const alphabet = alphabetOf(project, runtime, choices.internalEvents);
     const nodes = yield* search(model, alphabet, options);
-    // An event whose type is computed turns out to be internal only when a step sends it.
+    // Search again if the search found more internal events. An event with a computed type is known to be internal only
+    // once a step sends it.
     const { events } = alphabetOf(project, runtime, choices.internalEvents);
     if (events.length < alphabet.events.length) continue;
     const ofEffects = findEffectDefects(model, nodes);

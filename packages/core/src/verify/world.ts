@@ -7,20 +7,20 @@ import type { Assumptions } from "./guard-choices.ts";
 import type { Entry, Ledger } from "./ledger.ts";
 import type { Model } from "./model.ts";
 
-/** A call that has not ended. A dead-lettered one waits for an operator. */
+/** A call that has not ended. With `isDead`, it was dead-lettered and waits for an operator. */
 export type OpenCall = EffectWrite & { readonly isDead?: true };
 
-/** A pending timer, with the refs of those that are certainly due before it. */
+/** A pending timer. `after` has the refs of the timers that are certain to be due before it. */
 export type OpenTimer = TimerWrite & { readonly after: readonly string[] };
 
-/** One instance, what the stores hold for it, and the effects that it has had. */
+/** One state of the search: an instance, its stored calls and timers, and the external effects that it has had. */
 export interface World {
   readonly instance: InstanceRecord | undefined;
   readonly calls: readonly OpenCall[];
   readonly timers: readonly OpenTimer[];
   readonly ledger: Ledger;
   readonly assumptions: Assumptions;
-  /** A dead letter reports the instance as a whole. */
+  /** Whether a dead letter reports the instance as a whole. */
   readonly isReported: boolean;
 }
 
@@ -34,14 +34,15 @@ export const EMPTY_WORLD: World = {
 };
 
 /**
- * Fields of a saga's context that never affect its transitions, and those that no longer do once it has left its steps.
+ * `UNREAD` matches the fields of a saga's context that never affect its transitions. `UNREAD_AFTER_STEPS` matches those
+ * that have no effect once the saga has left its steps.
  */
 const UNREAD = /^(error|failures|attempt_.*_delay_ms)$/;
 const UNREAD_AFTER_STEPS = /^(error|failures|attempt_.*)$/;
 
 /**
- * A key that is equal for worlds with the same future. It omits revisions and serial numbers, which are only
- * identifiers.
+ * A key that is equal for worlds that behave the same from now on. It omits revisions and serial numbers, which are
+ * only identifiers.
  */
 export function keyOf(model: Model, world: World): string {
   const { instance, calls, timers, ledger, assumptions, isReported } = world;
@@ -96,7 +97,7 @@ function chartState(actor: JsonValue | undefined): JsonValue {
   };
 }
 
-/** Independent of the order of keys, and several times faster than `canonicalJson`. */
+/** Serialize a value independently of its key order. Several times faster than `canonicalJson`. */
 function stableStringify(value: JsonValue | undefined): string {
   if (typeof value !== "object" || value === null) return String(JSON.stringify(value));
   if (Array.isArray(value)) return `[${value.map(stableStringify)}]`;

@@ -14,7 +14,7 @@ import { type VerifyOptions, verifyProject } from "../../verify/verify-project.t
 export interface AssertVerifiedOptions extends VerifyOptions {
   /** The lowest severity that fails the assertion: `silent` (the default), `warning` or `dead_letter`. */
   readonly failOn?: Severity;
-  /** Pass even if a search stopped at a bound. */
+  /** Whether to pass even if a search was incomplete because it reached a limit. */
   readonly allowBounded?: boolean;
 }
 

@@ -112,7 +112,7 @@ describe("a fake broker", () => {
     expect(attempts).toEqual([0]);
   });
 
-  it("rejects corrupt envelopes before an injected failure, and oversized ones after it [BRK-23]", async () => {
+  it("reports a corrupt envelope ahead of an injected failure, and an injected failure ahead of an oversized envelope [BRK-23]", async () => {
     const broker = createFakeBroker({ maxBytes: 500 });
     broker.failNextPublish(new RangeError("full"));
     await expect(broker.publish("x", { id: "1" } as never)).rejects.toMatchObject({

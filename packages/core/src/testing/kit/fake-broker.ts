@@ -198,7 +198,11 @@ export function createFakeBroker(options: { readonly maxBytes?: number } = {}): 
   }
 }
 
-/** @throws {EnvelopeCorruptError} if it is not a valid envelope. The size is checked later. */
+/**
+ * Encode or validate an envelope. Its size is checked later.
+ *
+ * @throws {EnvelopeCorruptError} if it is not a valid envelope
+ */
 function toEnvelopeText(envelope: Envelope | string): string {
   const maxBytes = Number.MAX_SAFE_INTEGER;
   if (typeof envelope !== "string") return encodeEnvelope(envelope, { maxBytes });

@@ -51,7 +51,7 @@ function drivingSettling(engine: DrivenEngine, store: ClientStore): Settling {
       const isOver = async () => signal?.aborted === true || isSettled(await read());
       const endsAtMs = performance.now() + timeoutMs;
       await engine.advance(timeoutMs, isOver);
-      // Callbacks run on real timers.
+      // Callback actors run on real timers, so keep polling in real time while any is active.
       while (engine.hasCallbacks() && performance.now() < endsAtMs && !(await isOver())) {
         await sleep(CALLBACK_POLL_MS);
         await engine.advance(timeoutMs, isOver);

@@ -51,7 +51,7 @@ const LEASE_MS = 10_000;
 const EFFECT_LEASE_MS = 15_000;
 
 export interface MemoryEngineOptions {
-  /** Advanced by the test; default a new clock. */
+  /** The simulated clock, which the test advances; default a new clock. */
   readonly clock?: SimulatedClock;
   /** Encrypts the original payloads of dead letters; default a new key. */
   readonly keys?: SealKeyRing;
@@ -76,21 +76,29 @@ export interface MemoryInstance extends InstanceRecord {
 }
 
 /**
- * An in-memory engine for unit tests, run on demand. It plans, commits and calls services with the worker's code. The stores
- * and the clock are replaced, work runs in rounds instead of the worker's concurrent loop, and retry backoff has no jitter.
+ * An in-memory engine for unit tests, which runs only when the test asks it to. It plans, commits and calls services
+ * with the same code as a worker. The differences: the stores and the clock are replaced, work runs in sequential
+ * passes instead of the worker's concurrent loop, and retry backoff has no jitter.
  */
 export interface MemoryEngine {
   readonly project: Project;
   readonly clock: SimulatedClock;
   readonly database: MemoryDatabase;
   readonly inspect: EngineInspection;
-  /** `start` and `send` only store the event; `result` runs the engine, and its timeout is simulated time. */
+  /**
+   * A client for this engine. `start` and `send` only store the event; `result` runs the engine, and its timeout is
+   * simulated time.
+   */
   readonly client: Client;
   /** Publish envelopes to a topic, as an application would. They are not handled until the next run. */
   publish(topic: string, ...envelopes: readonly Envelope[]): Promise<PublishedCounts>;
   /** Schedule envelopes; `advance` publishes each when due. Scheduling with an existing key replaces that event. */
   schedule(...events: readonly ScheduledEvent[]): Promise<{ readonly keys: readonly string[] }>;
-  /** @returns the keys of the cancelled events */
+  /**
+   * Cancel scheduled events by key.
+   *
+   * @returns the keys of the cancelled events
+   */
   cancelScheduled(topic: string, ...keys: readonly string[]): Promise<readonly string[]>;
   /**
    * Record one envelope, or its JSON text, and run once. Text that is not an envelope is stored as an external writer might

@@ -38,9 +38,9 @@ export interface ReplayedStep {
 }
 
 /**
- * Replay an instance's recorded steps from the start, each on the result of the previous one, using its original chart or
- * another `chart`, and the given `logic`. Steps are pure, so unchanged code must give the same result; a difference means
- * that an assigner or guard reads a clock other than `engineNow()`, a random number or external state.
+ * Replay an instance's recorded steps from the start, each on the result of the previous one. `changed` may replace the
+ * machine's `chart` or `logic`. Steps are pure, so unchanged code must give the same result; a difference means that an
+ * assigner or guard reads a clock other than `engineNow()`, a random number or external state.
  *
  * @throws {StepFailedError} if a step fails during the replay
  * @throws {ReplayDiffersError} if a step cannot be replayed because an operator command caused it, not an event

@@ -2,7 +2,7 @@ import { isDate } from "../../kernel/realm.ts";
 import type { Sleepers } from "../../runtime/run-once.ts";
 import { type ManualClock, manualClock } from "./manual-clock.ts";
 
-/** A clock for testing slow services: they sleep on it, and it moves only when the test advances it. */
+/** A clock for testing slow services. Services sleep on the clock, which moves only when the test advances it. */
 export interface SimulatedClock extends ManualClock, Sleepers {
   /**
    * Wait for simulated time to pass. The engine's run does not wait for a sleeping service, which resumes when the
@@ -15,8 +15,8 @@ export interface SimulatedClock extends ManualClock, Sleepers {
 }
 
 /**
- * Create a simulated clock that is stopped at `start`, or that shares another clock's time. Give concurrent engines one
- * each, so that they do not wait for each other's services.
+ * Create a simulated clock that is stopped at `start`, or that shares another clock's time. Give each concurrent engine
+ * its own clock, so that they do not wait for each other's services.
  */
 export function simulatedClock(start?: Date | ManualClock): SimulatedClock {
   const clock = start === undefined || isDate(start) ? manualClock(start) : start;
