@@ -11,10 +11,11 @@ import { type SqsOptions, sqsBroker } from "./sqs/sqs-broker.ts";
 const KINDS = "redis, rediss, nats, tls, amqp, amqps, kafka, kafkas, sqs or memory";
 
 /**
- * Create a broker from a URL, with default settings. `sqs://eu-central-1` has the region as host, and `?endpoint=http://…`
- * for another server that speaks SQS.
+ * Create a broker from a URL, with default settings. For SQS, the host is the region (`sqs://eu-central-1`), and
+ * `?endpoint=http://…` selects another SQS-compatible server.
  *
- * @throws {InvalidConfigError} if the URL names no supported broker; the URL is not quoted, since it may hold a password
+ * @throws {InvalidConfigError} if the URL names no supported broker; the error does not quote the URL, since it may
+ *   hold a password
  */
 export function brokerOfUrl(url: string, options: BrokerOptions = {}): Broker {
   if (!URL.canParse(url)) throw new InvalidConfigError("broker", "must be a URL");
@@ -47,7 +48,10 @@ export function sqsClientOfUrl(url: string): SqsOptions["client"] {
   return { region: hostname, ...endpointOptions(searchParams.get("endpoint")) };
 }
 
-/** A custom SQS server may not know its external address, so its queue URLs cannot be used as endpoints. */
+/**
+ * Send every request to a custom endpoint instead of the queue's URL, because a custom SQS server may not know its
+ * external address.
+ */
 function endpointOptions(endpoint: string | null) {
   return endpoint === null ? {} : { endpoint, useQueueUrlAsEndpoint: false };
 }

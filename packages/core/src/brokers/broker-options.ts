@@ -7,7 +7,10 @@ import type { ConnectionHooks } from "./connection-watch.ts";
 export interface BrokerOptions extends ConnectionHooks {
   /** Largest envelope that is published or consumed, in bytes; default 1 MiB. */
   readonly maxBytes?: number;
-  /** Default: the message stays with the broker, and `health()` and the log report it. */
+  /**
+   * Stores messages that cannot be decoded. By default such a message stays with the broker, and `health()` and the log
+   * report it.
+   */
   readonly onUndecodable?: OnUndecodable;
   /** Default: the logger of the consuming engine, if any. */
   readonly logger?: Logger;
@@ -17,7 +20,7 @@ export interface BrokerOptions extends ConnectionHooks {
 export const BROKER_CLOCK: unique symbol = Symbol.for("sagascope.brokerClock");
 
 export interface BrokerClock {
-  /** Monotonic. */
+  /** The current time of a monotonic clock. */
   nowMs(): number;
   readonly timers: Timers;
 }

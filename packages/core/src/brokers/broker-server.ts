@@ -1,6 +1,6 @@
-/** Where a broker is, for AsyncAPI documents. It holds no credentials. */
+/** A broker's protocol and host, for AsyncAPI documents. Never contains credentials. */
 export interface BrokerServer {
-  /** As AsyncAPI names it: `amqps`, `kafka-secure`. */
+  /** The protocol's name in AsyncAPI, such as `amqps` or `kafka-secure`. */
   readonly protocol: string;
   /** Host and port. Undefined if the broker was given a client, or takes its address from the environment. */
   readonly host: string | undefined;
@@ -17,7 +17,7 @@ const PROTOCOLS: Readonly<Record<string, readonly [plain: string, secure: string
 
 const SECURE_SCHEMES = ["kafkas:", "tls:", "amqps:", "rediss:"];
 
-/** The server in a broker's options. Undefined for a driver without one. */
+/** Read the server's protocol and host from a broker's options. Undefined for a driver that has no server. */
 export function serverOf(driver: string, options: object): BrokerServer | undefined {
   const protocols = Object.hasOwn(PROTOCOLS, driver) ? PROTOCOLS[driver] : undefined;
   if (protocols === undefined) return undefined;
@@ -27,7 +27,8 @@ export function serverOf(driver: string, options: object): BrokerServer | undefi
   };
   const text = url ?? client?.endpoint;
   const parsed = typeof text === "string" && URL.canParse(text) ? new URL(text) : undefined;
-  // After an unescaped `/`, `?` or `#` in a password, the parser takes the credentials for the host.
+  // Omit the host if the URL was misparsed: after an unescaped `/`, `?` or `#` in a password, the parser takes the
+  // credentials for the host.
   const isMisread = parsed && `${parsed.pathname}${parsed.search}${parsed.hash}`.includes("@");
   return {
     protocol: protocols[SECURE_SCHEMES.includes(parsed?.protocol ?? "") ? 1 : 0],

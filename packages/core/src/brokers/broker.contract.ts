@@ -12,8 +12,8 @@ import { settlingCases } from "./contract/settling.contract.ts";
 import { unreadableCases } from "./contract/unreadable.contract.ts";
 
 /**
- * The guarantees that every broker gives publishers and consumers [BRK-15]. Call it inside a `describe` named after the
- * implementation.
+ * Test the guarantees that every broker gives publishers and consumers [BRK-15]. Call this function inside a `describe`
+ * named after the implementation.
  */
 export function brokerContract(options: BrokerContractOptions): void {
   let server: BrokerUnderTest;

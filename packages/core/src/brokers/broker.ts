@@ -13,7 +13,7 @@ import type { TopicLayout } from "./topic-layout.ts";
  * consumer's inbox deduplicates it.
  */
 export interface Broker {
-  /** The kind, for display and logs: `redis-streams`. */
+  /** The kind of broker, for display and logs, such as `redis-streams`. */
   readonly name: string;
   readonly capabilities: BrokerCapabilities;
   /** Largest message that is published or decoded; default 1 MiB. */
@@ -21,14 +21,18 @@ export interface Broker {
   /**
    * Publish one envelope. Text is validated, then sent unchanged.
    *
-   * @throws {BrokerUnavailableError} if the broker cannot be reached or does not answer in time: the message may or may not
-   *   be stored
-   * @throws {BrokerNotReadyError | BrokerDeniedError} if it rejects the call for a reason other than the message
-   * @throws {BrokerRefusedError} if it rejects this message
-   * @throws {EnvelopeTooLargeError | EnvelopeCorruptError} if it is too large or not an envelope
+   * @throws {BrokerUnavailableError} if the broker cannot be reached or does not answer in time: the message may or may
+   *   not be stored
+   * @throws {BrokerNotReadyError | BrokerDeniedError} if the broker rejects the call for a reason other than the
+   *   message
+   * @throws {BrokerRefusedError} if the broker rejects this message
+   * @throws {EnvelopeTooLargeError | EnvelopeCorruptError} if the message is too large or not an envelope
    */
   publish(topic: string, envelope: Envelope | string): Promise<void>;
-  /** Begin to consume a topic. Subscriptions of any number of brokers and processes share its envelopes. */
+  /**
+   * Start consuming a topic. Its envelopes are divided among all its subscriptions, across broker instances and
+   * processes.
+   */
   subscribe(topic: string, options?: SubscribeOptions): BrokerSubscription;
   /**
    * Acknowledge a delivery. Does nothing if it is already settled or belongs to another broker.
@@ -45,18 +49,19 @@ export interface Broker {
   /**
    * Check connectivity and credentials without side effects. Absent if there is no server.
    *
-   * @throws {BrokerUnavailableError} if it cannot be reached or does not answer in time
-   * @throws {BrokerDeniedError} if it denies access
+   * @throws {BrokerUnavailableError} if the server cannot be reached or does not answer in time
+   * @throws {BrokerDeniedError} if the server denies access
    */
   ping?(): Promise<void>;
-  /** Its protocol and host, for AsyncAPI servers. */
+  /** The broker's protocol and host, for AsyncAPI servers. */
   readonly server?: BrokerServer | undefined;
   /** The names used for a topic on the server, for AsyncAPI bindings. Does not connect. */
   readonly layoutOf?: (topic: string) => TopicLayout;
   /**
-   * An existing queue, stream or topic to read from. Does not connect. Absent on brokers that have none.
+   * An existing queue, stream or topic to read from. Does not connect. Absent if the broker does not support existing
+   * addresses.
    *
-   * @param group - names the consumer group, durable consumer or queue that the input needs for itself
+   * @param group - the name of the consumer group, durable consumer or queue that the input needs for itself
    * @throws {InvalidConfigError} if the address does not fit this kind of broker
    */
   input?(address: BrokerAddress, group: string): BrokerInput;
@@ -68,9 +73,12 @@ export interface Broker {
    * @throws {InvalidConfigError} if something on the server prevents that
    */
   checkTopic?(topic: string): Promise<void>;
-  /** An existing queue or stream with a topic's name, with or without the broker's prefix, which `subscribe` and `publish` do not use. */
+  /**
+   * Find an existing queue or stream that is named like the topic (with or without the broker's prefix), but that
+   * `subscribe` and `publish` do not use.
+   */
   findNamesake?(topic: string): Promise<BrokerAddress | undefined>;
-  /** Envelopes received and buffered, not yet dispatched. */
+  /** The number of a topic's envelopes that are buffered and not yet dispatched. */
   held(topic: string): number;
   /**
    * Release buffered envelopes, wait up to `drainMs` for those in flight, and disconnect. Unsettled envelopes are
@@ -79,14 +87,20 @@ export interface Broker {
    * @param options.drainMs - default 5,000
    */
   close(options?: { readonly drainMs?: number }): Promise<void>;
-  /** Make a closed broker usable again; a worker calls it when it starts. Does not connect, and does nothing to an open one. */
+  /**
+   * Make a closed broker usable again; a worker calls this method when it starts. Does not connect, and does nothing if
+   * the broker is open.
+   */
   reopen?(): Promise<void>;
 }
 
 /** One envelope dispatched to a consumer, until it is settled. */
 export interface BrokerDelivery {
   readonly topic: string;
-  /** Its `xsmattempt` is the number of earlier deliveries, absent on the first. A value set by the sender is ignored. */
+  /**
+   * The decoded envelope. Its `xsmattempt` extension is the number of earlier deliveries, and is absent on the first. A
+   * value set by the sender is ignored.
+   */
   readonly envelope: Envelope;
   /** The message's bytes as received. */
   readonly body: Uint8Array;
@@ -111,12 +125,15 @@ export interface NackOptions {
 }
 
 export interface SubscribeOptions {
-  /** End after this long without a delivery; 0: as soon as the topic is empty. Undefined: never. */
+  /**
+   * End the subscription after this long without a delivery. With 0, it ends as soon as the topic is empty; by default
+   * it never ends.
+   */
   readonly idleMs?: number;
   /** Maximum number of unsettled envelopes, buffered or in flight; default 256. */
   readonly windowMax?: number;
   readonly decode?: DecodeMessage;
-  /** Overrides the broker's handler for this topic. */
+  /** Overrides the broker's `onUndecodable` for this topic. */
   readonly onUndecodable?: OnUndecodable;
   /** Used if the broker was created without a logger. */
   readonly logger?: Logger;
@@ -133,14 +150,14 @@ export interface UndecodableMessage {
 }
 
 /**
- * Stores a message that is not an envelope or is too large. The message is acknowledged once this returns, and stays
- * with the broker as long as this throws. Every broker made by `createBroker` passes `raw`.
+ * Stores a message that is not an envelope or is too large. The message is acknowledged once the function returns, and
+ * stays with the broker as long as the function throws. Every broker made by `createBroker` passes `raw`.
  */
 export type OnUndecodable = (message: UndecodableMessage, raw?: RawMessage) => Promise<void> | void;
 
 /**
- * The deliveries of a topic. Ending it, by `break` or `close`, releases buffered envelopes; dispatched ones can still be
- * settled.
+ * The deliveries of a topic. Ending the subscription, by `break` or `close`, releases its buffered envelopes;
+ * dispatched envelopes can still be settled.
  */
 export interface BrokerSubscription extends AsyncIterable<BrokerDelivery> {
   /** The deliveries available now, up to the limit; waits for the first. Empty once the subscription has ended. */
@@ -157,11 +174,11 @@ export type Capability = true | string;
 
 /** The guarantees that differ between brokers. */
 export interface BrokerCapabilities {
-  /** A subject that is waiting for a retry does not block other subjects. */
+  /** Whether other subjects continue while one subject is waiting for a retry. */
   readonly delaysAlone: Capability;
-  /** The redelivery count survives a consumer crash. */
+  /** Whether the redelivery count survives a consumer crash. */
   readonly countsRedeliveries: Capability;
-  /** Published messages survive a server crash and restart. */
+  /** Whether published messages survive a server crash and restart. */
   readonly survivesRestart: Capability;
 }
 
@@ -170,7 +187,7 @@ export interface BrokerHealth {
    * True if the last call reached the broker and no subscription is being rejected. Also true before the first call.
    */
   readonly healthy: boolean;
-  /** Why it is not healthy; never a URL or a password. */
+  /** Why the broker is not healthy. Never contains a URL or a password. */
   readonly problem?: string;
   /** Number of dispatched, unsettled deliveries. */
   readonly inFlight: number;
@@ -180,22 +197,26 @@ export interface BrokerHealth {
 export type EncodeMessage = (envelope: Envelope) => {
   /** Bytes, text, or anything that can be written as JSON. */
   readonly body?: unknown;
-  /** Default: by the type of `body`. */
+  /** By default, derived from the type of `body`. */
   readonly contentType?: string;
   /** Headers, SQS message attributes or Redis fields. */
   readonly headers?: Readonly<Record<string, string>>;
 };
 
 export interface Endpoint {
-  /** Creates and reads nothing. @throws {BrokerAddressMissingError} if the address does not exist */
+  /**
+   * Check that the address exists, without creating or reading anything.
+   *
+   * @throws {BrokerAddressMissingError} if the address does not exist
+   */
   check(): Promise<void>;
-  /** For AsyncAPI bindings. */
+  /** The names used on the server, for AsyncAPI bindings. */
   readonly layout?: TopicLayout;
 }
 
 /** An existing address to read from. */
 export interface BrokerInput extends Endpoint {
-  /** The effect of reading on the broker, as a clause for `doctor`'s output. */
+  /** What reading from this input does to the broker, as a clause for `doctor`'s output. */
   readonly effect: string;
   /** The input's backlog, in messages. Absent if the broker does not count it. */
   depth?(): Promise<number>;

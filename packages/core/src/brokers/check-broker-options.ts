@@ -9,7 +9,10 @@ export function checkWhole(setting: string, value: number, least: number, most: 
   );
 }
 
-/** @throws {InvalidConfigError} unless the URL has one of the schemes; it is not quoted, since it may hold a password */
+/**
+ * @throws {InvalidConfigError} unless the URL has one of the schemes; the error does not quote the URL, since it may
+ *   hold a password
+ */
 export function checkUrl(setting: string, url: string, schemes: readonly string[]): void {
   const protocol = URL.canParse(url) ? new URL(url).protocol.slice(0, -1) : "";
   if (schemes.includes(protocol)) return;
@@ -19,7 +22,10 @@ export function checkUrl(setting: string, url: string, schemes: readonly string[
   );
 }
 
-/** Clients that disagree on a topic's shard count would miss messages or reorder a subject. */
+/**
+ * The error for a shard count that differs from the topic's existing one. Clients that disagree on the count would miss
+ * messages or reorder a subject.
+ */
 export function shardMismatch(
   topic: string,
   existing: number | string,

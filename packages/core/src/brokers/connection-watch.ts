@@ -9,7 +9,7 @@ export interface ConnectionWatch {
   health(): Pick<BrokerHealth, "healthy" | "problem">;
   /** The error that keeps a topic from being consumed, if there is one. Its text is not masked. */
   problemOf(topic: string): unknown;
-  /** Set the logger, unless the broker was created with one or this was called before. */
+  /** Set the logger, unless the broker was created with one or a logger has already been set. */
   logTo(logger: Logger): void;
   /** Track a component that succeeds or fails independently, optionally for one topic. */
   part(topic?: string): WatchedPart;
@@ -19,8 +19,8 @@ export interface ConnectionWatch {
 export interface WatchedPart {
   worked(): void;
   /**
-   * An outage affects the connection, which all parts share. Any other error applies to this part only, until its next
-   * success.
+   * Report a failed call. An outage affects the connection, which all parts share. Any other error applies to this part
+   * only, until its next success.
    */
   failed(error: unknown): void;
   /** Stop tracking the part and clear its error. */
@@ -48,8 +48,8 @@ interface Refusal {
 }
 
 /**
- * For an outage, only the error's class is logged, since its message may contain a URL with credentials. For a
- * rejection, the redacted message is logged.
+ * Create a connection watch. For an outage it logs only the error's class, since the message may contain a URL with
+ * credentials. For a rejection it logs the redacted message.
  */
 export function createConnectionWatch(
   broker: string,
@@ -111,7 +111,7 @@ export function createConnectionWatch(
             (other) => isOfTopic(other) && other.name === refusal.name,
           );
           refusals.set(part, { ...refusal, error });
-          if (isKnown) return; // all shards of a topic fail together, possibly with different messages
+          if (isKnown) return; // report once: all shards of a topic fail together, possibly with different messages
           log().error("a broker refused an operation", { broker, ...refusal });
           call(() => hooks.onRefused?.(error));
         },

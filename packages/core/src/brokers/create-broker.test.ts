@@ -107,7 +107,7 @@ describe("createBroker", () => {
     expect(broker.held("t")).toBe(0);
   });
 
-  it("releases a stale subject together with what a fetch in flight adds, and fetches nothing meanwhile [BRK-28]", async () => {
+  it("releases a subject's stale messages together with those that a fetch in flight adds, and starts no fetch meanwhile [BRK-28]", async () => {
     let land: () => void = () => undefined;
     const fetch = new Promise<void>((resolve) => {
       land = resolve;
@@ -127,7 +127,7 @@ describe("createBroker", () => {
     expect(ids(await next)).toEqual(["a-1"]);
   });
 
-  it("does not trust a renewal that completed after the lease expired [BRK-28]", async () => {
+  it("releases a message whose lease renewal completed only after the lease had expired [BRK-28]", async () => {
     const { broker, events, bring, pass, expireTimers } = setup();
     const subscription = broker.subscribe("t");
     bring(["a-1", "a"]);
@@ -230,7 +230,7 @@ describe("createBroker", () => {
     expect([broker.health(), lines.length]).toEqual([{ healthy: true, inFlight: 0 }, 3]);
   });
 
-  it("stays unhealthy while one part is rejected and others succeed, until its subscription closes", async () => {
+  it("stays unhealthy while one fetch loop is rejected, even if other calls succeed, until that subscription closes", async () => {
     const { broker, inflow } = setup();
     const subscription = broker.subscribe("t");
     inflow()?.apart().failed(new BrokerRefusedError("test", "no such shard"));

@@ -20,9 +20,10 @@ const SYSTEM: BrokerClock = { nowMs: () => performance.now(), timers: systemTime
 const DEFAULT_DRAIN_MS = 5_000;
 
 /**
- * Create a broker from a driver, adding per-subject order, settlement, counters, hooks and handling of undecodable messages.
+ * Create a broker from a driver, adding per-subject order, settlement, counters, hooks and handling of undecodable
+ * messages.
  *
- * @param source - a function that makes the driver lets the broker be reopened
+ * @param source - the driver, or a function that creates it; only with a function can the broker be reopened
  * @throws {InvalidConfigError} if `maxBytes` is invalid
  */
 export function createBroker(
@@ -106,7 +107,8 @@ export function createBroker(
       return { ...input, subscribe: (settings) => subscribe(from, addressName(address), settings) };
     },
     output(address) {
-      // A relay keeps its output while the broker is closed and reopened.
+      // Recreate the driver's output when the driver changes, because a relay keeps this output while the broker is
+      // closed and reopened.
       let opened = { driver, output: existing().output(address) };
       const output = () => {
         if (opened.driver !== driver) opened = { driver, output: existing().output(address) };

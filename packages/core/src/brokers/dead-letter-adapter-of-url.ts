@@ -10,9 +10,10 @@ import { sqsDeadLetters } from "./sqs/sqs-dead-letters.ts";
 const SCHEMES = "amqp, amqps, sqs, kafka, kafkas, nats, tls, redis or rediss";
 
 /**
- * The adapter for a URL's scheme, with its defaults. Redis means BullMQ.
+ * The dead-letter adapter for a URL's scheme, with default settings. A Redis URL selects BullMQ.
  *
- * @throws {InvalidConfigError} if there is none; the URL is not quoted, since it may hold a password
+ * @throws {InvalidConfigError} if the scheme is not supported; the error does not quote the URL, since it may hold a
+ *   password
  */
 export function deadLetterAdapterOfUrl(url: string, queue: string): DeadLetterAdapter {
   switch (URL.canParse(url) ? new URL(url).protocol : "") {

@@ -14,9 +14,9 @@ export interface FailingService {
   readonly missing: DeadLetterAdapter;
   /** The queue, topic or subject that the service consumes. */
   readonly origin: string;
-  /** Bodies that the system can carry. */
+  /** Sample message bodies that this broker can carry. */
   readonly bodies: readonly [Buffer, ...Buffer[]];
-  /** Publish to the service, with the header `tenant: acme` where there are headers. */
+  /** Publish to the service, with the header `tenant: acme` if the broker supports headers. */
   publish(body: Buffer): Promise<void>;
   /** Wait for the service's next message, and have it succeed or be dead-lettered. */
   consume(
@@ -90,7 +90,7 @@ export function deadLetterQueueContract(name: string, start: () => Promise<Faili
       const reader = await bench.open();
       const [first] = (await take(reader, 1)) as [FailedMessage];
       const workKey = importWorkKey(first, first.origin);
-      // As the engine does, every replay sends the message as it was first imported.
+      // Like the engine, send the message as it was first imported on every replay.
       const replay = async (occurrences: number) => {
         const marker = markerOf({ workKey, occurrences });
         await (await queue.planReplay(first.message, service.origin, marker)).send();
@@ -103,7 +103,8 @@ export function deadLetterQueueContract(name: string, start: () => Promise<Faili
 
       await replay(2);
       expect(hex((await service.consume("succeed")).body)).toBe(hex(body));
-      // A second copy would reach the consumer, or the dead-letter queue, before this message.
+      // Publish a sentinel: a duplicate of the replayed message would reach the consumer or the dead-letter queue
+      // before it.
       await service.publish(LAST);
       expect(hex((await service.consume("fail")).body)).toBe(hex(LAST));
       expect((await take(reader, 1)).map(({ message }) => hex(message.body))).toEqual([hex(LAST)]);
@@ -117,7 +118,7 @@ export function deadLetterQueueContract(name: string, start: () => Promise<Faili
         await expect(missing.inspect()).rejects.toThrow("does not exist");
       await missing.close();
       const [failed] = (await take(await bench.open(), 1)) as [FailedMessage];
-      // An outbox accepts any topic.
+      // Skip the missing destination check for an outbox, which accepts any topic.
       if (bench.queue.kind === "outbox") return;
       await expect(
         bench.queue.planReplay(failed.message, `${bench.service.origin}-none`, "marker"),

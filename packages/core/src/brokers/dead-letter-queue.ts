@@ -1,17 +1,21 @@
 import type { RawMessage } from "../envelope/messages/raw-message.ts";
 
 /**
- * Where another service keeps its failed messages. Every implementation passes `deadLetterQueueContract`. It connects on first use,
- * and throws the broker errors: `BrokerAddressMissingError` for a queue or destination that does not exist.
+ * A queue in which another service keeps its failed messages. Every implementation passes `deadLetterQueueContract`,
+ * connects on first use and throws the common broker errors, such as `BrokerAddressMissingError` for a queue or
+ * destination that does not exist.
  */
 export interface DeadLetterQueue {
   /** The kind of system, such as `rabbitmq`. */
   readonly kind: string;
-  /** The queue, topic, stream or table. */
+  /** The name of the queue, topic, stream or table. */
   readonly name: string;
-  /** What importing does to it, as a clause for `doctor`: `removes messages from the queue`. */
+  /** What importing does to the queue, as a clause for `doctor`'s output, such as `removes messages from the queue`. */
   readonly importEffect: string;
-  /** True if importing leaves the service's dead letters where they are. A source with `copy` accepts no other queue. */
+  /**
+   * Whether importing leaves the service's dead letters where they are. A dead-letter source with `copy` requires this
+   * to be true.
+   */
   readonly leavesMessages?: boolean;
   /** The queue that copy mode creates at the broker, if it needs one. */
   readonly copyQueue?: string;
@@ -19,21 +23,27 @@ export interface DeadLetterQueue {
   readonly countsImported?: boolean;
   /** The destination that delivers to this queue itself, if there is one. Replays to it are refused. */
   readonly ownDestination?: string;
-  /** Check that it exists, without reading or creating anything. */
+  /** Check that the queue exists, without reading or creating anything. */
   inspect(): Promise<QueueInspection>;
   /**
-   * Check that the account may import, put back, and replay to these destinations, without delivering a message.
+   * Check, without delivering a message, that the account may import messages, put them back, and replay them to these
+   * destinations.
    *
    * @returns one message for each operation that is denied or cannot be checked
    */
   checkPermissions?(destinations: readonly string[]): Promise<readonly string[]>;
-  /** What an earlier configuration of the source has left at the broker, and how to remove it. Changes nothing. */
+  /**
+   * Find resources that an earlier configuration of the source left at the broker, with advice on removing them.
+   * Changes nothing.
+   */
   findLeftovers?(): Promise<readonly { readonly found: string; readonly advice: string }[]>;
   /** Start reading. Several readers may be open, in any process; a message may then reach more than one. */
   open(): Promise<DeadLetterReader>;
   /** The origin of a stored message that had none when it was imported, if the broker can confirm one now. */
   findOrigin?(message: RawMessage): Promise<string | undefined>;
-  /** Whether a message's stored origin must be a wrong guess. If so, the message is treated as having no origin. */
+  /**
+   * Whether a message's stored origin is known to be a wrong guess. If so, the message is treated as having no origin.
+   */
   doubtsOrigin?(message: RawMessage): Promise<boolean>;
   /** Prepare sending a message to the consumer that failed. Sends nothing. */
   planReplay(
@@ -41,20 +51,21 @@ export interface DeadLetterQueue {
     destination: string,
     marker: string,
     options?: {
-      /** An operator changed the body. */
+      /** Whether an operator changed the body. */
       readonly isEdited?: boolean;
       /** The message as it was imported, before any edit or removal of headers. */
       readonly original?: RawMessage;
     },
   ): Promise<Redelivery>;
   /**
-   * For systems where a replay reaches every consumer: an id of the original message, equal across all consumers'
-   * failures of it. One replay then covers all of their dead letters. Undefined if the message lacks that information.
+   * An id of the original message that is the same in every consumer's dead letter for it. Only for systems where a
+   * replay reaches every consumer, so that one replay covers all of those dead letters. Undefined if the message lacks
+   * that information.
    */
   identify?(message: RawMessage): string | undefined;
   /**
-   * For systems where failed messages stay in place and other tools can retry or remove them: the current state of each
-   * message, in order. Must throw if the states cannot be determined. Such a queue gives each failure a `key`.
+   * The current state of each message, in order. Only for systems where failed messages stay in place and other tools
+   * can retry or remove them; such a queue gives each failure a `key`. Must throw if the states cannot be determined.
    */
   findStates?(messages: readonly RawMessage[]): Promise<readonly KeptState[]>;
   /** Prepare undoing the import of a message. Absent if importing leaves messages where they are. */
@@ -67,15 +78,24 @@ export type KeptState = "failed" | "retried" | "removed";
 
 /** What a broker reports about a dead-letter queue. */
 interface QueueInspection {
-  /** Messages that are not imported yet; for a queue that keeps imported messages and has no cursor, all of them. */
+  /**
+   * The number of messages not yet imported. A queue that keeps imported messages and has no cursor counts all its
+   * messages.
+   */
   readonly messages?: number;
-  /** With a `copyQueue`, which `messages` then counts: the messages in the service's own queue. */
+  /**
+   * The number of messages in the service's own queue. Set only with a `copyQueue`, in which case `messages` counts the
+   * copy queue.
+   */
   readonly originals?: number;
-  /** Consumers that compete for its messages, including any running import. */
+  /** The number of consumers that compete for the queue's messages, including any running import. */
   readonly consumers?: number;
 }
 
-/** Import without removing anything. RabbitMQ needs the dead-letter exchange, and the keys that bind the service's queue to it. */
+/**
+ * Copy mode: import without removing anything. RabbitMQ needs the dead-letter exchange, and the routing keys that bind
+ * the service's queue to it.
+ */
 export type CopySetting =
   | true
   | { readonly exchange: string; readonly routingKeys?: readonly string[] };
@@ -86,7 +106,7 @@ export type DeadLetterAdapter = (
   options?: { readonly copy?: CopySetting },
 ) => DeadLetterQueue;
 
-/** Reads batches of bounded size. After an error, close it and open another. */
+/** Reads failed messages in batches of bounded size. After an error, close the reader and open another. */
 export interface DeadLetterReader {
   /**
    * The next batch; may be empty after a short wait. Once `signal` is aborted, returns only messages already received.
@@ -102,17 +122,20 @@ export interface FailedMessage extends Failure {
   readonly message: RawMessage;
   /** Identifies this failure, so that a redelivery is not imported twice. Absent if the message has no usable id. */
   readonly id?: string;
-  /** The broker guarantees that this is not a redelivery, even if the id has been seen before. */
+  /** Whether the broker guarantees that this is not a redelivery, even if the id has been seen before. */
   readonly isFirstDelivery?: boolean;
-  /** Identifies the message across failures, where a replay cannot add a header. */
+  /** Identifies the message across failures, for systems where a replay cannot add a marker header. */
   readonly key?: string;
-  /** Where copy mode reads a second queue: a digest that the copy and its original share, and which of the two this is. */
+  /**
+   * Set if copy mode reads a second queue: a digest that the copy and its original share, and whether this message is
+   * the copy.
+   */
   readonly twin?: { readonly content: string; readonly isCopy: boolean };
 }
 
 /** Failure details read from a dead letter's headers. All fields are untrusted. */
 export interface Failure {
-  /** The queue, topic or subject where it failed. */
+  /** The queue, topic or subject where the message failed. */
   readonly origin?: string;
   readonly error: { readonly name: string; readonly message: string; readonly stack?: string };
   readonly attempts?: number;
@@ -124,18 +147,23 @@ export interface Failure {
 
 /** A message that is ready to be sent to a destination that exists. */
 export interface Redelivery {
-  /** For display: `queue 'billing'`. */
+  /** The destination for display, such as `queue 'billing'`. */
   readonly destination: string;
-  /** Consumers that get the message; undefined if the broker does not report them. 0 pauses a bulk job's canary. */
+  /**
+   * The number of consumers at the destination; undefined if the broker does not report it. A value of 0 pauses a bulk
+   * job's canary.
+   */
   readonly consumers?: number;
   readonly warnings: readonly string[];
   /** Exactly what `send` sends. */
   readonly message: RawMessage;
-  /** Resolves once the broker has confirmed it. */
+  /** Send the message. Resolves once the broker has confirmed it. */
   send(): Promise<void>;
 }
 
-/** The header that carries a replay's `marker`, so that a message that fails again joins its dead letter. */
+/**
+ * The header that carries a replay's `marker`, so that a message that fails again is added to its existing dead letter.
+ */
 export const MARKER_HEADER = "sagascope-replay";
 
 /** The error of a message whose queue records none. */

@@ -36,7 +36,9 @@ export class BrokerNotReadyError extends SagascopeError {
   }
 }
 
-/** A queue, exchange, stream or topic that Sagascope does not create is not there. Never counted against an envelope. */
+/**
+ * A queue, exchange, stream or topic is missing, and Sagascope does not create it. Never counted against an envelope.
+ */
 export class BrokerAddressMissingError extends SagascopeError {
   readonly code = "BROKER_ADDRESS_MISSING";
   readonly fault = "infrastructure";
@@ -47,7 +49,10 @@ export class BrokerAddressMissingError extends SagascopeError {
   }
 }
 
-/** Checks the code rather than the class, because an adapter may come from another copy of the package. */
+/**
+ * Whether an error is a {@link BrokerAddressMissingError}. Checks the code rather than the class, because an adapter
+ * may come from another copy of the package.
+ */
 export function isAddressMissing(error: unknown): error is Error {
   return isError(error) && "code" in error && error.code === "BROKER_ADDRESS_MISSING";
 }

@@ -7,7 +7,7 @@ import type { EncodeMessage } from "./broker.ts";
 import type { AddressedMessage } from "./broker-driver.ts";
 import { STRUCTURED_CONTENT_TYPE } from "./read-arrival.ts";
 
-/** Without `encode`, text is sent byte for byte. */
+/** Build the message for an existing address. Without `encode`, an envelope given as text is sent byte for byte. */
 export function addressedMessage(
   given: Envelope | string,
   encode: EncodeMessage | undefined,

@@ -11,7 +11,7 @@ function message(rawHeaders: RawHeaders, body = ""): RawMessage {
 const rabbit = (headers: object, body?: string, queue = "dlq") =>
   rabbitFailure(message(Object.entries(headers), body), queue, "/");
 
-it("x-death names the queue that rejected a message, not a delay queue at either end", () => {
+it("takes the origin from the x-death entry of the queue that rejected the message, not from a delay queue before or after it", () => {
   const rejected = {
     queue: "billing",
     reason: "rejected",
@@ -37,7 +37,7 @@ it("x-death names the queue that rejected a message, not a delay queue at either
 });
 
 it.each([[undefined], ["text"], [[]], [[null]], [[{ queue: {} }]]])(
-  "x-death of %j gives no origin",
+  "finds no origin in an x-death header of %j",
   (deaths) => {
     expect(rabbit({ "x-death": deaths })).toMatchObject({
       origin: undefined,

@@ -4,7 +4,7 @@ import type { Failure } from "./dead-letter-queue.ts";
 import { bodyJson } from "./message-field.ts";
 import { countOf, textOf, timeOf } from "./raw-headers.ts";
 
-/** What MassTransit and NServiceBus add when they retry a message or move it to an error queue. */
+/** Matches the headers that MassTransit and NServiceBus add when they retry a message or move it to an error queue. */
 export const FRAMEWORK_FAILURE_HEADERS =
   /^MT-(Fault-|Reason$|Redelivery-Count$)|^NServiceBus\.(ExceptionInfo\.|FailedQ$|TimeOfFailure$|Retries($|\.))/;
 
@@ -12,7 +12,7 @@ export const FRAMEWORK_FAILURE_HEADERS =
  * The failure that MassTransit or NServiceBus recorded in a message's headers, if either did.
  *
  * @param queue - where the message was found
- * @param vhost - an address in another virtual host gives no origin
+ * @param vhost - the queue's virtual host; an address in another virtual host gives no origin
  */
 export function frameworkFailure(
   message: RawMessage,
@@ -27,7 +27,7 @@ export function frameworkFailure(
 
 function nServiceBusFailure(headers: RawMessage["headers"]): Failure {
   const header = (name: string) => headers[`NServiceBus.${name}`];
-  // Its timestamps read `2026-01-31 09:30:00:123456 Z`.
+  // Convert NServiceBus's timestamp format, `2026-01-31 09:30:00:123456 Z`, to ISO 8601.
   const time = header("TimeOfFailure")?.replace(/^(\S+) (\S{8}):(\d{3})\d* Z$/, "$1T$2.$3Z");
   return {
     origin: header("FailedQ"),

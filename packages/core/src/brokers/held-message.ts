@@ -12,7 +12,7 @@ export interface Held {
   readonly lane: string;
   readonly envelope: Envelope | undefined;
   readonly isStructured: boolean;
-  /** The decoding error, if it is not an envelope. */
+  /** The decoding error, if the message is not an envelope. */
   readonly problem: unknown;
   redeliveries: number;
   renewedAtMs: number;
@@ -45,7 +45,11 @@ export async function releaseAll(all: readonly Held[]): Promise<void> {
   }
 }
 
-/** Pass an undecodable message to the hook that stores it. @throws if it was not stored */
+/**
+ * Pass an undecodable message to the hook that stores it.
+ *
+ * @throws if the message was not stored
+ */
 export async function reportUndecodable(
   { arrival, problem }: Held,
   to: {

@@ -18,9 +18,12 @@ export interface JsonMapping {
   readonly type?: string;
   readonly typeFrom?: MessageField;
   readonly subjectFrom: MessageField;
-  /** Put before the subject: `order-` turns the id 42 into `order-42`. */
+  /** A prefix for the subject: `order-` turns the id 42 into `order-42`. */
   readonly subjectPrefix?: string;
-  /** Default: the broker's message id or position. A RabbitMQ message without one gets a new id, even when it is redelivered. */
+  /**
+   * The field that holds the event id. Default: the broker's message id or position. A RabbitMQ message without an id
+   * gets a new one on every delivery, including redeliveries.
+   */
   readonly idFrom?: MessageField;
   /** Default: AMQP's correlation id. */
   readonly correlationIdFrom?: MessageField;
@@ -30,7 +33,7 @@ export interface JsonMapping {
 
 const FIELDS = ["typeFrom", "subjectFrom", "idFrom", "correlationIdFrom"] as const;
 
-/** What AsyncAPI documents say about the messages of a {@link decodeJson} or {@link encodeJson}. */
+/** The message format of a {@link decodeJson} or {@link encodeJson} codec, as AsyncAPI documents describe it. */
 export interface JsonForm {
   /** The only event type, if the message does not name its own. */
   readonly types?: readonly string[];
@@ -42,7 +45,7 @@ export interface JsonForm {
 
 const JSON_FORM = Symbol.for("sagascope.jsonForm");
 
-/** Undefined for a function that the application wrote itself. */
+/** The message format of a codec; undefined for a function that the application wrote itself. */
 export function jsonFormOf(codec: DecodeMessage | EncodeMessage): JsonForm | undefined {
   return (codec as { readonly [JSON_FORM]?: JsonForm })[JSON_FORM];
 }
@@ -71,8 +74,8 @@ function fieldWords(field: MessageField): string {
 }
 
 /**
- * An intake's `decode` for plain JSON. The body becomes the event's data, with its numbers as written. Of a Redis entry without a
- * body, the fields become the data.
+ * An intake's `decode` for plain JSON. The body becomes the event's data, with its numbers as written. For a Redis
+ * entry without a body, the entry's fields become the data.
  *
  * @throws {InvalidConfigError} if the mapping cannot be used
  */

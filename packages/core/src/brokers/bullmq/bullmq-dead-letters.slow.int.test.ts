@@ -22,7 +22,7 @@ describe.skipIf(!(await hasProgram("redis-server")))(
     });
     afterAll(() => server.stop());
 
-    /** A queue with one failed job. */
+    /** Create a queue with one failed job, and a source whose Redis user has the ACL `rules`. */
     async function start({ onTestFinished }: TestContext, rules: string) {
       const [name, address] = [uniqueName(), `127.0.0.1:${server.port}`];
       const connection = { url: `redis://${address}` };
@@ -53,12 +53,15 @@ describe.skipIf(!(await hasProgram("redis-server")))(
       ["~bull:QUEUE:* +@read +@scripting +@connection", ["may not replay"]],
       ["~other:* +@all", ["may not import", "may not replay"]],
       ["~* +@all -@scripting", ["may not import or replay"]],
-    ] as const)("reports the operations that %s forbids", async ([rules, problems], context) => {
-      const { source } = await start(context, rules);
-      expect((await source.checkPermissions?.([]))?.map((text) => text.split(":")[0])).toEqual(
-        problems,
-      );
-    });
+    ] as const)(
+      "reports the operations that the ACL rules %s forbid",
+      async ([rules, problems], context) => {
+        const { source } = await start(context, rules);
+        expect((await source.checkPermissions?.([]))?.map((text) => text.split(":")[0])).toEqual(
+          problems,
+        );
+      },
+    );
 
     it("counts a worker that names its connection as Python workers do", async (context) => {
       const { queue, source, admin } = await start(context, "~* +@all");
@@ -75,7 +78,7 @@ describe.skipIf(!(await hasProgram("redis-server")))(
       expect(await counts()).toEqual([1]);
     });
 
-    it("replays with the documented permissions, and reports no state once the queue is gone", async (context) => {
+    it("replays with the documented permissions, and findStates throws once the queue is deleted", async (context) => {
       const rules = "~bull:QUEUE:* +@read +@write +@scripting +@connection +info";
       const { queue, source } = await start(context, rules);
       expect(await source.checkPermissions?.([])).toEqual([]);

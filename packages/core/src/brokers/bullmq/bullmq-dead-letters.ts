@@ -22,9 +22,10 @@ export interface BullMqDeadLetterOptions {
 }
 
 /**
- * Imports by scanning the failed set, which it does not change. A replay retries the job itself, with its attempts reset.
+ * A dead-letter adapter for BullMQ. It imports by scanning the failed set, which it does not change. A replay retries
+ * the job itself, with its attempts reset.
  *
- * @throws {InvalidConfigError} if the URL is not Redis
+ * @throws {InvalidConfigError} if the URL is not a Redis URL
  */
 export function bullMqDeadLetters(options: BullMqDeadLetterOptions): DeadLetterAdapter {
   const { url, queue, prefix = "bull", timeoutMs = 5_000 } = options;
@@ -49,7 +50,7 @@ export function bullMqDeadLetters(options: BullMqDeadLetterOptions): DeadLetterA
       open: () => inspect().then(() => createFailedReader(keys)),
       async findStates(messages) {
         const states = await findJobStates(keys, messages.map(identityOf));
-        await inspect(); // an empty or wrong server would make every job look deleted
+        await inspect(); // check that the queue exists, because an empty or wrong server would make every job look deleted
         return states;
       },
       async planReplay(given, destination, _marker, { isEdited = false } = {}) {

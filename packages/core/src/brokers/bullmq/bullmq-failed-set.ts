@@ -6,7 +6,7 @@ import { countOf, textOf, timeOf } from "../raw-headers.ts";
 import { evaluate, type QueueKeys } from "./bullmq-keys.ts";
 
 const PAGE = 100;
-/** Minimum interval between scans of the failed set. It grows with the size of the set. */
+/** Minimum interval between scans of the failed set. The actual interval grows with the size of the set. */
 const MIN_SCAN_INTERVAL_MS = 1_000;
 const SCAN_MS_PER_JOB = 0.5;
 
@@ -15,7 +15,10 @@ const FAILED_JOB = `
 if not redis.call('ZSCORE', KEYS[1], ARGV[1]) then return {} end
 return redis.call('HMGET', KEYS[2], 'data', 'name', 'opts', 'failedReason', 'stacktrace', 'atm', 'attemptsMade', 'timestamp', 'finishedOn', 'parentKey')`;
 
-/** Scans the whole set each time: its scores come from the workers' clocks, so a cursor could skip a job. */
+/**
+ * Create a reader that scans the whole failed set each time. A cursor could skip a job, because the set's scores come
+ * from the workers' clocks.
+ */
 export function createFailedReader(failed: QueueKeys): DeadLetterReader {
   let lastScan = new Set<string>();
   let thisScan = new Set<string>();
@@ -47,7 +50,7 @@ export function createFailedReader(failed: QueueKeys): DeadLetterReader {
   };
 }
 
-/** Undefined if the job is no longer in the failed set. */
+/** Read a failed job; undefined if it is no longer in the failed set. */
 export async function findFailedJob(
   keys: QueueKeys,
   jobId: string,

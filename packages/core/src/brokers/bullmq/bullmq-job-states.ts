@@ -5,8 +5,8 @@ import { evaluate, type JobIdentity, type QueueKeys } from "./bullmq-keys.ts";
 const EVENTS_MAX = 10_000;
 
 /**
- * One atomic read, so a job is never missed while it moves. A job that is gone may have been retried and then deleted by
- * `removeOnComplete`; only the event stream shows that.
+ * A Lua script that reads the jobs' states atomically, so that a job is never missed while it changes state. A job that
+ * no longer exists may have been retried and then deleted by `removeOnComplete`; only the event stream shows that.
  */
 const JOB_STATES = `
 local states, gone, undecided = {}, {}, 0

@@ -17,17 +17,20 @@ interface Queue {
 /** The operations that need the `bullmq` package. */
 export interface BullMqJobs {
   connect(): Promise<void>;
-  /** Undefined if the server does not allow `CLIENT LIST`. */
+  /** The number of the queue's workers; undefined if the server does not allow `CLIENT LIST`. */
   countWorkers(): Promise<number | undefined>;
-  /** Uses `job.retry()`, which matches the installed version's data structures and wakes workers. */
+  /**
+   * Retry a failed job with BullMQ's own `job.retry()`, which matches the installed version's data structures and wakes
+   * workers.
+   */
   retry(id: string): Promise<void>;
   close(): Promise<void>;
 }
 
-/** Not a literal, so that bundlers and type checks do not need the package. */
+/** The package name is a variable, so that bundlers and type checks do not need the package. */
 const PACKAGE: string = "bullmq";
 
-/** Connects on first use. */
+/** Create the operations for a queue. They connect on first use. */
 export function bullMqJobs(
   keys: QueueKeys,
   settings: {
@@ -48,12 +51,13 @@ export function bullMqJobs(
       const maxLen = countOf(await keys.send(["HGET", keys.key("meta"), "opts.maxLenEvents"]));
       const queue: Queue = new (loaded.Queue ?? loaded.default.Queue)(keys.queue, {
         prefix,
-        // Do not overwrite the queue's settings. Early 5.x writes `maxLen` regardless, so pass its current value.
+        // Do not overwrite the queue's settings. Early BullMQ 5.x writes `maxLen` regardless, so pass its current
+        // value.
         skipMetasUpdate: true,
         streams: { events: { maxLen } },
         connection: { url, ...addressOf(url), retryStrategy: () => null },
       });
-      queue.on("error", () => undefined); // the call rejects as well
+      queue.on("error", () => undefined); // ignored, because the failing call also rejects
       return queue;
     },
     close: (queue) => queue.close(),
@@ -81,7 +85,10 @@ export function bullMqJobs(
   };
 }
 
-/** `getWorkers()` looks for the queue's name in base64, but Python workers name their connections after the plain one. */
+/**
+ * Count Python workers, which `getWorkers()` misses: it looks for the queue's name in base64, but they name their
+ * connections with the plain queue name.
+ */
 async function countPlainlyNamedWorkers(keys: QueueKeys, prefix: string): Promise<number> {
   const name = ` name=${prefix}:${keys.queue}`;
   const clients = (textOf(await keys.send(["CLIENT", "LIST"])) ?? "").split("\n");
@@ -89,7 +96,7 @@ async function countPlainlyNamedWorkers(keys: QueueKeys, prefix: string): Promis
     .length;
 }
 
-/** Early 5.x ignores `url`, and would connect to localhost. */
+/** Split the URL into connection options, because early BullMQ 5.x ignores `url` and would connect to localhost. */
 function addressOf(url: string): object {
   const { protocol, hostname, port, username, password, pathname } = new URL(url);
   return {

@@ -11,7 +11,10 @@ export interface QueueKeys {
   readonly key: (name: string) => string;
 }
 
-/** An obliterated queue reuses job ids, so a job is also identified by its creation time. */
+/**
+ * Identifies a job by its id and creation time. The id alone is not enough, because an obliterated queue reuses job
+ * ids.
+ */
 export interface JobIdentity {
   readonly id: string;
   readonly timestamp: string;

@@ -1,7 +1,10 @@
 import { BrokerDeniedError } from "../errors.ts";
 import { evaluate, type QueueKeys } from "./bullmq-keys.ts";
 
-/** Asks the ACL about each command without running it. Redis has this function since 7.0. */
+/**
+ * A Lua script that checks each command against the user's ACL without running it. `redis.acl_check_cmd` requires Redis
+ * 7.0.
+ */
 const DENIED_COMMANDS = `
 local isKnown, check = pcall(function() return redis.acl_check_cmd end)
 if not isKnown or not check then return { '?' } end
@@ -14,8 +17,8 @@ end
 return denied`;
 
 /**
- * The commands that this adapter and `job.retry()` use. One key stands for all of them, since an ACL covers a queue by
- * its prefix.
+ * The commands that this adapter and `job.retry()` use. `KEY` is replaced with one of the queue's keys; one is enough,
+ * since an ACL covers a queue by its prefix.
  */
 const COMMANDS = {
   import: [
@@ -50,7 +53,7 @@ const COMMANDS = {
   ],
 } as const;
 
-/** Returns one message each for importing and replaying, if the user's ACL forbids it. Has no side effects. */
+/** Return one message for each of importing and replaying that the Redis user's ACL forbids. Has no side effects. */
 export async function checkBullMqPermissions(keys: QueueKeys): Promise<readonly string[]> {
   const problems: string[] = [];
   for (const [action, commands] of Object.entries(COMMANDS)) {

@@ -7,9 +7,10 @@ const CHILDREN_READ_MAX = 1_000;
 const CHILDREN_NAMED_MAX = 5;
 
 /**
- * Triples of a finding, a queue's key and a job's id; the queue is empty if it no longer exists.
- * A child that failed is in `:unsuccessful` with `failParentOnFailure`, in `:failed` if the
- * parent ignores its failure, and otherwise (always, in early 5.x) still in `:dependencies`.
+ * A Lua script that inspects a job's flow (its parent and children). It returns triples of finding, queue key and job
+ * id; the queue key is empty if the queue no longer exists. A failed child is in `:unsuccessful` with
+ * `failParentOnFailure`, in `:failed` if the parent ignores its failure, and otherwise (always, in early BullMQ 5.x)
+ * still in `:dependencies`.
  */
 const FLOW = `
 local found = {}
@@ -46,9 +47,9 @@ if parent and hasFailed(parent) then add('parent', parent) end
 return found`;
 
 /**
- * The steps that some or all versions of `job.retry()` omit. The script resets the attempts, clears a deferred failure
- * (`defa`, which would fail the job again without running it), and makes failed children pending dependencies again. A
- * job with pending children moves to `waiting-children`, and BullMQ releases it when the last one completes.
+ * A Lua script for the steps that some or all versions of `job.retry()` omit. It resets the attempts, clears a deferred
+ * failure (`defa`, which would fail the job again without running it), and makes failed children pending dependencies
+ * again. A job with pending children moves to `waiting-children`, and BullMQ releases it when the last child completes.
  */
 const PREPARE_RETRY = `
 local job, id = KEYS[1], ARGV[1]
@@ -112,13 +113,16 @@ export async function checkFlow(keys: QueueKeys, { id }: JobIdentity): Promise<r
   ];
 }
 
-/** A queue's key is its prefix, a colon and its name, which BullMQ does not allow to contain a colon. */
+/**
+ * Describe a job for a message. The queue's name is the part of its key after the last colon, because BullMQ does not
+ * allow colons in queue names.
+ */
 function jobName(queueKey = "", id = ""): string {
   return queueKey === "" ? `job '${id}'` : `job '${id}' of queue '${queueKey.split(":").at(-1)}'`;
 }
 
 /**
- * Retry a failed job with its attempts reset, after its children if it has any that have not completed.
+ * Retry a failed job with its attempts reset. If it has children that have not completed, it runs after them.
  *
  * @param data - replaces the job's data
  * @throws {BrokerAddressMissingError} if the job is no longer in the failed set

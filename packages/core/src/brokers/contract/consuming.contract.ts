@@ -111,7 +111,7 @@ export function consumingCases(bench: ContractBench): void {
     }
   });
 
-  it("delays a nacked message, delivers the other subjects too, and explains a missing `delaysAlone` [BRK-26] [RTY-04]", async () => {
+  it("delays a nacked message and still delivers other subjects; a broker without `delaysAlone` gives a reason [BRK-26] [RTY-04]", async () => {
     const broker = bench.connect();
     const topic = await bench.topic();
     await broker.publish(topic, envelopeOf("slow", 0));
@@ -131,7 +131,7 @@ export function consumingCases(bench: ContractBench): void {
       }
       return seen.length === 9;
     });
-    expect(slowAfterMs).toBeGreaterThanOrEqual(1_400); // servers round to whole milliseconds on their own clocks
+    expect(slowAfterMs).toBeGreaterThanOrEqual(1_400); // allow 100 ms less, because servers round to whole milliseconds on their own clocks
     const { delaysAlone } = broker.capabilities;
     if (delaysAlone !== true) expect(delaysAlone).not.toBe("");
   });

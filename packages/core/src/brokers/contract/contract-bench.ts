@@ -74,7 +74,11 @@ export function pausable(): { readonly options: BrokerOptions; pause(): void } {
   };
 }
 
-/** Take and acknowledge until `count` different numbers were seen. @returns them in the order of their first delivery */
+/**
+ * Take and acknowledge deliveries until `count` different numbers have been seen.
+ *
+ * @returns the numbers in the order of their first delivery
+ */
 export async function firstDeliveries(
   subscription: BrokerSubscription,
   count: number,
@@ -83,7 +87,7 @@ export async function firstDeliveries(
   const seen = new Set(before);
   for await (const delivery of subscription) {
     seen.add(numberOf(delivery));
-    await delivery.ack().catch(() => undefined); // it is redelivered
+    await delivery.ack().catch(() => undefined); // a failed ack only causes a redelivery
     if (seen.size >= count) break;
   }
   return [...seen];

@@ -75,7 +75,7 @@ export function orderCases(bench: ContractBench): void {
       const subscription = broker.subscribe(topic);
       while (acked < subjects * each) {
         const deliveries = await Promise.race([subscription.take(8), whenAll()]);
-        if (deliveries?.length === 0) return; // closed because the case failed elsewhere
+        if (deliveries?.length === 0) return; // the subscription was closed because the test failed elsewhere
         await Promise.all((deliveries ?? []).map(handle));
       }
       await subscription.close();

@@ -44,7 +44,10 @@ export async function runUnderFault(
   expect([...seen.values()]).toEqual(Array.from({ length: SUBJECTS }, () => inOrder));
 }
 
-/** A consumer that closes without settling. This is the only fault that also applies to in-process brokers. */
+/**
+ * Test a consumer that closes without settling its deliveries. This is the only fault that also applies to in-process
+ * brokers.
+ */
 export function endedConsumerCase(connect: () => Broker): void {
   it("loses nothing and keeps each subject's order when a consumer closes with deliveries in flight [ORD-03]", async () => {
     const dying = connect();

@@ -86,7 +86,7 @@ export function settlingCases(bench: ContractBench): void {
     expect(await consume(broker, topic, 1, { idleMs: 0 })).toEqual([]);
   });
 
-  it("ignores a second settlement, and settlement through another broker [BRK-09]", async () => {
+  it("ignores a second ack or nack, and an ack through another broker instance [BRK-09]", async () => {
     const broker = bench.connect();
     const topic = await bench.topic();
     await broker.publish(topic, envelopeOf("order-1", 1));

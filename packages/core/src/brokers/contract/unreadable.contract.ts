@@ -7,7 +7,7 @@ import { type ContractBench, consume, envelopeOf, numberOf } from "./contract-be
 
 /** Cases for undecodable messages. */
 export function unreadableCases(bench: ContractBench): void {
-  it("passes an undecodable message to the hook with a log-safe summary, then acks it [BRK-29]", async () => {
+  it("passes an undecodable message to `onUndecodable` with a log-safe summary, then acks it [BRK-29]", async () => {
     const reported: UndecodableMessage[] = [];
     const onUndecodable = (message: UndecodableMessage) => void reported.push(message);
     const broker = bench.connect({ maxBytes: 4_000, onUndecodable });
@@ -31,7 +31,7 @@ export function unreadableCases(bench: ContractBench): void {
     expect(reported).toEqual([]);
   });
 
-  it("keeps an undecodable message until the hook succeeds [BRK-29]", async () => {
+  it("keeps an undecodable message until `onUndecodable` succeeds [BRK-29]", async () => {
     let tries = 0;
     const broker = bench.connect({
       onUndecodable() {
@@ -51,7 +51,7 @@ export function unreadableCases(bench: ContractBench): void {
     expect(tries).toBe(2);
   });
 
-  it("leaves an undecodable message with the broker until a hook receives its body and headers [BRK-29]", async () => {
+  it("leaves an undecodable message with the broker until a consumer with `onUndecodable` receives its body and headers [BRK-29]", async () => {
     const [unable, topic] = [bench.connect(), await bench.topic()];
     await bench.putRaw(topic, Buffer.from("<order/>"), { tenant: "acme" });
     void unable.subscribe(topic).take(1);

@@ -20,8 +20,9 @@ export interface AdminSession {
 }
 
 /**
- * A request holds the client's lock until it ends. Setting a token or disconnecting needs that lock and would block the
- * event loop meanwhile, so both are serialised with the requests. The first request waits for the first token.
+ * Open an admin session. A request holds the client's lock until it ends. Setting a token and disconnecting also need
+ * that lock and would block the event loop while waiting, so both are queued with the requests. The first request waits
+ * for the first OAuth token.
  */
 export function openAdmin(
   { AdminClient }: KafkaPackage,
@@ -38,7 +39,8 @@ export function openAdmin(
   const firstRefresh = new Promise<string | undefined>((resolve) => {
     onResult = resolve;
   });
-  // Not created from the producer: that copies the producer's lock, and deadlocks if the lock is held at that moment.
+  // Create a separate admin client. Deriving it from the producer would copy the producer's lock, and deadlock if the
+  // lock is held at that moment.
   const admin = AdminClient.create(
     withSafeTokenRefresh(settings, timeoutMs, { onResult, schedule: inTurn }),
   ) as KafkaAdmin & KafkaQueries;

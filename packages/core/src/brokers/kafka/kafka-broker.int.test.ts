@@ -11,8 +11,9 @@ import type { KafkaProducer } from "./kafka-client.ts";
 import { call } from "./kafka-producer.ts";
 
 /**
- * Unlike Kafka, the mock server rebalances a classic group on a timer, without waiting for members with messages in
- * flight, and rejects commits meanwhile. Tests with several consumers therefore need the newer protocol.
+ * The group protocol for these tests. Unlike Kafka, the mock server rebalances a classic group on a timer, without
+ * waiting for members with messages in flight, and rejects commits meanwhile. Tests with several consumers therefore
+ * need the newer protocol.
  */
 const PROTOCOL = "consumer";
 

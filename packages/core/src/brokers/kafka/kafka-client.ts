@@ -149,7 +149,7 @@ export interface KafkaDescription extends KafkaResult {
   readonly authorizedOperations?: readonly number[];
 }
 
-/** Not a literal, so that bundlers and type checks do not need the package. */
+/** The package name is a variable, so that bundlers and type checks do not need the package. */
 const PACKAGE: string = "@confluentinc/kafka-javascript";
 
 /** @throws {MissingExtraError} if the package is not installed */

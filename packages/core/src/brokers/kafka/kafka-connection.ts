@@ -22,17 +22,24 @@ import {
 } from "./kafka-settings.ts";
 import { createKafkaSource, type KafkaSourceParts } from "./kafka-source.ts";
 
-/** librdkafka enforces the publish timeout. Our own timeout is a fallback that fires this much later. */
+/** How much later than librdkafka's publish timeout our own fallback timeout fires. */
 const GRACE_MS = 1_000;
 
-/** A producer that connects on first use, and consumers with the same settings. It throws the broker errors. */
+/**
+ * A Kafka producer that connects on first use, and a factory for consumers with the same settings. Methods throw the
+ * common broker errors.
+ */
 export interface KafkaConnection {
   use<Result>(act: (producer: ProducerSession) => Promise<Result>): Promise<Result>;
   inspect<Result>(act: (inspector: KafkaInspector) => Promise<Result>): Promise<Result>;
   produce(topic: string, record: KafkaRecord): Promise<void>;
   /** The producer's own limit on a record's size. */
   readonly recordMaxBytes: number;
-  /** A topic's number of partitions. Never creates it. @throws {BrokerAddressMissingError} */
+  /**
+   * A topic's number of partitions. Never creates the topic.
+   *
+   * @throws {BrokerAddressMissingError} if the topic does not exist
+   */
   partitionsOf(topic: string): Promise<number>;
   consume(
     inflow: Inflow,
@@ -72,7 +79,7 @@ export function kafkaConnection(options: KafkaSettingsInUse): KafkaConnection {
     open: async () => openInspector(await load(), clientSettings(client), timeoutMs),
     close: (inspector) => inspector.close(),
     isAnswer: (error) => !(classifyKafkaError(error) instanceof BrokerUnavailableError),
-    isDenied: () => false, // it does not connect before the first request
+    isDenied: () => false, // the admin client does not connect before its first request
   });
   return {
     use,
@@ -109,10 +116,11 @@ export function kafkaConnection(options: KafkaSettingsInUse): KafkaConnection {
 }
 
 /**
- * Whether a producer is still usable after this error. It reconnects automatically, and stops only after a fatal error.
+ * Whether a producer is still usable after this error. A producer reconnects automatically, and stops only after a
+ * fatal error.
  */
 function isStillUsable(error: unknown): boolean {
-  if (error instanceof SagascopeError) return !isOutage(error); // a failed login, which it retries
+  if (error instanceof SagascopeError) return !isOutage(error); // a failed login leaves the producer usable, because it retries
   const { code } = (error ?? {}) as { readonly code?: unknown };
   return typeof code === "number" && code !== CODES.fatal && !(error instanceof DOMException);
 }

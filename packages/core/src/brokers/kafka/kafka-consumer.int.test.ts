@@ -16,7 +16,10 @@ const isMissing = isKafkaMissing();
 const TOPIC = "orders";
 const timeoutMs = 10_000;
 
-/** A client whose consumers pass an assignment that leaves them without partitions to `hold` instead of their rebalance callback. */
+/**
+ * A client whose consumers delay any assignment that leaves them without partitions: it goes to `hold`, which decides
+ * when to deliver it to the rebalance callback.
+ */
 function holdEmptyAssignments(hold: (deliver: () => void) => void): KafkaPackage {
   const client = loadTestKafka();
   function KafkaConsumer(settings: KafkaSettings, topicSettings?: KafkaSettings) {
@@ -53,7 +56,7 @@ describe.skipIf(isMissing)(
       );
       const events = { onAssigned() {}, async onRevoked() {}, onEnd() {}, onTrouble() {} };
       const sessions = [];
-      // Consumers join until one has lost its last partition.
+      // Add consumers until one of them has lost its last partition.
       while (held.length === 0) {
         sessions.push(await openConsumer(client, { topic: TOPIC, settings, timeoutMs }, events));
         for (let polls = 0; polls < 20 && held.length === 0; polls += 1) {
@@ -62,7 +65,7 @@ describe.skipIf(isMissing)(
       }
 
       const closed = Promise.all(sessions.map((session) => session.close()));
-      await sleep(500); // a close starts on another thread
+      await sleep(500); // wait for the closes to start, which happens on another thread
       held[0]?.();
 
       await expect(closed).resolves.toHaveLength(sessions.length);

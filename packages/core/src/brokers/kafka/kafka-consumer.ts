@@ -19,17 +19,17 @@ const REVOCATION_WAIT_MS = 1_000;
 
 /** Consumer group and client events. */
 export interface ConsumerEvents {
-  /** These partitions were assigned to this consumer. */
+  /** Called when partitions are assigned to this consumer. */
   onAssigned(partitions: readonly number[]): void;
   /**
-   * These partitions are being revoked. The consumer keeps them until the returned promise settles.
+   * Called when partitions are being revoked. The consumer keeps them until the returned promise settles.
    *
-   * @param isLost - they have already been reassigned
+   * @param isLost - whether the partitions have already been reassigned
    */
   onRevoked(partitions: readonly number[], isLost: boolean): Promise<void>;
-  /** A partition was fetched to its end, which is this offset. */
+  /** Called when a partition has been fetched to its end; `offset` is the end offset. */
   onEnd(partition: number, offset: number): void;
-  /** librdkafka reported an error, which may be transient. */
+  /** Called when librdkafka reports an error, which may be transient. */
   onTrouble(error: KafkaError): void;
 }
 
@@ -43,7 +43,10 @@ export interface ConsumerOptions {
 export interface ConsumerSession {
   /** Return up to `max` fetched messages without waiting. Also serves rebalance and commit callbacks. */
   take(max: number): Promise<readonly KafkaMessage[]>;
-  /** Only one commit may be in flight. Its result arrives through `take`, so the caller must keep polling. */
+  /**
+   * Commit offsets. Only one commit may be in flight, and its result arrives through `take`, so the caller must keep
+   * polling.
+   */
   commit(offsets: ReadonlyMap<number, number>): Promise<void>;
   pause(partitions: readonly number[]): void;
   resume(partitions: readonly number[]): void;
@@ -55,7 +58,10 @@ export interface ConsumerSession {
   close(): Promise<void>;
 }
 
-/** A rebalance event may arrive after the consumer is closed, when calls on it throw. Returns false in that case. */
+/**
+ * Run a call on the consumer, and return false if it throws. A rebalance event may arrive after the consumer is closed,
+ * when calls throw.
+ */
 function whileOpen(act: () => unknown): boolean {
   try {
     act();
@@ -74,9 +80,9 @@ export async function openConsumer(
   const toPartition = (partition: number): KafkaPartition => ({ topic, partition });
 
   /**
-   * A closing client rejects an assignment, but librdkafka does not finish closing until its latest rebalance event is
-   * answered. Usually a revocation follows and is answered instead. Answering both crashes the process, as the first
-   * answer frees the client.
+   * Answer a rebalance event for a closing client. Such a client rejects an assignment, but librdkafka does not finish
+   * closing until its latest rebalance event is answered. Usually a revocation follows and is answered instead.
+   * Answering both would crash the process, because the first answer frees the client.
    */
   const answerWhileClosing = () => whileOpen(() => consumer.incrementalUnassign([]));
   let lateAnswer: NodeJS.Timeout | undefined;
@@ -97,7 +103,8 @@ export async function openConsumer(
         .then(() => whileOpen(() => consumer.incrementalUnassign(given)));
     }
   };
-  // `commitCb` would be simpler, but it reports success as soon as the request is queued.
+  // Commit results come from `offset_commit_cb`. `commitCb` would be simpler, but it reports success as soon as the
+  // request is queued.
   let onCommitResult: (error: KafkaError | undefined, of: readonly KafkaOffset[]) => void =
     () => {};
   const login = watchLogin(settings, timeoutMs);
@@ -123,7 +130,7 @@ export async function openConsumer(
       const isOurs = ({ partition, offset }: KafkaOffset) => offsets.get(partition) === offset;
       const committed = new Promise<void>((resolve, reject) => {
         onCommitResult = (error, of) => {
-          if (!of.every(isOurs)) return; // the result of an earlier commit that timed out
+          if (!of.every(isOurs)) return; // ignore the result of an earlier commit that timed out
           if (error) reject(error);
           else resolve();
         };

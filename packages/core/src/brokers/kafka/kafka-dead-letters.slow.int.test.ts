@@ -59,7 +59,7 @@ describe.skipIf(isMissing)(
       expect(await queue.inspect()).toEqual({ messages: 2 });
     });
 
-    it("skips old records with auto.offset.reset=latest, but none that arrive while it is stopped", async () => {
+    it("skips old records with auto.offset.reset=latest, but not records that arrive while the import is stopped", async () => {
       const { kafka, fail, queue } = await setup({
         connection: { "auto.offset.reset": "latest" },
       });
@@ -75,7 +75,7 @@ describe.skipIf(isMissing)(
       expect(await nextBodies(closedAfterTest(await queue.open()))).toEqual(["new"]);
     });
 
-    it("replays 1.5 MB, and warns that the topic must allow it", async () => {
+    it("replays a 1.5 MB record, and warns that the topic must allow that size", async () => {
       const { kafka, queue } = await setup();
       const plan = await queue.planReplay(stored(LARGE), "orders", "marker");
       expect(plan.warnings.at(-1)).toContain("max.message.bytes");
@@ -115,13 +115,16 @@ describe.skipIf(isMissing)(
       [[READ, WRITE, DESCRIBE], []],
       [[READ, DESCRIBE], ["cannot replay: the account lacks Write on topic 'orders'"]],
       [[WRITE, DESCRIBE], ["cannot import: the account lacks Read on topic 'dlt'"]],
-    ])("with the topic operations %j, reports %j", async (topicOperations, problems) => {
-      const queue = await openGated({ topicOperations });
-      expect(await queue.checkPermissions?.(["orders"])).toEqual(problems);
-    });
+    ])(
+      "reports missing permissions when the account has the topic operations %j: %j",
+      async (topicOperations, problems) => {
+        const queue = await openGated({ topicOperations });
+        expect(await queue.checkPermissions?.(["orders"])).toEqual(problems);
+      },
+    );
 
     it.each(["FindCoordinator", "OffsetFetch"] as const)(
-      "reports a group that is denied at %s",
+      "reports a missing group permission when the %s request is denied",
       async (deniesGroupAt) => {
         const queue = await openGated({ topicOperations: [READ], deniesGroupAt });
         expect(await queue.checkPermissions?.([])).toEqual([

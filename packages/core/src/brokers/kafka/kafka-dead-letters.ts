@@ -24,11 +24,15 @@ export interface KafkaDeadLetterOptions
 
 const BATCH_MAX = 50;
 const POLL_MS = 50;
-/** The default limit of a replay: as much as the producer's queue holds, so that the topic's own limit decides. */
+/**
+ * The default size limit of a replayed record. It is as large as the producer's queue allows, so that in practice the
+ * topic's own limit applies.
+ */
 const REPLAY_MAX_BYTES = 60 * 2 ** 20;
 
 /**
- * Imports through a consumer group of its own. A replay produces to the original topic and partition.
+ * A dead-letter adapter for Kafka. It imports through its own consumer group. A replay produces to the original topic
+ * and partition.
  *
  * @throws {InvalidConfigError} if a setting cannot be used
  */
@@ -46,7 +50,8 @@ export function kafkaDeadLetters(options: KafkaDeadLetterOptions): DeadLetterAda
       async inspect() {
         const partitions = await kafka.partitionsOf(topic);
         const of = { group, topic, partitions, startsAtEnd: startsAtEnd(options.connection) };
-        // The lag is unknown while a partition has no leader, but the other partitions are still imported.
+        // Tolerate a failed lag query: the lag is unknown while a partition has no leader, but the other partitions are
+        // still imported.
         const lag = kafka.inspect((inspector) => inspector.lag(of));
         return { messages: await lag.catch(() => undefined) };
       },
@@ -118,6 +123,6 @@ function failedMessageOf(arrival: Arrival, topic: string): FailedMessage {
   const raw = rawMessageOf(arrival);
   const message = { ...raw, headers: textHeaders(raw.rawHeaders) };
   const { partition, offset, timestamp } = message.properties;
-  // The timestamp distinguishes the records of a topic that was deleted and created again.
+  // Include the timestamp in the id, because a topic that was deleted and recreated reuses offsets.
   return { ...kafkaFailure(message, topic), message, id: `${partition} ${offset} ${timestamp}` };
 }

@@ -22,7 +22,7 @@ describe("Kafka error classification", () => {
     ["an unknown error code", 999, "BROKER_NOT_READY"],
     ["a topic that is not allowed", 29, "BROKER_DENIED"],
     ["a record that is invalid", 87, "BROKER_REFUSED"],
-  ])("%s (%i) is %s", (_, code, expected) => {
+  ])("classifies %s (code %i) as %s", (_, code, expected) => {
     expect(classifyKafkaError(kafkaError(code))).toMatchObject({
       code: expected,
       message: expect.stringMatching(/^kafka: (the broker denied the operation: )?what it says$/),

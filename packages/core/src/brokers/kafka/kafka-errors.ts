@@ -32,7 +32,7 @@ const LOCAL_REFUSALS: ReadonlySet<number> = new Set([
   -186, // invalid argument
   CODES.unsupported,
 ]);
-/** The only codes that a message itself causes. */
+/** The only error codes that are caused by the message itself. */
 const MESSAGE_FAULTS: ReadonlySet<number> = new Set([
   CODES.tooLarge,
   18, // batch larger than a log segment
@@ -78,7 +78,7 @@ export function classifyKafkaError(error: unknown): unknown {
   if (!isError(error) || "fault" in error) return error;
   const { code } = error as { readonly code?: unknown };
   const problem = error.message;
-  // A timeout's `DOMException` has a numeric `code` that is unrelated to Kafka's codes.
+  // Exclude a timeout's `DOMException`: it has a numeric `code`, but that is not a Kafka code.
   if (typeof code !== "number" || error instanceof DOMException) {
     return new BrokerUnavailableError(NAME, problem, { cause: error });
   }

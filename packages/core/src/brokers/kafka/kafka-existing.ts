@@ -6,8 +6,8 @@ import type { KafkaConnection } from "./kafka-connection.ts";
 import { NAME } from "./kafka-errors.ts";
 
 /**
- * Existing topics. Each is looked up before its first use, because a server may auto-create any topic that a request
- * names.
+ * The driver for existing topics. Each topic is looked up before its first use, because a server may auto-create any
+ * topic that a request names.
  */
 export function kafkaExisting(kafka: KafkaConnection): ExistingDriver {
   const check = async (topic: string) => void (await kafka.partitionsOf(topic));

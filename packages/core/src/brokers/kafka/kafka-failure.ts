@@ -3,7 +3,10 @@ import { isBytes } from "../../kernel/realm.ts";
 import { type Failure, unrecordedError } from "../dead-letter-queue.ts";
 import { countOf, textOf, timeOf } from "../raw-headers.ts";
 
-/** What Spring Kafka, its retry topics, Spring Cloud Stream and Kafka Connect add to a failed record. */
+/**
+ * Matches the headers that Spring Kafka, its retry topics, Spring Cloud Stream and Kafka Connect add to a failed
+ * record.
+ */
 export const KAFKA_FAILURE_HEADERS =
   /^(kafka_(dlt-|original-|exception-|key-exception-)|retry_topic-|__connect\.errors\.|x-original-(topic|partition|offset|timestamp|timestamp-type)$|x-exception-(fqcn|message|stacktrace)$)/;
 
@@ -15,7 +18,7 @@ export interface KafkaFailure extends Failure {
 type Headers = RawMessage["headers"];
 type RecordedError = Partial<Failure["error"]>;
 
-/** Why and where a record failed, by the headers of Spring Kafka, Spring Cloud Stream or Kafka Connect. */
+/** Why and where a record failed, according to the headers of Spring Kafka, Spring Cloud Stream or Kafka Connect. */
 export function kafkaFailure(message: RawMessage, topic: string): KafkaFailure {
   const { rawHeaders, headers, properties } = message;
   const first = (name: string) => rawHeaders.find(([key]) => key === name)?.[1];
@@ -32,9 +35,10 @@ export function kafkaFailure(message: RawMessage, topic: string): KafkaFailure {
     cloudStreamError(headers),
     connectError(headers),
   ].find((found) => (found.name ?? found.message) !== undefined);
-  // The header holds the number of the next attempt, also on the way to the dead-letter topic.
+  // This header holds the number of the next attempt, even on a record that was sent to the dead-letter topic.
   const nextAttempt = int32Of(last("retry_topic-attempts"));
-  // Kafka Connect copies the original record's timestamp, and an unknown producer may too.
+  // Use the record's timestamp as the failure time only for Spring. Kafka Connect copies the original record's
+  // timestamp, and an unknown producer may too.
   const isFromSpring = textOf(origin("topic")) !== headers["__connect.errors.topic"];
   const { timestamp } = properties;
   return {
@@ -56,7 +60,10 @@ export function kafkaFailure(message: RawMessage, topic: string): KafkaFailure {
   };
 }
 
-/** A key that cannot be deserialized gets only the `key-exception` headers. */
+/**
+ * Read the error from Spring Kafka's headers. A record whose key cannot be deserialized has only the `key-exception`
+ * headers.
+ */
 function springError(headers: Headers, kind: "exception" | "key-exception"): RecordedError {
   const header = (name: string) =>
     headers[`kafka_dlt-${kind}-${name}`] ?? headers[`kafka_${kind}-${name}`];
@@ -67,7 +74,10 @@ function springError(headers: Headers, kind: "exception" | "key-exception"): Rec
   };
 }
 
-/** The binder records its own wrapper exception, which is the same for every failure, so the root cause is read from the stack trace. */
+/**
+ * Read the error from Spring Cloud Stream's headers. Its Kafka binder records the same wrapper exception for every
+ * failure, so the root cause is read from the stack trace.
+ */
 function cloudStreamError(headers: Headers): RecordedError {
   const stack = headers["x-exception-stacktrace"];
   const cause = [...(stack ?? "").matchAll(/^Caused by: ([\w.$]+)(?:: (.+))?/gm)].at(-1);

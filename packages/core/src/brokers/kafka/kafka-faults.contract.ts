@@ -14,7 +14,10 @@ import { kafkaBroker } from "./kafka-broker.ts";
 
 const LEASE_MS = 3_000;
 const TIMEOUT_MS = 3_000;
-/** The last case in this file covers a restart that loses this state. */
+/**
+ * Why the contract's restart tests are skipped. The last test in this file covers a restart that loses the server's
+ * state.
+ */
 const NO_PERSISTENCE = "the test server keeps logs, offsets and groups in memory";
 
 /** The fault cases on the Kafka stand-in. */

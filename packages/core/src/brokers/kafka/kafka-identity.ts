@@ -7,7 +7,8 @@ const PREFIXES = ["kafka_original-", "kafka_dlt-original-", "x-original-", "__co
 /** The position of the record that failed, which is the same for every consumer group. Undefined if its headers have none. */
 export function identifyKafkaRecord({ rawHeaders }: RawMessage): string | undefined {
   for (const prefix of PREFIXES) {
-    // Each hop appends a set of headers, and the first names the origin. The timestamp distinguishes a recreated topic.
+    // Each retry topic appends a set of headers, and the first set names the origin. The timestamp distinguishes a
+    // recreated topic.
     const [topic, partition, offset, timestamp] = ["topic", "partition", "offset", "timestamp"].map(
       (name) => hexOf(rawHeaders.find(([key]) => key === `${prefix}${name}`)?.[1]),
     );

@@ -19,25 +19,28 @@ export interface GroupOnTopic {
   readonly group: string;
   readonly topic: string;
   readonly partitions: number;
-  /** Whether the group skips existing records where it has no offset. */
+  /** Whether the group skips the existing records of a partition for which it has no offset. */
   readonly startsAtEnd: boolean;
 }
 
-/** Queries topics and groups without joining or creating any. It throws the client's errors. */
+/** Queries topics and groups without joining or creating any. Methods throw the Kafka client's own errors. */
 export interface KafkaInspector {
-  /** Offsets that the group has not committed; more than the records if the topic is compacted or transactional. */
+  /**
+   * The number of offsets that the group has not committed. This exceeds the number of records if the topic is
+   * compacted or transactional.
+   */
   lag(of: GroupOnTopic): Promise<number>;
   /** The codes of the ACL operations that the account has on a topic; undefined if the server does not report them. */
   operationsOn(topic: string): Promise<readonly number[] | undefined>;
   /**
-   * Rejects if the account may not see the group's offsets. The client's `describeGroups` would return more, but it
-   * crashes the process on any error.
+   * Rejects if the account may not see the group's offsets. The client's `describeGroups` is not used, although it
+   * returns more, because it crashes the process on any error.
    */
   checkGroup(group: string, topic: string): Promise<void>;
   close(): Promise<void>;
 }
 
-/** Connects on first use. */
+/** Create an inspector, which connects on first use. */
 export function openInspector(
   client: KafkaPackage,
   settings: KafkaSettings,
@@ -91,7 +94,10 @@ function byPartition(offsets: KafkaOffsets): ReadonlyMap<number, number> {
   return new Map(offsets.map(checked).map(({ partition, offset = -1 }) => [partition, offset]));
 }
 
-/** A successful response can hold an error for each of its parts. */
+/**
+ * Throw the error of one part of a response. Even a successful response can hold an error for each topic, group or
+ * partition.
+ */
 function checked<Part extends KafkaResult>(part: Part): Part {
   if (!part.error?.code) return part;
   throw Object.assign(new Error(part.error.message), { code: part.error.code });

@@ -34,7 +34,10 @@ function oauth(refresh: unknown): KafkaSettings {
   };
 }
 
-/** On a busy machine, a call may time out before the login is even tried. */
+/**
+ * Repeat `act` until it fails with an error that contains `text`. On a busy machine, a call may time out before the
+ * login is even tried.
+ */
 function failure(text: string, act: () => Promise<unknown>): Promise<Error> {
   return eventually(`an error with '${text}'`, () =>
     act().then(
@@ -75,7 +78,7 @@ describe.skipIf(isMissing)(
       }
     });
 
-    it("reports a password that is rotated while it is connected, and recovers", async () => {
+    it("reports a failed login when the password is rotated while the client is connected, and recovers", async () => {
       const gate = closedAfterTest(await startKafkaGate());
       const refused: unknown[] = [];
       const { broker } = open(`kafka://shop:secret@127.0.0.1:${gate.port}`, {
@@ -127,7 +130,7 @@ describe.skipIf(isMissing)(
       await success(ping);
     });
 
-    it("creates a topic and counts its records with a token", async () => {
+    it("succeeds with an OAuth token, which can create a topic and count its records", async () => {
       const { port } = closedAfterTest(await startKafkaGate());
       const connection = oauth(async () => TOKEN);
       const { broker, queue } = open(`kafka://127.0.0.1:${port}`, {
@@ -147,7 +150,7 @@ describe.skipIf(isMissing)(
       expect(() => waiting[0]?.(null, TOKEN)).not.toThrow();
     });
 
-    it("recovers from a refresh that fails while it is connected", async () => {
+    it("recovers from a token refresh that fails while the client is connected", async () => {
       const gate = closedAfterTest(await startKafkaGate());
       let state: "short" | "failing" | "fixed" = "short";
       let failures = 0;

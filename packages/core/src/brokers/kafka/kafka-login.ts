@@ -3,20 +3,22 @@ import type { KafkaSettings } from "./kafka-client.ts";
 import { CODES, classifyKafkaError, hasCode, NAME } from "./kafka-errors.ts";
 import { withSafeTokenRefresh } from "./token-refresh.ts";
 
-/** librdkafka repeats a persistent error in its log every 30 seconds, so an older entry is no longer current. */
+/**
+ * How long a logged login error counts as current. librdkafka repeats a persistent error in its log every 30 seconds.
+ */
 const REPEATED_MS = 35_000;
 const LOG_ERRORS = 3;
 
 /**
- * The client reports a failed login or TLS handshake only in its log, and its calls fail like those to an unreachable server. This
- * keeps the reason for one client.
+ * Remembers why one client's login failed. The client reports a failed login or TLS handshake only in its log; its
+ * calls fail as if the server were unreachable.
  */
 export interface LoginWatch {
   /** The settings to make the client with. */
   readonly settings: KafkaSettings;
   /** Handles the client's log events. */
   hear(entry: { readonly message: string }): void;
-  /** Run a call. If it gets no answer, it rejects with the login's failure, if there was one. */
+  /** Run a call. If the server does not answer, rejects with the login failure, if there was one. */
   explain<Result>(act: () => Promise<Result>): Promise<Result>;
 }
 
@@ -34,7 +36,7 @@ export function watchLogin(settings: KafkaSettings, timeoutMs: number): LoginWat
           tokenProblem = problem;
         },
       }),
-      log_level: LOG_ERRORS, // as events, not to standard error
+      log_level: LOG_ERRORS, // emit errors as log events, not to standard error
     },
     hear({ message }) {
       const error = loginFailure(message.replace(/^\[thrd:.*?\]: /, ""));
@@ -51,7 +53,8 @@ export function watchLogin(settings: KafkaSettings, timeoutMs: number): LoginWat
           hasCode(error, CODES.fatal)
         )
           throw error;
-        // A certificate file that cannot be read fails the call itself.
+        // Also check the call's own error, because an unreadable certificate file is reported there instead of in the
+        // log.
         throw reason() ?? loginFailure((error as Error).message) ?? error;
       }
     },

@@ -12,7 +12,10 @@ export interface KafkaOptions extends BrokerOptions {
   readonly connection?: KafkaSettings;
   /** Prefix for topic names on the server, followed by a dot; default none. */
   readonly prefix?: string;
-  /** Consumer groups are `<group>.<topic>`; each group gets everything. Default `sagascope`. */
+  /**
+   * The prefix of consumer group names, which are `<group>.<topic>`. Each group receives every message. Default
+   * `sagascope`.
+   */
   readonly group?: string;
   /** Partitions of created topics; default 16. */
   readonly partitions?: number;
@@ -30,13 +33,13 @@ export interface KafkaOptions extends BrokerOptions {
   readonly leaseMs?: number;
   /** How long a consumer may take to settle in-flight messages of a revoked partition; default 30,000. */
   readonly handoverMs?: number;
-  /** Messages of a partition fetched past an unsettled one; default 1,000. */
+  /** How many messages of a partition may be fetched past an unsettled message; default 1,000. */
   readonly aheadMax?: number;
   /** Timeout of each call; default 5,000. */
   readonly timeoutMs?: number;
   /** Whether missing topics are created; default true. */
   readonly createsTopics?: boolean;
-  /** The client package, instead of loading it automatically. */
+  /** The client package to use; by default it is loaded automatically. */
   readonly client?: KafkaPackage;
 }
 
@@ -49,5 +52,5 @@ type Defaulted =
   | "timeoutMs"
   | "maxBytes";
 
-/** See {@link kafkaSettingsOf}. */
+/** The options with their defaults applied; see {@link kafkaSettingsOf}. */
 export type KafkaSettingsInUse = KafkaOptions & Required<Pick<KafkaOptions, Defaulted>>;

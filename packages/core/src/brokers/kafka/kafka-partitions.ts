@@ -21,11 +21,11 @@ export interface KafkaPartitions {
   assign(partitions: readonly number[]): void;
   has(partition: number): boolean;
   /**
-   * Register fetched messages. Those of unassigned or revoked partitions are dropped, since the next owner fetches
+   * Register fetched messages. Messages of unassigned or revoked partitions are dropped, since the next owner fetches
    * them.
    */
   receive(messages: readonly KafkaMessage[]): readonly Arrival[];
-  /** Record that no more messages precede this offset. */
+  /** Record that the partition has been fetched up to this offset. */
   reached(partition: number, offset: number): void;
   /**
    * Commit the end offsets of partitions with no unsettled messages. Every fetched message must have been passed to
@@ -33,8 +33,8 @@ export interface KafkaPartitions {
    */
   commitEnds(): void;
   /**
-   * Give up revoked partitions. Buffered messages are dropped. Waits until the in-flight ones are settled or `isOver`
-   * resolves, and for their commits. Messages still unsettled are then marked lost.
+   * Give up revoked partitions. Drops their buffered messages, then waits until the in-flight messages are settled (or
+   * `isOver` resolves) and their offsets are committed. Messages still unsettled are then marked lost.
    */
   handOver(partitions: readonly number[], isOver: Promise<void>): Promise<void>;
   /** Drop partitions without waiting, and mark their unsettled messages lost. Default: all partitions. */
@@ -67,7 +67,8 @@ export function createKafkaPartitions(inflow: Inflow, commits: OffsetCommits): K
         if (!done()) return;
         owned.progress.settled(offset);
         const committable = owned.progress.committable() ?? 0;
-        // While an earlier message is unsettled, the offset cannot advance. That message's commit will cover this one.
+        // Commit only if the offset can advance past this message. While an earlier message is unsettled it cannot, and
+        // that message's commit will cover this one.
         if (committable > offset) await commits.commit(owned.partition, committable);
       },
       async requeue() {

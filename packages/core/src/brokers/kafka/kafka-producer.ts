@@ -15,11 +15,11 @@ import { type LoginWatch, watchLogin } from "./kafka-login.ts";
 export interface ProducerSession extends Pick<LoginWatch, "explain"> {
   /** @throws {KafkaError} unless the server acknowledges the record */
   produce(topic: string, record: KafkaRecord): Promise<void>;
-  /** 0 if the topic does not exist. Lists all topics, because asking for one may create it. */
+  /** A topic's number of partitions; 0 if it does not exist. Lists all topics, because asking for one may create it. */
   countPartitions(topic: string): Promise<number>;
   /**
-   * Create a topic unless it exists. If the server denies or does not support the request, succeeds if the topic exists
-   * anyway.
+   * Create a topic unless it exists. If the server denies or does not support the request, the call still succeeds if
+   * the topic exists.
    */
   createTopic(topic: NewTopic): Promise<void>;
   /** Request cluster metadata without naming a topic, which could auto-create it. */
@@ -27,9 +27,9 @@ export interface ProducerSession extends Pick<LoginWatch, "explain"> {
   close(): Promise<void>;
 }
 
-/** A null value is a tombstone. */
+/** A record to produce. A null `value` is a tombstone. */
 export interface KafkaRecord {
-  /** Default: chosen by the key. */
+  /** By default the partition is chosen from the key. */
   readonly partition?: number;
   readonly key: Buffer | string | null;
   readonly value: Buffer | null;
@@ -43,7 +43,7 @@ export interface NewTopic {
   readonly replication_factor: number;
 }
 
-/** Polling for a topic that the server may be auto-creating. */
+/** How many times, and how often, to poll for a topic that the server may be auto-creating. */
 const TOPIC_POLLS = 10;
 const TOPIC_POLL_INTERVAL_MS = 100;
 
@@ -121,7 +121,10 @@ export async function openProducer(
   };
 }
 
-/** A server with auto-creation creates a topic on the first metadata request, and lists it shortly afterwards. */
+/**
+ * Whether a topic exists. Polls, because a server with auto-creation creates a topic on the first metadata request, and
+ * lists it only shortly afterwards.
+ */
 async function exists(producer: KafkaProducer, topic: string, timeoutMs: number): Promise<boolean> {
   for (let polls = 0; polls < TOPIC_POLLS; polls += 1) {
     if (polls > 0) await delay(TOPIC_POLL_INTERVAL_MS);
@@ -154,5 +157,5 @@ export function ask<Result>(
   });
 }
 
-/** Errors are reported by the calls that they affect. */
+/** Ignore client error events, because the affected calls report the same errors. */
 function ignore(): void {}

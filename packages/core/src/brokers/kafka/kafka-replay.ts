@@ -8,7 +8,7 @@ import { CODES, hasCode, NAME } from "./kafka-errors.ts";
 import { KAFKA_FAILURE_HEADERS, kafkaFailure } from "./kafka-failure.ts";
 import type { KafkaRecord } from "./kafka-producer.ts";
 
-/** Kafka's default `max.message.bytes`, less room for the batch's framing. */
+/** Kafka's default `max.message.bytes`, minus an allowance for the batch's framing. */
 const TOPIC_DEFAULT_BYTES = 1_048_000;
 
 /** A record from a dead-letter topic, and where to send it. */
@@ -33,7 +33,7 @@ export async function planKafkaReplay(
   const isSamePlace = failure.origin === to && (failure.partition ?? Infinity) < partitions;
   const partition = isSamePlace ? failure.partition : undefined;
   const { key } = stored.properties;
-  // An operator may have given a tombstone a body.
+  // Send a tombstone only if the body is still empty, because an operator may have added one.
   const isTombstone = stored.properties.isTombstone === true && stored.body.byteLength === 0;
   const message = {
     ...withMarker(stored, marker, KAFKA_FAILURE_HEADERS),

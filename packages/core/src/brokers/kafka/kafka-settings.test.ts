@@ -54,7 +54,7 @@ describe("Kafka client settings", () => {
     expect(settings["enable.auto.commit"]).toBe(false);
   });
 
-  it("take every other property from the connection", () => {
+  it("take all properties that are not fixed from `connection`", () => {
     const own = {
       "auto.offset.reset": "latest",
       "session.timeout.ms": 45_000,

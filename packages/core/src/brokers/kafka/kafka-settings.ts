@@ -8,7 +8,7 @@ const RECONNECT_MAX_MS = 1_000;
  * meanwhile.
  */
 const FETCH_WAIT_MS = 100;
-/** librdkafka requires at least one second more than `FETCH_WAIT_MS`. */
+/** The minimum socket timeout; librdkafka requires at least one second more than `FETCH_WAIT_MS`. */
 const SOCKET_MIN_MS = 2_000;
 /** Allowance for a message's key, headers and framing. */
 const FRAME_BYTES = 65_536;
@@ -86,14 +86,15 @@ export function clientSettings({ url, timeoutMs, connection }: ClientSettings): 
     "socket.nagle.disable": true,
     "reconnect.backoff.ms": RECONNECT_MIN_MS,
     "reconnect.backoff.max.ms": RECONNECT_MAX_MS,
-    log_level: 0, // calls and events report errors; librdkafka would also write them to standard error
+    log_level: 0, // silence librdkafka's log on standard error; calls and events report the errors
     ...Object.fromEntries(allowed),
   };
 }
 
 /**
- * An idempotent, ordered producer that waits for all in-sync replicas or fails within the timeout [BRK-30]. Keys are
- * partitioned as by Kafka's Java client, so a subject stays ordered whichever client publishes it.
+ * Settings for an idempotent, ordered producer that waits for all in-sync replicas or fails within the timeout
+ * [BRK-30]. Keys are partitioned the same way as in Kafka's Java client, so a subject stays ordered whichever client
+ * publishes it.
  */
 export function producerSettings(settings: ClientSettings, maxBytes: number): KafkaSettings {
   return {
@@ -116,7 +117,10 @@ export interface GroupSettings {
   readonly protocol: "classic" | "consumer";
 }
 
-/** Auto-commit is off, and rebalancing is incremental, so partitions that do not move keep being consumed. */
+/**
+ * Settings for a consumer. Auto-commit is off. Rebalancing is incremental, so partitions that do not move keep being
+ * consumed.
+ */
 export function consumerSettings(
   settings: ClientSettings,
   { group, leaseMs, protocol }: GroupSettings,
@@ -138,7 +142,10 @@ export function consumerSettings(
   };
 }
 
-/** Classic protocol only. With the `consumer` protocol, the server assigns partitions and owns these settings. */
+/**
+ * Settings for the classic group protocol only. With the `consumer` protocol, the server assigns partitions and owns
+ * these settings.
+ */
 function classicGroupSettings(leaseMs: number): KafkaSettings {
   return {
     "partition.assignment.strategy": "cooperative-sticky",

@@ -38,7 +38,7 @@ function setup(roomOf: (out: number) => number = (out) => 8 - out) {
       ...IDLE_INFLOW,
       room: () => roomOf(pushed.length - settled),
       push: (arrivals) => void pushed.push(...arrivals),
-      recall: (arrivals) => arrivals.slice(1), // the first is in flight
+      recall: (arrivals) => arrivals.slice(1), // the first message is in flight, so it is not recalled
       lost: (arrivals) => void lost.push(...arrivals),
     },
     {
@@ -57,7 +57,7 @@ function setup(roomOf: (out: number) => number = (out) => 8 - out) {
   return { source, consumers, pushed, lost, committed, settle };
 }
 
-/** Conditions normally hold within milliseconds; the long timeout is for busy machines. */
+/** Wait for a condition. It normally holds within milliseconds; the long timeout is for busy machines. */
 const until = (check: () => void) => vi.waitFor(check, { timeout: 30_000, interval: 5 });
 
 describe("a Kafka source", () => {

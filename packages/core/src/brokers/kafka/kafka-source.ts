@@ -22,8 +22,8 @@ export interface KafkaSourceParts {
   /** How many offsets of a partition may be fetched past its first unsettled one. */
   readonly aheadMax: number;
   /**
-   * Also commit the end of a partition that has nothing unsettled. Without that, a group that starts at the end skips what arrives
-   * while it is stopped, and a transaction's marker counts as lag.
+   * Whether to also commit the end offset of a partition that has no unsettled messages. Otherwise a group that starts
+   * at the end would skip records that arrive while it is stopped, and a transaction's marker would count as lag.
    */
   readonly commitsEnds?: boolean;
 }
@@ -37,16 +37,17 @@ const COMMIT_POLL_INTERVAL_MS = 1;
  * messages.
  */
 const PAUSE_AFTER_FULL_MS = 250;
-/** Pause earlier if this many messages arrived while the buffer was full. */
+/** Partitions are paused before `PAUSE_AFTER_FULL_MS` if this many messages arrive while the buffer is full. */
 const OVERFLOW_MAX = 16;
 const BATCH_MAX = 256;
-/** How many times a topic must appear empty, to allow for messages in transit. */
+/** How many consecutive checks must find a topic empty, to allow for messages in transit. */
 const EMPTY_CHECKS = 2;
 
 /**
- * A consumer group member. A nacked message stays in the local buffer at the head of its subject, while other subjects
- * of its partition continue. The committed offset does not advance past it, so no unsettled message is skipped. A
- * revoked partition is given up once its in-flight messages are settled, or after `handoverMs`.
+ * Create a source that consumes as a consumer group member. A nacked message stays in the local buffer at the head of
+ * its subject, while other subjects of its partition continue. The committed offset does not advance past that message,
+ * so no unsettled message is skipped. A revoked partition is given up once its in-flight messages are settled, or after
+ * `handoverMs`.
  */
 export function createKafkaSource(inflow: Inflow, parts: KafkaSourceParts): BrokerSource {
   const stopped = new AbortController();
@@ -57,10 +58,10 @@ export function createKafkaSource(inflow: Inflow, parts: KafkaSourceParts): Brok
   let current: object | undefined;
   let isFetching = true;
   let isJoined = false;
-  /** librdkafka or a call reported an error, so the next poll first probes the server. */
+  /** Whether the next poll first probes the server, because librdkafka or a call reported an error. */
   let needsProbe = false;
   let isBroken = false;
-  /** Messages returned by polls for a commit result while the buffer was full. */
+  /** Messages that arrived while the buffer was full, because the source had to poll for a commit result. */
   let overflow: readonly KafkaMessage[] = [];
   let fullSinceMs: number | undefined;
   let shouldPauseAll = false;
@@ -75,8 +76,8 @@ export function createKafkaSource(inflow: Inflow, parts: KafkaSourceParts): Brok
         return await session.commit(ours);
       } catch (error) {
         // Commits fail during a rebalance, which lasts until other members have settled their in-flight messages, so
-        // retry for longer. Do not if this consumer is giving up a partition, because the rebalance is then waiting for
-        // it.
+        // retry for longer. The exception is when this consumer is giving up a partition, because the rebalance is then
+        // waiting for this consumer.
         const waitsForRebalance =
           hasCode(error, ...CODES.rebalancing) && !signal.aborted && !isLeaving();
         const limitMs = waitsForRebalance ? parts.handoverMs : parts.timeoutMs;
@@ -95,14 +96,18 @@ export function createKafkaSource(inflow: Inflow, parts: KafkaSourceParts): Brok
   );
 
   /**
-   * librdkafka remembers a pause across reassignments, so a partition that returns would otherwise stay paused forever.
+   * Resume newly assigned partitions. librdkafka remembers a pause across reassignments, so a partition that returns
+   * would otherwise stay paused forever.
    */
   const resumeAssigned = (given: readonly number[]): void => {
     const stillPaused = given.filter((partition) => paused.delete(partition));
     if (stillPaused.length > 0) session?.resume(stillPaused);
   };
 
-  /** A dropped consumer may still emit events for partitions that its replacement owns by then. */
+  /**
+   * Event handlers that ignore a consumer once it is no longer current. A dropped consumer may still emit events for
+   * partitions that its replacement owns by then.
+   */
   const eventsOf = (own: object): ConsumerEvents => ({
     onAssigned(given) {
       if (own !== current) return;
@@ -115,7 +120,7 @@ export function createKafkaSource(inflow: Inflow, parts: KafkaSourceParts): Brok
       if (own !== current) return;
       if (isLost) {
         partitions.lose(given);
-        isBroken = true; // a server that lost the group may have lost the topic too
+        isBroken = true; // rejoin and recheck the topic: a server that lost the group may have lost the topic too
       } else {
         const over = new AbortController();
         const timeUp = delay(parts.handoverMs, undefined, { signal: over.signal });
@@ -134,7 +139,7 @@ export function createKafkaSource(inflow: Inflow, parts: KafkaSourceParts): Brok
     },
   });
 
-  /** Closing can block for a long time while the server is unreachable. */
+  /** Close a consumer with a timeout, because closing can block for a long time while the server is unreachable. */
   const leave = (consumer: ConsumerSession): Promise<void> =>
     withinTime({ timeoutMs: parts.timeoutMs }, () => consumer.close()).catch(() => undefined);
 
@@ -161,7 +166,10 @@ export function createKafkaSource(inflow: Inflow, parts: KafkaSourceParts): Brok
     inflow.push(arrivals);
   };
 
-  /** Pausing discards librdkafka's prefetched messages, so do not pause if the buffer is only briefly full. */
+  /**
+   * Decide whether to pause all partitions. Pausing discards librdkafka's prefetched messages, so do not pause if the
+   * buffer is only briefly full.
+   */
   const noteRoom = (room: number): void => {
     if (room > 0) {
       fullSinceMs = undefined;
@@ -182,7 +190,11 @@ export function createKafkaSource(inflow: Inflow, parts: KafkaSourceParts): Brok
     for (const partition of resume) paused.delete(partition);
   };
 
-  /** @returns the delay before the next poll, in milliseconds */
+  /**
+   * Poll the consumer once, joining the group first if necessary.
+   *
+   * @returns the delay before the next poll, in milliseconds
+   */
   const pollOnce = async (): Promise<number> => {
     if (isBroken) drop();
     if (session === undefined) {

@@ -24,7 +24,7 @@ function slowBroker() {
 const settle = () => new Promise((resolve) => setImmediate(resolve));
 
 describe("offset commits [BRK-30]", () => {
-  it("send one request at a time, batching each partition's latest offset into the next", async () => {
+  it("send one request at a time, and batch each partition's latest offset into the next request", async () => {
     const { commits, sent, answer } = slowBroker();
     const done: string[] = [];
     void commits.commit(0, 5).then(() => done.push("first"));
@@ -49,7 +49,7 @@ describe("offset commits [BRK-30]", () => {
     expect(commits.isBusy()).toBe(false);
   });
 
-  it("reject their callers on failure, and still send the next request", async () => {
+  it("reject the waiting callers when a request fails, and still send the next request", async () => {
     const { commits, sent, answer } = slowBroker();
     const first = expect(commits.commit(0, 5)).rejects.toThrow("gone");
     await settle();
