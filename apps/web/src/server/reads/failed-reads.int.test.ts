@@ -21,7 +21,7 @@ it.each<[string, string, Read]>([
   ["replay jobs", "replay_job", (caller) => caller.replayJobs.list({})],
   ["a replay job", "replay_job", (caller) => caller.replayJobs.get({ id: "j-1" })],
 ])(
-  "reading %s fails, instead of finding nothing, if table %s is unreadable",
+  "reading %s fails instead of returning an empty result if the table %s is unreadable",
   async (_what, table, read) => {
     await database.pool.query(`ALTER TABLE sagascope.${table} RENAME TO unreadable`);
     onTestFinished(async () => {

@@ -161,7 +161,7 @@ describe("listCauses", () => {
 describe("listFacets", () => {
   const facetsOf = (filter: object = {}) => listFacets(database, filterOf(filter), now);
 
-  it("counts the matching dead letters, and each filter value", async () => {
+  it("counts the matching dead letters in total and for each filter value", async () => {
     expect(await facetsOf()).toEqual({
       letters: 4,
       lookedThrough: undefined,
@@ -190,7 +190,7 @@ describe("listFacets", () => {
     expect(await facetsOf({ q: "order-9" })).toMatchObject({ letters: 1 });
   });
 
-  it("counts correctly through every state change, before and after the tallies are folded", async () => {
+  it("counts correctly through every state change, before and after pending changes are folded into the tallies", async () => {
     const { prisma, pool } = database;
     const count = async () => {
       const states = ["open", "resolved", "archived", "all"];
@@ -204,7 +204,7 @@ describe("listFacets", () => {
       fingerprint: "fp-move",
     });
     expect(await count()).toEqual([5, 1, 0, 6]);
-    await pool.query("SELECT sagascope.fold_letter_tallies(3)"); // only some of the changes
+    await pool.query("SELECT sagascope.fold_letter_tallies(3)"); // fold only some of the pending changes
     const where = { id: "moving" };
     await prisma.deadLetter.update({ where, data: { resolvedAt: now } });
     expect(await count()).toEqual([4, 2, 0, 6]);

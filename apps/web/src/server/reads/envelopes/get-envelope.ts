@@ -11,7 +11,7 @@ import { readExactEnvelopes } from "./read-exact-envelopes.ts";
 
 /** An envelope with masked data, and the results of its deliveries. */
 export interface EnvelopeView {
-  /** Its position in the event table. */
+  /** The envelope's position in the event table. */
   readonly seq: string;
   readonly id: string;
   readonly type: string;
@@ -21,11 +21,11 @@ export interface EnvelopeView {
   readonly correlationId: string;
   readonly causationId: string | null;
   readonly causationType: string | undefined;
-  /** Selects the cause on the conversation page. */
+  /** The reference that selects the causing envelope on the conversation page. */
   readonly causationRef?: string | undefined;
   readonly machineId: string | null;
   readonly machineVersion: string | null;
-  /** The project's name for the observed service that sent it. */
+  /** The project's name for the observed service that sent the envelope. */
   readonly service: string | null;
   readonly direction: string;
   readonly recordedAt: Date;
@@ -60,8 +60,9 @@ const LIST_LETTERS = `
   WHERE e.seq = $1::bigint LIMIT ${ROWS_MAX}`;
 
 /**
- * Whether `cause` caused `effect`. `causationid` is only an id, so the publishing machine's history decides. Without one, the cause is
- * taken from the same conversation, or else must be the only event with that id.
+ * SQL condition for whether the event `cause` caused the event `effect`. `causationid` holds only an id, which several
+ * events may share, so the publishing machine's history decides. If there is no history, `cause` must be in the same
+ * conversation or be the only event with that id.
  */
 const IS_CAUSE = `effect.causation_id = cause.id AND coalesce(
   ${causeSeqOf("cause.id", "effect.machine_id", "effect.subject", "effect.revision")} = cause.seq,

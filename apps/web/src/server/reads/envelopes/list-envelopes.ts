@@ -3,7 +3,7 @@ import { readEventRefs } from "./event-refs.ts";
 
 export interface EnvelopeRow {
   readonly id: string;
-  /** Selects it on the conversation page. */
+  /** The reference that selects this envelope on the conversation page. */
   readonly ref: string;
   readonly type: string;
   readonly source: string;

@@ -1,7 +1,10 @@
 import { parseTagged } from "@sagascope/core/internal/json-text";
 import type { PrismaClient } from "@sagascope/database";
 
-/** Recorded envelopes by `seq`, with exact numbers. Prisma would round them while parsing the column. */
+/**
+ * Read recorded envelopes by `seq`, keeping their numbers exact. The column is read as text, because Prisma would round
+ * numbers while parsing it.
+ */
 export async function readExactEnvelopes(
   prisma: PrismaClient,
   seqs: readonly bigint[],

@@ -8,12 +8,18 @@ import { fromPrisma } from "@sagascope/core/postgres";
 import type { PrismaClient } from "@sagascope/database";
 import { bucketsOf, type OverviewRange } from "../overview/overview-range.ts";
 
-/** A group, and whether its share of its machine's sagas rose within the last hour. */
+/**
+ * A group of failed sagas, and whether the fraction of its machine's sagas that fail this way rose within the last
+ * hour.
+ */
 export interface ListedGroup extends FailureGroup {
   readonly hasRisen: boolean;
 }
 
-/** Groups of failed sagas, those that have risen first. `ended` is the instance list's filter, so that both count alike. */
+/**
+ * Groups of failed sagas, with groups whose failure rate has risen listed first. `ended` works as in the instance
+ * list's filter, so that a group's count matches that list.
+ */
 export async function listGroups(
   prisma: PrismaClient,
   { machine, ended }: { readonly machine?: string; readonly ended?: OverviewRange },
@@ -31,7 +37,7 @@ export async function listGroups(
   return { ...found, groups };
 }
 
-/** The groups that have risen, with their sagas of the last hour, largest first. */
+/** The groups whose failure rate has risen, counting only the last hour's sagas, largest first. */
 export async function listRisenGroups(prisma: PrismaClient, now: Date): Promise<FailureGroup[]> {
   const sql = fromPrisma(prisma);
   const fingerprints = (await listFailureRises(sql)).map(({ fingerprint }) => fingerprint);

@@ -13,12 +13,15 @@ import { actorAs, callerAs, contextAs } from "../../trpc/testing/caller-as.ts";
 const OUTAGE = Array.from({ length: 12 }, (_, n) => `order-${n + 1}`);
 const TITLE = "fetch failed for <id>: carrier answered 503";
 
-/** The bank answers a known key from its cache, even after a refund. */
+/**
+ * The state of the fake external services. The bank returns its cached response for a known idempotency key, even after
+ * a refund.
+ */
 const world = {
   isCarrierDown: true,
   answered: new Set<string>(),
   charged: new Set<string>(),
-  /** The carrier responds once this has settled. */
+  /** The carrier does not respond until this promise settles. */
   carrierDelay: Promise.resolve(),
   mailDelay: Promise.resolve(),
 };
@@ -104,7 +107,7 @@ beforeAll(async () => {
       { topic: "commands", type: "sagascope.start", machine: "other" },
     ],
   });
-  // A lease that expires on a busy machine would make a call's outcome unknown.
+  // Use a long lease, because a lease that expired on a busy machine would make a call's outcome unknown.
   engine = await startTestEngine(database, project, { timings: { effectLeaseMs: 120_000 } });
   await publish(database.pool, "commands", "sagascope.start", "no-saga");
   for (const subject of [...OUTAGE, "declined", "closed"])
@@ -117,7 +120,7 @@ afterAll(async () => {
 });
 
 describe("failed sagas", () => {
-  it("are grouped by step and masked error, and each count equals its list", async () => {
+  it("are grouped by step and masked error, and each group's count matches its instance list", async () => {
     const found = await groups();
     expect(found.map(({ step, reason, count }) => [step, reason, count]).sort()).toEqual([
       ["charge", "compensation", 1],
@@ -134,7 +137,7 @@ describe("failed sagas", () => {
     expect(stdout).toContain(TITLE);
   });
 
-  it("are on the Overview, raise an alert, and are found by their error", async () => {
+  it("appear on the Overview page, raise an alert, and can be found by searching for their error", async () => {
     expect((await api().overview.get({})).risenFailures).toMatchObject([
       { title: TITLE, count: OUTAGE.length },
     ]);
@@ -258,7 +261,7 @@ describe("failed sagas", () => {
     await api().instanceJobs.change({ id, change: "cancel", reason });
   });
 
-  it("pause a restart job without a canary at its failure limit", async () => {
+  it("pause a restart job that has no canary once the job reaches its failure limit", async () => {
     const run = { ...(await selectOutage()), reason: "too early", canary: 0, parallel: 1 };
     const { id } = await api().instanceJobs.start(run);
     const job = await ended({ id });
@@ -267,7 +270,7 @@ describe("failed sagas", () => {
     await grouped(OUTAGE.length + 2);
   });
 
-  it("are restarted as a group, each charged once, except one whose outcome is unknown", async () => {
+  it("are restarted as a group and each charged once, except for a saga whose outcome is unknown", async () => {
     const filter = await outageFilter();
     world.isCarrierDown = false;
     const [first, second] = [await selectOutage(), await selectOutage()];

@@ -4,7 +4,7 @@ import type { ChartName, InstanceFilter } from "./instance-filter.ts";
 export interface Facet {
   readonly value: string;
   readonly count: number;
-  /** Counting stopped at the limit, so `count` is a lower bound. */
+  /** Whether counting stopped at the limit, so that `count` is a lower bound. */
   readonly atLeast: boolean;
 }
 
@@ -19,7 +19,7 @@ export interface InstanceFacets {
   readonly displayStatuses: readonly Facet[];
   readonly statuses: readonly Facet[];
   readonly phases: readonly Facet[];
-  /** `stuck`, `overdue` and `letters`. */
+  /** The values of the `attention` filter: `stuck`, `overdue` and `letters`. */
   readonly attention: readonly Facet[];
 }
 

@@ -5,7 +5,7 @@ import type { PrismaClient } from "@sagascope/database";
 import { InstanceNotFoundError, StepNotFoundError } from "../errors.ts";
 import { readRedaction, shownContext } from "../redacted.ts";
 
-/** An instance, now or right after one of its steps. */
+/** Identifies an instance's current state or, with `revision`, its state right after that step. */
 export interface InstanceMoment {
   readonly machineId: string;
   readonly subject: string;

@@ -40,7 +40,7 @@ export interface InstanceRow {
   readonly finishedAt: Date | undefined;
   readonly attention: Attention | undefined;
   readonly openLetters: number;
-  /** When its next timer or attempt is due. */
+  /** When the instance's next timer or call attempt is due. */
   readonly nextDueAt: Date | undefined;
 }
 
@@ -81,7 +81,8 @@ export async function describeInstances(
       by: ["machineId", "subject", "reason"],
       where: {
         ...own,
-        // Implied by `own`, but PostgreSQL 15 may scan the whole index for an OR of lists.
+        // These conditions are implied by `own`, but without them PostgreSQL 15 may scan the whole index for an OR of
+        // lists.
         machineId: { in: [...new Set(rows.map(({ machineId }) => machineId))] },
         subject: { in: [...new Set(rows.map(({ subject }) => subject))] },
         resolvedAt: null,
@@ -125,7 +126,7 @@ export async function describeInstances(
   });
 }
 
-/** A failed call that is waiting for a retry. A running call is in flight, not due. */
+/** Whether a call is waiting for its next attempt. A running call is in flight, so it does not count as due. */
 function isWaiting(
   call: { readonly status: string; readonly dueAt: Date; readonly leasedUntil: Date | null },
   now: Date,
@@ -134,8 +135,8 @@ function isWaiting(
   return call.status === "pending" && (call.leasedUntil === null || call.leasedUntil <= now);
 }
 
-const ROWS_EACH = 20; // an instance usually has few calls and timers
-const ROWS_MAX = 2_000; // headroom for one instance on the page that has many
+const ROWS_EACH = 20; // related rows read per instance; an instance usually has few calls and timers
+const ROWS_MAX = 2_000; // extra rows, in case one instance on the page has many calls or timers
 
 function earliest(rows: readonly { readonly dueAt: Date }[]): Date | undefined {
   return rows.map(({ dueAt }) => dueAt).sort((one, other) => one.getTime() - other.getTime())[0];

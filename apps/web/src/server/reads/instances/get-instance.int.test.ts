@@ -154,7 +154,7 @@ describe("getInstance", () => {
     expect(instance.context.masked).toBeGreaterThanOrEqual(2);
   });
 
-  it("reports whether new instances start on a chart with another structure", async () => {
+  it("reports whether the machine's current chart has a different structure from the instance's chart", async () => {
     expect((await getInstance(database.prisma, "fulfil", "order-42")).newerVersion).toBeUndefined();
     const chart = { id: "fulfil", initial: "idle", states: { idle: {} } };
     await seedChart(database.prisma, { machineId: "fulfil", version: "4", chart });
@@ -190,7 +190,7 @@ describe("listCalls", () => {
     expect(JSON.stringify(rows)).not.toMatch(/hunter2|sk_live/);
   });
 
-  it("shows a call that waits for a limit with its masked progress, and not as late, with its timeout paused", async () => {
+  it("shows a call that is waiting for a service limit as not late, with its masked progress and its timeout paused", async () => {
     const { prisma } = database;
     const own = { machineId: "fulfil", subject: "order-limited" };
     await seedInstance(prisma, { ...own, chartId, states: ["charge"] });
@@ -230,14 +230,14 @@ describe("listHistory", () => {
   });
 });
 
-describe("listHistory over a migration", () => {
+describe("listHistory for a migrated instance", () => {
   it("returns the chart that each step ran on", async () => {
     const { steps } = await listHistory(database.prisma, "fulfil", "order-42");
     expect(steps.map((step) => step.chartId)).toEqual([olderChartId, chartId]);
   });
 });
 
-describe("pagination", () => {
+describe("pagination of an instance's history, calls and dead letters", () => {
   const LONG = { machineId: "fulfil", subject: "order-long" };
   const STEPS = 205;
   const PAGE = 200;

@@ -29,7 +29,7 @@ export interface TimerView {
 }
 
 export interface InstanceView {
-  /** The server's time of the read, since the browser's clock may be wrong. */
+  /** The server's time at the read. Pages use it because the browser's clock may be wrong. */
   readonly readAt: Date;
   readonly machineId: string;
   readonly subject: string;
@@ -51,9 +51,9 @@ export interface InstanceView {
   readonly finishedAt: Date | undefined;
   readonly context: Shown;
   readonly attention: Attention | undefined;
-  /** Why the worker that owns it cannot run its version. */
+  /** Why the worker that owns this instance cannot run its chart version. */
   readonly heldBecause: string | undefined;
-  /** Types of the events that it has deferred, oldest first. */
+  /** The types of the events that the instance has deferred, oldest first. */
   readonly deferred: readonly string[];
   readonly children: ReturnType<typeof listChildMachines>;
   /** The newest service calls and actions; `moreCalls` if there were more. */

@@ -34,24 +34,27 @@ export const instanceFilterSchema = z.object({
   version: z.string().max(200).optional(),
   /** A state that the instance is in, or ended in. With a machine, a state includes the states inside it. */
   state: z.string().max(1_000).optional(),
-  /** The display status. `phase` and `status` match the stored columns instead. */
+  /** Filter by display status. The `phase` and `status` filters match the stored columns instead. */
   is: z.enum(DISPLAY_STATUSES).optional(),
   phase: z.enum(PHASES).optional(),
   status: z.enum(STATUSES).optional(),
-  /** How long ago it started. */
+  /** How long ago the instance started. */
   age: z.enum(AGES).optional(),
   /** Started at or after this instant. */
   from: instantSchema.optional(),
   /** Started before this instant. */
   before: instantSchema.optional(),
-  /** When it ended. Uses the Overview's time ranges, so that a count there matches the list that it links to. */
+  /**
+   * The time range in which the instance ended. Uses the Overview's ranges, so that a count on the Overview matches the
+   * list that it links to.
+   */
   ended: overviewRangeSchema.optional(),
   attention: z.enum(["stuck", "overdue", "letters"]).optional(),
-  /** The beginning of a subject, or its end: a number, or whole words. */
+  /** Search text that matches the beginning of a subject, or the number or whole words at its end. */
   q: z.string().trim().max(1_024).optional(),
   /** The whole value of a searchable field, ignoring case and separators. */
   value: z.string().trim().max(1_024).optional(),
-  /** The field that has that value; default any. */
+  /** The searchable field that must have `value`. By default, any searchable field. */
   field: z.string().max(200).optional(),
   /** The id under which `project check --save` stored a group of instances. */
   preview: z.string().max(200).optional(),
@@ -68,7 +71,7 @@ export interface ChartName {
   readonly version: string;
 }
 
-/** A subject's patterns as a condition on `i`. */
+/** Convert subject search patterns to an SQL condition on the instance row `i`. */
 export function subjectCondition({ prefixes, endings }: SubjectPatterns): Prisma.Sql {
   const each = [
     ...prefixes.map((prefix) => Prisma.sql`i.subject LIKE ${`${prefix}%`}`),

@@ -19,7 +19,10 @@ import type { InstanceSource } from "./matching-instances.ts";
 import { fieldKeys } from "./searchable-fields.ts";
 import { readStatusSql } from "./status-sql.ts";
 
-/** Above this many matches a condition counts as common, so that scanning the list's index finds matches quickly. */
+/**
+ * Above this many matches, a condition counts as common rather than rare. Matches of a common condition are found
+ * quickly by scanning the instance list's index.
+ */
 export const RARE_MAX = 20_000;
 
 /** A chart version and the maximum duration of its instances. */
@@ -49,7 +52,8 @@ export async function chooseSource(
   const place = placeOf(filter, charts);
   const states = await statesOf(prisma, { machine, state: filter.state }, charts);
   const others = conditionOf(filter, patterns, states);
-  // `Place` alone determines `completed`, so counting it needs only the index.
+  // `completed` needs no extra condition: the columns of `Place` determine it, so it can be counted from the index
+  // alone.
   const condition =
     filter.is && filter.is !== "completed"
       ? Prisma.sql`${others} AND ${await readStatusSql(prisma)} = ${filter.is}`
@@ -81,7 +85,10 @@ export async function chooseSource(
   return { ...source, by: place ? "place" : "order" };
 }
 
-/** The keys of all candidates for a status that is rare among the rows of its `Place`. */
+/**
+ * A query for the keys of all instances that may have the filter's display status. Returned only for statuses that are
+ * rare among the rows that `Place` selects.
+ */
 async function candidateKeys(
   prisma: PrismaClient,
   { is }: InstanceFilter,
@@ -93,7 +100,10 @@ async function candidateKeys(
   return undefined;
 }
 
-/** An instance stores only its innermost states. */
+/**
+ * The filter's state and all states nested in it. The nested states are needed because an instance stores only its
+ * innermost states.
+ */
 async function statesOf(
   prisma: PrismaClient,
   { machine, state }: InstanceFilter,
@@ -106,7 +116,10 @@ async function statesOf(
   return [...new Set([state, ...paths.filter((path) => path.startsWith(`${state}.`))])];
 }
 
-/** Uses index order, so that the scan stops early even for a prefix or suffix that all subjects share. */
+/**
+ * A bounded query for the subjects that match the patterns. It sorts in index order, so that the scan stops early even
+ * for a prefix or suffix that all subjects share.
+ */
 function ofSubjects({ prefixes, endings }: SubjectPatterns): Prisma.Sql {
   const each = prefixes.map(
     (

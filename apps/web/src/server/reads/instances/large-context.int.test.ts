@@ -82,7 +82,7 @@ afterAll(async () => {
 });
 
 describe("an instance with a large context", () => {
-  it("stores it once in its history, and with the call that failed", async () => {
+  it("stores the full context only once in its history, and also with a call that failed", async () => {
     const whole = (table: string, column: string) =>
       `ARRAY(SELECT revision FROM sagascope.${table} WHERE length(${column}) > ${TEXT.length})`;
     const { rows } = await database.pool.query(
@@ -111,7 +111,7 @@ describe("an instance with a large context", () => {
     );
   });
 
-  it("is rewound to a patched step, whose call gets the whole context again", async () => {
+  it("can be rewound to a step that was stored as a patch, and the repeated call gets the whole context", async () => {
     const id = await requestCommand(fromPgPool(database.pool), {
       project: project.name,
       kind: "instance",

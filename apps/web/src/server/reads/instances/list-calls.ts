@@ -10,18 +10,21 @@ export interface CallView {
   readonly kind: string;
   readonly src: string;
   readonly status: string;
-  /** Counted across the retries of a saga step, as the service sees them. So are the attempts in `errors` and `late`. */
+  /**
+   * The number of attempts as the service sees them, counted across all retries of a saga step. The attempt numbers in
+   * `errors` and `late` are counted the same way.
+   */
   readonly attempts: number;
   readonly createdAt: Date;
   readonly startedAt: Date | null;
   readonly finishedAt: Date | null;
   /** When the next attempt is due, if one is pending. */
   readonly dueAt: Date;
-  /** Each attempt waits for its service's limits. */
+  /** Whether the service has limits, for which each attempt must wait. */
   readonly isLimited: boolean;
   /** The progress that an attempt last saved, masked. */
   readonly progress: Shown | undefined;
-  /** Set if the call stands for the items of a `forEach`. */
+  /** The item counts, if this is the parent call of a `forEach`. */
   readonly items?: ItemCounts | undefined;
   readonly leasedUntil: Date | null;
   readonly leasedBy: string | null;
@@ -101,7 +104,8 @@ export async function listCalls(
       status: row.status,
       attempts: row.attempts + earlierAttemptsOf(row.call),
       createdAt: row.createdAt,
-      // A forEach is leased once to start its items, and again to collect their results.
+      // For a forEach, use the creation time as the start, because its call is leased once to start the items and again
+      // to collect their results.
       startedAt: itemCountsOf(row.items) ? row.createdAt : row.startedAt,
       items: itemCountsOf(row.items),
       finishedAt: row.finishedAt,

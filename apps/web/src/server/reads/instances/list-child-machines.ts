@@ -2,11 +2,11 @@ import type { JsonValue, Redactor } from "@sagascope/core";
 import { childMachinesOf, maskKeptErrors } from "@sagascope/core/internal";
 import { type Shown, shown } from "../redacted.ts";
 
-/** A child machine of an instance of an XState machine. */
+/** A child machine running inside an XState instance. */
 export interface ChildMachineView {
-  /** The ids from the root down; the refs of its calls start with it. */
+  /** The path of actor ids from the root to this child. The refs of the child's calls start with this path. */
   readonly ref: string;
-  /** Names its chart among the children of the instance's chart. */
+  /** The name of the child's chart among the children of the instance's chart. */
   readonly name: string;
   readonly status: string;
   readonly states: readonly string[];

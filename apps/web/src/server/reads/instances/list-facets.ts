@@ -14,9 +14,9 @@ import type { InstanceSource } from "./matching-instances.ts";
 import { INSTANCE_OF_KEY, matchingInstances } from "./matching-instances.ts";
 import { readStatusSql } from "./status-sql.ts";
 
-const EACH_MAX = 10_000; // per version, status and phase; an exact count above this is not worth its cost
-const SCAN_MAX = 10_000; // rows read individually
-const STATES_SCAN_MAX = 1_000; // per version, status and phase
+const EACH_MAX = 10_000; // the most instances counted per version, status and phase; an exact count above this is not worth its cost
+const SCAN_MAX = 10_000; // the most rows read when counts cannot come from an index
+const STATES_SCAN_MAX = 1_000; // the most rows scanned per version, status and phase when counting states
 const STATES_MAX = 200;
 const ATTENTIONS = ["stuck", "overdue", "letters"] as const satisfies readonly AttentionKind[];
 
@@ -58,8 +58,8 @@ async function countStatusGroups(
 }
 
 /**
- * Completed instances are counted from the index alone. For the others the oldest rows are read, since stuck instances
- * are among them.
+ * Count instances with one index range per version, status and phase. Completed instances are counted from the index
+ * alone. For other instances the oldest rows are read, because stuck instances are among the oldest.
  */
 async function countRanges(
   prisma: PrismaClient,
@@ -99,7 +99,10 @@ async function groupRows(
   return rows.map((row) => ({ ...row, atLeast }));
 }
 
-/** Reads the keys once, and reports whether the scan was truncated even if no key matches. */
+/**
+ * Count the instances of a key query by version, status and phase. Runs the key query once, and reports whether its
+ * scan was truncated even if no key matches.
+ */
 async function groupKeys(
   prisma: PrismaClient,
   { condition }: InstanceSource,
@@ -153,7 +156,8 @@ async function countStates(
       (SELECT max(n)::int FROM (SELECT count(*) AS n FROM found GROUP BY chart_id, status, phase) AS each) AS looked
     FROM found CROSS JOIN unnest(states) AS s (value)
     GROUP BY 1 ORDER BY 2 DESC, 1 LIMIT ${STATES_MAX}`;
-  // For a key source, it is unknown whether the scan was complete.
+  // For a source that selects by keys, treat the counts as lower bounds, because it is unknown whether the scan was
+  // complete.
   const atLeast = source.by === "keys" || (rows[0]?.looked ?? 0) >= limit;
   const seen = new Set(rows.map(({ value }) => value));
   const others = await statesOfCharts(prisma, filter, charts);

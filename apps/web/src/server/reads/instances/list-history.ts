@@ -20,9 +20,9 @@ export interface StepView {
   readonly at: Date;
   readonly causeKind: string;
   readonly causeId: string;
-  /** The type of the envelope that caused it, if there was one and it is still recorded. */
+  /** The type of the envelope that caused the step, if there was one and it is still recorded. */
   readonly causeType: string | undefined;
-  /** Selects that envelope on the conversation page. */
+  /** The reference that selects the causing envelope on the conversation page. */
   readonly causeRef?: string | undefined;
   readonly event: string;
   readonly transitions: readonly TakenTransition[];
@@ -35,9 +35,9 @@ export interface StepView {
   readonly moreChanges: number;
   /** The number of unchanged top-level context fields. */
   readonly unchanged: number;
-  /** Set if its event changed nothing, because the chart deferred or ignored it. */
+  /** Set if the step's event changed nothing, because the chart deferred or ignored it. */
   readonly withoutEffect?: "deferred" | "ignored";
-  /** The events that it published; `morePublished` counts the omitted ones. */
+  /** The events that the step published; `morePublished` counts the omitted ones. */
   readonly published: readonly PublishedView[];
   readonly morePublished: number;
 }
@@ -45,9 +45,9 @@ export interface StepView {
 /** The steps of an instance, oldest first. */
 export interface HistoryView {
   readonly steps: readonly StepView[];
-  /** Older steps exist. */
+  /** Whether older steps exist. */
   readonly more: boolean;
-  /** A summary of those older steps. */
+  /** A summary of the older steps that are not in `steps`. */
   readonly earlier: Tally | undefined;
 }
 
@@ -132,7 +132,10 @@ function toStep(row: HistoryRow, before: JsonValue, after: JsonValue) {
   };
 }
 
-/** A transition without a target or actions is XState's way to forbid an event. */
+/**
+ * Whether a step's event had no effect. A transition without a target or actions also counts as no effect, because that
+ * is XState's way to forbid an event.
+ */
 function changesNothing({ causeKind, entered, transitions }: ReturnType<typeof toStep>): boolean {
   const isInert = transitions.every(({ to, actions }) => to.length === 0 && actions.length === 0);
   return causeKind === "event" && entered.length === 0 && isInert;

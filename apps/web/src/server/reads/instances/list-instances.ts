@@ -19,7 +19,7 @@ export interface InstancePage {
   /** The number of matches, capped at `countMax`. */
   readonly count: number;
   readonly countMax: number;
-  /** More instances need attention than were scanned, so `count` is a lower bound. */
+  /** Whether more instances need attention than were scanned, so that `count` is a lower bound. */
   readonly more: boolean;
 }
 
@@ -44,7 +44,7 @@ export async function listInstances(
     readonly cursor: InstanceCursor | undefined;
     readonly limit: number;
     readonly order?: InstanceOrder;
-    /** Exports pass false, since they need only the rows. */
+    /** Whether to count the matches. Exports pass false, because they need only the rows. */
     readonly counted?: boolean;
   },
 ): Promise<InstancePage> {
@@ -82,7 +82,7 @@ export async function listInstances(
   };
 }
 
-/** Cap the count for every kind of source. */
+/** Limit the rows to be counted to `COUNT_MAX + 1`, whichever query strategy produced them. */
 function cut(rows: Prisma.Sql): Prisma.Sql {
   return Prisma.sql`SELECT FROM (${rows}) AS matching LIMIT ${COUNT_MAX + 1}`;
 }

@@ -5,7 +5,7 @@ import { readRedaction } from "../redacted.ts";
 /** A dead letter as listed on an instance's page. */
 export interface LetterView {
   readonly id: string;
-  /** Its last error message, or else its cause's title. */
+  /** The dead letter's last error message, or else its cause's title. */
   readonly title: string;
   readonly reason?: string;
   readonly eventType: string;
@@ -15,7 +15,7 @@ export interface LetterView {
   readonly envelopeId: string | null;
   readonly lastSeenAt: Date;
   readonly resolvedAt: Date | null;
-  /** Whether it belongs to the instance itself, as opposed to only its conversation. */
+  /** Whether the dead letter belongs to the instance itself, as opposed to only its conversation. */
   readonly own: boolean;
 }
 

@@ -3,7 +3,7 @@ import type { PrismaClient } from "@sagascope/database";
 /** A pending delivery of an envelope to one consumer. */
 export interface WaitingRow {
   readonly id: string;
-  /** `out` was published by the instance; `in` is waiting for it. */
+  /** `out` if the instance published the envelope; `in` if the envelope is waiting to be delivered to the instance. */
   readonly direction: "out" | "in";
   readonly sink: string;
   readonly eventId: string;

@@ -2,9 +2,9 @@ import { Prisma } from "@sagascope/database";
 import type { Place } from "./instance-filter.ts";
 
 /**
- * The query strategy for a filter. Rare matches are found through their own index and then sorted. Common matches are
- * found quickly by scanning in list order. A bounded probe makes this choice, so that a wrong planner estimate cannot
- * cause a full scan.
+ * The query strategy for a filter. If few instances match, they are found through the condition's own index and then
+ * sorted. If many match, scanning in list order finds them quickly. A bounded counting query decides which case
+ * applies, so that a wrong estimate by PostgreSQL's planner cannot cause a full scan.
  */
 export interface InstanceSource {
   readonly by: "keys" | "field" | "subject" | "ended" | "state" | "place" | "order";
@@ -23,7 +23,7 @@ export type InstanceOrder = "newest" | "oldest";
 
 /** Which columns and rows to select from a filter's matches. */
 export interface Wanted {
-  /** Columns of `i`. */
+  /** The columns to select from the instance row `i`. */
   readonly columns: Prisma.Sql;
   readonly order: InstanceOrder;
   readonly limit: number;
@@ -46,7 +46,7 @@ export const INSTANCE_OF_KEY = Prisma.sql`
     SELECT ${NARROW} FROM sagascope.instance i
     WHERE i.machine_id = k.machine_id AND i.subject = k.subject LIMIT 1) AS i`;
 
-/** A source's distinct rows, sorted and limited unless they are only being counted. */
+/** A query for a source's distinct rows, sorted and limited unless they are only being counted. */
 export function matchingInstances(source: InstanceSource, wanted: Wanted): Prisma.Sql {
   const condition = wanted.after
     ? Prisma.sql`${source.condition} AND ${wanted.after}`

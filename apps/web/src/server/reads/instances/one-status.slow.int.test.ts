@@ -97,7 +97,7 @@ const UNKNOWN = { reason: "unknown_outcome", source: "effect" };
 const LATER = { dueAt: inMinutes(60) };
 const LATE = { dueAt: inMinutes(-1) };
 
-/** By subject. */
+/** Instance situations and their expected display status, keyed by subject. */
 const SITUATIONS: Readonly<Record<string, Situation>> = {
   "awaits-an-event": { is: "active" },
   "parent-takes-an-event": { is: "active", row: { states: ["nested.inner"] } },
@@ -213,8 +213,8 @@ const list = (filter: InstanceFilter) => api().instances.list({ filter });
 const cli = async (...argv: string[]) =>
   (await runHere({ DATABASE_URL: database.url }, argv)).stdout;
 
-describe("the status of every situation", () => {
-  it("covers every status", () => {
+describe("the display status of an instance", () => {
+  it("has a test situation for each possible value", () => {
     expect(new Set(Object.values(EXPECTED))).toEqual(new Set(DISPLAY_STATUSES));
   });
 
@@ -312,22 +312,28 @@ describe("the status of every situation", () => {
   });
 });
 
-describe("each count equals its list", () => {
-  it.each(DISPLAY_STATUSES)("for the filter, facet, CLI and metric of %s", async (is) => {
-    const subjects = subjectsThatAre(is);
-    const { rows, count } = await list({ is });
-    expect([count, rows.map(({ subject }) => subject).sort()]).toEqual([subjects.length, subjects]);
-    const { instances } = JSON.parse(await cli("instances", "list", "--status", is, "--json"));
-    expect(Object.keys(bySubject(instances)).sort()).toEqual(subjects);
-    const text = await metricsText(await readMetricFacts(fromPgPool(database.pool)));
-    const series = [
-      ...text.matchAll(new RegExp(`^sagascope_instances\\{.*status="${is}"\\} (\\d+)$`, "gm")),
-    ];
-    const isReported = is !== "completed" && is !== "compensated";
-    expect(series.reduce((sum, [, value]) => sum + Number(value), 0)).toBe(
-      isReported ? subjects.length : 0,
-    );
-  });
+describe("status counts match the instance list", () => {
+  it.each(DISPLAY_STATUSES)(
+    "in the filter, facet, CLI and metric for the status %s",
+    async (is) => {
+      const subjects = subjectsThatAre(is);
+      const { rows, count } = await list({ is });
+      expect([count, rows.map(({ subject }) => subject).sort()]).toEqual([
+        subjects.length,
+        subjects,
+      ]);
+      const { instances } = JSON.parse(await cli("instances", "list", "--status", is, "--json"));
+      expect(Object.keys(bySubject(instances)).sort()).toEqual(subjects);
+      const text = await metricsText(await readMetricFacts(fromPgPool(database.pool)));
+      const series = [
+        ...text.matchAll(new RegExp(`^sagascope_instances\\{.*status="${is}"\\} (\\d+)$`, "gm")),
+      ];
+      const isReported = is !== "completed" && is !== "compensated";
+      expect(series.reduce((sum, [, value]) => sum + Number(value), 0)).toBe(
+        isReported ? subjects.length : 0,
+      );
+    },
+  );
 
   it.each<InstanceFilter>([
     {},
@@ -336,7 +342,7 @@ describe("each count equals its list", () => {
     { attention: "letters" },
     { ended: "1h" },
     { q: "call" },
-  ])("for the status facet under %o", async (filter) => {
+  ])("in the status facet under the filter %o", async (filter) => {
     const { displayStatuses } = await api().instances.facets({ filter });
     for (const is of DISPLAY_STATUSES) {
       const count = displayStatuses.find(({ value }) => value === is)?.count ?? 0;
@@ -344,7 +350,7 @@ describe("each count equals its list", () => {
     }
   });
 
-  it("on the Overview, although the engine counted a resumed instance's two endings", async () => {
+  it("on the Overview, even though the engine's counters count a resumed instance as ending twice", async () => {
     const counted = { project: "shop", machineId: "saga", compensated: 3, failed: 2, completed: 2 };
     await database.prisma.workCount.create({
       data: { grain: "minute", at: inMinutes(-2), ...counted },
@@ -375,7 +381,7 @@ describe("each count equals its list", () => {
     });
   });
 
-  it("excludes unknown outcomes from the compensated count when there are too many instances to read", async () => {
+  it("in the Overview's compensated count, which excludes unknown outcomes even when there are too many instances to read", async () => {
     await database.prisma.workCount.updateMany({ data: { completed: 1_000_000 } });
     const { completed, compensated } = await getOverview(database.prisma, "1h", new Date());
     expect([completed.count, compensated.count]).toEqual([
@@ -385,7 +391,7 @@ describe("each count equals its list", () => {
   });
 });
 
-it("shows how long the instances that are in a state now have waited", async () => {
+it("the machine page shows the longest wait among the instances that are currently in each state", async () => {
   const where = { subject: "parent-takes-an-event" };
   await database.prisma.instance.updateMany({ where, data: { updatedAt: inMinutes(-90) } });
   const machine = await api().machines.get({ machineId: "plain" });
@@ -396,7 +402,7 @@ it("shows how long the instances that are in a state now have waited", async () 
   expect(waitOf("end")).toBeUndefined();
 });
 
-it("gives a subject and its conversation the most urgent status of their instances", async () => {
+it("a subject and its conversation get the most urgent status of their instances", async () => {
   const subject = "step-failed";
   const row = { machineId: "plain", chartId: chartIds.plain ?? 0, subject };
   await seedInstance(database.prisma, { ...row, ...ended("done", "completed", "end") });

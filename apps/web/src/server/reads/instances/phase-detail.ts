@@ -1,14 +1,17 @@
 import { hasAcceptedCancellation, isTerminated } from "@sagascope/core/internal";
 import type { ChartGraph } from "@sagascope/core/internal/charts";
 
-/** A released field that refines the phase. Pages show `displayStatus`, and use this only to explain a cancellation. */
+/**
+ * A refinement of the phase, which earlier releases already return. Pages show `displayStatus`, and use this only to
+ * explain a cancellation.
+ */
 export type PhaseDetail = "cancelling" | "terminated" | "outcomeUnknown";
 
 interface PhaseFacts {
   readonly status: string;
   readonly phase: string;
   readonly states: readonly string[];
-  /** Lists do not read it. */
+  /** The instance's snapshot; absent for lists, which do not read it. */
   readonly snapshot?: unknown;
 }
 
@@ -17,7 +20,7 @@ export function claimsCompensation({ phase }: Pick<PhaseFacts, "phase">): boolea
   return phase === "compensated" || phase === "cancelled";
 }
 
-/** Undefined if the phase needs no correction. */
+/** The refinement of an instance's phase; undefined if the phase is accurate as it is. */
 export function phaseDetailOf(
   instance: PhaseFacts,
   graph: ChartGraph | undefined,

@@ -68,7 +68,7 @@ async function shown(subject: string) {
   return [phaseDetail ?? phase, row?.phaseDetail ?? row?.phase, diagnosis?.summary];
 }
 
-it("shows a cancellation that waits for a call, and then the saga as cancelled", async () => {
+it("the console shows a saga as cancelling while it waits for a call, and then as cancelled", async () => {
   await client.start("order", "slow", "slow");
   await reached("slow", "steps.charge");
   await api().operations.compensate({ ...keyOf("slow"), ...REAL });
@@ -84,7 +84,7 @@ it("shows a cancellation that waits for a call, and then the saga as cancelled",
   ]);
 });
 
-it("shows a terminated saga as not compensated", async () => {
+it("the console shows a terminated saga as not compensated", async () => {
   await client.start("order", "quick", "quick");
   await reached("quick", "steps.payment");
   await api().operations.cancel({ ...keyOf("quick"), ...REAL });
@@ -99,7 +99,7 @@ it("shows a terminated saga as not compensated", async () => {
   ]);
 });
 
-it("shows a saga as compensated only after its unknown outcome is compensated, with each attempt and its code", async () => {
+it("the console shows a saga as compensated only after its unknown outcome is compensated, and lists each attempt with its error code", async () => {
   await client.start("order", "reset", "reset");
   await reached("reset", "failed");
   expect(await shown("reset")).toEqual([

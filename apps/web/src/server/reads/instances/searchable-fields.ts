@@ -6,7 +6,7 @@ export interface SearchableField {
   readonly id: number;
   readonly machineId: string;
   readonly field: string;
-  /** The backfill has not finished, so older instances may be missing from results. */
+  /** Whether the backfill is still running, so that older instances may be missing from results. */
   readonly isIndexing: boolean;
 }
 
@@ -20,7 +20,7 @@ export async function listSearchableFields(prisma: PrismaClient): Promise<Search
 }
 
 /**
- * A query for `machine_id` and `subject` of the instances whose field has this whole value, each once.
+ * A query for the distinct `machine_id` and `subject` of the instances whose field has this whole value.
  *
  * @param field - undefined for any searchable field
  */

@@ -1,7 +1,9 @@
 import type { PrismaClient } from "@sagascope/database";
 import { RESTART_EVENT } from "../../../lib/event-words.ts";
 
-/** A summary of unlisted steps: how often each state was visited, and when last. */
+/**
+ * A summary of the steps that are too old to be listed: how often each state was visited, and when it was last visited.
+ */
 export interface Tally {
   readonly visits: readonly {
     readonly path: string;
@@ -19,7 +21,7 @@ export interface Tally {
   readonly from: number | undefined;
 }
 
-/** Bounds the query to tens of milliseconds, however long the history is. */
+/** The most steps that are summarized. Keeps the query to tens of milliseconds, however long the history is. */
 const COUNTED_MAX = 10_000;
 
 /** Summarize an instance's steps before a revision: at most the newest 10,000, and none before its last restart. */

@@ -2,11 +2,11 @@ import type { PrismaClient } from "@sagascope/database";
 import { PHASES } from "../instances/instance-filter.ts";
 import { withParents } from "./state-paths.ts";
 
-/** Finished instances that are counted per version, status and phase. Active ones are all counted. */
+/** The most finished instances counted per version, status and phase. Active instances are counted without a limit. */
 const ENDED_MAX = 10_000;
 const LETTERS_MAX = 10_000;
 
-/** Instances and open dead letters of a state or a version. */
+/** The numbers of instances and open dead letters in one state or version. */
 export interface MachineCounts {
   readonly active: number;
   readonly ended: number;
@@ -18,20 +18,25 @@ export interface MachineView {
   readonly machineId: string;
   /** The chart to draw: the selected version's, or the current one. Undefined if there is no such version. */
   readonly chartId: number | undefined;
-  /** Newest first. Charts that were registered under one version name count together. */
+  /** Counts per version, newest first. Charts that were registered under the same version name are counted together. */
   readonly versions: readonly (MachineCounts & {
     readonly version: string;
     readonly isCurrent: boolean;
   })[];
-  /** Of the selected version or all. A state includes those inside it; a dead letter counts where its instance is now. */
+  /**
+   * Counts per state, for the selected version or for all versions. A state's counts include its nested states. A dead
+   * letter is counted in its instance's current state.
+   */
   readonly states: readonly (MachineCounts & {
     readonly path: string;
-    /** The longest time since the last step among the active instances that are in it now. */
+    /** The longest time since the last step, among the active instances that are currently in this state. */
     readonly longestWaitMs: number | undefined;
   })[];
-  /** Open dead letters whose instance does not exist, which are in no state and no version. */
+  /**
+   * The number of open dead letters whose instance does not exist. These are not counted under any state or version.
+   */
   readonly lettersWithoutInstance: number;
-  /** Counting stopped at a limit, so these counts are lower bounds. */
+  /** Whether counting stopped at a limit, so that the counts are lower bounds. */
   readonly isLowerBound: { readonly ended: boolean; readonly letters: boolean };
 }
 
@@ -113,7 +118,10 @@ function groupActive(prisma: PrismaClient, machineId: string) {
     FROM sagascope.instance WHERE machine_id = ${machineId} AND status = 'active' GROUP BY 1, 2`;
 }
 
-/** Each version, status and phase is one range of `instance_list_idx`. */
+/**
+ * Count finished instances by chart and states. Each combination of version, status and phase is read as one range of
+ * `instance_list_idx`.
+ */
 function groupEnded(prisma: PrismaClient, chartIds: readonly number[]) {
   return prisma.$queryRaw<(Group & { isCut: boolean })[]>`
     SELECT c.id AS "chartId", g.states, g.count, g."isCut"

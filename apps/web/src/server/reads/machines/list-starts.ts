@@ -5,13 +5,14 @@ import { exampleOf, type SchemaExample } from "../asyncapi/schema-example.ts";
 
 /** A way to start a machine, as the form shows it. */
 export interface StartView extends Omit<MachineStart, "schema"> {
-  /** Undefined if no schema is declared. */
+  /** The fields of the start's data; undefined if no schema is declared. */
   readonly data: MessageData | undefined;
   readonly example: SchemaExample;
 }
 
 /**
- * The ways to start a machine. A worker of an earlier release stores none; `client.start` with any input is then the only one.
+ * The ways to start a machine. Workers of earlier releases do not store them; in that case the only way returned is
+ * `client.start` with any input.
  *
  * @throws {UnknownMachineError}
  */
@@ -24,7 +25,7 @@ export async function getStarts(
   return (row.starts as readonly MachineStart[] | null) ?? [{ takes: "input" }];
 }
 
-/** {@link getStarts}, with the fields and an example of each. */
+/** Like {@link getStarts}, but adds each start's data fields and an example. */
 export async function listStarts(prisma: PrismaClient, machineId: string): Promise<StartView[]> {
   return (await getStarts(prisma, machineId)).map(({ schema, ...start }) => ({
     ...start,

@@ -2,11 +2,17 @@ import type { PrismaClient } from "@sagascope/database";
 import { PHASES } from "../instances/instance-filter.ts";
 import { type SampledStep, type StateDuration, summariseStays } from "./summarise-stays.ts";
 
-/** Sampled separately: where instances take days, the newest ones have not reached the later states. */
+/**
+ * How many active and how many finished instances are sampled. They are sampled separately because, if instances take
+ * days, the newest ones have not reached the later states.
+ */
 const SAMPLED_EACH = 500;
 const STEPS_MAX = 50;
 
-/** Time in state over the most recently started active and finished instances of a machine, or of one version of it. */
+/**
+ * Measure the time spent in each state by the most recently started active and finished instances of a machine, or of
+ * one of its versions.
+ */
 export async function measureStays(
   prisma: PrismaClient,
   machineId: string,

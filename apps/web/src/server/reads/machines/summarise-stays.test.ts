@@ -16,7 +16,7 @@ const mediansOf = (steps: SampledStep[]) =>
   Object.fromEntries(summariseStays(steps, [1]).map(({ path, medianMs }) => [path, medianMs]));
 
 describe("summariseStays", () => {
-  it("gives the median and p95 of completed stays", () => {
+  it("returns the median and p95 duration of completed stays in a state", () => {
     const steps = Array.from({ length: 100 }, (_, n) => [
       step(1, 0, ["x"], ["x"], { subject: `s${n}` }),
       step(2, n + 1, ["y"], ["y"], { subject: `s${n}` }),
@@ -26,7 +26,7 @@ describe("summariseStays", () => {
     ]);
   });
 
-  it("does not end a stay at a step in another region or inside the state", () => {
+  it("does not end a stay at a step in another parallel region or in a nested state", () => {
     const steps = [
       step(1, 0, ["p.a", "p.b"], ["p", "p.a", "p.b"]),
       step(2, 10, ["p.a", "p.c"], ["p.c"]),

@@ -18,8 +18,9 @@ export interface StateDuration {
 }
 
 /**
- * Median and p95 (nearest rank) of completed stays. A stay ends when its state is left or re-entered, not at a step inside it or in
- * another region. A stay whose beginning is not among the steps is left out.
+ * The median and p95 (nearest rank) duration of completed stays. A stay is one visit to a state. It ends when the state
+ * is left or re-entered, not at a step in a nested state or in another parallel region. A stay whose beginning is not
+ * among the steps is left out.
  *
  * @param steps - ordered by subject and revision
  * @param chartIds - count only stays that began on these chart versions

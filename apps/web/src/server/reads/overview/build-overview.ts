@@ -82,7 +82,7 @@ export interface OverviewCharts {
   /** Deliveries and service calls that were retried. */
   readonly triedAgain: readonly number[];
   readonly deadLettered: readonly number[];
-  /** Completed sagas in which a step was retried. */
+  /** The number of completed sagas in which a step was retried. */
   readonly retriedRuns: number;
 }
 
@@ -92,7 +92,10 @@ export interface Overview {
   readonly completed: Trend;
   readonly compensated: Trend;
   readonly failed: Trend;
-  /** Instances that ended in the range and are in none of the three counts above. */
+  /**
+   * The number of instances that ended in the range with an unknown outcome. They are not included in `completed`,
+   * `compensated` or `failed`.
+   */
   readonly outcomeUnknown: number;
   readonly stuck: { readonly count: number; readonly oldestAt: Date | undefined };
   readonly overdue: { readonly count: number; readonly byMs: number };
@@ -108,14 +111,14 @@ export interface Overview {
   readonly overdueByMachine: readonly OverdueCount[];
   readonly queue: QueueState;
   readonly workersAlive: number;
-  /** Excludes the work of held instances. */
+  /** Stalled work, excluding the work of held instances. */
   readonly stalled: readonly StalledWork[];
   readonly held: readonly HeldInstances[];
   /** Dead-letter sources and intakes. */
   readonly inputs: readonly InputStatus[];
 }
 
-const STUCK_SHOWN = 20; // more than the page displays
+const STUCK_SHOWN = 20; // the most stuck groups returned; more than the page displays
 
 export function buildOverview(buckets: Buckets, facts: OverviewFacts): Overview {
   const trendOf = (...what: readonly WorkCounted[]): Trend => {
@@ -209,7 +212,10 @@ function attentionOf(machineId: string, { held, stuck, overdue }: OverviewFacts)
   return sum([...held, ...stuck, ...overdue].filter(own), (row) => row.count);
 }
 
-/** The counts come from separate queries and may disagree, so each part is capped at the remainder. */
+/**
+ * Split a machine's in-flight instances into four parts. The counts come from separate queries and may disagree, so
+ * each part is capped at the number of instances not yet assigned to a part.
+ */
 function whereTheyAre(active: ActiveCount | undefined, attention: number): MachineLine["where"] {
   let left = active?.inFlight ?? 0;
   const share = (wanted: number) => {

@@ -34,7 +34,7 @@ export async function countActiveInstances(prisma: PrismaClient): Promise<Active
   });
 }
 
-const CALLS_MAX = 50_000; // affects only the proportions of a bar
+const CALLS_MAX = 50_000; // the most pending calls read; reaching the limit only skews the proportions of a bar chart
 
 function sum(rows: readonly { readonly _count: { readonly _all: number } }[]): number {
   return rows.reduce((total, row) => total + row._count._all, 0);

@@ -11,13 +11,13 @@ export interface EndedCount {
   readonly count: number;
 }
 
-/** Twice the limit at which the instance list stops counting. */
+/** The most ended instances that are read; twice the limit at which the instance list stops counting. */
 const READ_MAX = 20_000;
 
 /**
- * Count the instances that ended since an instant, as the instance list does. The engine's counters count endings
- * instead: an instance that failed and was resumed has two. They are the fallback when there are too many instances to
- * read.
+ * Count the instances that ended since an instant, as the instance list does. If there are too many instances to read,
+ * fall back to the engine's counters. Those counters count endings, not instances, so an instance that failed and was
+ * resumed counts twice.
  */
 export async function countEnded(
   prisma: PrismaClient,

@@ -1,7 +1,7 @@
 import type { PrismaClient } from "@sagascope/database";
 import { bucketsOf, type OverviewRange } from "./overview-range.ts";
 
-/** The default range of the charts: the shortest that holds all counted work, and 24 hours once there is more. */
+/** The default range of the charts: the shortest range that covers all counted work, but at most 24 hours. */
 export async function fittingRange(prisma: PrismaClient, now: Date): Promise<OverviewRange> {
   if (await hasWorkBefore(prisma, bucketsOf("1h", now).sinceMs)) return "24h";
   return (await hasWorkBefore(prisma, bucketsOf("15m", now).sinceMs)) ? "1h" : "15m";

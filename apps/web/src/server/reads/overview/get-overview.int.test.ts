@@ -144,7 +144,7 @@ afterAll(() => database.drop());
 describe("getOverview", () => {
   it("counts instances in flight and those that ended in the range", () => {
     expect(overview.inFlight).toMatchObject({ count: 6, started: 9 });
-    expect(overview.completed.count).toBe(2); // instances, as the list counts them; the trend counts endings
+    expect(overview.completed.count).toBe(2); // `count` counts instances, as the list does; `trend` counts endings
     expect(overview.compensated.count).toBe(1);
     expect(overview.completed.trend).toHaveLength(24);
     expect(sum(overview.completed.trend)).toBe(3);
@@ -199,7 +199,7 @@ describe("getOverview", () => {
     },
   );
 
-  it("splits a machine's instances so that the parts add up", () => {
+  it("splits a machine's in-flight instances into parts that add up to the total", () => {
     const [line] = overview.machines;
     expect(line).toMatchObject({ machineId: "fulfil", version: "3", inFlight: 6, letters: 2 });
     expect(line?.where).toEqual({ attention: 3, compensating: 1, calling: 1, waiting: 1 });

@@ -23,7 +23,10 @@ interface Deployment extends WebTestDatabase {
   readonly chartId: number;
 }
 
-/** An idle worker owns every shard. Two instances of `rental` are held, with overdue work of every kind. */
+/**
+ * Seed a deployment in which an idle worker owns every shard, and two instances of `rental` are held with overdue work
+ * of every kind.
+ */
 async function deploy(): Promise<Deployment> {
   const database = await openTestDatabase();
   onTestFinished(() => database.drop());
@@ -113,7 +116,7 @@ describe("held instances in the overview", () => {
   it.each([
     ["rental", [{ machineId: "rental", count: 2 }]],
     ["repair", []],
-  ])("respect a role that is restricted to %s", async (machine, held) => {
+  ])("are filtered for a role that is limited to the machine %s", async (machine, held) => {
     const actor = { ...actorAs("responder"), role: "clerk", machines: [machine] };
     const caller = createCallerFactory(appRouter)({
       ...contextAs(undefined, await deploy()),

@@ -7,7 +7,7 @@ export interface Durations {
   readonly p95Ms: number;
 }
 
-/** A sample of this size gives accurate percentiles, at a fixed cost for any time range. */
+/** The most instances sampled. A sample of this size gives accurate percentiles, at a fixed cost for any time range. */
 const MEASURED_MAX = 20_000;
 
 /**
