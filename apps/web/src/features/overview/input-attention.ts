@@ -43,7 +43,7 @@ export function inputAttentionItems({ inputs, workersAlive, at }: Overview): Att
   };
   return [
     ...lines("failed", "cannot be read", ({ failingMs }) => failingMs !== null),
-    // Skipped if no worker is alive at all, because the first attention item already reports that.
+    // Skipped if no worker is alive at all, because another attention item already reports that.
     ...lines(
       "failed",
       "without a live worker",

@@ -29,8 +29,8 @@ export function listAttentionItems(overview: Overview): AttentionItem[] {
 }
 
 /**
- * Reports that no worker is alive. This is shown even before a backlog has built up, because nothing is being
- * processed.
+ * Reports that no worker is alive, even before a backlog has built up. Once there is a backlog, the backlog's item
+ * gives this as its cause instead.
  */
 function workerItems(overview: Overview): AttentionItem[] {
   if (overview.workersAlive > 0 || backlogItems(overview).length > 0) return [];
