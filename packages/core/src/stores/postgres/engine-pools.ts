@@ -9,9 +9,12 @@ export const WORKER_APPLICATION = "sagascope-worker";
 const CLOSE_MS = 1_000;
 
 const WORK_CONNECTIONS_MAX = 8;
-/** A single connection, so that claims are written in order. */
+/** The `relaxed` pool has a single connection, so that claims are written in order. */
 const RELAXED_CONNECTIONS_MAX = 1;
-/** Feeds of one topic wait on a lock to sequence it, so they must not occupy the connections that steps need. */
+/**
+ * The size of the feeds' own pool. Feeds of one topic wait on a lock to sequence it, so they must not occupy the
+ * connections that steps need.
+ */
 const FEED_CONNECTIONS_MAX = 3;
 
 /**
@@ -28,7 +31,10 @@ export const PLANS_BY_KEY: SessionSettings = {
   enable_nestloop: "on",
   jit: "off",
 };
-/** A worker that freezes inside a transaction holds its locks no longer than its leases last. */
+/**
+ * Settings for sessions with synchronous commit. The timeouts ensure that a worker that freezes inside a transaction
+ * holds its locks no longer than its leases last.
+ */
 const DURABLE = {
   ...PLANS_BY_KEY,
   idle_in_transaction_session_timeout: "10s",
@@ -38,13 +44,16 @@ const RELAXED = { ...DURABLE, synchronous_commit: "off" };
 
 /** The connections of one engine. */
 export interface EnginePools {
-  /** For steps. */
+  /** The pool for steps. */
   readonly work: pg.Pool;
-  /** For claims, with asynchronous commit. A server crash can lose the newest ones, which only record that a worker had started. */
+  /**
+   * The pool for claims, with asynchronous commit. A server crash can lose the newest claims, which only record that a
+   * worker had started on some work.
+   */
   readonly relaxed: pg.Pool;
-  /** For feeds; opened when the first one needs it. */
+  /** The pool for feeds, which connects only when a feed first needs it. */
   readonly feeds: pg.Pool;
-  /** Statements still running after one second fail. */
+  /** Close all pools. Statements that are still running after one second fail. */
   close(): Promise<void>;
 }
 
@@ -70,7 +79,7 @@ export function openEnginePools(
   const work = open(WORK_CONNECTIONS_MAX, DURABLE);
   const relaxed = open(RELAXED_CONNECTIONS_MAX, RELAXED);
   const feeds = open(FEED_CONNECTIONS_MAX, DURABLE);
-  /** `Pool.end` resolves before the sockets are closed. */
+  /** Wait for the sockets to close, because `Pool.end` resolves before they do. */
   const disconnected = () =>
     new Promise<void>((resolve) => {
       const check = () => clients.size === 0 && resolve();

@@ -2,7 +2,7 @@ import type { PoolClient } from "pg";
 import { describe, expect, it, vi } from "vitest";
 import { keepPlansFresh, noteBusy } from "./fresh-plans.ts";
 
-describe("a session's plans", () => {
+describe("a session's cached query plans", () => {
   it("are discarded once they are old and the session has been busy, and not before", async () => {
     const query = vi.fn();
     const client = { connection: {}, query } as unknown as PoolClient;

@@ -5,8 +5,9 @@ import { hasSharedSession } from "./connections/configured-client.ts";
 const FIRST_MS = 250;
 const LONGEST_MS = 60_000;
 /**
- * Planning a step's statements takes about as long as running them ten times. A plan that has become slow shows up as
- * busy time, so a session that was busy for less than this keeps its plans.
+ * The busy time that a session needs before its plans are discarded. Replanning a step's statements takes about as long
+ * as running them ten times, and a plan that has become slow shows up as busy time, so a mostly idle session keeps its
+ * plans.
  */
 const BUSY_MIN_MS = 200;
 

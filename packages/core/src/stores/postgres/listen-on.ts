@@ -3,13 +3,13 @@ import { canListen } from "./connections/can-listen.ts";
 import { ConfiguredClient } from "./connections/configured-client.ts";
 
 const RECONNECT_MS = 500;
-/** A listening connection sends nothing, so without pings it would never detect dropped packets. */
+/** Interval between pings. A listening connection otherwise sends nothing, and would never detect dropped packets. */
 const PING_MS = 10_000;
 
 /** Options for a dedicated LISTEN connection that reconnects automatically. */
 export interface ListenOptions {
   readonly connectionString: string;
-  /** Must be valid unquoted identifiers, or already quoted. */
+  /** The channels to listen on. They must be valid unquoted identifiers, or already quoted. */
   readonly channels: readonly string[];
   onNotification(notification: { readonly channel: string; readonly payload?: string }): void;
   /** Called after each (re)connection; earlier notifications are lost. `pid` is 0 behind a pooler. */

@@ -11,7 +11,9 @@ import { keyOf } from "../table.ts";
 import { findCalls, findPast, findWork } from "./find-work.ts";
 import { toLetterRecord } from "./to-letter-record.ts";
 
-/** Long enough for any dry run. It bounds how long a dead worker can hold a command. */
+/**
+ * The lease duration of a command, long enough for any dry run. A dead worker holds a command for at most this long.
+ */
 const COMMAND_LEASE_MS = 15_000;
 
 /** {@link CommandStore} of one worker in process memory. */

@@ -17,8 +17,8 @@ const PROMISED_MS = 30_000;
 const TICK_MS = 1_000;
 
 /**
- * Simulates elapsed time by backdating the stored timestamps, so results do not depend on this machine's speed. Real
- * elapsed time adds to it equally for both watchers.
+ * SQL that simulates elapsed time by backdating the stored timestamps, so that results do not depend on this machine's
+ * speed. Real elapsed time affects both watchers equally.
  */
 const BACKDATE = [
   "UPDATE sagascope.alert_watch SET leased_until = leased_until - $1 * interval '1 ms'",

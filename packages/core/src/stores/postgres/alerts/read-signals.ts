@@ -9,7 +9,7 @@ import { workerIsAlive } from "../workers/worker-is-alive.ts";
 
 /** How long a dead letter counts as new. */
 const NEW_LETTER_MS = 300_000;
-/** A rise in failed sagas ends after this long without another failure. */
+/** A rise in failed sagas counts as over after this many minutes without another failure. */
 const RISE_ONGOING_MINUTES = 5;
 
 /** Dead letters that were recently created or failed again. */
@@ -26,9 +26,9 @@ const STUCK_COMPENSATIONS = `
   GROUP BY 2`;
 
 /**
- * Filters by project because pending work is indexed by project and due time; otherwise all timers would be scanned
- * even when none is late. Uses `statement_timestamp()`, which the planner can evaluate. With a volatile clock it
- * assumes that a third of all rows match.
+ * Counts instances with overdue work. The query filters by project because pending work is indexed by project and due
+ * time; otherwise all timers would be scanned even when none is late. It uses `statement_timestamp()`, which the
+ * planner can evaluate; with a volatile clock function, the planner assumes that a third of all rows match.
  */
 const OVERDUE = `
   SELECT 'overdue' AS signal, machine_id AS subject, count(DISTINCT subject)::float8 AS value
@@ -40,7 +40,10 @@ const OLDEST_WAITING = `
          extract(epoch FROM clock_timestamp() - min(due_at))::float8 AS value
   FROM sagascope.delivery WHERE due_at <= clock_timestamp() GROUP BY 2`;
 
-/** Covers every project that needs a worker: one with machines, subscriptions, feeds or dead-letter sources. */
+/**
+ * Finds projects that need a worker but have none. A project needs one if it has machines, subscriptions, feeds or
+ * dead-letter sources.
+ */
 const NO_WORKER = `
   SELECT 'no-worker' AS signal, p.project AS subject, 1::float8 AS value FROM (
     SELECT project FROM sagascope.machine UNION SELECT project FROM sagascope.subscription UNION SELECT project FROM sagascope.feed
@@ -59,7 +62,10 @@ const COMPENSATION_RATIO = `
   ) AS counted
   GROUP BY 2 HAVING sum(ended) >= ${RATIO_ENDED_MIN}`;
 
-/** The engine's sessions are tuned for key lookups, but these queries scan many rows. */
+/**
+ * Re-enables bulk query plans for this transaction. The engine's sessions are tuned for key lookups, but the signal
+ * queries scan many rows.
+ */
 const ENABLE_BULK_PLANS = `
   SELECT set_config('enable_seqscan', 'on', true), set_config('enable_hashjoin', 'on', true),
          set_config('enable_mergejoin', 'on', true), set_config('plan_cache_mode', 'force_custom_plan', true)`;
@@ -87,7 +93,10 @@ async function readSignals(sql: Sql): Promise<readonly AlertReading[]> {
   ];
 }
 
-/** One reading per name, even if several projects use it: a rule has one alert per subject. */
+/**
+ * How long each source or intake has been failing. Returns one reading per name, even if several projects use that
+ * name, because a rule has one alert per subject.
+ */
 async function readFailingSources(sql: Sql): Promise<readonly AlertReading[]> {
   const seconds = new Map<string, number>();
   for (const { name, failingMs } of await listInputs(sql)) {

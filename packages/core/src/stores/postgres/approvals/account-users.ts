@@ -5,8 +5,8 @@ import type { Sql } from "../sql.ts";
 /**
  * The ids of the users that an account acts for.
  *
- * @throws {OperationRefusedError} for a token that descends from no user, because its holder could be both requester
- *   and approver
+ * @throws {OperationRefusedError} for a token that cannot be traced to a user, because its holder could be both
+ *   requester and approver
  */
 export async function findAccountUserIds(
   sql: Sql,

@@ -2,10 +2,13 @@ import { appendAudit } from "../audit/append-audit.ts";
 import { isSettingEnabled, writeSetting } from "../settings.ts";
 import type { Sql, SqlPool } from "../sql.ts";
 
-/** The trigger `replay_job_approved` reads this key too. */
+/** The key of the approval setting. The trigger `replay_job_approved` reads it too. */
 const KEY = "approval.required";
 
-/** Whether real bulk jobs and erasures need a second person. False unless an admin turned it on. */
+/**
+ * Whether erasures, and bulk jobs other than dry runs, need approval by a second person. False unless an admin turned
+ * it on.
+ */
 export async function isApprovalRequired(sql: Sql): Promise<boolean> {
   return isSettingEnabled(sql, KEY);
 }

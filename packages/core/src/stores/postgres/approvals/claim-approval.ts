@@ -27,7 +27,7 @@ const FIND = `
     AND (dry_run_id IS NULL OR dry_run_id = ANY ($8::text[]))
   FOR UPDATE`;
 
-/** An erasure's dry run may expire first. */
+/** Stores an approval request. A request for an erasure expires no later than the erasure's dry run. */
 const REQUEST = `
   INSERT INTO sagascope.approval (permission, target_id, hash, options, reason, requested_by, requester_ids, dry_run_id, id, expires_at)
   VALUES ($1, $2, $3, $4::jsonb, $5, $6, $7, $8, $9, least(clock_timestamp() + interval '${APPROVAL_TTL_MS} milliseconds',
@@ -35,7 +35,7 @@ const REQUEST = `
 
 const USE = "UPDATE sagascope.approval SET state = 'used' WHERE id = $1";
 
-/** Everything that an approval is bound to. Only the reason may identify a customer. */
+/** Everything that an approval is bound to. Of these fields, only `reason` may contain customer data. */
 interface Action {
   readonly permission: ApprovalPermission;
   readonly targetId: string;
@@ -52,7 +52,7 @@ interface OpenRequest {
   readonly decidedBy: string;
 }
 
-/** Empty if approval is not required. */
+/** The approval that authorized an action; empty if approval is not required. */
 export type Approved = { readonly approvalId?: string; readonly approvedBy?: string };
 
 /**

@@ -17,7 +17,9 @@ const DECIDE = `
 
 interface Decision {
   readonly id: string;
-  /** The permission that the caller has verified. A request that needs another one is not found. */
+  /**
+   * The permission that the caller has verified. A request that needs a different permission is treated as not found.
+   */
   readonly permission: ApprovalPermission;
   readonly decision: "approved" | "rejected";
   readonly actor: string;

@@ -2,7 +2,10 @@ import type { JsonObject } from "../../../kernel/json.ts";
 import type { ApprovalPermission } from "../../../operations/approval.ts";
 import type { Sql } from "../sql.ts";
 
-/** Retention and erasure clear a selection's hash, after which its requests can never be used. */
+/**
+ * Lists requests, except those whose selection no longer has the requested hash. Retention and erasure clear that hash,
+ * after which the request can never be used.
+ */
 const LIST = `
   SELECT a.id, a.permission, a.target_id AS "targetId", a.hash, a.dry_run_id AS "dryRunId", a.options, a.reason, a.state,
          a.requested_by AS "requestedBy", a.requester_ids AS "requesterIds", a.decided_by AS "decidedBy", a.expires_at AS "expiresAt",

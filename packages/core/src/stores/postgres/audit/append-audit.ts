@@ -9,8 +9,8 @@ import type { Sql, SqlSession } from "../sql.ts";
 import { type Statement, type TextRow, toArrayLiteral } from "../statement.ts";
 
 /**
- * Serializes appends so that the chain cannot fork. Taken in a separate statement, so that the next statement's
- * snapshot includes the last row.
+ * Serializes appends so that the audit chain cannot fork. The lock is taken in a separate statement, so that the next
+ * statement's snapshot includes the chain's last row.
  */
 const LOCK_CHAIN = "SELECT pg_advisory_xact_lock(727073, 2)::text"; // as text: Prisma cannot read void
 const LAST_ROW = `

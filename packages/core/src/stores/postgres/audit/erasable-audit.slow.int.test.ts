@@ -54,7 +54,7 @@ beforeAll(async () => {
 });
 afterAll(() => database.drop());
 
-it("verifies a chain of old, new and erased entries, including with an older release's check", async () => {
+it("a chain of old-format, new-format and erased audit entries verifies, even with an older release's check", async () => {
   const rows = await chain();
   expect(rows.map(({ value }) => value && typeof value)).toEqual([
     null,
@@ -69,7 +69,7 @@ it("verifies a chain of old, new and erased entries, including with an older rel
   expect(findBrokenRow(stored)).toBeUndefined();
 });
 
-it("lists an erasable entry as it was written, and detects a change to that copy", async () => {
+it("an erasable audit entry is listed as it was written, and verification detects a change to its erasable texts", async () => {
   const rows = await chain();
   const { detail, ...entry } = entryOf("kept-1");
   expect(rows[3]).toMatchObject({ ...entry, detail: JSON.stringify(detail) });
@@ -97,7 +97,7 @@ it.each([
     "UPDATE sagascope.audit_value SET (salt, target, reason, detail, erasure_id) = (NULL, NULL, NULL, NULL, '$ID') WHERE seq = 4",
     "4",
   ],
-])("detects %s", async (_what, statement, seq) => {
+])("audit chain verification detects %s", async (_what, statement, seq) => {
   const connection = await database.pool.connect();
   try {
     await connection.query(
@@ -112,6 +112,6 @@ it.each([
 it.each([
   "UPDATE sagascope.audit_value SET reason = 'x' WHERE seq = 4",
   "DELETE FROM sagascope.audit_value",
-])("refuses %s", (statement) =>
+])("the append-only guard on audit values refuses %s", (statement) =>
   expect(database.pool.query(statement)).rejects.toThrow("append-only"),
 );

@@ -6,14 +6,14 @@ export interface AuditRow extends AuditRowFields {
   readonly hash: string;
 }
 
-/** `at` and `detail` as text: the hash covers exactly these bytes. */
+/** The columns of an audit row. `at` and `detail` are selected as text, because the hash covers exactly these bytes. */
 export const AUDIT_COLUMNS = `
   a.seq::text AS seq, to_char(a.at AT TIME ZONE 'UTC', 'YYYY-MM-DD"T"HH24:MI:SS.US"Z"') AS at, a.actor, a.action, a.target,
   a.reason, a.outcome, a.detail::text AS detail, a.prev_hash AS "prevHash", a.hash`;
 
 /**
- * A value counts as erased only if the chain records that erasure. Otherwise anyone with write access to the table
- * could hide a value.
+ * Lists audit rows with their erasable values. A value counts as erased only if the chain records that erasure;
+ * otherwise anyone with write access to the table could hide a value.
  */
 const LIST_AUDIT = `
   WITH page AS MATERIALIZED (

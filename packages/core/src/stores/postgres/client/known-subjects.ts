@@ -6,7 +6,10 @@ import { joinTransaction } from "../transactions/transaction.ts";
 const IS_KNOWN = isKnownSubject("$1::text", "$2::text");
 const FIND = `SELECT ${IS_KNOWN} AS known`;
 
-/** Null in a serializable transaction, where this read would make the starts of unrelated subjects conflict. */
+/**
+ * Checks inside the caller's transaction whether a subject is known. Returns null in a serializable transaction, where
+ * this read would make the starts of unrelated subjects conflict.
+ */
 const FIND_IN_TRANSACTION = `
   SELECT CASE WHEN current_setting('transaction_isolation') <> 'serializable' THEN ${IS_KNOWN} END AS known`;
 

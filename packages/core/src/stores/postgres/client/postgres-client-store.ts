@@ -22,7 +22,8 @@ const FIND_MACHINE = "SELECT 1 FROM sagascope.machine WHERE machine_id = $1";
 const LETTER = `json_build_object('id', l.id, 'eventType', l.event_type, 'message', coalesce(l.errors -> -1 ->> 'message', ''))`;
 
 /**
- * A dead-lettered start is not a blocker while another start is pending. `$3` excludes instances that are not settled.
+ * Reads instances, each with the open dead letter that blocks it, if any. A dead-lettered start does not block while
+ * another start is pending. If `$3` is true, only instances that have ended or are blocked are returned.
  */
 const READ = `
   SELECT k.n::int, b.blocker, CASE WHEN i.status IS NOT NULL THEN
@@ -84,7 +85,8 @@ export function postgresClientStore(sql: Sql): ClientStore {
   ): Promise<Published> => {
     const events = [{ topic: directTopicOf(machineId), envelope }];
     const published = await lookUpAndInsert(on, events, "received", lookUp);
-    // A redelivered event that was erased also creates no delivery.
+    // No delivery may mean that the machine is unknown, or that this is a redelivery of an erased event, so look the
+    // machine up.
     if (published.deliveries === 0) await findMachine(machineId, on);
     return published;
   };

@@ -65,7 +65,10 @@ function instanceChanges(connectionString: string): Subscribe {
     });
 }
 
-/** The notification for a new dead letter does not name its instance. */
+/**
+ * The instances that a change notification names, or undefined if any instance may have changed. That includes a new
+ * dead letter, whose notification does not name its instance.
+ */
 function namesIn(payload: string): readonly string[] | undefined {
   try {
     const { i = [], more, d } = JSON.parse(payload) as { i?: string[]; more?: 1; d?: 1 };

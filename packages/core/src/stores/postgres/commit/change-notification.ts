@@ -1,13 +1,13 @@
 import type { StepCommit } from "../../../ports/step-commit.ts";
 
-/** Keeps the payload well below NOTIFY's limit of 8,000 bytes. */
+/** Maximum names per list, which keeps the payload well below NOTIFY's limit of 8,000 bytes. */
 const NAMES_MAX = 60;
 const BYTES_MAX = 7_000;
 const MUCH_CHANGED = JSON.stringify({ more: 1, d: 1, a: 1 });
 
 /** Summarizes what commits changed, so that console views know what to reload. Best effort: polling is the fallback. */
 export interface ChangeNotification {
-  /** Retains only a bounded number of names, not the commit. */
+  /** Record what a commit changed. Retains only a bounded number of names, not the commit itself. */
   add(commit: StepCommit): void;
   isEmpty(): boolean;
   /** The NOTIFY payload. */
@@ -15,8 +15,8 @@ export interface ChangeNotification {
 }
 
 export function createChangeNotification(): ChangeNotification {
-  const names = { i: new Set<string>(), e: new Set<string>(), c: new Set<string>() }; // instances, conversations, commands
-  const flags: { d?: 1; a?: 1; more?: 1 } = {}; // dead letters, audit, names were omitted
+  const names = { i: new Set<string>(), e: new Set<string>(), c: new Set<string>() }; // i: instances, e: conversations, c: commands
+  const flags: { d?: 1; a?: 1; more?: 1 } = {}; // d: dead letters, a: audit log, more: names were omitted
 
   const note = (among: Set<string>, name: string): void => {
     if (among.size < NAMES_MAX) among.add(name);

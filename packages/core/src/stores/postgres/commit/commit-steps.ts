@@ -69,7 +69,10 @@ async function send(
   };
 }
 
-/** One round trip, unless there are audit entries: each needs the previous entry's hash. */
+/**
+ * Run a commit's statements. This takes one round trip, unless there are audit entries, which first need the previous
+ * entry's hash.
+ */
 function run(
   pool: SqlPool,
   statements: readonly Statement[],

@@ -3,7 +3,10 @@ import { checked } from "../checked.ts";
 import { overRows } from "../over-rows.ts";
 import type { Statement } from "../statement.ts";
 
-/** `|| ''` stops the planner from scanning the index of open commands, which it estimates to be empty, once per row. */
+/**
+ * Finishes running commands. `|| ''` stops the planner from scanning the index of open commands once per row, which it
+ * would do because it estimates that index to be empty.
+ */
 const FINISH_COMMANDS = overRows(
   "finish commands",
   { id: "text", status: "text", result: "json" },
@@ -21,8 +24,8 @@ const FINISH_COMMANDS = overRows(
 );
 
 /**
- * While a replayed call is in flight, its command stays open and shows the progress so far. It needs no lease, because
- * the call has one.
+ * Records a command's progress while the service call that it replays is in flight. The command stays open, and needs
+ * no lease because the call has one.
  */
 const NOTE_PROGRESS = checked(
   "operator command",
@@ -44,8 +47,8 @@ const CONCLUDE_COMMANDS = `
 type SettlementOf<Kind> = Extract<Settlement, { readonly kind: Kind }>;
 
 /**
- * Fails if a command has already finished, so a replay happens only once. An edit's parameters may contain secrets and
- * are cleared.
+ * The statement that finishes commands. It fails if a command has already finished, so a replay happens only once. It
+ * also clears the parameters of an edit, which may contain secrets.
  */
 export function finishCommands(
   finished: readonly SettlementOf<"command-finished">[],
@@ -55,7 +58,10 @@ export function finishCommands(
   return [FINISH_COMMANDS(rows, finished.length)];
 }
 
-/** Fails if a command has already finished, so a command restarts a call only once. */
+/**
+ * The statement that records the progress of commands. It fails if a command has already finished, so a command
+ * restarts a call only once.
+ */
 export function noteCommandProgress(
   again: readonly SettlementOf<"effect-again" | "command-waits">[],
 ): readonly Statement[] {

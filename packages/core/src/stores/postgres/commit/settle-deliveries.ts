@@ -30,7 +30,10 @@ const RETRY_DELIVERIES = checked(
   6,
 );
 
-/** The event is kept if it also has a delivery for another subject. */
+/**
+ * Deletes the events of deliveries that were found to be erased, with their other deliveries. An event is kept if it
+ * also has a delivery for another subject.
+ */
 const DELETE_ERASED_EVENTS = `
   WITH erased AS (
     DELETE FROM sagascope.event e USING sagascope.delivery d
@@ -42,7 +45,7 @@ const DELETE_ERASED_EVENTS = `
 
 type SettlementOf<Kind> = Extract<Settlement, { readonly kind: Kind }>;
 
-/** Fails if a delivery is gone or its shard has a new owner. */
+/** The statements that delete finished deliveries. They fail if a delivery is gone or its shard has a new owner. */
 export function endDeliveries(
   done: readonly SettlementOf<"delivery-done">[],
 ): readonly Statement[] {
@@ -58,7 +61,9 @@ export function endDeliveries(
   ];
 }
 
-/** Fails if a delivery is gone or its shard has a new owner. */
+/**
+ * The statement that reschedules deliveries for a retry. It fails if a delivery is gone or its shard has a new owner.
+ */
 export function rescheduleDeliveries(
   retries: readonly SettlementOf<"delivery-retry">[],
 ): readonly Statement[] {

@@ -31,7 +31,10 @@ const updateEnded = overRows(
     ),
 );
 
-/** Restarts a dead-lettered call with the same idempotency key. Its command waits for the outcome. */
+/**
+ * Restarts a dead-lettered call with the same idempotency key. The operator command that requested the retry waits for
+ * the outcome.
+ */
 const RESTART_EFFECTS = checked(
   "service call",
   `
@@ -45,8 +48,8 @@ const RESTART_EFFECTS = checked(
 );
 
 /**
- * Checks the status that was read earlier, because a call that has since ended or been dead-lettered needs different
- * handling.
+ * Cancels calls for an operator, provided that each still has the status that was read earlier. A call that has since
+ * ended or been dead-lettered needs different handling.
  */
 const CUT_EFFECTS = checked(
   "service call",
@@ -71,7 +74,7 @@ const WITHDRAW_EFFECTS = `
   FROM unnest($1::text[], $2::text[], $3::text[]) AS s (machine_id, subject, ref)
   WHERE e.machine_id = s.machine_id AND e.subject = s.subject AND e.ref = s.ref AND e.kind = 'invoke' AND e.finished_at IS NULL`;
 
-/** Also finishes any replay command that was retrying a cancelled call. */
+/** Cancels the open calls of exited states, and finishes any replay command that was retrying one of them. */
 const CANCEL_EFFECTS = `
   WITH cancelled AS (
     UPDATE sagascope.effect e
@@ -95,7 +98,7 @@ type Cut = Extract<Settlement, { readonly kind: "effect-cut" }>;
 
 const STATUS = { "effect-done": "done", "effect-failed": "failed", "effect-dead": "dead" } as const;
 
-/** Fails if a call is no longer pending under its lease. */
+/** The statement that records the outcomes of calls. It fails if a call is no longer pending under its lease. */
 export function endEffects(ended: readonly Ended[]): readonly Statement[] {
   if (ended.length === 0) return [];
   const rows = ended.map((one) => [
@@ -112,7 +115,7 @@ function jsonOf(value: unknown): string {
   return JSON.stringify(value ?? null);
 }
 
-/** Fails unless the call is dead-lettered. */
+/** The statement that restarts dead-lettered calls. It fails if a call is not dead-lettered. */
 export function restartDeadEffects(restarts: readonly Restart[]): readonly Statement[] {
   if (restarts.length === 0) return [];
   const values = [
@@ -124,7 +127,7 @@ export function restartDeadEffects(restarts: readonly Restart[]): readonly State
   return [{ operation: "restart service calls", text: RESTART_EFFECTS, values }];
 }
 
-/** Fails if a call's status has changed since it was read. */
+/** The statements that cancel calls for an operator. They fail if a call's status has changed since it was read. */
 export function cutEffects(cut: readonly Cut[]): readonly Statement[] {
   if (cut.length === 0) return [];
   const values = [
@@ -138,7 +141,10 @@ export function cutEffects(cut: readonly Cut[]): readonly Statement[] {
   ];
 }
 
-/** Must run after the commits' calls are written. */
+/**
+ * The statement that moves withdrawn calls to `WITHDRAWN_QUEUE` and makes them due. It must run after the commits' new
+ * calls are written.
+ */
 export function withdrawEffects(commits: readonly StepCommit[]): readonly Statement[] {
   const calls = gather(commits, ({ machineId, subject, settlements }) =>
     settlements

@@ -18,8 +18,8 @@ const PARK_GROUP = checked(
 const OF_REVISION = "machine_id = $1 AND subject = $2 AND revision = $3";
 
 /**
- * Each waiting item points to the next. `$5` is a JSON object rather than rows, because with stale statistics a join
- * would compare every pair.
+ * Marks the `forEach` items that must wait, and links each to the next. `$5` is a JSON object rather than rows, because
+ * with stale statistics a join would compare every pair.
  */
 const HOLD_ITEMS = `
   UPDATE sagascope.effect
@@ -28,7 +28,10 @@ const HOLD_ITEMS = `
       items = jsonb_build_object('isItem', true, 'next', $5::jsonb -> ref)
   WHERE ${OF_REVISION} AND kind = 'invoke' AND id > $4`;
 
-/** Also locks the group, so that the next statement sees other workers' commits. */
+/**
+ * Counts a finished item in its group. This also locks the group, so that the next statement sees other workers'
+ * commits.
+ */
 const COUNT_ITEM = `
   UPDATE sagascope.effect
   SET items = items || jsonb_build_object(
@@ -58,11 +61,15 @@ const OPEN_GROUP =
   "machine_id = $1 AND subject = $2 AND ref = $3 AND (finished_at IS NULL OR status = 'dead')";
 
 /**
- * A separate statement, so that the snapshot of `STOP_GROUP` includes an item that another worker has just admitted.
+ * Locks a group in a separate statement, so that the snapshot of `STOP_GROUP` includes an item that another worker has
+ * just admitted.
  */
 const LOCK_GROUP = `SELECT FROM sagascope.effect WHERE ${OPEN_GROUP} FOR NO KEY UPDATE`;
 
-/** An item's commit locks the item before its group, so waiting for a locked item here could deadlock. */
+/**
+ * Stops a group and withdraws its open items. Locked items are skipped: an item's commit locks the item before its
+ * group, so waiting for the item here could deadlock.
+ */
 const STOP_GROUP = `
   WITH stopped AS (
     UPDATE sagascope.effect SET items = coalesce(items, '{}') || '{"isStopped": true}'
@@ -80,8 +87,8 @@ const SUPPLY_RESULT =
   "UPDATE sagascope.effect SET status = 'done', output = $2::json WHERE id = $1";
 
 /**
- * Must run after the commits' calls are written. All workers lock groups in the same order, so their batches do not
- * deadlock.
+ * The statements that settle `forEach` items. They must run after the commits' new calls are written. All workers lock
+ * groups in the same order, so their batches do not deadlock.
  */
 export function settleItems(commits: readonly StepCommit[]): readonly Statement[] {
   const laneOf = ({ machineId, subject }: StepCommit) => `${machineId} ${subject}`;

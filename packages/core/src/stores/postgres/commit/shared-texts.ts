@@ -7,7 +7,7 @@ import { toArrayLiteral } from "../statement.ts";
  */
 export interface SharedTexts {
   json(value: unknown): string;
-  /** As an array literal. */
+  /** Serialize strings as a PostgreSQL array literal. */
   list(values: readonly string[]): string;
 }
 

@@ -34,12 +34,13 @@ async function run(statements: readonly Statement[]): Promise<void> {
   for (const { text, values } of statements) await database.pool.query(text, [...values]);
 }
 
-it("updates an instance without index writes (HOT), except that its final states are indexed", async () => {
+it("a step updates its instance row without index writes (a HOT update), and final states are still indexed", async () => {
   const texts = createSharedTexts();
   await run(createInstances("shop", texts, written(1, ["open"])));
   await run(advanceInstances(texts, written(2, ["paid"])));
   await run(advanceInstances(texts, written(3, ["packed"])));
-  // Sessions flush their statistics when they end. These cover only this test's database.
+  // Read the update counters, which cover only this test's database. They must be polled, because sessions flush their
+  // statistics late.
   const counted = async () => {
     const { rows } = await database.pool.query<{ moved: number; kept: number }>(
       `SELECT pg_stat_get_xact_tuples_updated(c.oid)::int + pg_stat_get_tuples_updated(c.oid)::int AS moved,

@@ -5,8 +5,8 @@ import { overRows } from "../over-rows.ts";
 import type { Statement } from "../statement.ts";
 
 /**
- * Append-only, so that concurrent commits never wait for each other's row locks. `fold-counts.ts` aggregates the rows
- * later.
+ * Appends work counts instead of updating totals, so that concurrent commits never wait for each other's row locks.
+ * `fold-counts.ts` aggregates the rows later.
  */
 const insertCounts = overRows(
   "count work",
@@ -20,7 +20,7 @@ const insertCounts = overRows(
   SELECT c.* FROM ${rows} c`,
 );
 
-/** One row per machine, regardless of the number of commits. */
+/** The statement that records work counts: one row per machine, regardless of the number of commits. */
 export function writeCounts(project: string, commits: readonly StepCommit[]): readonly Statement[] {
   const counts = countWork(commits);
   if (counts.size === 0) return [];

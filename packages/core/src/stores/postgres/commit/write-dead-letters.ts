@@ -6,24 +6,30 @@ import type { Settlement, StepCommit } from "../../../ports/step-commit.ts";
 import { type Statement, type StatementValue, toArrayLiteral } from "../statement.ts";
 
 /**
- * Only recent failures are redelivered, so the list is capped. One failure takes up to three entries: its id, and two
- * that pair it with its `Twin`.
+ * Maximum entries in a dead letter's `delivery_ids`. The list can be capped because only recent failures are
+ * redelivered. One failure takes up to three entries: its id, and two that pair it with its `Twin`.
  */
 const DELIVERY_IDS_MAX = 300;
 
-/** A seal is bound to an id, so a further occurrence replaces the stored message only if it has the dead letter's own id. */
+/**
+ * Assignments that replace the stored message only if the new occurrence has the existing dead letter's id, because a
+ * sealed original is bound to the id it was sealed for.
+ */
 const REPLACE_MESSAGE = ["envelope", "redacted_paths", "sealed", "seal_key_id"]
   .map((name) => `${name} = CASE WHEN l.id = excluded.id THEN excluded.${name} ELSE l.${name} END`)
   .join(", ");
 
-/** `$31` is the `subjectWorkKey` for an envelope's dead letter, and null for other dead letters. */
+/**
+ * The work key to store: `$4`, or the subject-specific `$31` if another subject's dead letter has `$4` or `$31` is
+ * already in use. `$31` is the `subjectWorkKey` for an envelope's dead letter, and null for other dead letters.
+ */
 const WORK_KEY = `CASE WHEN $31::text IS NOT NULL AND EXISTS (
     SELECT FROM sagascope.dead_letter
     WHERE work_key IN ($4, $31) AND project = $2 AND consumer = $3 AND (work_key = $31 OR subject <> $8))
   THEN $31 ELSE $4::text END`;
 /**
- * Detects that another subject's dead letter took the key concurrently. The commit fails like any other conflict, and
- * its retry sees that row.
+ * Detects that another subject's dead letter took the work key concurrently. The commit then fails like any other
+ * conflict, and its retry sees that dead letter.
  */
 const IS_SAME_SUBJECT = `CASE WHEN $31 IS NULL THEN true ELSE sagascope.expect('instance', 1, (l.subject = $8)::int) END`;
 
@@ -73,7 +79,11 @@ const IS_PUT_BACK = "s.resolution = 'put back'";
 const onSend = (column: string, value: string): string =>
   `${column} = CASE WHEN ${IS_SENT} THEN ${value} WHEN NOT ${IS_PUT_BACK} THEN l.${column} END`;
 
-/** An imported message's replay is recorded even if it has already failed again. After a put-back, an import is not a new failure. */
+/**
+ * Resolves dead letters, and records when an imported message was sent. The send is recorded even if the message has
+ * already failed again. A put-back leaves the send columns unchanged, because importing that message again is not a new
+ * failure.
+ */
 const RESOLVE_LETTERS = `
   UPDATE sagascope.dead_letter l
   SET resolved_at = CASE WHEN ${CLOSES} THEN clock_timestamp() ELSE l.resolved_at END,
@@ -90,7 +100,7 @@ const RESOLVE_LETTERS_OF_EFFECTS = `
   FROM unnest($1::text[], $2::text[]) AS s (work_key, resolution)
   WHERE l.work_key = s.work_key AND l.project = $3 AND l.resolved_at IS NULL`;
 
-/** Dead letters are rare compared with steps, so each gets its own statement. */
+/** The statements that write dead letters, one each, because dead letters are rare compared with steps. */
 export function writeDeadLetters(letters: readonly NewDeadLetter[]): readonly Statement[] {
   return letters.map((letter) => ({
     operation: "write dead letter",

@@ -8,8 +8,8 @@ import type { Statement, TextRow } from "../statement.ts";
 export const WRITE_EFFECTS = "write service calls";
 
 /**
- * The lease is written with the row, so the call can start after the commit without a separate claim. A queued call has
- * no attempt or lease yet.
+ * Inserts calls together with their leases, so that they can start after the commit without a separate claim. A queued
+ * call has no attempt or lease yet.
  */
 const insertEffects = overRows(
   WRITE_EFFECTS,
@@ -66,7 +66,10 @@ export function writeEffects(
   return [insert, ...requested.flatMap(linkCommand)];
 }
 
-/** Few calls have a command, so the insert has no columns for it. */
+/**
+ * Link a call to its operator command in a separate statement. Few calls have a command, so the insert has no columns
+ * for it.
+ */
 function linkCommand({ commit, effect }: RequestedEffect): readonly Statement[] {
   const { revision, ref, commandId, replay } = effect;
   if (commandId === undefined) return [];
@@ -94,7 +97,7 @@ function rowOf({ commit, effect }: RequestedEffect): Row {
   ];
 }
 
-/** The call without its context; null if that would save too little. */
+/** The call's JSON without its context; null if dropping the context would save too little space. */
 function briefCall(call: EffectCall, length: number): string | null {
   const brief = JSON.stringify({ ...call, context: {} });
   return length - brief.length < LARGE_SNAPSHOT_LENGTH ? null : brief;

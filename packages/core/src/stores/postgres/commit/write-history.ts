@@ -16,7 +16,7 @@ const insertHistory = overRows(
   SELECT h.*, $15 FROM ${rows} h`,
 );
 
-/** One row per step, for timelines and time travel. */
+/** The statements that write one history row per step, for timelines and time travel. */
 export function writeHistory(
   workerId: string,
   texts: SharedTexts,
@@ -44,7 +44,7 @@ export function writeHistory(
       text,
       history.timeMs ?? null,
     ];
-    // Consecutive steps go into one statement, so that their times are in order.
+    // Consecutive steps of an instance go into the same statement, so that their timestamps are in order.
     const isNext = isNextStep(commits[at - 1], commit);
     const isAlone = !isNext && !isNextStep(commit, commits[at + 1]);
     if (text.length < LARGE_SNAPSHOT_LENGTH && isAlone) small.push(row);

@@ -40,7 +40,8 @@ const updateInstances = overRows("move instances", { ...COLUMNS, expected: "int"
 );
 
 /**
- * With an effect id, applies only if the instance awaits that call. A replayed action does not restart the time budget.
+ * Restarts the time budget of active instances. If an effect id is given, that effect must be a service call, because a
+ * replayed action does not restart the budget.
  */
 const markResumed = overRows(
   "restart time budgets",
@@ -60,7 +61,7 @@ const RESUMING_EVENTS: ReadonlySet<string> = new Set([
 
 type WithInstance = StepCommit & { readonly instance: NonNullable<StepCommit["instance"]> };
 
-/** Fails if an instance was created concurrently. */
+/** The statement that creates instances. It fails if an instance was created concurrently. */
 export function createInstances(
   project: string,
   texts: SharedTexts,
@@ -73,8 +74,8 @@ export function createInstances(
 }
 
 /**
- * Fails if an instance's revision has changed. For consecutive steps of one instance, only the last snapshot is
- * written.
+ * The statement that updates instances. It fails if an instance's revision has changed. For consecutive steps of one
+ * instance, only the last snapshot is written.
  */
 export function advanceInstances(
   texts: SharedTexts,

@@ -16,10 +16,12 @@ const insertOf = (rows: string) => `
   SELECT r.scope, r.key, r.fingerprint, r.receipt, clock_timestamp() + r.ttl_ms * interval '1 millisecond'
   FROM ${rows} r`;
 
-/** The primary key resolves races: a second insert of the same key waits for the first transaction. */
+/**
+ * Inserts receipts. The primary key resolves races: a second insert of the same key waits for the first transaction.
+ */
 const insertReceipts = overRows("write receipts", COLUMNS, insertOf);
 
-/** An expired receipt no longer deduplicates, so it is replaced. */
+/** Inserts receipts and overwrites expired ones, which no longer deduplicate. */
 const replaceExpiredReceipts = overRows("write receipts", COLUMNS, (rows) =>
   checked(
     "receipt",
@@ -33,7 +35,7 @@ const replaceExpiredReceipts = overRows("write receipts", COLUMNS, (rows) =>
 );
 
 /**
- * Fails if one of the keys already has a receipt.
+ * The statement that writes receipts. It fails if one of the keys already has a receipt.
  *
  * @param replaceExpired - overwrite expired receipts, which is slower and rarely needed
  */

@@ -32,7 +32,9 @@ const DELETE_TIMERS = `
   USING unnest($1::text[], $2::text[], $3::text[]) AS d (machine_id, subject, ref)
   WHERE t.machine_id = d.machine_id AND t.subject = d.subject AND t.ref = d.ref`;
 
-/** The revision distinguishes the timer that fired from one set again under the same name. */
+/**
+ * Deletes timers that fired. The revision must match, so that a timer that was set again under the same name is kept.
+ */
 const END_FIRED_TIMERS = checked(
   "timer",
   `
@@ -42,7 +44,7 @@ const END_FIRED_TIMERS = checked(
   5,
 );
 
-/** Fails if a timer that fired is gone or was set again. */
+/** The statement that deletes fired timers. It fails if a timer is gone or was set again. */
 export function endFiredTimers(
   fired: readonly {
     readonly machineId: string;

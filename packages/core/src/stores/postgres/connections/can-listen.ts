@@ -4,9 +4,9 @@ const ROUNDS = 3;
 const ANSWER_MS = 5_000;
 
 /**
- * Whether a connected client keeps its server session, as LISTEN requires. Behind a pooler, it alternates queries with
- * a second client: in transaction mode the two share a session or switch sessions. A wrong result only costs latency,
- * because notifications are always backed by polling.
+ * Whether a connected client keeps its server session, as LISTEN requires. Behind a pooler, this is tested by
+ * alternating queries with a second client: in transaction mode the two clients share a session or switch sessions. A
+ * wrong result only costs latency, because notifications are always backed by polling.
  */
 export async function canListen(
   client: ConfiguredClient,

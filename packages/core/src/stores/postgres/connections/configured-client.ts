@@ -11,7 +11,10 @@ import { type SessionSettings, settingsSql } from "./session-settings.ts";
 const CLOSE_MS = 1_000;
 /** Timeouts that the URL may override. The driver would send them as startup parameters, which PgBouncer rejects. */
 const URL_SETTINGS = ["statement_timeout", "lock_timeout", "idle_in_transaction_session_timeout"];
-/** The server keeps 63 bytes of an application name; the rest is for the tag. */
+/**
+ * Maximum length of an application name. The server keeps 63 bytes; the rest is reserved for the unique tag in
+ * `pooledName`.
+ */
 const NAME_LENGTH_MAX = 50;
 
 export interface ClientOptions extends pg.ClientConfig {
@@ -28,10 +31,12 @@ export function hasSharedSession(connection: pg.Connection): boolean {
 }
 
 /**
- * A `pg` client whose results depend on no default of the server, the database, the role or the driver, with or without a pooler.
+ * A `pg` client whose results do not depend on the defaults of the server, the database, the role or the driver, with
+ * or without a pooler.
  *
- * A pooler is recognised by announcing a process id that is not the server's. Its mode cannot be detected with certainty, so unless
- * the URL says `pool_mode=session`, settings are applied per transaction and no statement is prepared by name.
+ * A pooler is detected when the process id announced at connection time differs from the server's. Its mode cannot be
+ * detected with certainty, so unless the URL says `pool_mode=session`, settings are applied per transaction and no
+ * statement is prepared by name.
  */
 export class ConfiguredClient extends pg.Client {
   declare binary: boolean;
@@ -52,7 +57,7 @@ export class ConfiguredClient extends pg.Client {
       if (value) this.#settings[name] = String(value);
       this.connectionParameters[name] = false;
     }
-    // An unhandled error event would crash the process. The next statement reports the failure.
+    // Ignore error events, which would crash the process if unhandled. The next statement reports the failure.
     this.on("error", () => undefined);
   }
 

@@ -105,7 +105,7 @@ for (const [title, mode, query] of [
 
     it("waits for a slow statement, but not for an unresponsive connection whose session is gone", async () => {
       const patient = open(url, { quietMs: 750, probeMs: 30_000 });
-      await patient.query("ask", "SELECT 1"); // a statement queued in a pooler is not yet running
+      await patient.query("ask", "SELECT 1"); // connect first, because a statement that is queued in a pooler does not count as running
       await patient.query("sleep", "SELECT pg_sleep(2)");
       const proxy = await throughProxy(url);
       const sql = open(proxy.url, { quietMs: 250, probeMs: 30_000 });
@@ -116,7 +116,7 @@ for (const [title, mode, query] of [
       expect(await sql.query("ask", SENSITIVE)).toEqual([{ text }]);
     });
 
-    it("runs nothing on a replaced database when pinned", async () => {
+    it("runs no statement on a replaced database if the pool is pinned to the original one", async () => {
       const pin = createServerPin();
       const before = open(url, { pin });
       await before.query("ask", "SELECT 1");

@@ -18,7 +18,7 @@ export const CONSOLE_POOL: PoolOptions = {
   name: "sagascope-web",
   max: 10,
   connectMs: 5_000,
-  // JIT-compiling a query with many subqueries takes longer than running it.
+  // JIT is off because compiling a query with many subqueries takes longer than running it.
   settings: { statement_timeout: "10s", jit: "off" },
 };
 
@@ -35,7 +35,8 @@ export function openPool(connectionString: string, options: PoolOptions = {}): p
     connectionTimeoutMillis: options.connectMs ?? STEADY_CONNECTION.connectionTimeoutMillis,
   };
   const pool = new pg.Pool(config);
-  // An idle connection broke; the next statement opens another. pg attaches its whole client, which later listeners must not log.
+  // This event means that an idle connection broke; the next statement opens another. Remove the client that pg
+  // attaches to the error, so that later listeners do not log it.
   pool.on("error", (error) => Reflect.deleteProperty(error, "client"));
   watchAnswers(pool, connectionString, options);
   return pool;

@@ -6,7 +6,10 @@ import pg from "pg";
  */
 export const SERVER_IDENTITY = `concat(extract(epoch FROM pg_postmaster_start_time()), '/', to_regnamespace('sagascope')::oid)`;
 
-/** No such parameter exists. Reading it raises an error that names it, without needing a function in the schema. */
+/**
+ * The name of a server parameter that does not exist. Reading it raises an error that contains this name, so the guard
+ * can fail without needing a function in the schema.
+ */
 const CHANGED = "sagascope.server_was_restarted_or_replaced";
 
 /**
@@ -14,7 +17,9 @@ const CHANGED = "sagascope.server_was_restarted_or_replaced";
  * tokens are reissued, so a statement built from earlier reads could match an unrelated row.
  */
 export interface ServerPin {
-  /** Aborted when a connection reaches another server. No statement of that connection has run. */
+  /**
+   * Aborted when a connection reaches a server other than the pinned one, before that connection has run any statement.
+   */
   readonly changed: AbortSignal;
   /**
    * An SQL expression for the connection to evaluate, which fails on any server but the pinned one.

@@ -33,9 +33,10 @@ export function settingsSql(settings: SessionSettings, scope: "session" | "trans
   const set = (name: string, value: string) =>
     `set_config('${name}', ${pg.escapeLiteral(value)}, ${scope === "transaction"})`;
   return [
-    // An acknowledged event must be on disk. Other values, such as remote_apply, are the administrator's choice.
+    // Turn `synchronous_commit` on only if it is off, because an acknowledged event must be on disk. Other values, such
+    // as remote_apply, are the administrator's choice.
     `CASE WHEN current_setting('synchronous_commit') = 'off' THEN ${set("synchronous_commit", "on")} END`,
-    // Older servers lack these two.
+    // Disable these two timeouts only if they exist, because older servers lack them.
     ...["idle_session_timeout", "transaction_timeout"].map(
       (name) => `CASE WHEN current_setting('${name}', true) <> '0' THEN ${set(name, "0")} END`,
     ),

@@ -18,7 +18,7 @@ const APPEND = "INSERT INTO sagascope.work_entry (project, machine_id, steps) VA
 const startedBy = (machineId: string) => ({ project: "p", machineId, bucket: 0 });
 
 describe("folding work counts", () => {
-  it("neither loses nor double-counts entries with concurrent writers and folders", async () => {
+  it("neither loses nor double-counts entries when writes and folds run concurrently", async () => {
     const sql = fromPg(database.pool);
     let writing = true;
     const seen: number[] = [];

@@ -2,10 +2,14 @@ import { NOW } from "../now.ts";
 import type { Sql } from "../sql.ts";
 import { COUNT_COLUMNS } from "./count-columns.ts";
 
-/** A batch takes a few hundred milliseconds, so no minute row stays locked for long. */
+/**
+ * Work entries folded per statement. A batch of this size takes a few hundred milliseconds, so no minute row stays
+ * locked for long.
+ */
 const ENTRIES_MAX = 20_000;
 /**
- * Charts of the last day read hourly rows. Minute rows serve the last hour, and investigations on the following day.
+ * How long per-minute counts are kept. They serve charts of the last hour, and investigations on the following day;
+ * charts of the last day read hourly rows.
  */
 const MINUTES_KEPT = "2 days";
 const HOURS_KEPT = "400 days";

@@ -5,7 +5,7 @@ import { countColumn } from "./count-columns.ts";
 /** One machine's work counters for one time bucket. */
 export interface CountedSpan extends WorkCounts {
   readonly project: string;
-  /** A machine, or a relay. */
+  /** The id of a machine, or the name of a relay. */
   readonly machineId: string;
   /** The bucket's index, from 0. */
   readonly bucket: number;
@@ -15,7 +15,7 @@ const SUMS = WORK_COUNTED.map((what) => `sum(${countColumn(what)})::float8 AS "$
   ", ",
 );
 
-/** Includes entries not yet folded. A bucket is a whole number of minutes or hours. */
+/** Reads counts by time bucket, including entries not yet folded. A bucket is a whole number of minutes or hours. */
 const READ_SPANS = `
   SELECT project, machine_id AS "machineId",
          floor(extract(epoch FROM at - $2::timestamptz) * 1000 / $3::float8)::int AS bucket, ${SUMS}

@@ -23,7 +23,10 @@ const FIND_SELECTION =
 const LIST_LETTERS = `
   SELECT letter_id AS id FROM sagascope.letter_selection_item WHERE selection_no = $1 ORDER BY ordinal`;
 
-/** Each dead letter gets its own audit entry, and other writers wait for the chain's lock meanwhile. */
+/**
+ * Maximum dead letters per request. Each gets its own audit entry, and other writers wait for the audit chain's lock
+ * meanwhile.
+ */
 const IDS_MAX = 10_000;
 
 /** Explicit ids, or a frozen selection with a hash proving that it is the one the operator saw. */

@@ -7,7 +7,10 @@ export const CAUSE_TITLE = `
        THEN coalesce(left(substring((errors -> -1 ->> 'name') || ': ' || (errors -> -1 ->> 'message') FROM '^[^\\n]*$'), 160), cause_title)
        ELSE cause_title END`;
 
-/** A fingerprint and its family, as a list for `IN`. A family's notes and assignee apply to all its variants. */
+/**
+ * A fingerprint and its family (the part before the dot), as a list for `IN`. A family's notes and assignee apply to
+ * all its variants.
+ */
 export function withFamily(fingerprint: string): string {
   return `(${fingerprint}, split_part(${fingerprint}, '.', 1))`;
 }

@@ -2,7 +2,8 @@ import { OperationRefusedError } from "../../../operations/errors.ts";
 import type { Sql } from "../sql.ts";
 
 /**
- * Reads the tallies, because scanning every dead letter for its project would take longer than freezing the selection.
+ * Lists the projects that have matching dead letters. It reads the tallies, because scanning every dead letter for its
+ * project would take longer than freezing the selection.
  */
 const LIST_PROJECTS = `
   SELECT project FROM (
@@ -17,9 +18,11 @@ const FIND_DRY_RUN = `
   SELECT project FROM sagascope.replay_job WHERE id = $1 AND kind = 'replay' AND dry_run AND state = 'done'`;
 
 /**
- * The named project, or else that of the dry run `succeededIn`, or else the only one with matching dead letters.
+ * Choose the project for a bulk operation: the named project, or else the project of the dry run `succeededIn`, or else
+ * the only project with matching dead letters.
  *
- * @throws {OperationRefusedError} if several projects match and none is named, or if `succeededIn` is not a finished dry run
+ * @throws {OperationRefusedError} if several projects match and none is named, or if `succeededIn` is not a finished
+ *   dry run
  */
 export async function chooseLetterProject(
   sql: Sql,

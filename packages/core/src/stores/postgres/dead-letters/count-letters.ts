@@ -29,7 +29,7 @@ interface Row extends LetterFacet {
   readonly facet: "letters" | "machines" | "reasons" | "types";
 }
 
-/** Count dead letters by facet. Without a subject filter, the cost does not depend on their number. */
+/** Count dead letters by facet. Without a subject filter, the cost does not depend on the number of dead letters. */
 export async function countLetters(sql: Sql, search: LetterSearch): Promise<LetterCounts> {
   const count = async (facet: Row["facet"], column: string, narrowed: LetterSearch) => {
     const text = `

@@ -26,7 +26,7 @@ export interface LetterSearch {
  */
 export const SUBJECT_SCAN_MAX = 20_000;
 
-/** These conditions match the predicates of the partial indexes exactly. */
+/** The SQL condition for each state. These match the predicates of the partial indexes exactly. */
 const STATES = {
   open: "resolved_at IS NULL",
   resolved: "resolved_at IS NOT NULL AND archived_at IS NULL",
@@ -84,7 +84,10 @@ export function searchValues(search: LetterSearch): readonly unknown[] {
 
 const HOUR_MS = 3_600_000;
 const DAY_MS = 24 * HOUR_MS;
-/** Hourly tallies are kept two days longer than this. */
+/**
+ * Start times up to this old are rounded to the hour, and older ones to the day. Hourly tallies are kept two days
+ * longer than this.
+ */
 const HOURLY_RANGE_MS = 2 * DAY_MS;
 
 /**

@@ -58,7 +58,7 @@ describe("queries over many dead letters", () => {
     { state: "open", eventType: "no-such-type" },
   ];
 
-  it.each(SEARCHES)("use an index scan for a page of %j", async (search) => {
+  it.each(SEARCHES)("use an index scan to read a page of the search %j", async (search) => {
     const plans = await plansOf(() => searchLetters(sql, search, { limit: 50 }));
     expect(plans).toMatch(/Index (Only )?Scan/);
     expect(plans).not.toContain("Seq Scan on dead_letter");
@@ -71,11 +71,14 @@ describe("queries over many dead letters", () => {
     expect(plans).not.toContain("Seq Scan on dead_letter");
   });
 
-  it.each(SEARCHES)("count %j without reading the dead-letter table", async (search) => {
-    expect(await plansOf(() => countLetters(sql, search))).not.toContain("dead_letter");
-  });
+  it.each(SEARCHES)(
+    "count the matches of %j without reading the dead-letter table",
+    async (search) => {
+      expect(await plansOf(() => countLetters(sql, search))).not.toContain("dead_letter");
+    },
+  );
 
-  it.each(SEARCHES)("group %j with index lookups per cause", async (search) => {
+  it.each(SEARCHES)("group the matches of %j with index lookups per cause", async (search) => {
     const plans = await plansOf(() => listLetterGroups(sql, search, 100));
     expect(plans).not.toContain("Seq Scan on dead_letter");
   });

@@ -12,7 +12,7 @@ import { type CauseSample, titleCauses } from "./title-causes.ts";
 
 const TREND_HOURS = 24;
 const NAMES_MAX = 5;
-/** Exact times are read for at most this many causes, those captured most recently. */
+/** Maximum number of causes whose exact times are read. The most recently captured causes are chosen. */
 const CANDIDATES_MAX = 500;
 
 /** The dead letters of one cause that match a search. */
@@ -21,13 +21,13 @@ export interface LetterGroup {
   readonly title: string;
   readonly reason: string;
   readonly letters: number;
-  /** How many of them are open. */
+  /** The number of these dead letters that are open. */
   readonly open: number;
-  /** How many of them were dead-lettered more than once. */
+  /** The number of these dead letters that were dead-lettered more than once. */
   readonly cameBack: number;
-  /** Captured from chart states, so there is no envelope to replay. */
+  /** Whether the dead letters were captured from chart states, in which case there is no envelope to replay. */
   readonly fromState: boolean;
-  /** The first few machines, relays and feeds that dead-lettered them, by name. */
+  /** The first few names of the machines, relays and feeds that produced these dead letters. */
   readonly consumers: readonly string[];
   readonly eventTypes: readonly string[];
   readonly firstAt: Date;
@@ -76,7 +76,7 @@ const LIST_HOURS = (search: LetterSearch) => `
 
 interface HourRow {
   readonly fingerprint: string;
-  /** 0 is the current hour. */
+  /** The number of hours before the current one; 0 is the current hour. */
   readonly hoursAgo: number;
   readonly letters: number;
 }

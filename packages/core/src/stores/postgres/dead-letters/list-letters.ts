@@ -44,7 +44,7 @@ export interface LetterSummary {
   readonly resolution: string | null;
   /** The cause's fingerprint. */
   readonly fingerprint: string;
-  /** Set for an imported message that was replayed. */
+  /** The status of the replay; set only for an imported message that was replayed. */
   readonly replay?: SendStatus;
 }
 
@@ -60,7 +60,7 @@ export interface LetterView extends LetterSummary {
   readonly envelope: JsonValue;
   readonly redactedPaths: readonly string[];
   readonly snapshot: JsonValue;
-  /** The sealed original exists; it never leaves the server. */
+  /** Whether the sealed original exists. The original itself never leaves the server. */
   readonly originalKept: boolean;
   /** The invoke id of its service call, if it has one. */
   readonly callId?: string | null;

@@ -18,7 +18,7 @@ const LIST = `
 export interface OpenImports {
   readonly name: string;
   readonly open: number;
-  /** Where they failed, most frequent first. Untrusted. */
+  /** The queues in which the messages failed, most frequent first. The names are untrusted input. */
   readonly origins: readonly string[];
 }
 

@@ -3,8 +3,8 @@ import { sampleSealed } from "../sealed-columns.ts";
 import type { Sql } from "../sql.ts";
 
 /**
- * The ids of keys in use that are missing from the ring or have a different secret there. Checks by decrypting samples,
- * skipping those whose loss was accepted.
+ * The ids of seal keys in use that are missing from the key ring, or have a different secret there. Checks by
+ * decrypting sample values, except those whose loss an operator has accepted.
  */
 export async function listUnusableSealKeys(
   sql: Sql,

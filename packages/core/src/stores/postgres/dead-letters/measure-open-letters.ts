@@ -21,10 +21,13 @@ export interface LetterBucket {
 export interface OpenCause {
   readonly fingerprint: string;
   readonly title: string;
-  /** One of their consumers. */
+  /** The consumer of one of these dead letters. */
   readonly consumer: string;
   readonly letters: number;
-  /** How many were captured in the current or the previous clock hour; 0 once none has been captured for five minutes. */
+  /**
+   * The number of dead letters captured in the current or the previous clock hour; 0 once none has been captured for
+   * five minutes.
+   */
   readonly lately: number;
   readonly firstAt: Date;
   readonly lastAt: Date;
@@ -74,7 +77,8 @@ const BUCKETS_OF_CAUSES = `
   WHERE hour >= $1 AND fingerprint = ANY ($3::text[]) GROUP BY 1, 2 HAVING sum(letters) > 0`;
 
 /**
- * Count open dead letters by consumer, by cause and over time. It reads tallies, so the cost does not depend on their number.
+ * Count open dead letters by consumer, by cause and over time. It reads tallies, so the cost does not depend on the
+ * number of dead letters.
  *
  * @param causesMax - how many of the largest causes to return
  */

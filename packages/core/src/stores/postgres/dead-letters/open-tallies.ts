@@ -1,4 +1,7 @@
-/** A query for these columns and `letters` of the open dead letters' tallies: the folded ones and the changes since, in one snapshot. */
+/**
+ * A query over the tallies of open dead letters, selecting `columns` and `letters`. It reads both the folded tallies
+ * and the changes not yet folded, in one snapshot.
+ */
 export function openTalliesSql(columns: string): string {
   return `
     SELECT ${columns}, letters FROM sagascope.letter_tally WHERE state = 'open'

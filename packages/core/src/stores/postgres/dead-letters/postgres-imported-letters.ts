@@ -16,7 +16,10 @@ const PAGE = "consumer = $2 AND id > $3 ORDER BY id LIMIT $4";
 const OPEN = `${IMPORTED} AND resolved_at IS NULL AND ${PAGE}`;
 const WITHOUT_KEY = `${IMPORTED} AND message_key IS NULL AND ${PAGE}`;
 
-/** Two branches, so that each uses its index. */
+/**
+ * Finds dead letters that already record any of these delivery ids. It is a UNION of two branches, so that each uses
+ * its own index.
+ */
 const DELIVERY_IDS = `
   SELECT id, delivery_ids FROM sagascope.dead_letter
   WHERE message_key = ANY ($3::text[]) AND source = 'external' AND project = $1 AND consumer = $2 AND delivery_ids && $5::text[]
@@ -32,7 +35,10 @@ const SET_KEYS = `
   UPDATE sagascope.dead_letter l SET message_key = s.key
   FROM unnest($1::text[], $2::text[]) AS s (id, key) WHERE l.id = s.id AND l.message_key IS NULL`;
 
-/** The unique index resolves races. The condition keeps the common conflict out of the server's error log. */
+/**
+ * Reserves a message key for a running command. The unique index resolves races; the NOT EXISTS condition keeps the
+ * common conflict out of the server's error log.
+ */
 const RESERVE = `
   UPDATE sagascope.operator_command c SET message_key = $2
   WHERE id = $1 AND status = 'running' AND NOT EXISTS (
@@ -40,7 +46,10 @@ const RESERVE = `
     WHERE o.project = c.project AND o.message_key = $2 AND o.status IN ('waiting', 'running') AND o.id <> $1)
   RETURNING id`;
 
-/** A replay changes the queue before it commits, and must not be mistaken for another tool's retry. */
+/**
+ * Resolves imported dead letters, except those with an open operator command. A replay changes the queue before it
+ * commits, and that change must not be mistaken for another tool's retry.
+ */
 const CLOSE = `
   UPDATE sagascope.dead_letter l SET resolved_at = clock_timestamp(), resolution = s.resolution
   FROM unnest($2::text[], $3::text[], $4::int[]) AS s (id, resolution, occurrences)

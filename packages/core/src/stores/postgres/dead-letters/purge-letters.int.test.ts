@@ -38,7 +38,7 @@ async function left(): Promise<number> {
   return rows[0].n;
 }
 
-it("purges by age in batches, and audits the count of each batch", async () => {
+it("purgeLetters purges by age in batches, and audits the count of each batch", async () => {
   await putLetters("over-", 4_500, 40, true);
   await putLetters("open-", 30, 40, false);
   await putLetters("young-", 20, 1, true);
@@ -51,7 +51,7 @@ it("purges by age in batches, and audits the count of each batch", async () => {
   expect(await left()).toBe(20);
 });
 
-it("keeps an open dead letter unless `unresolved` is set, even when purging by id", async () => {
+it("purgeLetters keeps an open dead letter unless `unresolved` is set, even when purging by id", async () => {
   await putLetters("open-", 1, 40, false);
   expect(await purgeLetters(sql(), { id: "open-1", ...BY })).toEqual({ letters: 0 });
   expect(await purgeLetters(sql(), { id: "open-1", unresolved: true, ...BY })).toEqual({
@@ -59,7 +59,7 @@ it("keeps an open dead letter unless `unresolved` is set, even when purging by i
   });
 });
 
-it("reads batches through an index, regardless of how many dead letters remain", async () => {
+it("purgeLetters reads its batches through an index, regardless of how many dead letters remain", async () => {
   await putLetters("open-", 3_000, 40, false);
   await putLetters("over-", 10, 40, true);
   await database.pool.query("ANALYZE sagascope.dead_letter");

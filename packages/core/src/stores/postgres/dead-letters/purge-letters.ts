@@ -28,7 +28,7 @@ const countText = (condition: string) =>
   `SELECT count(*)::int AS n FROM sagascope.dead_letter WHERE ${condition}`;
 const purgeText = (condition: string) =>
   `WITH gone AS (DELETE FROM sagascope.dead_letter WHERE ${condition} RETURNING 1) SELECT count(*)::int AS n FROM gone`;
-/** Locks the rows, because a dead letter that is concurrently reopened must be kept. */
+/** Deletes one batch. It locks the rows first, because a dead letter that is concurrently reopened must be kept. */
 const batchText = ({ at, condition }: typeof OLD_OPEN) => `
   WITH old AS MATERIALIZED (
     SELECT id FROM sagascope.dead_letter WHERE ${condition} ORDER BY ${at} LIMIT ${BATCH_SIZE} FOR UPDATE
@@ -46,7 +46,7 @@ export interface LetterPurge {
   readonly unresolved?: boolean;
   /** Limit the purge to one project. */
   readonly project?: string;
-  /** Only count them. */
+  /** Only count the matching dead letters, without deleting them. */
   readonly dryRun: boolean;
   readonly actor: string;
   readonly reason?: string;
@@ -64,7 +64,8 @@ export async function purgeLetters(sql: SqlPool, purge: LetterPurge): Promise<{ 
   if ((id === undefined) === (olderThanMs === undefined)) {
     throw new OperationRefusedError("purge: exactly one of id and age is needed");
   }
-  // Every comparison with NaN is false, and NaN must never end up meaning "purge everything".
+  // Test for a finite age explicitly: every comparison with NaN is false, and NaN must never end up meaning "purge
+  // everything".
   if (olderThanMs !== undefined && !(Number.isFinite(olderThanMs) && olderThanMs >= 0)) {
     throw new OperationRefusedError(`purge: the age must be 0 or more, got ${olderThanMs}`);
   }

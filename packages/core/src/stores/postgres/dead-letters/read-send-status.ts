@@ -9,8 +9,8 @@ import { listInputs } from "../workers/list-inputs.ts";
 const CAUGHT_UP = `SELECT project, name, caught_up_at AS "caughtUpAt", clock_timestamp() AS now FROM sagascope.letter_source`;
 
 /**
- * A condition on `dead_letter l`. When the replay that covered it fails, the dead letter that was sent in its place is
- * the one that reopens.
+ * A condition on `dead_letter l`: it was resolved as covered by the replay of another dead letter with the same
+ * message, and that replay has failed. Only the dead letter that was actually sent reopens in that case.
  */
 export const COVERING_REPLAY_FAILED = `(l.resolution = 'covered' AND EXISTS (
   SELECT FROM sagascope.dead_letter r
@@ -20,7 +20,10 @@ export const COVERING_REPLAY_FAILED = `(l.resolution = 'covered' AND EXISTS (
 /** An expression on `operator_command c`: 1 if it sent a message to a destination that had no consumer, else 0. */
 export const WITHOUT_CONSUMER = `((c.result -> 'delivery' ->> 'consumers' = '0') IS TRUE)::int`;
 
-/** An earlier release recorded a replay only as the resolution. */
+/**
+ * Lists when imported dead letters were sent. It falls back to `resolved_at`, because an earlier release recorded a
+ * replay only as the resolution.
+ */
 const SENDS = `
   SELECT id, project, consumer, coalesce(sent_at, resolved_at) AS "sentAt",
          (occurrences > sent_occurrence OR ${COVERING_REPLAY_FAILED}) IS TRUE AS "hasFailedAgain",
@@ -67,7 +70,8 @@ export async function withSendStatus<
 ): Promise<readonly (Letter & { readonly replay?: SendStatus })[]> {
   const ids = letters.filter(({ source }) => source === "external").map(({ id }) => id);
   if (ids.length === 0) return letters;
-  // Read the sources first, so that everything they have imported by then is in the dead letters read next.
+  // Read the sources' status before the dead letters, so that the dead letters include everything that the sources had
+  // imported by then.
   const judge = await readSendJudge(sql);
   type Row = Omit<Send, "sources"> & { readonly id: string; readonly consumer: string };
   const sends = await sql.query<Row>("list sent dead letters", SENDS, [ids]);

@@ -35,9 +35,9 @@ export async function listSealKeyUse(sql: Sql): Promise<readonly SealKeyUse[]> {
 
 /** The result of a reseal. */
 export interface Resealing {
-  /** Originals of dead letters. */
+  /** The number of dead-letter originals that were resealed. */
   readonly resealed: number;
-  /** Alert channels that were resealed. */
+  /** The number of alert channels that were resealed. */
   readonly channels?: number;
   /** The ids of the dead letters and alert channels that could not be decrypted, and stay as they are. */
   readonly broken: readonly string[];

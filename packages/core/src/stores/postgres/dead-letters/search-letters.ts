@@ -44,7 +44,7 @@ const AFTER = `
   captured_at <= to_timestamp(0) + $7::bigint * interval '1 microsecond'
   AND (captured_at < to_timestamp(0) + $7::bigint * interval '1 microsecond' OR id > $8)`;
 
-/** Also returns the last scanned row, because the next page starts there. */
+/** The page query for a subject filter. It also returns the last scanned row, because the next page starts there. */
 const MATCHING_PAGE = (search: LetterSearch, isFirst: boolean) => `
   WITH newest AS MATERIALIZED (
     SELECT id, captured_at, row_number() OVER (ORDER BY captured_at DESC, id) AS n, subject ~* $6 AS fits

@@ -13,7 +13,7 @@ import type { Sql, SqlPool } from "../sql.ts";
 
 const BATCH = 200;
 
-/** Skips reading an original whose key id is not in the ring. */
+/** Reads the next batch of sealed values, omitting the bytes of those whose key id is not in the key ring. */
 const nextOf = ({ table, keyId, isLost }: SealedColumn): string => `
   SELECT id, ${keyId} AS "keyId", ${isLost} AS "isLost",
          CASE WHEN ${keyId} = ANY ($1::text[]) THEN sealed END AS sealed
@@ -25,7 +25,7 @@ interface Original {
   readonly id: string;
   readonly keyId: string;
   readonly isLost: boolean;
-  /** The position in the ring of the key that decrypts it. */
+  /** The key ring position of the key that decrypts this original; undefined if none does. */
   readonly position: number | undefined;
 }
 
@@ -43,7 +43,10 @@ export interface SealedSurvey {
   })[];
 }
 
-/** Decrypts every sealed value, because the same key id may have been used for different secrets. */
+/**
+ * Find out which keys decrypt the sealed values. It decrypts every value, because the same key id may have been used
+ * for different secrets.
+ */
 export async function surveySealed(sql: Sql, ring: SealKeyRing | undefined): Promise<SealedSurvey> {
   const keys = (ring === undefined ? [] : fingerprintsOf(ring)).map((key) => ({
     ...key,

@@ -16,7 +16,7 @@ export async function titleCauses<Row extends { readonly sample: CauseSample }>(
 ): Promise<(Omit<Row, "sample"> & { readonly title: string })[]> {
   if (rows.length === 0) return [];
   const { shared } = await readDisplayRedaction(sql);
-  // Mask first, because a shortened secret would no longer be recognised.
+  // Mask titles before shortening them, because a shortened secret would no longer be recognised.
   const mask = (title: string): string => shared.redactText(title);
   const causes = rows.map(
     ({

@@ -28,7 +28,7 @@ export interface UnsealRequest {
 /** One field of an original, as it was sent. */
 export interface UnsealedField {
   readonly path: string;
-  /** Absent where there is no such field. */
+  /** The field's value; absent if the original has no such field. */
   readonly value?: JsonValue;
 }
 

@@ -9,7 +9,7 @@ import { writeDocument } from "./write-document.ts";
 const DELETE_IMPORT = `
   DELETE FROM sagascope.asyncapi_document WHERE kind = 'import' AND name = $1 RETURNING id`;
 
-/** Valid service names. They appear in links, lists and on the map. */
+/** The pattern for valid service names, which appear in links, lists and the choreography map. */
 const NAME = /^[\p{L}\p{N}][\p{L}\p{N} _.-]{0,99}$/u;
 
 /** A request to import a document. */

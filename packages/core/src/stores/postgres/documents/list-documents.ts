@@ -9,7 +9,10 @@ const COLUMNS = `
 const FROM = `
   FROM sagascope.asyncapi_document d LEFT JOIN sagascope.machine_version v ON v.id = d.chart_id`;
 
-/** Most recently current first. Older chart versions that were never current follow, by id. */
+/**
+ * Sorts versions by when they were last current, latest first. Older chart versions that were never current follow, by
+ * id.
+ */
 const ORDER = "d.current_at DESC, d.chart_id DESC, d.id DESC";
 
 /** $1 kind or null, $2 limit */

@@ -1,6 +1,9 @@
 import type { Sql } from "../sql.ts";
 
-/** Bounds startup time when there are many versions. Only the newest are likely to be viewed. */
+/**
+ * Maximum older chart versions that get a document at startup. This bounds startup time, and only the newest versions
+ * are likely to be viewed.
+ */
 const VERSIONS_MAX = 50;
 
 /** $1 machine, $2 the current chart, $3 limit */

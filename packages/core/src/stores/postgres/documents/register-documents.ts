@@ -39,7 +39,10 @@ export async function registerDocuments(
   await writeDocument(sql, system, { project: project.name, isCurrent: true });
 }
 
-/** A chart that an older release accepted may no longer parse. It gets no document. */
+/**
+ * Parse a stored chart. Returns undefined, so that the chart gets no document, if an older release accepted it but it
+ * no longer parses.
+ */
 function readOlder(source: unknown): Chart | undefined {
   try {
     return parseChart(source);

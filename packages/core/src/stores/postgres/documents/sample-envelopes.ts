@@ -2,7 +2,10 @@ import type { Passage } from "../../../asyncapi/document-record.ts";
 import type { TrafficSample } from "../../../asyncapi/with-traffic.ts";
 import type { Sql } from "../sql.ts";
 
-/** The table has no index on type, so only the newest envelopes are scanned, which takes about 50 ms. */
+/**
+ * The number of newest envelopes to scan, which takes about 50 ms. The scan is limited because the table has no index
+ * on type.
+ */
 const SCANNED_MAX = 20_000;
 const EACH_MAX = 20;
 const BYTES_MAX = 65_536;
@@ -16,7 +19,10 @@ const SAMPLE = `
   ) placed WHERE place <= $4 AND length(envelope::text) <= $5
   ORDER BY topic, type, place`;
 
-/** The newest recorded envelopes of some messages, unmasked. For `withTraffic`, which masks them. */
+/**
+ * The newest recorded envelopes for each of these topics and types. They are unmasked; pass them to `withTraffic`,
+ * which masks them.
+ */
 export function sampleEnvelopes(sql: Sql, passages: readonly Passage[]): Promise<TrafficSample[]> {
   return sql.query("sample envelopes", SAMPLE, [
     passages.map(({ topic }) => topic),

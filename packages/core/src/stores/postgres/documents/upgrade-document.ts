@@ -4,7 +4,10 @@ import type { DocumentRecord } from "../../../asyncapi/document-record.ts";
 import type { JsonObject } from "../../../kernel/json.ts";
 import type { Sql } from "../sql.ts";
 
-/** The latest revision for the chart version, unless the record is stored already. */
+/**
+ * Finds the latest stored document for a chart version. Returns nothing if a document with the new content hash is
+ * already stored.
+ */
 const FIND_LATEST = `
   SELECT id, document FROM sagascope.asyncapi_document
   WHERE kind = $1 AND name = $2 AND chart_id IS NOT DISTINCT FROM $3::int

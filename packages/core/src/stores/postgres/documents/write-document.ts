@@ -20,7 +20,7 @@ export interface DocumentFacts {
   readonly project?: string;
   readonly isHidden?: boolean;
   readonly actor?: string;
-  /** False for the document of an older chart version. */
+  /** Whether this is the current document; false for that of an older chart version. */
   readonly isCurrent: boolean;
 }
 

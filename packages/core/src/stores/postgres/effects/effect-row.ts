@@ -30,7 +30,7 @@ export interface EffectRow {
   readonly queue: string;
   readonly progress: string | null;
   readonly chart_id: number | null;
-  /** Set only when a call is leased under its service's limits. */
+  /** The id of the call's permit; set only when the call is leased under its service's limits. */
   readonly permit_id?: string | null;
 }
 

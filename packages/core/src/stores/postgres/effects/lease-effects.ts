@@ -1,7 +1,7 @@
 import { NOW } from "../now.ts";
 import { withDeath } from "../worker-died.ts";
 
-/** The worker that claims calls: parameters $1 to $3 of a claim are its id, lease time and project. */
+/** The worker that claims calls. In a claim statement, $1 is its id, $2 its lease duration and $3 its project. */
 export interface EffectOwner {
   readonly project: string;
   readonly workerId: string;
@@ -9,8 +9,9 @@ export interface EffectOwner {
 }
 
 /**
- * An attempt is counted when it starts. An expired lease means that its worker died. The interrupted attempt is counted
- * only if the call was running alone, so that no call loses an attempt to a crash caused by another.
+ * Leases calls and counts their attempt, which happens when the attempt starts. An expired lease means that a worker
+ * died. The interrupted attempt is then counted only if the call was running alone, so that no call loses an attempt to
+ * a crash caused by another.
  */
 export const LEASE = `
   UPDATE sagascope.effect e
@@ -20,6 +21,9 @@ export const LEASE = `
       errors = CASE WHEN e.alone THEN ${withDeath("e", "call", "e.attempts")} ELSE e.errors END, alone = false,
       leased_until = clock_timestamp() + $2::double precision * interval '1 millisecond'`;
 
-/** Claims order by the index alone: with a tie-breaker, a plan made for an empty table sorts the whole backlog. */
+/**
+ * The condition for a claimable call. Claims must order by the index columns alone: with a tie-breaker, a plan made for
+ * an empty table sorts the whole backlog.
+ */
 export const CLAIMABLE = `
   project = $3 AND status = 'pending' AND due_at <= ${NOW} AND (leased_until IS NULL OR leased_until <= clock_timestamp())`;

@@ -13,13 +13,19 @@ import { EFFECT_COLUMNS, type EffectRow, toEffect } from "./effect-row.ts";
 import { CLAIMABLE, type EffectOwner, LEASE } from "./lease-effects.ts";
 import { countInFlight, countInWindow, windowStart } from "./permit-counts.ts";
 
-/** Bounds how often a worker claims while a rate window frees one permit after another. */
+/**
+ * Minimum delay before the next claim. It bounds how often a worker claims while a rate window frees one permit after
+ * another.
+ */
 const WAIT_MIN_MS = 10;
 
 const LEASE_END = "clock_timestamp() + $2::double precision * interval '1 millisecond'";
 const OF_SERVICE = "p.machine_id = $1 AND p.src = $2";
 
-/** A separate statement, so that the following statements see what the lock's previous holder committed. */
+/**
+ * Locks a service's limit in a separate statement, so that the following statements see what the lock's previous holder
+ * committed.
+ */
 const LOCK_LIMIT = `
   INSERT INTO sagascope.service_limit (machine_id, src, declared) VALUES ($1, $2, $3::json)
   ON CONFLICT (machine_id, src) DO UPDATE SET declared = excluded.declared
@@ -30,8 +36,8 @@ const untilExpiry = (perMs: string): string => `(
   FROM sagascope.call_permit p WHERE ${OF_SERVICE} AND p.sent_at > ${windowStart(perMs)})`;
 
 /**
- * `effect_ids` are counted too, because running callbacks no longer hold a permit and workers of earlier releases take
- * none.
+ * Deletes a service's expired permits and counts its usage. The leased calls in `effect_ids` are counted too, because
+ * running callbacks no longer hold a permit, and workers of earlier releases take none.
  */
 const EXPIRE_AND_COUNT = `
   WITH expired AS (
@@ -51,7 +57,10 @@ const firstQueue = (from: string): string => `(
   SELECT e.queue FROM sagascope.effect e
   WHERE e.project = $3 AND e.status = 'pending' AND e.queue ${from} AND e.queue < $2 ORDER BY e.queue LIMIT 1)`;
 
-/** A skip scan over the index: each queue costs one probe regardless of its backlog. Stops after $4 queues. */
+/**
+ * Lists up to $4 queues that may admit a call. It is a skip scan over the index, so each queue costs one probe
+ * regardless of its backlog.
+ */
 const LIST_READY = `
   WITH RECURSIVE queues (queue) AS (
     SELECT ${firstQueue(">= $1")}
@@ -92,7 +101,7 @@ const REPORT_PERMITS = `
   FROM unnest($1::bigint[], $3::text[]) AS r (id, state)
   WHERE p.id = ANY ($1) AND p.id = r.id`;
 
-/** The trigger `effect_lease_changed` then pauses the timers. */
+/** Returns leased calls to their queues. The trigger `effect_lease_changed` then pauses their timeout timers. */
 const QUEUE_CALLS = `
   WITH queued AS (
     UPDATE sagascope.effect e
@@ -206,7 +215,7 @@ async function listReady(
       ...[concurrency, rate?.limit ?? null, rate?.perMs ?? null],
     ]);
   if (service.perKey === undefined || !lastQueue.startsWith(first)) return list(first, end);
-  const next = `${lastQueue} `; // sorts directly after it
+  const next = `${lastQueue} `; // the smallest name that sorts after `lastQueue`
   const later = await list(next, end);
   return later.length === room ? later : [...later, ...(await list(first, next))].slice(0, room);
 }

@@ -46,15 +46,15 @@ const MARK_ALONE = `
   RETURNING id`;
 
 /**
- * Tests `finished_at` instead of `status`, as `RELEASE_EFFECTS` does. Otherwise the planner would scan the index of all
- * pending calls.
+ * Selects the calls that this worker holds. Like `RELEASE_EFFECTS`, it tests `finished_at` instead of `status`;
+ * otherwise the planner would scan the index of all pending calls.
  */
 const HELD = `
   SELECT id FROM sagascope.effect WHERE id = ANY ($2::bigint[]) AND leased_by = $3 AND finished_at IS NULL`;
 
 /**
- * Skips locked rows: such a call is being ended, and waiting could deadlock with that commit. It counts as held until
- * the next renewal.
+ * Renews call leases, skipping locked rows: a locked call is being ended by a commit, and waiting could deadlock with
+ * it. A skipped call counts as held until the next renewal.
  */
 const RENEW_EFFECTS = `
   WITH renewed AS (
@@ -63,7 +63,7 @@ const RENEW_EFFECTS = `
     WHERE id = ANY (ARRAY (${HELD} FOR NO KEY UPDATE SKIP LOCKED))
   ) ${HELD}`;
 
-/** Also counts the retry in `work_entry`. */
+/** Reschedules a call for a retry, and counts the retry in `work_entry`. */
 const RESCHEDULE_EFFECT = `
   WITH again AS (
   UPDATE sagascope.effect

@@ -30,7 +30,7 @@ const DIGESTS: Readonly<Record<string, string>> = {
   dead_letter: `
     (CASE WHEN g.source = 'external' THEN ARRAY['import', g.consumer, g.work_key] END, :until),
     (CASE WHEN g.envelope_id IS NOT NULL THEN ARRAY['copy', g.subject, g.envelope_id] END, :until)`,
-  // Only a step that was in flight can still hold the snapshot.
+  // This digest expires after an hour, because only a step that was in flight can still hold the erased snapshot.
   instance:
     "(ARRAY['instance', g.machine_id, g.subject, g.revision::text], clock_timestamp() + interval '1 hour')",
 };
@@ -86,7 +86,7 @@ export async function eraseRows(sql: Sql, scope: ErasureScope): Promise<ErasedTo
   while (!isSettled) {
     while ((await change(WORK)) > 0);
     await change(RECORDS);
-    // An event that arrived meanwhile may have been deleted without its delivery.
+    // Delete work once more: an event that arrived meanwhile may have been deleted without its delivery.
     isSettled = (await change(WORK)) === 0;
   }
   return { counts, running };
@@ -103,7 +103,8 @@ function statementOf({ table, where, set }: ErasedRows): string {
     SELECT sagascope.erased_digest(VARIADIC d.parts), max(d.until)
     FROM changed g, LATERAL (VALUES ${digests}) d (parts, until) WHERE d.parts IS NOT NULL GROUP BY 1
     ON CONFLICT (digest) DO UPDATE SET expires_at = greatest(m.expires_at, excluded.expires_at))`;
-  // If an event has just arrived, its deliveries for other consumers can be found only through the event.
+  // Delete an erased event's deliveries in the same statement. If the event has just arrived, its deliveries for other
+  // consumers can be found only through it.
   const undelivered =
     ", undelivered AS (DELETE FROM sagascope.delivery WHERE event_seq = ANY (ARRAY(SELECT seq FROM changed)))";
   return `

@@ -5,14 +5,14 @@ import { mentions } from "./named-query.ts";
 /** The rows `x` of one table that an erasure changes. */
 export interface ErasedRows {
   readonly table: string;
-  /** Absent if the rows are not worth showing. */
+  /** The category under which the rows are reported; absent if they are not worth showing. */
   readonly kind?: ErasedKind;
   readonly where: string;
-  /** The rows are kept with these assignments; otherwise they are deleted. */
+  /** SQL assignments that anonymize the rows. If absent, the rows are deleted instead. */
   readonly set?: string;
 }
 
-/** The columns of each table that can quote a customer. */
+/** The columns of each table that can contain customer data. */
 export const TEXT_OF = {
   instance: "subject, correlation_id, snapshot",
   history: "cause_id, snapshot",
@@ -31,14 +31,20 @@ export const IS_RECEIPT = "split_part(x.scope, '/', 3) = ANY (:scopeSubjects)";
 export const IS_SCHEDULED = `(${OF_SUBJECT} OR ${isKeyedBySubject("x")}
   OR (x.subject = '' AND ${mentions(TEXT_OF.scheduled_event, ":ownPatterns")}))`;
 export const IS_OUTBOX_MESSAGE = `(x.key = ANY (:subjects) OR (x.key IS NULL AND ${mentions(TEXT_OF.outbox_message, ":ownPatterns")}))`;
-/** Includes other consumers' deliveries of an erased event, which would otherwise stay forever. */
+/**
+ * Matches the subjects' deliveries, and other consumers' deliveries of an erased event, which would otherwise stay
+ * forever.
+ */
 export const IS_DELIVERY = `x.id IN (
   SELECT d.id FROM sagascope.delivery d
   WHERE hashtext(d.subject) = ANY (ARRAY(SELECT hashtext(unnest(:subjects)))) AND d.subject = ANY (:subjects)
   UNION ALL
   SELECT d.id FROM sagascope.delivery d WHERE d.event_seq = ANY (ARRAY(SELECT x.seq FROM sagascope.event x WHERE ${IS_EVENT})))`;
 
-/** The event is stored under another key, but its own subject or a route's `keyFrom` names one of the subjects. */
+/**
+ * SQL for whether an event that is stored under another key belongs to one of the subjects, through its own `subject`
+ * attribute or a route's `keyFrom`.
+ */
 export function isKeyedBySubject(event: string): string {
   const keys = `SELECT topic, key_from FROM sagascope.subscription WHERE key_from IS NOT NULL
     UNION ALL SELECT name, '/subject' FROM sagascope.topic WHERE key_from IS NOT NULL`;
@@ -56,10 +62,12 @@ const OWN_CAUSES = `
                     WHERE o.fingerprint = x.fingerprint AND o.subject <> ALL (:subjects) AND o.id <> ALL (:letterIds))`;
 const IS_OWN_COMMAND = `(x.target ->> 'subject' = ANY (:subjects) OR x.target ->> 'letterId' IN (${LETTERS}))`;
 const HAS_SUBJECT_HASH = `x.subject_hash = ANY (ARRAY(SELECT hashtextextended(unnest(:subjects), 0)))`;
-/** No instance has revision 0, so the job skips the item. The job's counts are unchanged. */
+/** Anonymizes a job item. No instance has revision 0, so the job skips the item. The job's counts are unchanged. */
 const ANONYMOUS_ITEM = `subject = '${ERASED}', revision = 0`;
 
-/** Read as text, because JSON operators fail on some escapes. */
+/**
+ * Matches the audit entries about the customer. `detail` is read as text, because JSON operators fail on some escapes.
+ */
 export const IS_AUDIT_ENTRY = `(
   substring(x.target FROM '^instance [^/]*/(.*)$') = ANY (:subjects)
   OR substring(x.detail::text FROM '"subject":("(?:[^"\\\\]|\\\\.)*")') = ANY (:jsonSubjects)
@@ -76,7 +84,7 @@ export const ANNOTATIONS: readonly ErasedRows[] = [
     table: "letter_selection",
     kind: "bulkJobs",
     where: "x.no = ANY (:selections)",
-    // Without its hash, a selection cannot be started again.
+    // Clear the hash, so that the selection cannot be started again.
     set: `hash = '', filter = '{"value":"${ERASED}"}', parameters = CASE WHEN machine_id IS NOT NULL THEN '{}'::json END,
           action = CASE WHEN purpose = 'send' THEN (replace(action::text, '\\u0000', '\\u0020')::jsonb - 'payload')::json ELSE action END`,
   },
@@ -103,10 +111,12 @@ export const ANNOTATIONS: readonly ErasedRows[] = [
     where: `substring(place FROM '^[^/]*/(.*)$') = ANY (:subjects) OR place = ANY (:subjects) OR place = ANY (:letterIds)
             OR ${mentions("place")}`,
   },
-  // A feed needs only the hash's shard bits, and skips a position whose event is gone.
+  // Keep only the shard bits of the subject's hash, which are all that a feed needs. A feed skips a position whose
+  // event is gone.
   { table: "feed_pending", where: HAS_SUBJECT_HASH, set: "subject_hash = subject_hash & 63" },
   { table: "feed_position", where: HAS_SUBJECT_HASH, set: "subject_hash = subject_hash & 63" },
-  // A permit still counts for its service, but no longer holds the digest of a key.
+  // Keep the permit, which still counts against its service's limits, but clear its queue name, which contains the
+  // digest of a key.
   {
     table: "call_permit",
     where: `effect_id IN (SELECT x.id FROM sagascope.effect x WHERE ${OF_INSTANCE})`,

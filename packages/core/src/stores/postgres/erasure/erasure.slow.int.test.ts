@@ -236,7 +236,7 @@ describe("erasing a customer", () => {
     await expect(apply(plan)).rejects.toThrow("already done");
   });
 
-  it("by subject also removes the name from filters, notes and views", async () => {
+  it("also removes the name from filters, notes and views when the target is a subject", async () => {
     await leaveTraces("7", 'Åsa "O\'Neil" Ünal');
     const { plan } = await dryRun({ subjects: ["7"] });
     expect(plan?.remaining.mentions).toEqual([""]);
@@ -308,7 +308,7 @@ describe("an erasure is refused", () => {
     expect((await erase({ subjects: ["r-1"] })).counts).toMatchObject({ instances: 1, timers: 1 });
   });
 
-  it("if the subjects changed, even before they are indexed", async () => {
+  it("if the matching subjects changed since the dry run, even before they are indexed", async () => {
     await start("c-1", "Chen Ober");
     const plan = await dryRun({ field: "customer", value: "Chen Ober", endRunning: true });
     const release = await holding("SELECT pg_advisory_xact_lock(727081, hashtext('post'))");
@@ -317,7 +317,7 @@ describe("an erasure is refused", () => {
     await release();
   });
 
-  it("with the wrong hash, without a reason, or after a day, when the plan drops the name", async () => {
+  it("with the wrong hash, without a reason, or a day after the dry run, when the stored plan has dropped the name", async () => {
     const plan = await dryRun({ subjects: ["nobody-at-all"] });
     await expect(apply({ ...plan, hash: "0".repeat(64) })).rejects.toThrow("the hash is not");
     await expect(apply(plan, " ")).rejects.toThrow("a reason is required");
@@ -340,7 +340,7 @@ describe("an erasure is refused", () => {
     await expect(dryRun(target)).rejects.toThrow(problem);
   });
 
-  it("but not for the maximum number of subjects", async () => {
+  it("only above the subject limit, not at exactly 1,000 subjects", async () => {
     const subjects = Array.from({ length: 1_000 }, () => `${crypto.randomUUID()}@example.org`);
     expect((await erase({ subjects })).status).toBe("done");
   });
@@ -363,7 +363,7 @@ describe("after an erasure", () => {
     await scheduleEvents(sql, [{ topic: "in", envelope, delayMs: 60_000 }], "received");
     expect(await tablesWith("Wick")).toEqual([]);
 
-    // The same dedupKey under a new id. The first attempt to delete its event fails.
+    // Publish an event with the same dedupKey under a new id, and make the first attempt to delete that event fail.
     await database.pool.query(`
       CREATE SEQUENCE attempt;
       CREATE FUNCTION fail_once() RETURNS trigger LANGUAGE plpgsql AS $$
@@ -386,7 +386,7 @@ describe("after an erasure", () => {
     expect(plan.plan?.unfinished.pendingCalls).toBe(1);
     await apply(plan);
     calls.pop()?.();
-    // The subject's lane handles the result before this.
+    // This start is queued behind the call's result in the subject's lane, so the result is handled first.
     await client.start(ship, "f-1", { customer: "Next One" });
     await idle();
     expect(await tablesWith("Lund")).toEqual([]);

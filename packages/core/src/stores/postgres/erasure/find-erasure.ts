@@ -21,7 +21,7 @@ export async function findErasure(sql: Sql, id: string): Promise<Erasure | undef
   return row && { ...row, words: describeErasurePlan(row) };
 }
 
-/** Delete the names in expired dry runs, and the digests whose deduplication window has ended. */
+/** Delete the customer names from expired dry runs, and delete the digests whose deduplication window has ended. */
 export async function expireErasures(sql: Sql): Promise<void> {
   await sql.query("expire erasures", EXPIRE);
 }

@@ -27,7 +27,10 @@ const LIST_FIELD_NAMES =
 const LIST_FIELDS = `
   SELECT id, machine_id AS "machineId" FROM sagascope.searchable_field WHERE field = $1 AND NOT retired`;
 
-/** The index may lag, and leaves out masked values, so snapshots are searched as well. */
+/**
+ * Lists the instances that may have a field value. Snapshots are searched as well as the index, which may lag and
+ * leaves out masked values.
+ */
 const LIST_CANDIDATES = `
   SELECT machine_id AS "machineId", subject, NULL AS snapshot FROM sagascope.instance_field
   WHERE field_id = ANY ($1::int[]) AND key = $2 AND whole

@@ -54,7 +54,10 @@ const LIST_RELATED = `
   WHERE subject <> ALL (:subjects) AND correlation_id IN (SELECT correlation_id FROM sagascope.instance WHERE subject = ANY (:subjects))
   ORDER BY 1 LIMIT ${LISTED_MAX}`;
 
-/** Entries without an erasable part were written by an earlier version, or are about staff. */
+/**
+ * Matches the customer's audit entries that cannot be erased. Such entries have no erasable part, because an earlier
+ * version wrote them or they are about staff.
+ */
 const PERMANENT_ENTRIES = `
   NOT EXISTS (SELECT FROM sagascope.audit_value v WHERE v.seq = x.seq)
   AND (substring(target FROM '^instance [^/]*/(.*)$') = ANY (:subjects) OR ${mentions("target, reason, detail")})`;

@@ -23,12 +23,12 @@ import { countUnfinished } from "./plan-erasure.ts";
 const DEADLOCK = "40P01";
 const ATTEMPTS_MAX = 5;
 
-/** One erasure at a time. */
+/** Ensures that only one erasure runs at a time. */
 const LOCK = "SELECT pg_advisory_xact_lock(727090, 1)::text";
 const READ_SALT = "SELECT plan ->> 'salt' AS salt FROM sagascope.erasure WHERE id = $1";
 const LAST_ENTRY = "SELECT coalesce(max(seq), 0)::text AS found FROM sagascope.audit";
 
-/** Such a job would keep sending the customer's data to other instances. */
+/** Finds an active bulk job that would keep sending the customer's data to other instances. */
 const FIND_ACTIVE_JOB = `
   SELECT j.id AS found FROM sagascope.replay_job j JOIN sagascope.letter_selection s ON s.no = j.selection_no
   WHERE s.no = ANY (:selections) AND s.machine_id IS NOT NULL AND (j.state IN ('running', 'paused') OR j.open > 0)
@@ -51,7 +51,7 @@ const FINISH = `
 export interface ErasureRequest extends ApprovalRequester {
   readonly id: string;
   readonly hash: string;
-  /** Kept in the audit log, without any mention of the customer. */
+  /** The reason for the erasure. It is kept in the audit log, with any mention of the customer removed. */
   readonly reason: string;
 }
 
@@ -71,7 +71,7 @@ export async function runErasure(pool: SqlPool, request: ErasureRequest): Promis
       if (result instanceof ApprovalRequestedError) throw result;
       return result;
     } catch (error) {
-      // A worker commits many subjects at once, so no lock order can prevent this deadlock.
+      // Retry on a deadlock. A worker commits many subjects at once, so no lock order can prevent one.
       if (sqlStateOf(error) !== DEADLOCK || attempt === ATTEMPTS_MAX) throw error;
     }
   }

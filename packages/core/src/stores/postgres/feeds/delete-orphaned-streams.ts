@@ -1,6 +1,6 @@
 import type { Sql } from "../sql.ts";
 
-/** Small, so that no lock is held for long. */
+/** Rows deleted per statement; small, so that no lock is held for long. */
 const BATCH_SIZE = 10_000;
 
 /** Finds orphaned stream ids with a skip scan over the index, so the number of rows per stream does not matter. */

@@ -123,7 +123,7 @@ describe("listFeeds", () => {
   });
 });
 
-describe("the lowest cursor", () => {
+describe("the lowest feed cursor", () => {
   it("belongs to the feed that is furthest behind, and determines which events must be kept", async () => {
     await register({ name: "all" }, { name: "slow" });
     const { source, cursors } = parts();
@@ -143,7 +143,7 @@ describe("the lowest cursor", () => {
     expect(await lowestFeedCursor(sql())).toBeUndefined();
   });
 
-  it("holds events not yet numbered, even for an undeclared feed", async () => {
+  it("protects unnumbered events from retention, even for an undeclared feed", async () => {
     await register({ name: "all" });
     await parts().source.advance("events");
     expect(await lowestFeedCursor(sql())).toBeUndefined();
@@ -153,12 +153,12 @@ describe("the lowest cursor", () => {
     expect(lowest).toMatchObject({ feed: "all", position: null, heldSince: expect.any(Date) });
   });
 
-  it("holds all events while a topic is being numbered", async () => {
+  it("protects all events from retention while a topic is first being numbered", async () => {
     await register({ name: "all" });
     expect((await lowestFeedCursor(sql()))?.heldSince).toEqual(new Date(0));
   });
 
-  it("can be overtaken: the feed skips dropped events and reports how many [LIM-15]", async () => {
+  it("does not block a feed if its events are deleted anyway: the feed skips them and reports how many [LIM-15]", async () => {
     await register({ name: "all" });
     await publish("events", numbered("a", 1), numbered("a", 2));
     const { source } = parts();

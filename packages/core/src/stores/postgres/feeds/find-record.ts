@@ -2,7 +2,9 @@ import type { FoundRecord } from "../../../feeds/feed-stores.ts";
 import type { Sql } from "../sql.ts";
 import { type EventOfFeed, toRecord } from "./read-page.ts";
 
-/** Scans the positions of one topic. Fine for an operator command, too slow for a loop. */
+/**
+ * Finds an event by scanning the positions of its topic. That is fine for an operator command, but too slow for a loop.
+ */
 const FIND = `
   SELECT p.position, e.seq, e.id, e.source, e.type, e.subject, e.recorded_at, e.revision, e.envelope::text AS envelope,
          (p.subject_hash & 63)::int AS shard, s.lineage

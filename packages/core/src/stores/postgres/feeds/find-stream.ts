@@ -15,7 +15,7 @@ export interface StreamRow {
   readonly sweptSeq: string;
 }
 
-/** Undefined if no feed reads the topic. */
+/** Find a topic's stream; undefined if no feed reads the topic. */
 export async function findStream(sql: Sql, topic: string): Promise<StreamRow | undefined> {
   const [row] = await sql.query<StreamRow>("find feed stream", FIND_STREAM, [topic]);
   return row;

@@ -1,9 +1,10 @@
 import type { Sql } from "../sql.ts";
 
 /**
- * An open stream waits for transactions older than that of its newest pending event. An opening stream waits for
- * transactions that may not have seen it. Any role can read the holders from `pg_locks`, but only the same user or a
- * superuser can see their activity. Prepared transactions have no process.
+ * Lists the transactions that block streams. An open stream waits for transactions older than that of its newest
+ * pending event. A stream that is still opening waits for transactions that may not have seen it. Any role can read
+ * these transactions from `pg_locks`, but only the same user or a superuser can see their activity. Prepared
+ * transactions have no process.
  */
 const LIST_HOLDERS = `
   WITH stream AS (
@@ -35,13 +36,15 @@ const LIST_HOLDERS = `
 /** An open transaction that blocks the feeds of a topic. */
 export interface FeedHolder {
   readonly topic: string;
-  /** The server process; null: a prepared transaction. `SELECT pg_terminate_backend(pid)` ends it. */
+  /**
+   * The id of the server process, which `SELECT pg_terminate_backend(pid)` terminates; null for a prepared transaction.
+   */
   readonly pid: number | null;
-  /** Its database, which may be another one on the same server. */
+  /** The transaction's database, which may be another database on the same server. */
   readonly database: string | null;
   readonly application: string | null;
   readonly user: string | null;
-  /** Such as `active` or `idle in transaction`; null if this role may not see it. */
+  /** The session's state, such as `active` or `idle in transaction`; null if this role may not see it. */
   readonly state: string | null;
   readonly openSince: Date | null;
   /** The database's time of this read, for computing the age of `openSince`. */

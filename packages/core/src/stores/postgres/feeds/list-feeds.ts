@@ -34,12 +34,12 @@ export interface FeedView {
   /** The kind of sink. */
   readonly sink: string;
   readonly target: string | null;
-  /** False if its project no longer declares it, so no worker runs it. */
+  /** Whether the project still declares the feed. No worker runs an undeclared feed. */
   readonly declared: boolean;
   readonly partitions: number;
   readonly partition: number;
   readonly registeredAt: Date;
-  /** Nothing is delivered until the topic is `open`. */
+  /** The state of the topic's stream. Nothing is delivered until it is `open`. */
   readonly streamState: "new" | "waiting" | "sweeping" | "open";
   /** The topic's highest assigned position. */
   readonly lastPosition: string;
@@ -47,7 +47,7 @@ export interface FeedView {
   readonly position: string | null;
   /** An upper bound on the undelivered events. */
   readonly behind: string;
-  /** Published, but without a position yet. */
+  /** The number of events that are published but have no position yet. */
   readonly notNumbered: string;
   /** When the oldest undelivered event was recorded; null if there is none. */
   readonly oldestAt: Date | null;

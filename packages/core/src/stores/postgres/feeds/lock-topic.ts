@@ -1,6 +1,6 @@
 import type { Sql } from "../sql.ts";
 
-/** A hash collision only makes two topics wait for each other. */
+/** Locks a topic by the hash of its name. A hash collision only makes two topics wait for each other. */
 const LOCK_TOPIC = "SELECT pg_advisory_xact_lock(727074, hashtext($1))::text"; // as text: Prisma cannot read void
 
 /**

@@ -1,8 +1,9 @@
 import type { Sql } from "../sql.ts";
 
 /**
- * Positions follow commit order but times follow the clock, so the oldest event ahead of a cursor need not be the next
- * one. An opening stream holds all events, because what it will need is not known yet.
+ * Finds the feed that needs the oldest events. Positions follow commit order but times follow the clock, so the oldest
+ * event ahead of a cursor need not be the next one. A stream that is still opening protects all events, because it is
+ * not yet known which it will need.
  */
 const LOWEST = `
   SELECT f.project, f.name AS feed, f.topic, c.position,
@@ -35,7 +36,7 @@ const DELETE_POSITIONS = `
   )
   SELECT count(*)::int AS count FROM forgotten`;
 
-/** Small, so that no lock is held for long. */
+/** Positions deleted per topic and statement; small, so that no lock is held for long. */
 const BATCH_SIZE = 10_000;
 
 /** The feed that needs the oldest events. */
@@ -45,7 +46,10 @@ export interface LowestFeedCursor {
   readonly topic: string;
   /** The last delivered position; null if there is none yet. */
   readonly position: string | null;
-  /** Events recorded at or after this time must be kept. The earliest possible time while a feed's topic is being sequenced. */
+  /**
+   * Events recorded at or after this time must be kept. While a feed's topic is being sequenced, this is the earliest
+   * possible time.
+   */
   readonly heldSince: Date;
 }
 

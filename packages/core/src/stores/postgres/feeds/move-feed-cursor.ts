@@ -10,7 +10,10 @@ import { lockTopic } from "./lock-topic.ts";
 
 const FIND_FEED = "SELECT id, topic FROM sagascope.feed WHERE project = $1 AND name = $2";
 
-/** Incrementing the fencing token stops the current leader's in-flight batch from moving the cursor. */
+/**
+ * Moves a feed's cursors. It also increments the fencing token, which stops the current leader's in-flight batch from
+ * moving them again.
+ */
 const MOVE = `
   UPDATE sagascope.feed_cursor c
   SET position = $2, token = c.token + 1, owner = NULL, leased_until = NULL,

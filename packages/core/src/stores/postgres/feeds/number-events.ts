@@ -1,6 +1,9 @@
 import type { Sql } from "../sql.ts";
 
-/** Events scanned per call, oldest first. Only earlier events can hold an event back, so a limited scan is safe. */
+/**
+ * Events scanned per call, oldest first. A limited scan is safe, because an event can be held back only by earlier
+ * events.
+ */
 const SCAN_MAX = 10_000;
 /**
  * Maximum wait for a transaction that may still publish an earlier event. Longer than most request-serving

@@ -6,8 +6,9 @@ import { fromStoredStart, locateStart, type StoredStart } from "./locate-start.t
 const SWEEP_MAX = 10_000;
 
 /**
- * A transaction that was running when the stream became visible may publish without seeing it. It holds its virtual
- * transaction id until it ends or is prepared. Sessions without a user are the server's background processes.
+ * Records the transactions that were running when the stream became visible, since they may publish without seeing it.
+ * Each is identified by its virtual transaction id, which it holds until it ends or is prepared. Sessions without a
+ * user are the server's background processes, and are ignored.
  */
 const RECORD_OPEN_TRANSACTIONS = `
   UPDATE sagascope.feed_stream SET state = 'waiting', waits_for = ARRAY (
@@ -23,7 +24,10 @@ const BEGIN_SWEEP = `
     AND NOT EXISTS (SELECT 1 FROM pg_prepared_xacts x WHERE x.database = current_database())
   RETURNING 1`;
 
-/** Any event not recorded as pending was published before the stream was visible. */
+/**
+ * Numbers a batch of the events that were published before the stream was visible, which are those not recorded as
+ * pending.
+ */
 const SWEEP = `
   WITH old AS (
     SELECT o.seq, o.recorded_at, o.subject, row_number() OVER (ORDER BY o.seq) AS n

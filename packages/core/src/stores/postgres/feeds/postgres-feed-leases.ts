@@ -4,8 +4,8 @@ import type { Sql } from "../sql.ts";
 import { cursorKey, THIS_CURSOR } from "./this-cursor.ts";
 
 /**
- * Releasing a lease clears its owner. If an owner is still set, its lease expired, so the event at the cursor is
- * suspected of crashing it.
+ * Acquires a partition's lease. Releasing a lease clears its owner, so an owner that is still set means that the lease
+ * expired. The event at the cursor is then suspected of having crashed that owner.
  */
 const ACQUIRE = `
   WITH taken AS (
@@ -22,7 +22,10 @@ const ACQUIRE = `
   SELECT (SELECT token FROM taken) AS token, (SELECT suspect_tries FROM taken) AS "suspectTries",
          EXISTS (SELECT 1 FROM sagascope.feed WHERE project = $1 AND name = $2) AS known`;
 
-/** An expired lease that no other worker has acquired is still ours, because the token is unchanged. */
+/**
+ * Renews a lease. An expired lease that no other worker has acquired can still be renewed, because its token is
+ * unchanged.
+ */
 const RENEW = `
   UPDATE sagascope.feed_cursor c
   SET leased_until = clock_timestamp() + $5::double precision * interval '1 millisecond'
@@ -45,7 +48,7 @@ const FAIR_SHARE = `
 
 export interface FeedLeaseSettings {
   readonly project: string;
-  /** Unique to this run of the process. */
+  /** The worker's id, unique to this run of the process. */
   readonly workerId: string;
   /** How long a worker counts as alive without a heartbeat. */
   readonly workerLeaseMs: number;

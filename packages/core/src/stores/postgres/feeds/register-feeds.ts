@@ -27,7 +27,10 @@ const UPSERT_FEED = `
     WHERE f.topic = excluded.topic
   RETURNING id`;
 
-/** A leader that filters by other types would move the cursor past events that the feed now delivers. Its lease is left to expire. */
+/**
+ * Fences out a feed's leaders when its type filter changes, because a leader with the old filter would move the cursor
+ * past events that the feed now delivers. Their leases are left to expire.
+ */
 const FENCE_LEADERS = `
   UPDATE sagascope.feed_cursor c SET token = c.token + 1 FROM sagascope.feed f
   WHERE c.feed_id = f.id AND f.project = $1 AND f.name = $2 AND f.type_filter <> $3`;
@@ -94,8 +97,8 @@ async function registerFeed(
 }
 
 /**
- * If the partition count changes, all new partitions start at the lowest old cursor, so events beyond it are delivered
- * again.
+ * Create a feed's cursors, one per partition. If the partition count changes, all new partitions start at the lowest
+ * old cursor, so events beyond it are delivered again.
  */
 async function registerCursors(
   sql: Sql,

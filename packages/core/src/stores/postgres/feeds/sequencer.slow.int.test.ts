@@ -18,7 +18,7 @@ import { postgresFeedSource } from "./postgres-feed-source.ts";
 
 const RACE = { producers: 8, transactionsEach: 60, subjects: 20 };
 const PAGE = 25;
-/** Longer than any test. */
+/** Makes the sequencer wait for open transactions for longer than any test runs. */
 const PATIENT = { patienceMs: 600_000 };
 
 let database: TestDatabase;
@@ -95,7 +95,7 @@ const register = (...names: readonly string[]) =>
 const publish = (client: pg.Pool | pg.PoolClient, ...envelopes: ReturnType<typeof numbered>[]) =>
   publishEvents(fromPg(client), { topic: "events", envelopes, direction: "received" });
 
-describe("a naive cursor over the serial number", () => {
+describe("a naive cursor over the events' `seq` column", () => {
   const naiveReader = () => {
     let cursor = "0";
     return async (): Promise<readonly Seen[]> => {
@@ -187,7 +187,7 @@ describe("the sequencer", () => {
     });
   });
 
-  it("waits for a transaction that may not have seen a topic's first feed, then includes its events", async () => {
+  it("waits for a transaction that may not have seen a topic's first feed, then includes that transaction's events", async () => {
     const client = await producing.connect();
     try {
       await client.query("BEGIN ISOLATION LEVEL REPEATABLE READ");

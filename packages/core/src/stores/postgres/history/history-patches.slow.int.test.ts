@@ -45,7 +45,7 @@ const stepOf = (subject: string, revision: number, snapshot: JsonValue, previous
 const commit = (commits: readonly StepCommit[]) =>
   sql().batch("commit", writeHistory("w", createSharedTexts(), commits));
 
-/** Revisions `from` to `to` of subject `o-1`. */
+/** Write revisions `from` to `to` of subject `o-1`, one commit each. */
 async function write(from: number, to: number, snapshotAt: (revision: number) => JsonValue) {
   for (let n = from; n <= to; n += 1) {
     await commit([stepOf("o-1", n, snapshotAt(n), n === 1 ? undefined : snapshotAt(n - 1))]);
@@ -103,7 +103,7 @@ function edited(fields: readonly [string, unknown][], { kind, key, value }: Edit
 }
 
 describe("history of large snapshots", () => {
-  it("returns every snapshot exactly, whichever version wrote its neighbours", async () => {
+  it("returns every snapshot exactly, whichever release wrote the neighbouring steps", async () => {
     let runs = 0;
     const edits = fc.array(edit, { minLength: 1, maxLength: 25, size: "max" });
     const property = fc.asyncProperty(edits, fc.nat(25), async (steps, afterRevision) => {
@@ -172,7 +172,7 @@ describe("history of large snapshots", () => {
   it("patches the steps of one commit against each other, within the same limits", async () => {
     const replacing = (n: number) => ({ fixed: noise(0, 3_000), replaced: noise(n, 1_000) });
     const snapshotAt = (n: number) => (n === 12 ? { small: n } : replacing(n));
-    await writeTogether(1, 2, snapshotAt); // no row before it
+    await writeTogether(1, 2, snapshotAt); // no earlier row, so a new chain starts
     await writeTogether(3, 4, snapshotAt); // continues the chain
     await writeTogether(5, 14, snapshotAt); // the patches outweigh the snapshot
     const _ = null;
@@ -212,7 +212,7 @@ describe("retention of patched history", () => {
   const purge = async (before: string) =>
     purgeBefore(sql(), { history: (await run(`SELECT ${before} AS at`))[0].at });
 
-  it("leaves later steps readable when a partition is dropped", async () => {
+  it("leaves later steps readable when an earlier partition is dropped", async () => {
     await run(`DO $$ BEGIN EXECUTE format(
       'CREATE TABLE sagascope.history_old PARTITION OF sagascope.history FOR VALUES FROM (%L) TO (%L)',
       ${WEEK} - interval '7 days', ${WEEK}); END $$`);
@@ -242,7 +242,7 @@ describe("retention of patched history", () => {
     expect(await depths()).toEqual([null, 1]);
   });
 
-  it("deletes a week's chain from the default partition together", async () => {
+  it("deletes a week's chain of patches from the default partition only as a whole", async () => {
     const monday = `${WEEK} - interval '28 days'`;
     await write(1, 3, counted);
     await moveTo(`${monday} + revision * interval '1 day'`);
@@ -253,7 +253,7 @@ describe("retention of patched history", () => {
     expect(await depths()).toEqual([]);
   });
 
-  it("treats a step as expired while a purge is partway through its chain", async () => {
+  it("treats a step as expired if a running purge has already deleted part of its patch chain", async () => {
     await write(1, 3, counted);
     await run("DELETE FROM sagascope.history WHERE revision = 2");
     expect(await snapshots()).toEqual([counted(1)]);

@@ -1,12 +1,15 @@
 import { createHash } from "node:crypto";
 import { diffText, type TextPatch } from "./text-patch.ts";
 
-/** Shorter snapshots are always stored whole: a patch would save less than it costs. */
+/**
+ * The length from which a snapshot may be stored as a patch. Shorter snapshots are always stored whole, because a patch
+ * would save less than it costs.
+ */
 export const LARGE_SNAPSHOT_LENGTH = 2_048;
 
 /**
- * Stored in place of the state value. No chart has such a state, so a Sagascope version without patch support fails a
- * rewind to this step with this text, and changes nothing.
+ * The state value that marks a stored snapshot as a patch. No chart has such a state, so if a Sagascope version without
+ * patch support rewinds to this step, it fails with this text and changes nothing.
  */
 const MARKER = "(upgrade Sagascope to read this snapshot)";
 const HASH_BYTES = 12;
@@ -16,7 +19,7 @@ export interface SnapshotPatch {
   readonly value: typeof MARKER;
   /** Hash of the previous revision's snapshot, which the patch applies to. */
   readonly base: string;
-  /** Hash of the result. */
+  /** Hash of the snapshot that results from applying the patch. */
   readonly hash: string;
   readonly patch: TextPatch;
 }

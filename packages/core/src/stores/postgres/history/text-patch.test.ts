@@ -4,7 +4,9 @@ import { sized } from "../../../testing/fixtures/soak.ts";
 import { applyPatch, diffText } from "./text-patch.ts";
 
 const LONE_SURROGATE = /\p{Surrogate}/u;
-/** Few characters, so that blocks repeat; the emoji share a high or a low surrogate. */
+/**
+ * Generates a piece of text from a small alphabet, so that blocks repeat. The emoji share a high or a low surrogate.
+ */
 const piece = fc.string({
   unit: fc.constantFrom("a", "b", '"', "😀", "😁", "🈀"),
   maxLength: 200,

@@ -5,7 +5,7 @@ export type TextPatch = readonly (string | readonly [start: number, length: numb
 const BLOCK = 32;
 /** Long matches are compared natively, this many characters at a time. */
 const STRIDE = 256;
-/** A shorter gap between matches is left to the rolling hash. */
+/** The shortest gap between matches that `anchorsBetween` searches; shorter gaps are left to the rolling hash. */
 const ANCHOR_GAP_MIN = 1_024;
 const MULTIPLIER = 31;
 /** Weight of the character that leaves the rolling hash. */
@@ -98,7 +98,7 @@ function anchorsBetween(base: string, text: string, left: Match, right: Match): 
   ];
 }
 
-/** Add the start of the first block with each hash. */
+/** Index the blocks of `base` between `start` and `end`: map each hash to the offset of the first block that has it. */
 function indexBlocks(blocks: Map<number, number>, base: string, start: number, end: number): void {
   for (let at = start; at + BLOCK <= end; at += BLOCK) {
     const key = hashBlock(base, at) & KEY_MASK;

@@ -5,12 +5,13 @@ import type { Statement } from "../statement.ts";
 import { buildSnapshotPatch, type HashedText, hashSnapshot } from "./snapshot-patch.ts";
 import { STEP_COLUMNS } from "./step-columns.ts";
 
-/** Bounds the rows that restoring one snapshot reads. */
+/** Maximum length of a chain of patches, which bounds the rows read to restore one snapshot. */
 export const PATCH_DEPTH_MAX = 1_000;
 
 /**
- * A chain of patches never spans two partitions, so dropping one leaves all other steps readable. Partitions begin at midnight UTC,
- * and the catalog is read only for an instance's first step of a day.
+ * Whether the previous step `p` is in the current partition. A chain of patches must not span two partitions, so that
+ * dropping one leaves all other steps readable. Partitions begin at midnight UTC, so the catalog is read only for an
+ * instance's first step of a day.
  */
 const IN_SAME_PARTITION = `
   p.at >= (SELECT date_trunc('week', at, 'UTC') FROM now) AND p.at <= (SELECT at FROM now)
@@ -31,9 +32,9 @@ const insertLargeSteps = overRows(
     ...STEP_COLUMNS,
     hash: "text",
     patch: "json",
-    place: "int", // in the segment, from 0
+    place: "int", // the step's index in its segment, from 0
     bytes: "int", // total size of the segment's patches after its first step, up to this one
-    base: "text", // this and the following are the same for a whole segment
+    base: "text", // this column and those after it are the same for a whole segment
     first_bytes: "int",
     depth_max: "int",
     bytes_max: "int",
@@ -66,7 +67,7 @@ export interface LargeStep {
   /** Its snapshot as JSON. */
   readonly text: string;
   readonly previousSnapshot: JsonValue | undefined;
-  /** Whether it directly follows the previous step in the list. */
+  /** Whether this step is the next step of the same instance as the previous entry in the list. */
   readonly isNext: boolean;
 }
 
@@ -92,8 +93,8 @@ export function writeLargeSteps(workerId: string, steps: readonly LargeStep[]): 
     if (last && patch && bytes <= text.length && segment.length <= PATCH_DEPTH_MAX) {
       segment.push({ row, patch, bytes, ...own });
     } else {
-      // A statement cannot see the rows that it inserts, so a later segment of the same run starts with a whole
-      // snapshot.
+      // Start a new segment. If it continues an instance's steps in this statement, it starts with a whole snapshot,
+      // because a statement cannot see the rows that it inserts.
       segments.push([{ row, patch: last ? undefined : patch, bytes: 0, ...own }]);
     }
   }

@@ -3,7 +3,10 @@ import { parseChart } from "../../../charts/parse-chart.ts";
 import { hasSagaShape } from "../../../operations/diagnosis/cancellation.ts";
 import type { Sql } from "../sql.ts";
 
-/** Traits matter only for active and cancelled instances. Each test reads one entry of `instance_list_idx`. */
+/**
+ * Lists the chart versions that have active or cancelled instances, the only ones for which traits matter. Each version
+ * costs one entry of `instance_list_idx`.
+ */
 const VERSIONS_IN_USE = `
   SELECT v.id, v.content_hash AS hash FROM sagascope.machine_version v
   CROSS JOIN LATERAL (
@@ -14,7 +17,10 @@ const CHARTS =
 
 interface Traits {
   readonly isSaga: boolean;
-  /** The states in which no event has a transition. Undefined if the root has one. */
+  /**
+   * The states in which no event has a transition. Undefined if the root state has an event transition, which applies
+   * in every state.
+   */
   readonly deadEnds: readonly string[] | undefined;
 }
 
@@ -46,7 +52,7 @@ export async function readChartTraits(sql: Sql): Promise<string> {
   });
 }
 
-/** Wildcards count as events. Guards are assumed to pass. */
+/** Derive a chart's traits. Wildcard transitions count as event transitions, and guards are assumed to pass. */
 function traitsOf(graph: ChartGraph): Traits {
   const parents = new Map(graph.states.map(({ path, parent }) => [path, parent]));
   const sources = new Set(

@@ -3,7 +3,10 @@ import type { Sql } from "../sql.ts";
 import { readChartTraits } from "./chart-traits.ts";
 import { displayStatusSql, UNKNOWN_OUTCOME_KEYS } from "./display-status-sql.ts";
 
-/** Three disjoint sets, each found by an index. Completed and compensated instances, which are most rows, are not read. */
+/**
+ * Counts statuses over three disjoint sets of instances, each found by an index. Completed and compensated instances,
+ * which are most rows, are not read.
+ */
 const COUNT = `
   SELECT i.project, i.machine_id AS "machineId", ${displayStatusSql("$1::jsonb")} AS status, count(*)::int AS count
   FROM (

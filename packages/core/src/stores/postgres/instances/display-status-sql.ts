@@ -6,7 +6,10 @@ const OWN = (row: string): string =>
   `${row}.machine_id = i.machine_id AND ${row}.subject = i.subject`;
 const LATE = `statement_timestamp() - ${LATE_MS} * interval '1 ms'`;
 
-/** The first condition skips the per-instance worker lookup when no version is missing. */
+/**
+ * Whether an instance is held because its version's code is missing. The first condition skips the per-instance worker
+ * lookup when no version is missing.
+ */
 const IS_HELD = `
   i.chart_id IN (SELECT json_object_keys(w.missing_versions)::int FROM sagascope.worker w WHERE w.stopped_at IS NULL)
   AND ${heldBecause("i")} IS NOT NULL`;
@@ -16,7 +19,10 @@ export const HAS_NO_PENDING_WORK = `
   NOT EXISTS (SELECT FROM sagascope.effect e WHERE ${OWN("e")} AND e.status = 'pending')
   AND NOT EXISTS (SELECT FROM sagascope.timer t WHERE ${OWN("t")})`;
 
-/** A queued delivery may be the result of the call that has just finished. */
+/**
+ * Whether an instance is stuck. An instance in a dead-end state is not stuck while it has a queued delivery, which may
+ * be the result of the call that has just finished.
+ */
 const isStuck = (traits: string): string => `
   ${HAS_NO_PENDING_WORK}
   AND (
@@ -29,7 +35,10 @@ const isStuck = (traits: string): string => `
       SELECT FROM sagascope.delivery d
       WHERE hashtext(d.subject) = hashtext(i.subject) AND d.subject = i.subject AND d.sink = i.machine_id)))`;
 
-/** A call that waits for a service's limit is not late, and the time budget does not cover compensation. */
+/**
+ * Whether an instance has a late timer or call, or has exceeded its time budget. A call that waits for a service's
+ * limit is not late, and the time budget does not cover compensation.
+ */
 const IS_OVERDUE = `
   EXISTS (SELECT FROM sagascope.timer t WHERE ${OWN("t")} AND t.due_at < ${LATE})
   OR EXISTS (
@@ -68,7 +77,10 @@ const HAS_UNKNOWN_OUTCOME = `
 export const UNKNOWN_OUTCOME_KEYS = `
   SELECT DISTINCT machine_id, subject FROM sagascope.dead_letter WHERE resolved_at IS NULL AND reason = 'unknown_outcome'`;
 
-/** Both are stored as `cancelled`. A cancelled saga has compensated, so it is in its state `failed`. */
+/**
+ * Whether an instance was terminated, as opposed to being a cancelled saga. Both are stored as `cancelled`, but a
+ * cancelled saga has compensated, so it is in its state `failed`.
+ */
 const isTerminated = (traits: string): string => `
   i.status = 'cancelled' AND NOT (i.states = '{failed}' AND (${traits} -> 'sagas') @> to_jsonb(i.chart_id))`;
 

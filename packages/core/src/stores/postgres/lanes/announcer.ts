@@ -7,7 +7,9 @@ import type { Sql } from "../sql.ts";
  * negligible.
  */
 const QUIET_MS = 20;
-/** The interval after an instance has ended, because a caller of `client.result` may be waiting. */
+/**
+ * The shorter interval that applies after an instance has ended, because a caller of `client.result` may be waiting.
+ */
 const RESULT_QUIET_MS = 2;
 
 const ANNOUNCE = `
@@ -59,8 +61,8 @@ export function createAnnouncer(relaxed: Sql): Announcer {
   };
 
   /**
-   * Console-only changes are delayed to batch the steps that follow. Workers, feeds and clients wait only for the quiet
-   * period to end.
+   * When the next announcement is due. Changes that only the console needs are delayed, to batch them with the steps
+   * that follow. Announcements for workers, feeds and clients wait only for the minimum interval to pass.
    */
   const findDueAtMs = (): number => {
     if (hasResult) return sentAtMs + RESULT_QUIET_MS;

@@ -20,7 +20,7 @@ describe("the delivery floor", () => {
     expect(floor.id).toBe("40");
   });
 
-  it("stays below what an open transaction may still commit", () => {
+  it("stays below the ids that an open transaction may still commit", () => {
     const floor = createDeliveryFloor();
     floor.learn(view(100, 100, 50));
     for (let poll = 0; poll < 10; poll += 1) floor.learn(view(101, 200 + poll, 60 + poll));

@@ -33,11 +33,11 @@ export interface DeliveryFloor {
   learn(view: QueueView): void;
   /** Start again from zero, after a delivery was found below the floor. */
   reset(): void;
-  /** True once per interval, when the next read must ignore the floor. */
+  /** Whether the next read must ignore the floor, to check that it hides nothing. True once per interval. */
   isAuditDue(): boolean;
 }
 
-/** The longest that a wrong floor can hide a delivery. */
+/** Interval between reads that ignore the floor, and so the longest that a wrong floor can hide a delivery. */
 const AUDIT_MS = 5_000;
 
 export function createDeliveryFloor(auditMs = AUDIT_MS): DeliveryFloor {

@@ -15,7 +15,7 @@ export const DELIVERY_COLUMNS = `
   CASE WHEN d.due_at > clock_timestamp() THEN date_part('epoch', d.due_at - clock_timestamp()) * 1000 END,
   ${waitsForTimer("d")}, d.event_seq`;
 
-/** Columns of its instance `i`, which follow {@link DELIVERY_COLUMNS}. */
+/** Columns of a delivery's instance `i`, which follow {@link DELIVERY_COLUMNS}. */
 export const INSTANCE_COLUMNS =
   "i.chart_id, i.revision, i.status, i.phase, array_to_json(i.states), i.snapshot, i.correlation_id";
 
@@ -38,7 +38,7 @@ const AT = {
   instance: 15,
 } as const;
 
-/** False for a row that carries only the read's metadata. */
+/** Whether a row holds a delivery, as opposed to only the read's metadata. */
 export function isDeliveryRow(row: TextRow): boolean {
   return row[AT.id] !== null;
 }

@@ -8,8 +8,8 @@ const HOLD_DELIVERIES = `
     SET delivery_ids = excluded.delivery_ids, alone = excluded.alone, claimed_at = clock_timestamp()`;
 
 /**
- * One row per worker records the deliveries that its crash may have affected; see docs/explanation/engine.md, "Poison
- * messages".
+ * Record the deliveries that this worker is processing, in one row per worker, so that a crash can be attributed to
+ * them. See docs/explanation/engine.md, "Poison messages".
  */
 export async function holdDeliveries(
   sql: Sql,

@@ -10,7 +10,7 @@ const LOAD_INSTANCES = `
   FROM unnest($1::text[], $2::text[]) AS k (machine_id, subject)
   JOIN sagascope.instance i ON i.machine_id = k.machine_id AND i.subject = k.subject`;
 
-/** Expired receipts no longer deduplicate. */
+/** Loads receipts, except expired ones, which no longer deduplicate. */
 const LOAD_RECEIPTS = `
   SELECT i.scope, i.key, i.fingerprint
   FROM unnest($1::text[], $2::text[]) AS k (scope, key)
@@ -53,12 +53,15 @@ function loadReceipts(keys: readonly ReceiptKey[]): readonly Statement[] {
   return [{ operation: "load receipts", text: LOAD_RECEIPTS, values }];
 }
 
-/** Keys cannot contain NUL, because envelopes reject control characters. */
+/** Join two keys with NUL, which they cannot contain because envelopes reject control characters. */
 function joinKey(first: string, second: string): string {
   return `${first}\0${second}`;
 }
 
-/** Machine, subject, chart, revision, status, phase, states and snapshot as JSON, correlation id. */
+/**
+ * Convert a row to an instance record. The columns are machine, subject, chart, revision, status, phase, states (JSON),
+ * snapshot (JSON) and correlation id.
+ */
 export function toInstanceRecord(row: TextRow): InstanceRecord {
   const text = (at: number) => row[at] ?? "";
   return {

@@ -1,15 +1,18 @@
 /** The statements of `readDeliveries`. $1: the project; $2: the tokens by shard; $4: the limit. */
 import { DELIVERY_COLUMNS, INSTANCE_COLUMNS } from "./delivery-row.ts";
 
-/** $5 and $6: the excluded lanes. */
+/** Whether the lane of delivery `w` is not among the excluded lanes in $5 and $6. */
 const IS_LANE_WANTED =
   "(w.sink, w.subject) NOT IN (SELECT sink, subject FROM unnest($5::text[], $6::text[]) n (sink, subject))";
-/** $3: the ids that the worker already holds. */
+/**
+ * Whether delivery `w` should be read: its lane is not excluded, and its id is not among those that the worker already
+ * holds ($3).
+ */
 const IS_WANTED = `w.id NOT IN (SELECT unnest($3::bigint[])) AND ${IS_LANE_WANTED}`;
 
 /**
- * Tokens are arrays indexed by shard (null if not held). They are compared with the stored tokens once, so each row
- * costs only an array lookup.
+ * The worker's fencing tokens that are still valid, as an array indexed by shard (null if not held). They are compared
+ * with the stored tokens once, so each row costs only an array lookup.
  */
 const HELD = `
   held AS MATERIALIZED (
@@ -17,7 +20,7 @@ const HELD = `
     FROM sagascope.lane_shard f WHERE f.project = $1
   )`;
 
-/** $8: the floor; $7: the scan limit. */
+/** The head of the delivery table: the first $7 rows at or above the floor $8. */
 const HEAD = "(SELECT * FROM sagascope.delivery WHERE id >= $8::bigint ORDER BY id LIMIT $7)";
 
 /**
@@ -28,7 +31,7 @@ const HEAD = "(SELECT * FROM sagascope.delivery WHERE id >= $8::bigint ORDER BY 
 const NEXT_XID = `
   pg_snapshot_xmax(pg_current_snapshot())::text::bigint + age(pg_snapshot_xmax(pg_current_snapshot())::xid)`;
 
-/** Returned instead of the view when a read's floor was wrong. */
+/** Returned instead of the `QueueView` when a read's floor was wrong and hid a delivery. */
 export const SKIPPED = "skipped";
 
 /**
@@ -54,7 +57,10 @@ const VIEW = `
     (SELECT last_value FROM sagascope.delivery_id_seq)) AS view, min(id) AS first_id
   FROM mine`;
 
-/** The view is returned in the first row, which exists even when there are no deliveries. */
+/**
+ * Selects the deliveries in `mine`, with the `QueueView` in the first row. That row exists even when there are no
+ * deliveries.
+ */
 const selectWithView = (columns: string, joined = "") => `
   SELECT CASE WHEN found.id IS NOT DISTINCT FROM n.first_id THEN coalesce(${skipped("mine", "$8")}, n.view) END, found.*
   FROM (${VIEW}) n
@@ -66,9 +72,9 @@ const selectWithView = (columns: string, joined = "") => `
   ORDER BY found.id`;
 
 /**
- * Reads the head of the table, for all workers, with one primary key scan. That is enough while this worker's
- * deliveries are in the head, which the view reports. Always reads from the start, because a row may commit after one
- * with a higher id; see the port.
+ * Reads this worker's deliveries from the head of the table, which all workers share, with one primary key scan. The
+ * returned view reports whether more may lie beyond the head. The scan never resumes after the last id read, because a
+ * row may commit after one with a higher id; see `LaneStore`.
  */
 export const READ_HEAD = `
   WITH ${HELD}, mine AS MATERIALIZED (
@@ -96,7 +102,8 @@ const readAndClaim = (isWanted: string) => `
 
 export const READ_AND_CLAIM = readAndClaim(IS_WANTED);
 /**
- * An idle worker excludes nothing. The condition is there only to give its parameters types; the planner removes it.
+ * The variant of `READ_AND_CLAIM` for an idle worker, which excludes nothing. The exclusion condition is there only to
+ * give its parameters types; the planner removes it.
  */
 export const READ_AND_CLAIM_ANY = readAndClaim(`true OR ${IS_WANTED}`);
 

@@ -11,9 +11,12 @@ import { postgresWorkerStore } from "../workers/postgres-worker-store.ts";
 import { createDeliveryFloor } from "./delivery-floor.ts";
 import { type Reader, readDeliveries } from "./read-deliveries.ts";
 
-/** More reads than the floor needs in order to rise. */
+/** The number of reads to make; more than the floor needs in order to rise. */
 const POLLS = 4;
-/** Any transaction that ends elsewhere on the server hides the bug for that round. */
+/**
+ * How often the scenario is repeated, because any transaction that ends elsewhere on the server hides the bug for that
+ * round.
+ */
 const ROUNDS = 20;
 
 let database: TestDatabase;
@@ -99,7 +102,7 @@ describe.each<[string, Partial<DeliveryRequest>]>([
     },
   );
 
-  describe("beside a hot subject", () => {
+  describe("when an excluded subject has a large backlog", () => {
     const BACKLOG = 10_000;
     const lanes = { kind: "except", names: [{ machineId: "order", subject: "hot" }] } as const;
     const readIds = async (changes: Partial<DeliveryRequest> = { lanes }) => {
@@ -127,7 +130,7 @@ describe.each<[string, Partial<DeliveryRequest>]>([
       for (let poll = 0; poll < POLLS; poll += 1) reader.floor.learn(settled);
     });
 
-    it("skips its backlog once, and finds it again when the lane is no longer excluded", async () => {
+    it("scans that backlog only once, and returns it when the lane is no longer excluded", async () => {
       expect(await readIds()).toEqual([1]);
       await publish(reader.sql, ["o-2"]);
       const before = await rowsRead();
@@ -153,18 +156,18 @@ describe.each<[string, Partial<DeliveryRequest>]>([
     });
   });
 
-  it("strands no delivery when the floor is wrong", async () => {
+  it("still returns deliveries that are below a wrong floor", async () => {
     reader = { ...reader, floor: createDeliveryFloor(0) };
     await publish(reader.sql, ["o-1", "o-2"]);
     raiseFloorWrongly("1000");
     expect(await read()).toEqual(["o-1", "o-2"]);
   });
 
-  it("eventually starts after the finished deliveries", async () => {
+  it("eventually raises the floor past the finished deliveries", async () => {
     await publish(reader.sql, ["o-1", "o-2", "o-3"]);
     await database.pool.query("DELETE FROM sagascope.delivery WHERE subject <> 'o-3'");
 
-    // The floor also waits for other tests' transactions on this server.
+    // The timeout is long because the floor also waits for other tests' transactions on this server.
     await expect.poll(() => read().then(() => reader.floor.id), { timeout: 170_000 }).toBe("3");
     expect(await read()).toEqual(["o-3"]);
   });

@@ -22,7 +22,7 @@ const SKIPPED_ROWS_MAX = 1_000;
 /** The reading worker and its connections. */
 export interface Reader {
   readonly sql: SqlSession;
-  /** Asynchronous commit, for reads that also claim. */
+  /** A session with asynchronous commit, for reads that also claim. */
   readonly relaxed: SqlSession;
   readonly floor: DeliveryFloor;
   readonly project: string;
@@ -51,7 +51,8 @@ export async function readDeliveries(
     : send(reader.relaxed, claiming, [...values, reader.workerId, claimWith]));
   const viewText = rows[0]?.[0];
   if (viewText === SKIPPED) return readFromStart(reader, request);
-  // Happens only if the first delivery's event is missing. The floor must not be updated without a view.
+  // The view is missing only if the first delivery's event is missing. Read shard by shard instead, because the floor
+  // must not be updated without a view.
   if (!viewText) return readBeyond(reader, request, readShards);
   const view = viewOf(viewText);
   if (view.lowestId !== undefined && BigInt(view.lowestId) < BigInt(reader.floor.id)) {
@@ -69,7 +70,9 @@ function readFromStart(
   return readDeliveries(reader, request);
 }
 
-/** Read past a head full of unwanted rows, shard by shard or lane by lane. */
+/**
+ * Read shard by shard or lane by lane, for when the head of the table is full of rows that this worker does not want.
+ */
 async function readBeyond(
   reader: Reader,
   request: DeliveryRequest,
@@ -130,7 +133,7 @@ interface Tokens {
   readonly literal: string;
 }
 
-/** A worker reads with the same shards until it gains or loses one. */
+/** Caches the tokens by shard list, since a worker reads with the same list until it gains or loses a shard. */
 const knownTokens = new WeakMap<readonly ShardFence[], Tokens>();
 
 function tokensOf(shards: readonly ShardFence[]): Tokens {

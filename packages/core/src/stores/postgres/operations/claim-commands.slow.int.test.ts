@@ -7,7 +7,7 @@ const ADD = `
   INSERT INTO sagascope.operator_command (id, project, kind, target, parameters, dry_run, actor)
   SELECT id, 'shop', 'replay', '{}', '{}', true, 'test' FROM unnest($1::text[]) AS id`;
 
-it("claims no more than the limit when the statistics describe a table of one row", async (context) => {
+it("claimCommands claims no more than its limit when the planner's statistics describe a table of one row", async (context) => {
   const database = await createTestDatabase();
   context.onTestFinished(() => database.drop());
   const { pool } = database;

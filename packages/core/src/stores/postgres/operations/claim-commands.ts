@@ -2,7 +2,9 @@ import type { JsonObject } from "../../../kernel/json.ts";
 import type { CommandRecord } from "../../../ports/records.ts";
 import type { Sql } from "../sql.ts";
 
-/** Long enough for any dry run. A crashed worker holds a command for at most this long. */
+/**
+ * The lease duration of a command, long enough for any dry run. A crashed worker holds a command for at most this long.
+ */
 export const COMMAND_LEASE_MS = 15_000;
 
 /**

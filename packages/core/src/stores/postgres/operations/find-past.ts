@@ -8,7 +8,7 @@ import type { Sql } from "../sql.ts";
 /** A row of {@link pastCallsSql}. */
 export interface PastCallRow extends Omit<PastCall, "stepIdempotencyKey" | "hasSucceededLate"> {
   readonly late: JsonObject | null;
-  /** Set only for a compensation. */
+  /** The stored call; set only for a compensation. */
   readonly call: { readonly stepIdempotencyKey?: string } | null;
 }
 
@@ -23,7 +23,10 @@ export const pastCallsSql = (machineId: string, subject: string): string => `
     AND (e.kind = 'invoke' OR starts_with(e.ref, 'compensate_'))
   ORDER BY e.revision, e.id`;
 
-/** A compensating or failed saga ignores a cancellation, so the event is its only record. */
+/**
+ * Finds a cancellation event. A compensating or failed saga ignores a cancellation, so the event is the only record of
+ * it.
+ */
 const FIND_CANCELLATION = `
   SELECT FROM sagascope.event WHERE subject = $1 AND (type = '${CANCEL_EVENT}' OR type LIKE 'xsm.%.${CANCEL_EVENT}') LIMIT 1`;
 

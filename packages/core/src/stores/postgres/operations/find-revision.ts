@@ -7,7 +7,7 @@ const FIND_REVISION = `
   SELECT revision, chart_id AS "chartId", phase, states, snapshot
   FROM sagascope.history WHERE machine_id = $1 AND subject = $2 AND revision = $3 LIMIT 1`;
 
-/** An instance as it was right after a step, while its history is kept. */
+/** An instance as it was right after a step; undefined if that step's history is no longer kept. */
 export async function findRevision(
   sql: Sql,
   { machineId, subject }: InstanceKey,

@@ -16,8 +16,8 @@ const LAST_CAUSE = `
   WHERE machine_id = $1 AND subject = $2 AND cause_kind = 'event' ORDER BY revision DESC LIMIT 1`;
 
 /**
- * A call had ended if the history has a step caused by its result or failure. A result supplied by an operator counts
- * too.
+ * Finds the last call of each ref up to revision $4. A call counts as ended if the history has a step caused by its
+ * result or failure, including a result supplied by an operator.
  */
 const EARLIER_CALLS = `
   SELECT e.*, EXISTS (

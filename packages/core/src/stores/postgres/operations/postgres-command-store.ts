@@ -10,7 +10,7 @@ import { findPast } from "./find-past.ts";
 import { findRevision } from "./find-revision.ts";
 import { findCalls, findWork } from "./find-work.ts";
 
-/** Dead letters that are requested at the same time are read by one statement. */
+/** Maximum dead letters per statement, when concurrent requests for dead letters are batched. */
 const LETTERS_PER_READ_MAX = 200;
 
 const FIND_EFFECT = `SELECT ${EFFECT_COLUMNS} FROM sagascope.effect e WHERE id = $1`;

@@ -8,7 +8,10 @@ import { appendAudit } from "../audit/append-audit.ts";
 import type { SqlPool } from "../sql.ts";
 import { COMMANDS_CHANNEL } from "../workers/channels.ts";
 
-/** The shard routes the command to the worker that owns its lane. It is null if the dead letter does not exist. */
+/**
+ * Inserts a command with its shard, which routes it to the worker that owns its lane. The shard is null if the target
+ * dead letter does not exist.
+ */
 const INSERT_COMMAND = `
   INSERT INTO sagascope.operator_command (id, project, kind, target, parameters, dry_run, force, reason, actor, shard)
   VALUES ($1, $2, $3, $4::json, $5::json, $6, $7, $8, $9,

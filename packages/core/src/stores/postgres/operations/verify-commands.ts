@@ -4,8 +4,8 @@ import { COMMANDS_CHANNEL } from "../workers/channels.ts";
 import { workerIsAlive } from "../workers/worker-is-alive.ts";
 
 /**
- * The findings depend on the workers' code, which a chart's hash does not cover. The command's id is therefore derived
- * from the running workers: all viewers share one result, and a deploy invalidates it.
+ * The id of a machine's current verify command. The findings depend on the workers' code, which a chart's hash does not
+ * cover, so the id is derived from the running workers: all viewers share one result, and a deploy invalidates it.
  */
 const CURRENT = `
   SELECT m.project, 'verify-' || md5(m.machine_id || string_agg(w.id || extract(epoch FROM w.started_at), ',' ORDER BY w.id)) AS id

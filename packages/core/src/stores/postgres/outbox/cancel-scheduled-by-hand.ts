@@ -7,7 +7,7 @@ export interface ScheduledCancellation {
   readonly topic: string;
   readonly key: string;
   readonly actor: string;
-  /** Recorded in the audit log. */
+  /** The reason for the cancellation, which is recorded in the audit log. */
   readonly reason: string | undefined;
 }
 

@@ -1,7 +1,10 @@
 import type { Direction } from "./direction.ts";
 import type { OutgoingEvent } from "./event-rows.ts";
 
-/** A NOTIFY payload holds 8,000 bytes; a correlation id is at most 1,024 characters long. */
+/**
+ * Maximum correlation ids per notification. A NOTIFY payload holds 8,000 bytes, and one id can be 1,024 characters
+ * long.
+ */
 const IDS_MAX = 20;
 const PAYLOAD_BYTES_MAX = 7_000;
 

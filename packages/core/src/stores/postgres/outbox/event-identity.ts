@@ -9,8 +9,9 @@ function isRepeat(one: string, other: string): string {
 }
 
 /**
- * Whether `event` is the only event that its id can refer to for `subject` at time `at`. False if that is ambiguous.
- * Events of other subjects are candidates only if `event` is one of them, as with a keyed route.
+ * Whether `event` is the only event that its id can refer to for `subject` at time `at`. If `event` has that subject,
+ * only events with the same subject compete with it. Otherwise, as with a route that sets `keyFrom`, every event with
+ * the same id does.
  */
 export function isOnlyCandidate(event: string, subject: string, at: string): string {
   const rivals = `SELECT FROM sagascope.event rival
@@ -46,7 +47,10 @@ export function isEventOfLetter(event: string, letter: string): string {
     OR ${isOnlyCandidate(event, `${letter}.subject`, `${letter}.captured_at`)}))`;
 }
 
-/** The `cause_seq` of an instance's latest step, up to a revision, whose cause has the id; null if none is recorded. */
+/**
+ * SQL for the `cause_seq` of an instance's latest step, up to `revision`, that was caused by an event with this id;
+ * null if none is recorded.
+ */
 export function causeSeqOf(
   id: string,
   machineId: string,

@@ -7,7 +7,7 @@ import type { Direction } from "./direction.ts";
 export interface OutgoingEvent {
   readonly topic: string;
   readonly envelope: Envelope;
-  /** Its received text, if that must be preserved byte for byte. */
+  /** The envelope's received text, if it must be preserved byte for byte. */
   readonly text?: string;
   /** The revision of the publishing instance; absent for external events. */
   readonly revision?: number;

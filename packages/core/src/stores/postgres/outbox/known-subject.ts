@@ -3,8 +3,8 @@ import type { InstanceKey } from "../../../ports/engine-store.ts";
 
 /**
  * SQL for whether an instance exists or its start is pending, as text. It is one expression, so it cannot miss a start
- * that a worker concurrently turns into an instance. Without `OFFSET 0`, the estimated cost of reading events is high
- * enough to trigger JIT compilation on every call.
+ * that a worker concurrently turns into an instance. `OFFSET 0` is needed because the estimated cost of reading events
+ * would otherwise trigger JIT compilation on every call.
  */
 export function isKnownSubject(machineId: string, subject: string): string {
   return `coalesce(

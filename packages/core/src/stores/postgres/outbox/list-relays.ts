@@ -9,7 +9,7 @@ export interface RelayView {
   readonly project: string;
   readonly name: string;
   readonly topic: string;
-  /** `*` is every type. */
+  /** The event types that the relay forwards; `*` means every type. */
   readonly types: readonly string[];
 }
 

@@ -14,7 +14,7 @@ const WRITE_LETTERS = `
 const COUNT_DIRECTLY = `
   SELECT topic, consumer AS sink, count(*)::int AS dead FROM sagascope.dead_letter WHERE resolved_at IS NULL
   GROUP BY 1, 2 ORDER BY 1, 2`;
-/** More than the scan limit. */
+/** The number of events to schedule; more than the scan limit. */
 const SCHEDULED = 100_001;
 const SCHEDULE = `
   INSERT INTO sagascope.scheduled_event (topic, key, due_at, id, source, type, subject, correlation_id, direction, envelope)
