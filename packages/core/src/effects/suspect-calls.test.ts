@@ -55,7 +55,7 @@ function setUp(attemptsMax = 5) {
     timers: clock,
     onResult: ({ id, attempts }, outcome) => results.push([id, outcome, attempts]),
     onRescheduled: () => undefined,
-    // Behaves like an idle dispatcher.
+    // Start the suspect immediately, as an idle dispatcher would.
     onSuspect: () => void runner.nextSuspect()?.(),
   });
   const effect = (id: string, counts: Partial<EffectRecord> = {}): EffectRecord => ({
@@ -81,7 +81,7 @@ function setUp(attemptsMax = 5) {
 }
 
 describe("a call during which workers crashed", () => {
-  it("runs alongside others after one crash, which any call may have caused", async () => {
+  it("runs alongside other calls after a single crash, which any call may have caused", async () => {
     const { advance, log, runner, effect } = setUp();
     runner.start([effect("one", { deaths: 1 }), effect("other")]);
     await advance(0);
@@ -107,7 +107,7 @@ describe("a call during which workers crashed", () => {
   it.each([
     { deaths: 2, seconds: 5 },
     { deaths: 3, seconds: 10 },
-    { deaths: 9, seconds: 30 }, // capped at its timeout
+    { deaths: 9, seconds: 30 }, // the isolation period is capped at the call's timeout
   ])(
     "lets other calls resume after $seconds s of isolation following $deaths crashes",
     async ({ deaths, seconds }) => {
@@ -124,7 +124,7 @@ describe("a call during which workers crashed", () => {
     },
   );
 
-  it("waits for a long-running call, while other calls start in alternating periods", async () => {
+  it("waits for a long-running call to end, and periodically lets other calls start meanwhile", async () => {
     const { advance, log, runner, effect, end } = setUp();
     runner.start([effect("long"), effect("suspect", { deaths: 2 })]);
     await advance(4 * SECOND_MS);
@@ -139,7 +139,7 @@ describe("a call during which workers crashed", () => {
     await runner.stop(0);
   });
 
-  it("is released if the worker stops before its turn", async () => {
+  it("is released if the worker stops before the call gets to run in isolation", async () => {
     const { advance, log, runner, effect } = setUp();
     runner.start([effect("long"), effect("suspect", { deaths: 2 })]);
     await advance(0);
@@ -148,7 +148,7 @@ describe("a call during which workers crashed", () => {
     expect(log).toEqual(["call long", "suspect given back", "long given back"]);
   });
 
-  it("is not made if its state is exited before its turn", async () => {
+  it("is not made if its state is exited before it gets to run in isolation", async () => {
     const { log, runner, effect, end, advance } = setUp();
     runner.start([effect("long"), effect("suspect", { deaths: 2 })]);
     runner.abort(["suspect"]);
@@ -168,7 +168,7 @@ describe("a call during which workers crashed", () => {
     await runner.stop(0);
   });
 
-  it("fails without being made once its last attempt crashed the worker, but not for crashes caused by others", async () => {
+  it("fails without another attempt once its last attempt crashed the worker, but not for crashes caused by other calls", async () => {
     const { advance, log, results, runner, effect } = setUp();
     const died = { name: WORKER_DIED, message: "died", at: "2026-01-01T00:00:00.000Z", attempt: 5 };
     runner.start([

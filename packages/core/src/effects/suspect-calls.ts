@@ -7,8 +7,9 @@ import type { EffectRecord } from "../ports/records.ts";
 import { whenAvailable } from "./when-available.ts";
 
 /**
- * The number of crashes from which a call runs in isolation. One crash proves little: a lost host interrupts every call
- * on it, and running hundreds of them serially would cost more than letting a poison call crash a worker once more.
+ * The number of worker crashes after which a call is suspected, and runs in isolation. One crash proves little: a lost
+ * host interrupts every call on it, and running hundreds of them serially would cost more than letting a poison call
+ * crash a worker once more.
  */
 const SUSPECT_DEATHS = 2;
 /**
@@ -17,8 +18,8 @@ const SUSPECT_DEATHS = 2;
  */
 const ISOLATION_MS = 5_000;
 /**
- * How long a suspect waits for running calls to end. If they do not, normal work resumes for the same time. It doubles
- * each round, so that the suspect eventually runs.
+ * How long a suspect waits for running calls to end. If they do not end in time, normal work resumes for the same
+ * duration. The wait doubles each time, so that the suspect eventually runs.
  */
 const DRAIN_WAIT_MS = 5_000;
 const NEVER_ABORTED = new AbortController().signal;
@@ -73,7 +74,8 @@ export function createSuspectCalls(deps: SuspectCallsDependencies): SuspectCalls
   const runIsolated = async (effect: EffectRecord): Promise<void> => {
     try {
       const isHeld = await store.markAlone(effect.id, true);
-      // Meanwhile its state may have been exited, or the worker may have begun to stop.
+      // Check that the call is still wanted: during the write above, its state may have been exited, or the worker may
+      // have begun to stop.
       if (!waiting.delete(effect.id) || !isHeld) return;
       const { src, machineId, subject, deaths, attempts } = effect;
       const facts = { service: src, machineId, subject, deaths, attempts };
@@ -95,7 +97,7 @@ export function createSuspectCalls(deps: SuspectCallsDependencies): SuspectCalls
     isAlone = true;
     try {
       await waitAtMost(waitMs, deps.runningCallsEnded(), timers);
-      if (!waiting.has(effect.id)) return; // released, or its state was exited
+      if (!waiting.has(effect.id)) return; // the call was released, or its state was exited
       if (!deps.isQuiet()) return postpone();
       waitMs = DRAIN_WAIT_MS;
       await runIsolated(effect);
@@ -130,7 +132,7 @@ export function createSuspectCalls(deps: SuspectCallsDependencies): SuspectCalls
   };
 }
 
-/** Capped at the call's timeout, when it ends anyway. */
+/** How long a suspected call runs in isolation. Capped at the call's timeout, because the call ends by then anyway. */
 function isolationMs({ deaths }: EffectRecord, timeoutMs: number): number {
   const delay = { baseMs: ISOLATION_MS, factor: 2, maxMs: timeoutMs };
   return exponentialDelayMs(delay, deaths - SUSPECT_DEATHS + 1);

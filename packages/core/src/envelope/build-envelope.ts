@@ -25,7 +25,10 @@ export type EnvelopeParts = Readonly<Record<string, unknown>>;
 const BUILT = Symbol("built");
 const ORIGIN = Symbol("origin");
 
-/** Marks an envelope that was received, whose extension names follow the lenient rule. */
+/**
+ * How an envelope was received. Only received envelopes have an origin, and their extension names follow the lenient
+ * rule.
+ */
 interface Origin {
   /** The JSON text of the data. Lazy, because handling an event does not need it. */
   readonly dataText?: () => string | undefined;
@@ -80,7 +83,7 @@ function checkTime(time: unknown, checks: EnvelopeChecks): void {
   }
 }
 
-/** `null` counts as absent. */
+/** Validate and copy an envelope's data. `null` counts as absent. */
 function checkData(data: unknown): JsonValue | undefined {
   if (data === undefined || data === null) return undefined;
   return copyData(data) ?? undefined;

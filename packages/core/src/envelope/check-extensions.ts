@@ -4,7 +4,10 @@ import { ATTEMPT_EXTENSION, isEnvelopeAttribute } from "./envelope.ts";
 import { EnvelopeCorruptError } from "./errors.ts";
 
 const NAME = /^[a-z0-9]{1,20}$/;
-/** CloudEvents only recommends 20 characters, and some producers use capitals. */
+/**
+ * The lenient rule for extension names in received events. CloudEvents only recommends the 20-character limit, and some
+ * producers use capitals.
+ */
 const RECEIVED_NAME = /^[A-Za-z0-9]{1,200}$/;
 const TRACEPARENT_EXTENSION = "traceparent";
 /** W3C Trace Context: version (not ff), trace id and span id (not all zero), flags. */
@@ -47,7 +50,7 @@ export function checkExtensions(
   const checked: Record<string, ExtensionValue> = {};
   for (const name of Object.keys(extensions)) {
     const value = (extensions as Record<string, unknown>)[name];
-    // `checkName` rejects `__proto__` before it can be assigned.
+    // The assignment below is safe from prototype pollution, because `checkName` rejects `__proto__` first.
     if (value === undefined) continue;
     checkName(name, isReceived);
     checked[name] = checkExtension(name, value);

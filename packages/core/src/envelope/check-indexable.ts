@@ -1,7 +1,10 @@
 import type { Envelope } from "./envelope.ts";
 import { EnvelopeCorruptError } from "./errors.ts";
 
-/** A PostgreSQL index entry holds about 2,700 bytes, which these attributes share with other columns. */
+/**
+ * The maximum size of an indexed attribute. A PostgreSQL index entry holds about 2,700 bytes, which these attributes
+ * share with other columns.
+ */
 export const INDEXED_BYTES_MAX = 2_048;
 
 const INDEXED = ["id", "type", "subject", "correlationid", "causationid"] as const;

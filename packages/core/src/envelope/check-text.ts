@@ -40,7 +40,10 @@ export function checkCharacters(name: string, text: string): void {
   }
 }
 
-/** Counts code points. A string has between `length / 2` and `length` of them. */
+/**
+ * Whether a string has more than `max` code points. It has between `length / 2` and `length` of them, so counting is
+ * needed only in that range.
+ */
 function isLongerThan(text: string, max: number): boolean {
   if (text.length <= max) return false;
   return text.length > 2 * max || [...text].length > max;

@@ -110,7 +110,7 @@ describe("the cloudevents package", () => {
     });
   });
 
-  it("encodes any subject and JSON object so that we can decode it, in both modes", () => {
+  it("encodes any subject and JSON object so that we can decode it, in binary and structured mode", () => {
     const text = fc.stringMatching(/^[!-~]{1,30}$/);
     // Excludes "%": the package does not percent-encode headers, but we percent-decode them.
     const subjects = text.map((any) => any.replaceAll("%", "x"));

@@ -56,7 +56,7 @@ describe("CloudEvents SDK interop", () => {
     expect(fromSdkEvent(event).extensions).toMatchObject({ dataschema: "https://example.org/s" });
   });
 
-  it.each([null, "x", { id: "1" }])("rejects %j", (event) => {
+  it.each([null, "x", { id: "1" }])("rejects %j as an SDK event", (event) => {
     expect(() => fromSdkEvent(event)).toThrow(EnvelopeCorruptError);
   });
 

@@ -68,7 +68,10 @@ export async function toSdkCloudEvent(
   return new CloudEvent(toSdkEvent(envelope));
 }
 
-/** The name is a variable so that neither the type checker nor a bundler looks for the optional package. */
+/**
+ * Import the optional `cloudevents` package. Its name is in a variable so that neither the type checker nor a bundler
+ * tries to resolve it.
+ */
 function importSdk(): Promise<CloudEventsSdk> {
   return import(/* webpackIgnore: true */ SDK_PACKAGE) as Promise<CloudEventsSdk>;
 }

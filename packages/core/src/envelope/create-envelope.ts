@@ -14,11 +14,11 @@ export interface NewEnvelope {
   readonly subject?: string;
   /** Any JSON-serializable value (see `toJsonValue`). It is copied. */
   readonly data?: unknown;
-  /** `xsm` by default. */
+  /** The event's source; `xsm` by default. */
   readonly source?: string;
-  /** A new UUIDv7 by default. */
+  /** The event's id; a new UUIDv7 by default. */
   readonly id?: string;
-  /** The current time by default. */
+  /** The event's time; the current time by default. */
   readonly time?: string | Date;
   readonly datacontenttype?: string;
   readonly correlationid?: string;

@@ -7,7 +7,10 @@ import { dataTextOf } from "./data-text.ts";
 import type { Envelope } from "./envelope.ts";
 import { EnvelopeCorruptError } from "./errors.ts";
 
-/** The JSON format's member for binary data. Also the only key of an envelope's `data` when that is binary. */
+/**
+ * The member of the CloudEvents JSON format that holds binary data. It is also the only key of an envelope's `data`
+ * when that data is binary.
+ */
 export const DATA_BASE64 = "data_base64";
 
 const BASE64 = /^(?:[A-Za-z0-9+/]{4})*(?:[A-Za-z0-9+/]{2}==|[A-Za-z0-9+/]{3}=)?$/;

@@ -9,8 +9,8 @@ export function dataTextOf(envelope: Envelope): string | undefined {
   if (envelope.data === undefined) return undefined;
   const text = originOf(envelope)?.dataText?.();
   if (text === undefined || text.length <= MAX_JSON_DEPTH) return text;
-  // A duplicate key can hide deep nesting from the check on the parsed value, and PostgreSQL's parser would overflow on
-  // it.
+  // Discard text that is nested too deeply, because PostgreSQL's JSON parser would overflow on it. The check on the
+  // parsed value can miss such nesting when a duplicate key overrides it.
   return textDepth(text) > MAX_JSON_DEPTH ? undefined : text;
 }
 

@@ -58,7 +58,10 @@ const IDS_BY_MESSAGE: readonly (readonly [RegExp, string])[] = [
   [/must be a JSON object/, "ENV-24"],
 ];
 
-/** The acceptance ids that a golden row covers. Rows without a message are accepted upstream, but we reject them. */
+/**
+ * The acceptance ids that a row of the golden file covers. Rows without an error message are accepted by
+ * xstate-statemachine, but we reject them.
+ */
 function idsProvenBy({ message }: InvalidCase): string {
   if (message === null) return "ENV-09";
   return IDS_BY_MESSAGE.find(([pattern]) => pattern.test(message))?.[1] ?? "no id";
@@ -86,7 +89,7 @@ describe("decodeEnvelope", () => {
   );
 
   it.each(fromJson.map((row) => ({ ...row, ids: idsProvenBy(row) })))(
-    "rejects $name [$ids]",
+    "rejects the invalid golden input $name [$ids]",
     ({ name, text, max_bytes, error, message }) => {
       const input = text ?? GENERATED[name] ?? "";
       const failure = failureOf(() =>
@@ -121,9 +124,12 @@ describe("decodeEnvelope", () => {
     ({ op, name }) => op !== "from_json" && name !== "construct_extension_nonstring_name",
   );
 
-  it.each(otherRows)("rejects $op [ENV-12, ENV-18, ENV-22, ENV-23, ENV-34]", ({ name, error }) => {
-    expect(failureOf(() => OPERATIONS[name]?.()).name).toBe(error);
-  });
+  it.each(otherRows)(
+    "rejects invalid golden input to the operation $op [ENV-12, ENV-18, ENV-22, ENV-23, ENV-34]",
+    ({ name, error }) => {
+      expect(failureOf(() => OPERATIONS[name]?.()).name).toBe(error);
+    },
+  );
 
   it("reports that an extension looks like a credential, without quoting its value [TRB-04, ENV-14]", () => {
     const failure = failureOf(() => decodeEnvelope(wire({ authorization: "Bearer x" })));

@@ -44,7 +44,8 @@ function serializeEnvelope(envelope: Envelope): string {
   const members = membersOf(envelope);
   const dataText = members.data === undefined ? undefined : dataTextOf(envelope);
   if (dataText === undefined) return JSON.stringify(members);
-  // All other members are scalars, and quotes inside them are escaped, so the placeholder occurs once.
+  // Splice the original data text in over a placeholder. The placeholder occurs only once, because all other members
+  // are scalars and quotes inside them are escaped.
   return JSON.stringify({ ...members, data: 0 }).replace(',"data":0', () => `,"data":${dataText}`);
 }
 

@@ -10,13 +10,13 @@ export interface TransitionAnnouncement {
   readonly data?: unknown;
   /** The envelope the machine reacted to. */
   readonly cause?: Envelope;
-  /** Business key; defaults to the cause's subject, then the instance's key, then the interpreter's id. */
+  /** The business key; defaults to the cause's subject, then `storeKey`, then `interpreterId`. */
   readonly subject?: string;
   /** Key the instance is stored under. */
   readonly storeKey?: string;
   /** The final fallback for the subject. */
   readonly interpreterId?: string;
-  /** `xsm/<machine id>` by default. */
+  /** The event's source; `xsm/<machine id>` by default. */
   readonly source?: string;
   readonly id?: string;
   readonly time?: string | Date;

@@ -242,7 +242,7 @@ describe("event names", () => {
   });
 
   it.each(["PAY", "PAY NOW", "order.done", "afterwards", "done", "xstates.x", "error", "a*b"])(
-    "allows %j",
+    "allows %j as an event name",
     (name) => {
       expect(isReservedEventName(name)).toBe(false);
     },
@@ -263,7 +263,7 @@ describe("toEvent", () => {
     expect(toEvent(envelope, "CHARGE").type).toBe("CHARGE");
   });
 
-  it("rejects reserved event names, including those from a mapping", () => {
+  it("rejects reserved event names, including one passed as the custom name", () => {
     const forged = createEnvelope({ type: "xsm.order.done.invoke.charge" });
 
     expect(() => toEvent(forged)).toThrow(expect.objectContaining({ attribute: "type" }));
@@ -277,7 +277,7 @@ describe("safeExtensions", () => {
     readGolden<{ in: Record<string, JsonValue>; out: Record<string, JsonValue> }[]>(
       "safe_extensions",
     ),
-  )("keeps $out from $in [ENV-15, ENV-39]", ({ in: headers, out }) => {
+  )("filters the headers $in down to $out [ENV-15, ENV-39]", ({ in: headers, out }) => {
     expect(safeExtensions(headers)).toEqual(out);
   });
 });

@@ -37,9 +37,9 @@ export interface Envelope {
   /** RFC 3339 by convention; any text unless decoded with `time: "strict"`. */
   readonly time?: string;
   readonly datacontenttype: string;
-  /** Absent when the event has none; never `null`. */
+  /** The event's data. Absent when the event has none; never `null`. */
   readonly data?: JsonValue;
-  /** The conversation this event belongs to. */
+  /** An id shared by all the events of one conversation, such as one business process. */
   readonly correlationid?: string;
   /** The id of the envelope that caused this one. */
   readonly causationid?: string;

@@ -34,7 +34,10 @@ export class EnvelopeTooLargeError extends EnvelopeCorruptError {
   }
 }
 
-/** Attribute names are untrusted too, so they are truncated and their control characters are escaped. */
+/**
+ * Quote an attribute name for an error message. Names are untrusted input, so they are truncated and their control
+ * characters are escaped.
+ */
 function quoteName(name: string): string {
   const short = name.length > QUOTED_NAME_MAX ? `${name.slice(0, QUOTED_NAME_MAX)}…` : name;
   return `'${JSON.stringify(short).slice(1, -1)}'`;

@@ -19,7 +19,9 @@ export function defaultEventName(type: string): string {
   return MACHINE_TYPE.exec(type)?.[1] ?? type;
 }
 
-/** The event that starts an instance with its data as the input, and does nothing if the instance exists. */
+/**
+ * The event type that starts an instance, using the event's data as the input. It does nothing if the instance exists.
+ */
 export const START_EVENT = "sagascope.start";
 
 /** The event of `client.cancel`. A saga compensates and ends as cancelled; any other machine needs a transition on it. */

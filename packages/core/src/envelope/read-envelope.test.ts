@@ -19,7 +19,7 @@ import { readEnvelope } from "./read-envelope.ts";
 const read = (attributes: object) => readEnvelope(eventWithData("null", attributes));
 
 describe("received data", () => {
-  it("survives every transport as sent, and reaches code with exact digits", () => {
+  it("passes through every transport unchanged, and reaches user code with exact digits", () => {
     fc.assert(
       fc.property(jsonSamples, ({ text, value }) => {
         const sent = withAttempt(readEnvelope(eventWithData(text)), 1);
@@ -50,10 +50,13 @@ describe("received data", () => {
     ["1.234567890123456789E+18", "1.234567890123456789E+18"],
     ["6.02e+23", 6.02e23],
     ["0.10000000000000001", 0.1],
-  ])("passes %s to code as %j and displays it unchanged", (text, value) => {
-    expect(parseExact(text)).toBe(value);
-    expect(stringifyTagged(parseTagged(`[${text}]`))).toBe(`[${text}]`);
-  });
+  ])(
+    "containing the number %s reaches user code as %j, and is displayed unchanged",
+    (text, value) => {
+      expect(parseExact(text)).toBe(value);
+      expect(stringifyTagged(parseTagged(`[${text}]`))).toBe(`[${text}]`);
+    },
+  );
 
   it("is not reused for encoding after replaceEnvelope changes it", () => {
     expect(
@@ -61,7 +64,7 @@ describe("received data", () => {
     ).toContain('"data":2}');
   });
 
-  it("drops excessive nesting that a duplicate key overrides", () => {
+  it("is encoded without excessive nesting that was hidden by a duplicate key", () => {
     const data = `{"a":${"[".repeat(2_000)}${"]".repeat(2_000)},"a":1}`;
     expect(encodeEnvelope(readEnvelope(eventWithData(data)))).toContain('"data":{"a":1}');
   });
@@ -73,7 +76,7 @@ describe("received attributes", () => {
     { correlationid: "", causationid: "" },
     { traceparent: "", tracestate: "" },
     { traceparent: `00-${"0".repeat(32)}-${"0".repeat(16)}-00` },
-  ])("%j is unset", (attributes) => {
+  ])("count as unset when they are null, empty or placeholders: %j", (attributes) => {
     const text = eventWithData("null", attributes);
     expect(read(attributes)).toEqual(read({}));
     expect(fromSdkEvent(JSON.parse(text))).toEqual(read({}));
@@ -81,7 +84,7 @@ describe("received attributes", () => {
   });
 
   it.each(["iodebeziumtxtotalorder", "methodName"])(
-    "keep %s, which the strict codec rejects",
+    "may include the extension %s, which the strict codec rejects",
     (name) => {
       const text = encodeEnvelope(withAttempt(read({ [name]: "x" }), 1));
       expect(JSON.parse(text)[name]).toBe("x");
@@ -95,7 +98,7 @@ describe("received attributes", () => {
     ]);
   });
 
-  it("need no content type for bytes", () => {
+  it("default the content type of data_base64 to application/octet-stream", () => {
     expect(JSON.parse(encodeEnvelope(read({ data_base64: "AP8Q" })))).toMatchObject({
       data_base64: "AP8Q",
       datacontenttype: "application/octet-stream",

@@ -10,7 +10,7 @@ import { EnvelopeCorruptError } from "./errors.ts";
 
 const BYTES_TYPE = "application/octet-stream";
 const UNSET_WHEN_EMPTY = new Set(["correlationid", "causationid", "traceparent", "tracestate"]);
-/** Tracers write an all-zero trace id or span id when tracing is off. */
+/** Matches a `traceparent` with an all-zero trace id or span id, which tracers write when tracing is off. */
 const NO_TRACE = /^[0-9a-f]{2}-(?:0{32}-[0-9a-f]{16}|[0-9a-f]{32}-0{16})-[0-9a-f]{2}$/;
 
 /** The data of an event, and its JSON text if it arrived as JSON. */

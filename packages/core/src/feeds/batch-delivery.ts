@@ -30,7 +30,7 @@ export interface FeedBatchDeliveryOptions {
   readonly logger: Logger;
 }
 
-/** The cycle's state for the batch in flight. */
+/** The state of the batch in flight, within one feed cycle. */
 interface BatchState {
   readonly lineage: string;
   readonly tally: Tally;
@@ -150,8 +150,8 @@ export function createFeedBatchDelivery(options: FeedBatchDeliveryOptions): Feed
 
   const suspicion = createSuspicion();
   /**
-   * After a leader crash, each attempt is recorded before it starts, since another crash would prevent recording it
-   * afterwards.
+   * Deliver a page while tracking crashes. After a leader has crashed, each attempt is recorded before it starts, since
+   * another crash would prevent recording it afterwards.
    */
   const deliverTrackingCrashes = async (
     page: FeedPage,
@@ -178,7 +178,7 @@ export function createFeedBatchDelivery(options: FeedBatchDeliveryOptions): Feed
     try {
       isLeader = await deliverBatch(isAlone ? alone : page, lineage, tally);
     } catch (error) {
-      suspicion.end(); // a rejection, not a crash
+      suspicion.end(); // the sink threw, so the event did not crash the worker
       throw error;
     }
     suspicion.survived(page.records.length);

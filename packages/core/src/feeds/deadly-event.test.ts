@@ -73,7 +73,7 @@ describe("an event that crashes the worker", () => {
     expect(await scene.inspect.letters()).toMatchObject([{ envelopeId: "s-4-4" }]);
   });
 
-  it("is isolated each time when there are several", async () => {
+  it("is isolated even when the batch has several such events", async () => {
     const { taken, scene } = await run(6, [2, 5]);
 
     expect(taken).toEqual([1, 3, 4, 6]);
@@ -90,7 +90,7 @@ describe("an event that crashes the worker", () => {
 });
 
 describe("a leader that crashes for another reason", () => {
-  it("causes no dead letter: its batch is delivered unchanged", async () => {
+  it("causes no dead letter, and the next leader delivers the batch unchanged", async () => {
     const scene = feedScene(deadLetter);
     scene.publish(3);
     for (const workerId of ["idle-1", "idle-2", "idle-3", "idle-4"]) {
@@ -103,7 +103,7 @@ describe("a leader that crashes for another reason", () => {
           source: stores.source && { ...stores.source, readPage: () => never() as never },
         }),
       });
-      void worker.cycle.runOnce(); // it becomes the leader and crashes before delivering anything
+      void worker.cycle.runOnce(); // this worker becomes the leader, and crashes before delivering anything
       while (scene.leader() !== workerId) await new Promise(setImmediate);
       scene.clock.advance(LEASE_MS + 1);
     }

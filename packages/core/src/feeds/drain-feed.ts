@@ -7,7 +7,7 @@ import { createTally, type FeedCycleResult, type Tally } from "./tally.ts";
 export interface DrainParts {
   readonly partition: FeedPartition;
   readonly batchSize: number;
-  /** Exact envelope types; undefined for all. */
+  /** The envelope types to deliver, matched exactly; undefined for all types. */
   readonly types: readonly string[] | undefined;
   readonly source: FeedSource;
   readonly cursors: FeedCursorStore;

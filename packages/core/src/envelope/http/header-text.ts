@@ -25,7 +25,10 @@ export function decodeHeaderText(value: string): string | undefined {
   }
 }
 
-/** Many clients send UTF-8 without percent-encoding it, and Node reads header bytes as Latin-1. */
+/**
+ * Repair a header that was sent as raw UTF-8. Many clients send UTF-8 without percent-encoding it, and Node reads
+ * header bytes as Latin-1.
+ */
 function fromRawUtf8(text: string): string {
   if (!/[\u0080-\u00ff]/.test(text) || /[\u0100-\uffff]/.test(text)) return text;
   const bytes = Buffer.from(text, "latin1");

@@ -93,7 +93,7 @@ describe("decodeHttpEvents, binary mode", () => {
     ["text/plain; charset=latin1", "a", { data_base64: "YQ==" }],
     ["application/octet-stream", "a", { data_base64: "YQ==" }],
     ["application/json", "", undefined],
-  ])("reads a body of %s by its type", (contentType, body, data) => {
+  ])("decodes the body according to the content type %s", (contentType, body, data) => {
     const headers = contentType === undefined ? CE : { ...CE, "content-type": contentType };
 
     expect(decodeOne(headers, body).data).toEqual(data);

@@ -21,11 +21,11 @@ interface DispatchedEnvelope {
 }
 
 /**
- * The broker message for an envelope: its data as payload, its subject as key, its attributes as `ce_` headers (CloudEvents
- * Kafka binding 1.0, binary mode), and the conversation as `correlation_id`.
+ * The broker message for an envelope: its data as payload, its subject as key, its attributes as `ce_` headers
+ * (CloudEvents Kafka binding 1.0, binary mode), and its correlation id as `correlation_id`.
  *
- * @throws {EnvelopeCorruptError} if the text is not an envelope, or its data is neither JSON, text nor bytes of its content
- *   type
+ * @throws {EnvelopeCorruptError} if the text is not an envelope, or its data is neither JSON, text nor bytes of its
+ *   content type
  */
 export function messageOf({
   topic,
@@ -62,7 +62,10 @@ export function envelopeOfMessage(
   return readMessage({ headers, payload }, options).envelope;
 }
 
-/** Other producers may send any string as `time`, and `Date` cannot represent a leap second. */
+/**
+ * Convert an envelope's `time` to `createdAt`, which is omitted if the conversion fails: producers may send any string
+ * as `time`, and `Date` cannot represent a leap second.
+ */
 function createdAtOf(time: string | undefined): Pick<Message, "createdAt"> {
   if (time === undefined || !isRfc3339(time)) return {};
   const createdAt = new Date(time);

@@ -7,15 +7,15 @@ import { EnvelopeCorruptError } from "../errors.ts";
 import { encodeBody } from "./encode-body.ts";
 
 export const CONTENT_TYPE_HEADER = "content-type";
-/** The header that identifies a message's conversation. Always present. */
+/** The header that holds a message's correlation id. Every message has it. */
 const CORRELATION_HEADER = "correlation_id";
 
 /** A queue or broker message: a byte payload, string headers and an ordering key. */
 export interface Message {
-  /** Opaque; use it as the deduplication key. */
+  /** An opaque id; use it as the deduplication key. */
   readonly id: string;
   readonly topic: string;
-  /** Messages with the same key stay in order. For an envelope, this is its subject. */
+  /** The ordering key: messages with the same key stay in order. For an envelope, this is its subject. */
   readonly key?: string;
   readonly payload: Uint8Array;
   readonly headers: Readonly<Record<string, string>>;
@@ -42,20 +42,20 @@ export interface NewMessage {
   /** Bytes, text, or anything that can be written as JSON; see `encodeBody`. */
   readonly body: unknown;
   readonly key?: string;
-  /** Override the generated headers. Names are case-insensitive. */
+  /** Headers to add, which override the generated ones. Names are case-insensitive. */
   readonly headers?: Readonly<Record<string, string>>;
-  /** A new id by default. */
+  /** The message's id; a new one by default. */
   readonly id?: string;
-  /** A new id by default. */
+  /** The message's correlation id; a new one by default. */
   readonly correlationId?: string;
   readonly attempts?: number;
   readonly createdAt?: Date;
 }
 
 /**
- * Create a message: the body as bytes, with headers for its content type and its conversation.
+ * Create a message: the body as bytes, with headers for its content type and its correlation id.
  *
- * @throws {InvalidJsonError} if the body cannot be written
+ * @throws {InvalidJsonError} if the body cannot be serialized
  * @throws {EnvelopeCorruptError} naming a header that is not a string
  */
 export function createMessage(fields: NewMessage, mintId: MintId = newId): Message {
@@ -86,7 +86,7 @@ export function createMessage(fields: NewMessage, mintId: MintId = newId): Messa
 /**
  * Create one message per body on a topic, each with its own id and, unless one is given, its own correlation id.
  *
- * @throws as {@link createMessage}; then none is created
+ * @throws as {@link createMessage}, in which case no message is created
  */
 export function createMessages(
   bodies: readonly unknown[],

@@ -146,7 +146,7 @@ describe("messageOf", () => {
     expect(json()).toEqual({ total: 1 });
   });
 
-  it("omits key without a subject, and createdAt if the time cannot be parsed [ENV-53]", () => {
+  it("omits the key if there is no subject, and omits createdAt if the time cannot be parsed [ENV-53]", () => {
     const bare = createEnvelope({ type: "t", time: "yesterday" });
     const leap = createEnvelope({ type: "t", time: "2016-12-31T23:59:60Z" });
 

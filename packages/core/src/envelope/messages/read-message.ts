@@ -67,7 +67,10 @@ function attributesOf(headers: ReadonlyMap<string, string>): Map<string, string>
   return attributes;
 }
 
-/** Some producers copy an attribute of a structured event into a header, for filtering. */
+/**
+ * Read the body as a structured event, and return it if it agrees with the attribute headers. Some producers copy an
+ * attribute of a structured event into a header, for filtering.
+ */
 function findAgreeingEvent(
   payload: Uint8Array,
   attributes: ReadonlyMap<string, string>,

@@ -4,8 +4,8 @@ const CONTENT_TYPE = "application/cloudevents+json";
 const BATCH_CONTENT_TYPE = "application/cloudevents-batch+json";
 
 /**
- * CloudEvents 1.0, structured JSON: the envelope byte for byte as it was sent. The message id is source and id, which together
- * are unique by CloudEvents 1.0 §3.1.
+ * Encodes events as CloudEvents 1.0 structured JSON: the envelope byte for byte as it was sent. The message id combines
+ * the event's source and id, which together are unique (CloudEvents 1.0 §3.1).
  */
 export const cloudEventEncoding: FeedEncoding = {
   batchContentType: BATCH_CONTENT_TYPE,

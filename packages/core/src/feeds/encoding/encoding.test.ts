@@ -71,7 +71,7 @@ describe("a state change's message", () => {
     expect(change.revision).toBe(golden.message_id.revision);
   });
 
-  it("names its format, regardless of the schema version [ENV-42]", () => {
+  it("has the same 'format' field regardless of the schema version [ENV-42]", () => {
     expect(STATE_CHANGE_FORMAT).toBe(golden.message_json.format);
     for (const schemaVersion of [1, 9]) {
       const message = JSON.parse(stateChangeJson({ ...change, schemaVersion }));
@@ -159,12 +159,12 @@ describe("a state change's message", () => {
   });
 });
 
-describe("events as state changes", () => {
+describe("events encoded as state changes", () => {
   const encoding = stateChangeEncoding({ store: "primary", root: "app" });
   const message = (envelope: Envelope, fields?: Partial<FeedRecord>, used = encoding) =>
     JSON.parse(used.encode(record(envelope, fields)).body);
 
-  it("are changes of the machine's instance, at the step that published them [ENV-43]", () => {
+  it("are addressed to the machine's instance, at the revision of the step that published them [ENV-43]", () => {
     const envelope = placed({
       machineid: "order",
       machineversion: "3.1.0",
@@ -198,7 +198,7 @@ describe("events as state changes", () => {
     expect(ids[1]).toBe(ids[0]);
   });
 
-  it("of one step get distinct ids despite sharing a revision", () => {
+  it("get distinct ids even when one step published them, with the same revision", () => {
     const ids = ["a", "b"].map(
       (id) =>
         encoding.encode(record(placed({ id, machineid: "order" }), { revision: 2 })).messageId,
@@ -206,7 +206,7 @@ describe("events as state changes", () => {
     expect(new Set(ids).size).toBe(2);
   });
 
-  it("take fingerprint and content type from the envelope first, then from the settings; the serializer only from the envelope [ENV-45]", () => {
+  it("take the fingerprint and content type from the envelope or else the settings, and the serializer only from the envelope [ENV-45]", () => {
     const set = stateChangeEncoding({ fingerprint: "ours", payloadContentType: "text/plain" });
     const own = placed({ extensions: { fingerprint: "own", serializerid: "json-v2" } });
     expect(message(own, {}, set)).toMatchObject({
@@ -223,7 +223,7 @@ describe("events as state changes", () => {
     });
   });
 
-  it("without data have no payload, and so neither content type nor serializer [ENV-45]", () => {
+  it("have no payload, content type or serializer when the event has no data [ENV-45]", () => {
     const { data: _data, ...bare } = { type: "t", source: "/s", id: "e", data: 1 };
     const empty = message(createEnvelope({ ...bare, extensions: { serializerid: "x" } }));
     for (const name of ["payload", "contentType", "serializerId"]) {
@@ -231,7 +231,7 @@ describe("events as state changes", () => {
     }
   });
 
-  it("reject blank settings [CFG-11]", () => {
+  it("cannot be configured with a blank store, root or payloadContentType [CFG-11]", () => {
     for (const setting of ["store", "root", "payloadContentType"]) {
       expect(() => stateChangeEncoding({ [setting]: " " })).toThrow(InvalidConfigError);
     }
@@ -245,7 +245,7 @@ describe("events as state changes", () => {
   });
 });
 
-describe("events as CloudEvents", () => {
+describe("events encoded as CloudEvents", () => {
   it("are delivered byte for byte, identified by source and id", () => {
     const sent = record(placed(), { envelope: '{"specversion":"1.0", "id":"e-1"  }' });
     const { messageId, contentType, body } = cloudEventEncoding.encode(sent);
