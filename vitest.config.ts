@@ -48,7 +48,8 @@ function project({
 /** Three projects: `unit` needs nothing, `int` needs a PostgreSQL server, `web` needs a DOM. */
 export default defineConfig({
   test: {
-    // Integration tests mostly wait for servers; more than six at once would exhaust the server's connections.
+    // Integration tests mostly wait for servers, so run many files at once, but at most six: more would exhaust
+    // PostgreSQL's connections.
     maxWorkers: Math.min(6, os.availableParallelism() + 1),
     projects: [
       project({

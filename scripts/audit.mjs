@@ -1,6 +1,7 @@
 // `npm run audit`: reports high and critical vulnerabilities in the installed packages, except those justified in
 // audit-exceptions.json:
 //   [{"url": "https://github.com/advisories/…", "why": "…", "until": "2027-01-31"}]
+//
 // Exits with 0 if there are none, 1 if there are any, and 3 if the registry did not respond, which leaves the result
 // unknown.
 

@@ -32,7 +32,7 @@ it("docs/README.md lists every page under docs/", () => {
   expect(PAGES.filter((page) => page.startsWith("docs/") && !listed.includes(page))).toEqual([]);
 });
 
-it("detects missing files and anchors, and ignores code and external links", () => {
+it("the link check detects missing files and anchors, and ignores code and external links", () => {
   const text = [
     "## Use `.env`, twice",
     "## Use `.env`, twice",

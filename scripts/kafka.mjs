@@ -21,7 +21,7 @@ if (!existsSync(SERVER)) build();
 rmSync(path.join(SOURCE, "node_modules"), { recursive: true, force: true });
 symlinkSync(path.join(FOLDER, "node_modules"), path.join(SOURCE, "node_modules"), "junction");
 
-/** The server is linked last, so its presence marks a complete build. */
+/** Build the client and the server. The server is linked last, so its presence marks a complete build. */
 function build() {
   for (const file of INPUTS) cpSync(path.join(SOURCE, file), path.join(FOLDER, file));
   run("npm", ["ci", "--no-audit", "--no-fund", "--loglevel=error"], {
@@ -36,7 +36,7 @@ function build() {
   ]);
 }
 
-/** Everything the build depends on: its sources and Node's native module ABI. */
+/** A hash of everything the build depends on: its sources and Node's native module ABI. */
 function fingerprint() {
   const hash = createHash("sha256").update(`${process.arch} ${process.versions.modules}`);
   for (const file of INPUTS) hash.update(readFileSync(path.join(SOURCE, file)));

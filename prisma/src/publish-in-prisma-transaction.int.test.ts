@@ -77,7 +77,7 @@ describe("publishing inside prisma.$transaction", () => {
   });
 });
 
-it("accepts a Prisma transaction directly, and rejects the root client", async () => {
+it("the client accepts a Prisma transaction directly, and rejects the root Prisma client", async () => {
   const order = sagaBuilder("order")
     .step("pay", { invoke: async () => 1 })
     .machine();

@@ -6,7 +6,10 @@ import { checksumOf, type MigrationFile } from "./plan-migrations.ts";
 /** The folder that holds this version's migrations. */
 export const MIGRATIONS_DIR = path.join(import.meta.dirname, "../migrations");
 
-/** False in an application's bundle, where {@link MIGRATIONS_DIR} is missing or holds the application's own migrations. */
+/**
+ * Whether Sagascope's migration files are available. False in an application's bundle, where {@link MIGRATIONS_DIR} is
+ * missing or holds the application's own migrations.
+ */
 export function hasMigrationFiles(): boolean {
   return existsSync(path.join(MIGRATIONS_DIR, "20261129220000_first_tables"));
 }

@@ -15,7 +15,7 @@ const ADDED = EXPORTS.filter(
   ({ entryPoint, name }) => !RELEASED.has(`export ${entryPoint} ${name}`),
 );
 
-/** The API reference covers every export of these entry points. */
+/** Exports of these entry points count as documented, because the API reference lists them all. */
 const MAIN_ENTRY_POINTS = [
   "sagascope",
   "sagascope/client",
@@ -32,8 +32,8 @@ function readFiles(folder, pattern) {
     .map((file) => [path.join(folder, file), readFileSync(fromRoot(folder, file), "utf8")]);
 }
 
-it("a new public export is documented; anything else belongs in @sagascope/core/internal", () => {
-  // api.md is generated from the exports, so being listed there proves nothing.
+it("every new public export is documented (undocumented ones belong in @sagascope/core/internal)", () => {
+  // Ignore api.md: it is generated from the exports, so being listed there proves nothing.
   const pages = readFiles("docs", /\.md$/).filter(([file]) => path.basename(file) !== "api.md");
   const code = pages.flatMap(([, text]) => text.match(/```.*?```|`[^`]+`/gs));
   const documented = new Set([
@@ -45,7 +45,7 @@ it("a new public export is documented; anything else belongs in @sagascope/core/
   expect(ADDED.filter(({ name, isInternal }) => isInternal || !documented.has(name))).toEqual([]);
 });
 
-it("the console and the CLI import released internals from @sagascope/core/internal", () => {
+it("the console and the CLI import exports tagged @internal or @deprecated only from @sagascope/core/internal", () => {
   const internals = EXPORTS.filter(({ isInternal }) => isInternal).map(
     ({ entryPoint, name }) => `${entryPoint} ${name}`,
   );
@@ -63,7 +63,7 @@ it("the console and the CLI import released internals from @sagascope/core/inter
   expect(imports.filter(({ imported }) => internals.includes(imported))).toEqual([]);
 });
 
-it("the package's declarations keep released internals, with their tags", () => {
+it("the package's type declarations keep released exports tagged @internal or @deprecated, with their tags", () => {
   const dist = mkdtempSync(path.join(os.tmpdir(), "sagascope-declarations-"));
   onTestFinished(() => rmSync(dist, { recursive: true }));
   const marks = {

@@ -67,7 +67,7 @@ describe("a database in format 2", () => {
     await expectLosslessMigration(database);
   });
 
-  it("holds charts whose structure hashes are those of the charts that its project builds now", async () => {
+  it("has stored charts with the same structure hashes as the charts that the current code builds", async () => {
     const built = project.machines
       .flatMap((machine) => [machine, ...(machine.previous ?? [])])
       .map(({ chart }) => parseChart(chart))
@@ -78,7 +78,7 @@ describe("a database in format 2", () => {
     expect(built.toSorted()).toEqual(stored.map(({ text }) => text).toSorted());
   });
 
-  it("lets an outdated version keep the code that was current at the upgrade, and no later code", async () => {
+  it("passes the deploy check for an outdated chart version only with the code that was current at the upgrade", async () => {
     const inUse = await listVersionsInUse(fromPgPool(database.pool), "travel");
     const verdictWith = (version: string) => {
       const rental = sagaBuilder("rental", { version })
@@ -93,7 +93,7 @@ describe("a database in format 2", () => {
     expect(checkDeploy(project, inUse).filter((one) => one.problem ?? one.risk)).toEqual([]);
   });
 
-  it("reports the held instance, and finishes it with the code of its own version", async () => {
+  it("reports an instance whose code is missing, and finishes it once that version's code is deployed", async () => {
     await expect(client.result("rental", "held", { timeoutMs: 1 })).rejects.toThrow(
       "'inspect' is not in logic.services",
     );
@@ -108,7 +108,7 @@ describe("a database in format 2", () => {
     expect(await rows("SELECT 1 FROM sagascope.machine_version")).toHaveLength(6);
   });
 
-  it("repeats a saga's interrupted call under its idempotency key, and no finished step", async () => {
+  it("repeats a saga's interrupted call under its idempotency key, and repeats no finished step", async () => {
     expect(await resultOf("order", "calling")).toMatchObject({
       reserve: "reserve before the upgrade",
       charge: "charge after the upgrade",
@@ -120,7 +120,7 @@ describe("a database in format 2", () => {
     ]);
   });
 
-  it("continues a saga between two attempts of a step, with the key that the release gives the next attempt", async () => {
+  it("resumes a saga between two attempts of a step, with the idempotency key that the earlier release would have used", async () => {
     await resultOf("order", "retrying");
     expect(callsOf("retrying")).toEqual([
       "charge order/retrying/charge/4",
@@ -192,7 +192,7 @@ describe("a database in format 2", () => {
     expect([...items.slice(0, 6), items.at(-1)]).toEqual(["", "a", "ab", "ab", "ab", "ab", "abcd"]);
   });
 
-  it("replays the imported dead letter byte for byte, and has gained no other", async () => {
+  it("replays the imported dead letter byte for byte, and contains no other dead letter", async () => {
     const { dead_letters: letters } = await cli("dlq", "list");
     expect(letters).toHaveLength(1);
     await cli("dlq", "replay", letters[0].id, "--no-dry-run", "--yes", "--reason", "new card");

@@ -15,7 +15,7 @@ export const SETTINGS = { SAGASCOPE_SEAL_KEYS: `k1:${Buffer.alloc(32).toString("
 /** Load the dump in a format's folder into a new database. */
 export async function restoreDatabase(format: string): Promise<TestDatabase> {
   const database = await createTestDatabase({ migrated: false });
-  const client = new pg.Client(database.url); // the dump changes its session's settings
+  const client = new pg.Client(database.url); // a separate connection, because the dump changes its session's settings
   await client.connect();
   await client.query(readFileSync(new URL(`${format}/database.sql`, import.meta.url), "utf8"));
   await client.end();

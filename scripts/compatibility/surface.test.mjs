@@ -46,7 +46,7 @@ it.each([...new Set(RELEASED.map((line) => line.split(" ")[0]))])(
   },
 );
 
-it("embeds the PostgreSQL major version of the released data folder", () => {
+it("the embedded PostgreSQL has the same major version as the data folders of earlier releases", () => {
   const { optionalDependencies } = JSON.parse(
     readFileSync(fromRoot("apps/worker/package.json"), "utf8"),
   );

@@ -53,7 +53,7 @@ function listValues(checker, sourceFile) {
 
 /** A list item with the first sentence of the value's doc comment. */
 function describeValue(checker, { name, symbol }) {
-  // A dependency's comments are its own text.
+  // Do not copy a dependency's doc comment; name the package instead.
   const origin = /.*node_modules\/((?:@[^/]+\/)?[^/]+)/.exec(
     symbol.valueDeclaration?.getSourceFile().fileName ?? "",
   );

@@ -2,7 +2,7 @@ import ts from "typescript";
 
 const SAMPLE = /^```(?:ts|typescript)\b.*\n([\s\S]*?)^```/gm;
 const PROJECT_PART = /^(?:import .*\n|\n)*(?=\w+:)/;
-/** One line, so that a wrapped sample keeps its line numbers. */
+/** The code that opens a wrapped project fragment. It is one line, so that the sample keeps its line numbers. */
 const PROJECT_START = [
   'import { createEnvelope, defineProject } from "sagascope";',
   'import { toBroker } from "sagascope/brokers";',

@@ -19,7 +19,7 @@ const CHART = path.resolve(import.meta.dirname, "../../templates/helm");
 const CORE = "/api/v1/namespaces/shop";
 const DEPLOYMENTS = "/apis/apps/v1/namespaces/shop/deployments";
 const JOB = "/apis/batch/v1/namespaces/shop/jobs/shop-migrate";
-/** A checkout builds its console at the first start. */
+/** A long timeout, because a repository checkout builds the console when it first starts. */
 const SLOW_MS = 900_000;
 
 interface Workload {
@@ -72,7 +72,10 @@ describe.skipIf(isMissing)(title, { timeout: SLOW_MS }, () => {
     (await api.call<{ items: Item[] }>("GET", resource)).items;
   const deployment = (name: string) => api.call<Workload>("GET", `${DEPLOYMENTS}/shop-${name}`);
 
-  /** Simulate the kubelet, after the server has admitted the pod under the "restricted" security standard. */
+  /**
+   * Run a workload's container as the kubelet would, after checking that the server admits the pod under the
+   * "restricted" security standard.
+   */
   async function run({ spec: { template } }: Workload): Promise<RunningContainer> {
     await api.call("POST", `${CORE}/pods?dryRun=All`, {
       metadata: { name: "pod" },

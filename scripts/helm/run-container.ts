@@ -18,7 +18,7 @@ export interface Container
 
 /** A container's command, running as an ordinary process. */
 export interface RunningContainer {
-  /** Resolves to its exit code and output. */
+  /** Resolves to the process's exit code and output. */
   readonly ended: Promise<{ readonly code: number | null; readonly output: string }>;
   /** The HTTP status of a probe; undefined if nothing is listening. */
   probe(name: ProbeName): Promise<number | undefined>;

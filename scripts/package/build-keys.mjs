@@ -2,10 +2,11 @@ import { readdirSync, readFileSync, rmSync, statSync, writeFileSync } from "node
 import path from "node:path";
 
 /**
- * Remove the keys that `next build` generated from a copy of the build; `apps/web/serve/own-keys.mjs` supplies others at start.
+ * Remove the keys that `next build` generated from a copy of the build; `apps/web/serve/own-keys.mjs` supplies new keys
+ * at startup.
  *
  * @param {string} distDir the copy's `.next` directory
- * @throws if a key is in a file that is not known to hold one, where Next.js might use it
+ * @throws if a key appears in an unexpected file, where Next.js might use it
  */
 export function removeBuildKeys(distDir) {
   const read = (name) => readFileSync(path.join(distDir, name), "utf8");

@@ -17,18 +17,18 @@ beforeEach(() => {
 });
 afterEach(() => rmSync(dist, { recursive: true }));
 
-it("leaves no generated key in the package", () => {
+it("removeBuildKeys leaves no generated key in the package", () => {
   removeBuildKeys(dist);
   expect(existsSync(file("preview-props.json"))).toBe(false);
   expect(readFileSync(file("server-reference-manifest.json"), "utf8")).toBe('{"encryptionKey":""}');
 });
 
-it("fails if the build put a key somewhere else", () => {
+it("removeBuildKeys fails if the build put a key in an unexpected file", () => {
   writeFileSync(file("chunk.js"), 'const id = "built-id";');
   expect(() => removeBuildKeys(dist)).toThrow("chunk.js contains a key");
 });
 
-it("gives Next.js new keys at each start", () => {
+it("installOwnKeys gives Next.js new keys at each start", () => {
   const program = `
     import { installOwnKeys } from "./apps/web/serve/own-keys.mjs";
     import { loadManifest } from "next/dist/server/load-manifest.external.js";

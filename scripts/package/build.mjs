@@ -21,7 +21,7 @@ export async function buildPackage() {
 
 /** Write the licences of the third-party code in `dist`, and a bill of materials that adds the package's dependencies. */
 export function describeContents(dist) {
-  // Tailwind is a build tool, but its base styles are part of the console's style sheet.
+  // Tailwind is listed although it is a build tool, because its base styles are part of the console's style sheet.
   const bundled = [
     ...Object.keys(readManifest("apps/web").dependencies),
     "tailwindcss",

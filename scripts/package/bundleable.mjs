@@ -1,10 +1,13 @@
 // Changes to the compiled CommonJS that let applications bundle the package.
 import { readManifest } from "./manifest.mjs";
 
-/** `@sagascope/core` alone does not depend on nodemailer. */
+/**
+ * Packages that may be missing at run time. nodemailer is included because the standalone `@sagascope/core` package
+ * does not depend on it.
+ */
 const OPTIONAL_PACKAGES = [...Object.keys(readManifest(".").peerDependencies), "nodemailer"];
 
-/** An ESM bundle has no `__filename`. */
+/** The fallback for `__filename`, which an ESM bundle does not have. */
 const MAIN_FILE = "(process.argv[1] ?? process.execPath)";
 const THIS_FILE = `(typeof __filename === "string" ? __filename : ${MAIN_FILE})`;
 const IMPORT_META = {

@@ -12,10 +12,11 @@ import { readManifest, VENDORED } from "./manifest.mjs";
 const OPTIONAL_PEERS = Object.keys(readManifest(".").peerDependencies);
 
 /**
- * Compile the `targets` of a package's `exports`, with their imports, file by file, into a folder that mirrors the repository.
+ * Compile the `targets` of a package's `exports`, with their imports, file by file, into a folder that mirrors the
+ * repository.
  *
- * Everything that a `.cjs` target imports becomes CommonJS, so `import` and `require` share one copy of the engine under
- * any loader. The rest becomes ESM. `programs` get no declarations.
+ * Everything that a `.cjs` target imports becomes CommonJS, so `import` and `require` share one copy of the engine
+ * under any loader. The rest becomes ESM. `programs` are further entry files, compiled without type declarations.
  */
 export function compile(dist, targets, programs = []) {
   const shared = collectFiles(targets.filter((to) => to.endsWith(".cjs")).map(sourceOf));
@@ -55,7 +56,7 @@ export function compile(dist, targets, programs = []) {
       absWorkingDir: ROOT,
       bundle: true,
       format: "cjs",
-      platform: "node", // lists the exports, so that ESM can import them by name
+      platform: "node", // makes esbuild list the exports, so that ESM can import them by name
       outfile: vendored(name),
     });
   }
@@ -94,7 +95,8 @@ function relativeSpecifier(from, to) {
 }
 
 function toCommonjs(text) {
-  // esbuild compiles faster, but its CommonJS output goes through two getters for every call between modules.
+  // Use TypeScript's compiler. esbuild is faster, but its CommonJS output goes through two getters for every call
+  // between modules.
   const { outputText } = ts.transpileModule(text, {
     fileName: "module.cts",
     jsDocParsingMode: ts.JSDocParsingMode.ParseNone,
@@ -122,7 +124,10 @@ function emitDeclarations(files, write) {
   }
 }
 
-/** A broker client's types apply when it is installed, and are `any` rather than an error when it is not. */
+/**
+ * Add `@ts-ignore` to imports of optional broker clients, so that their types are `any` instead of an error when they
+ * are not installed.
+ */
 function tolerateMissingPeers(declarations) {
   return declarations.replace(/^.*(?:from |import\()"([^"]+)".*$/gm, (line, name) =>
     OPTIONAL_PEERS.includes(name) ? `// @ts-ignore optional peer dependency\n${line}` : line,

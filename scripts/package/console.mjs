@@ -4,11 +4,14 @@ import { register } from "tsx/esm/api";
 import { fromRoot, ROOT } from "../steps/paths.mjs";
 import { removeBuildKeys } from "./build-keys.mjs";
 
-/** Traced by Next.js but never loaded: the native image optimizer, and the broker clients that only workers use. */
+/**
+ * Packages that Next.js copies into the standalone build but the console never loads: the native image optimizer, and
+ * the broker clients that only workers use.
+ */
 const UNUSED =
   /node_modules[\\/](@img|sharp|@aws|@aws-sdk|@smithy|@nats-io|@?redis|@?ioredis|amqplib)$/;
 
-/** Read at run time, but not traced. */
+/** Files that the console reads at run time, but that Next.js does not copy into the standalone build. */
 const UNTRACED = [
   "apps/web/.next/static",
   "apps/web/serve",
@@ -64,8 +67,9 @@ export function copyConsole(target) {
 }
 
 /**
- * Turbopack imports external packages through links such as `pg-<hash>`, and npm drops links. A copy under that name would be
- * a second `pg`, whose pools Prisma's adapter does not recognize.
+ * Rewrite the build's imports of external packages to their real names. Turbopack imports them through symbolic links
+ * such as `pg-<hash>`, and npm drops links. A copy under that name would be a second `pg`, whose pools Prisma's adapter
+ * does not recognize.
  */
 function importByRealName(server, links) {
   const aliases = readdirSync(links).flatMap((name) =>

@@ -1,6 +1,9 @@
 // A change to the compiled CommonJS that keeps `import "sagascope"` fast.
 
-/** Packages, and names of our own files, that are slow to load, that many programs never use, and that have no effect when loaded. */
+/**
+ * Packages and files of our own that are loaded on first use. They are slow to load, unused by many programs, and have
+ * no side effects when loaded.
+ */
 const DEFERRED = [
   "ajv",
   "ajv-formats",
@@ -8,7 +11,7 @@ const DEFERRED = [
   "yaml",
   "dead-letter-adapter-of-url.cjs", // the adapters of all brokers
   "postgres-client.cjs", // pg
-  // What fromXState() and defineProject() call:
+  // Modules that only fromXState() and defineProject() call:
   "actor-services.cjs",
   "load-machine.cjs",
   "checked-sources.cjs",
@@ -17,10 +20,13 @@ const DEFERRED = [
   "redaction-settings.cjs",
 ];
 
-/** An import as TypeScript compiles it. Each use of it reads a property of the constant. */
+/** Matches an import as TypeScript compiles it to CommonJS: a constant whose properties are read at each use. */
 const IMPORT = /^const (\w+_\d+) = ((?:__import\w+\()?require\("([^"]+)"\)\)?);$/gm;
 
-/** Move the `require` of each deferred module to where the module is used. That stays synchronous, and bundlers still see it. */
+/**
+ * Move the `require` of each deferred module to where the module is used. Loading stays synchronous, and bundlers still
+ * see the `require`.
+ */
 export function deferRequires(commonjs) {
   return [...commonjs.matchAll(IMPORT)]
     .filter(([, , , specifier]) => DEFERRED.includes(specifier.replace(/^\..*\//, "")))

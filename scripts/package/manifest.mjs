@@ -2,7 +2,7 @@ import { readFileSync } from "node:fs";
 import path from "node:path";
 import { ROOT } from "../steps/paths.mjs";
 
-/** The package holds a CommonJS copy of these instead of depending on them. */
+/** Packages that are shipped as a CommonJS copy inside our package, instead of as dependencies. */
 export const VENDORED = [
   "canonicalize", // `require` cannot load it
   "@trpc/client", // its peer dependency would dictate the user's TypeScript version

@@ -24,7 +24,7 @@ function noticeOf(manifest) {
 }
 
 describe("third-party notices", () => {
-  it("and the bill of materials cover bundled packages, and copied ones that the console does not depend on", () => {
+  it("cover bundled packages and copied packages that the console does not depend on, as does the bill of materials", () => {
     for (const name of ["denque", "@ioredis/commands"])
       mkdirSync(path.join(dist, "console/node_modules", name), { recursive: true });
     describeContents(dist);

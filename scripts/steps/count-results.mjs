@@ -1,6 +1,6 @@
 import { stripVTControlCharacters } from "node:util";
 
-/** Zero counts. */
+/** The totals of a run without tests. */
 export const NOTHING = { passed: 0, failed: 0, skipped: 0 };
 
 export function addTotals(a, b) {
@@ -58,7 +58,10 @@ export function listPlaywrightFailures(report) {
   ];
 }
 
-/** Playwright's first line names only the matcher, so the locator and the values are added to it. */
+/**
+ * One line for a failed assertion. Playwright's first line names only the matcher, so the locator and the values are
+ * added to it.
+ */
 function assertionLine(message = "") {
   const lines = stripVTControlCharacters(message).split("\n");
   const facts = lines.slice(1).filter((line) => /^(Locator|Expected|Received|Error)\b/.test(line));

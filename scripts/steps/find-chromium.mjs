@@ -1,6 +1,9 @@
 import path from "node:path";
 
-/** The headless shell comes first: it opens a page at a fraction of the cost of the full browser. */
+/**
+ * Browser executables in order of preference. The headless shell comes first, because it opens a page at a fraction of
+ * the cost of the full browser.
+ */
 const NAMES = [
   "chromium-headless-shell",
   "chromium",

@@ -13,7 +13,8 @@ export async function ensureInstalled() {
     if (missing.length === 0) return;
   }
   console.error("sagascope: installing packages (about a minute, once)");
-  // Under `npm pack`, flags such as --dry-run are inherited, and stdout is reserved for the tarball's name.
+  // Under `npm pack`, override the inherited --dry-run flag, and send npm's output to stderr because stdout is reserved
+  // for the tarball's name.
   const flags = ["--include=dev", "--no-dry-run", "--no-audit", "--no-fund", "--loglevel=error"];
   const code = await npm(["ci", ...flags], ["ignore", 2, 2]);
   if (code === 0) return;

@@ -11,7 +11,7 @@ describe("findNodeProblem", () => {
     expect(findNodeProblem(version)).toBe(`Node 20.19 or newer is needed, this is ${version}`);
   });
 
-  it("agrees with package.json", () => {
+  it("uses the same minimum Node version as package.json", () => {
     const { engines } = JSON.parse(readFileSync("package.json", "utf8"));
     expect(engines.node).toBe(`>=${OLDEST_NODE.join(".")}`);
   });

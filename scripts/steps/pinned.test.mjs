@@ -10,7 +10,7 @@ const read = (file) => JSON.parse(readFileSync(file, "utf8"));
 const root = read(fromRoot("package.json"));
 /** Folders that are installed separately from the workspaces. */
 const standalone = ["bench/peers", "scripts/kafka"];
-/** Installed outside the checkout, but type-checked against the versions of the root lock file. */
+/** Examples that are installed outside the checkout, but type-checked against the versions of the root lock file. */
 const copied = ["examples/billing", "examples/partitioned"];
 const folders = [".", ...root.workspaces, ...standalone, ...copied];
 
@@ -30,7 +30,7 @@ function manifestsBelow(folder) {
 }
 
 describe("dependencies", () => {
-  it.each(folders)("of %s are pinned to one version each", (folder) => {
+  it.each(folders)("are pinned to exact versions in %s", (folder) => {
     const manifest = read(path.join(fromRoot(folder), "package.json"));
     const loose = KINDS.flatMap((kind) =>
       Object.entries(manifest[kind] ?? {}).filter(([, version]) => !EXACT.test(version)),
@@ -43,7 +43,7 @@ describe("dependencies", () => {
     expect(kept.sort()).toEqual([...folders].sort());
   });
 
-  it.each(folders)("of %s have their pinned versions in the lock file", (folder) => {
+  it.each(folders)("have their pinned versions in the lock file, for %s", (folder) => {
     const manifest = read(path.join(fromRoot(folder), "package.json"));
     const home = standalone.includes(folder) ? folder : ".";
     const { packages } = read(path.join(fromRoot(home), "package-lock.json"));
@@ -55,12 +55,15 @@ describe("dependencies", () => {
     expect(installed).toEqual(wanted);
   });
 
-  it.each([".", ...standalone])("of %s all come from the registry with a checksum", (folder) => {
-    const { packages } = read(path.join(fromRoot(folder), "package-lock.json"));
-    const unsure = Object.entries(packages).filter(
-      ([at, { link, integrity, inBundle }]) =>
-        at.includes("node_modules/") && !link && !inBundle && !integrity,
-    );
-    expect(unsure.map(([at]) => at)).toEqual([]);
-  });
+  it.each([".", ...standalone])(
+    "all come from the registry with a checksum, in the lock file of %s",
+    (folder) => {
+      const { packages } = read(path.join(fromRoot(folder), "package-lock.json"));
+      const unsure = Object.entries(packages).filter(
+        ([at, { link, integrity, inBundle }]) =>
+          at.includes("node_modules/") && !link && !inBundle && !integrity,
+      );
+      expect(unsure.map(([at]) => at)).toEqual([]);
+    },
+  );
 });

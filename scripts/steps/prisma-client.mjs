@@ -3,7 +3,10 @@ import { createHash } from "node:crypto";
 import { existsSync, readFileSync, writeFileSync } from "node:fs";
 import { fromRoot, ROOT } from "./paths.mjs";
 
-/** The product's schema and an example's. Each folder holds `schema.prisma`, its config and the generated client. */
+/**
+ * The folders with a Prisma schema: the product's and an example's. Each holds `schema.prisma`, its config and the
+ * generated client.
+ */
 const FOLDERS = ["prisma", "examples/outbox-prisma"];
 const CLI = fromRoot("node_modules/prisma");
 const SCHEMA_ENGINE = fromRoot("prisma/tools/schema-engine.mjs");
@@ -24,7 +27,7 @@ function ensureOne(folder) {
   writeFileSync(stamp, wanted);
 }
 
-/** What the generated code depends on: the schema and the generator's version. */
+/** A hash of what the generated code depends on: the schema and the generator's version. */
 function fingerprint(schema) {
   const hash = createHash("sha256").update(readFileSync(schema));
   return hash.update(readFileSync(`${CLI}/package.json`)).digest("hex");
@@ -38,7 +41,7 @@ function generate(config) {
     env: {
       CHECKPOINT_DISABLE: "1",
       PRISMA_HIDE_UPDATE_MESSAGE: "1",
-      PRISMA_SCHEMA_ENGINE_BINARY: SCHEMA_ENGINE, // otherwise the CLI downloads one
+      PRISMA_SCHEMA_ENGINE_BINARY: SCHEMA_ENGINE, // otherwise the Prisma CLI downloads a schema engine
       ...process.env,
     },
   });

@@ -48,7 +48,10 @@ async function runCheck(name) {
   return failures.length === 0;
 }
 
-/** Next.js generates the types of its own imports and of the routes. They change with the pages, and are not in git. */
+/**
+ * The command that generates Next.js's types for its imports and routes. These types change with the pages, and are not
+ * in git.
+ */
 function nextTypes() {
   return [[bin("next/dist/bin/next"), "typegen", "apps/web"]];
 }

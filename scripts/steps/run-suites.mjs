@@ -37,7 +37,7 @@ const SUITES = {
     ]),
   int: (run) => runVitest(run, ["--project=int"]),
   e2e: runPlaywright,
-  // Two files at a time stay within a default server's 100 connections.
+  // Run two files at a time, to stay within a default PostgreSQL server's 100 connections.
   sql: (run) => runVitest(run, ["--project=int", "--maxWorkers=2", ...VERSION_DEPENDENT]),
 };
 const DEFAULT_SUITES = ["unit", "int", "e2e"];

@@ -6,11 +6,12 @@ import fc from "fast-check";
 import { afterAll, expect, vi } from "vitest";
 import { sized } from "../../packages/core/src/testing/fixtures/soak.ts";
 
-// A failure prints its seed. Set SAGASCOPE_TEST_SEED to reproduce it.
+// Seed the property tests. A failing test prints its seed; set SAGASCOPE_TEST_SEED to reproduce it.
 fc.configureGlobal({ seed: Number(process.env.SAGASCOPE_TEST_SEED ?? sized(1, Date.now())) });
 
-// A module that is already loaded would miss a mock or a changed setting, and a module loaded with them would keep
-// them. Components also keep module-level caches.
+// Reset the module cache around files that mock modules or change settings. A module that is already loaded would miss
+// the change, and one loaded during the file would keep it. Component tests need a reset too, because components keep
+// module-level caches.
 const file = expect.getState().testPath ?? "";
 const needsOwnModules =
   file.endsWith(".tsx") || /vi\.(mock|stubEnv|stubGlobal)\(/.test(readFileSync(file, "utf8"));
@@ -26,7 +27,7 @@ afterAll(() => {
   vi.unstubAllEnvs();
   for (const name of Object.keys(process.env)) if (!(name in variables)) delete process.env[name];
   Object.assign(process.env, variables);
-  // The console keeps its pool and caches on `globalThis`.
+  // Remove the pool and caches that the console keeps on `globalThis`.
   for (const name of Object.keys(globalThis)) {
     if (name.startsWith("sagascope")) Reflect.deleteProperty(globalThis, name);
   }

@@ -140,7 +140,10 @@ describe("checkSchema", () => {
   });
 });
 
-/** A change to a partitioned table is also reported for its default partition. */
+/**
+ * Whether `also` is an object of the default partition of the table in `what`. A change to a partitioned table is
+ * reported for that partition too.
+ */
 function isOnDefaultPartition(also: string, what: string): boolean {
   const ofTable = what.replace(/^(\w+) (\w+)\..*$/, "$1 $2_default.");
   return also.startsWith(ofTable);

@@ -3,9 +3,9 @@ export type SchemaDescription = Readonly<Record<string, string>>;
 
 /** One difference between a database and the schema that the migrations create. */
 export interface SchemaDifference {
-  /** `extra` means that it was added outside the migrations, which is harmless by itself. */
+  /** `extra` means that the object was added outside the migrations, which is harmless by itself. */
   readonly kind: "missing" | "different" | "extra";
-  /** `table …`, `column …`, `constraint …`, `index …`, `function …`, `trigger …` or `sequence …`. */
+  /** The object's name: `table …`, `column …`, `constraint …`, `index …`, `function …`, `trigger …` or `sequence …`. */
   readonly what: string;
   /** The definition that the migrations create; absent for an extra object. */
   readonly expected?: string;

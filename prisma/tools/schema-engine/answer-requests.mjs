@@ -44,7 +44,7 @@ function reply(id, body) {
   process.stdout.write(`${JSON.stringify({ jsonrpc: "2.0", id, ...body })}\n`);
 }
 
-/** The native engine asks the CLI to print; the WebAssembly build returns the text instead. */
+/** Ask the Prisma CLI to print text, as the native engine does. The WebAssembly build only returns the text. */
 function print(id, content) {
   reply(`print-${id}`, { method: "print", params: { content } });
 }

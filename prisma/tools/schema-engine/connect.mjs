@@ -44,7 +44,7 @@ export async function connect(databaseUrl, onDispose = async () => {}) {
   let disposed;
 
   return Object.assign(adapter, {
-    // adapter-pg splits a script at every ';', which breaks function bodies.
+    // Send the script whole, because adapter-pg would split it at every ';', which breaks function bodies.
     executeScript: (script) =>
       pool.query(script).then(
         () => {},

@@ -6,7 +6,7 @@ import { bindMigrationAwareSqlAdapterFactory } from "@prisma/driver-adapter-util
 import { connect } from "./connect.mjs";
 import { onServer, withDatabase } from "./database-url.mjs";
 
-const NOWHERE = "postgresql://127.0.0.1:1/none"; // commands that need no database still ask for an adapter
+const NOWHERE = "postgresql://127.0.0.1:1/none"; // a dummy URL, because commands that need no database still ask for an adapter
 
 let panic = "";
 
@@ -45,8 +45,8 @@ export async function loadEngine({ datasource, datamodels }) {
 }
 
 /**
- * `evaluateDataLoss` and `createMigration` cannot create a shadow database in WebAssembly, so they rely on what
- * `devDiagnostic` has cached.
+ * Run `devDiagnostic` before `evaluateDataLoss` and `createMigration`. In WebAssembly those two cannot create a shadow
+ * database, so they rely on its cached result.
  */
 async function warmUp(engine, method, params) {
   if (method !== "evaluateDataLoss" && method !== "createMigration") return;

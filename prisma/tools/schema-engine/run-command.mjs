@@ -42,7 +42,10 @@ export async function runCommand(name, databaseUrl) {
   }
 }
 
-/** The error codes are Prisma's; its CLI uses them to decide whether to offer to create the database. */
+/**
+ * Map a connection error to Prisma's error code and message. The Prisma CLI uses the code to decide whether to offer to
+ * create the database.
+ */
 function describe(error, databaseUrl) {
   const { server, database } = parseDatabaseUrl(databaseUrl);
   if (error?.code === "3D000") {

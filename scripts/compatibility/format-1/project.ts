@@ -1,4 +1,4 @@
-// A project as it was written against the release. It must keep working unchanged.
+// A project written for the release that produced this folder's database dump. It must keep working unchanged.
 import { assign, defineProject, sagaBuilder } from "@sagascope/core";
 
 /** Set while the fixture database is being written: the bank does not respond and the ledger throws. */

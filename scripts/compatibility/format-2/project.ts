@@ -1,4 +1,4 @@
-// A project as it was written against the release. It must keep working unchanged.
+// A project written for the release that produced this folder's database dump. It must keep working unchanged.
 import { appendFileSync } from "node:fs";
 import {
   assign,
@@ -13,7 +13,7 @@ import {
 } from "@sagascope/core";
 import { fromPromise, fromTransition, sendParent, sendTo, setup, assign as update } from "xstate";
 
-/** Deploys 1 and 2 wrote the fixture database. When unset, every service succeeds. */
+/** Which deploy, "1" or "2", is writing the fixture database. When unset, every service succeeds. */
 const deploy: string | undefined = process.env.TRAVEL_DEPLOY;
 const CENTURY_MS = 3_153_600_000_000;
 
@@ -75,7 +75,7 @@ const rentalOf = (version: string, step: string) =>
     .step(step, { invoke: service(step) })
     .machine();
 
-/** The second deploy lacks the first one's code, so the running rental is held. */
+/** Deploy 2 lacks the code of deploy 1, so the running rental instance is held (it cannot run). */
 const rental =
   deploy === "1"
     ? rentalOf("1", "inspect")
@@ -142,7 +142,9 @@ const kitchen = setup({
   }),
 });
 
-/** Large enough for its history to be stored as patches. It defers `add` while it is locked. */
+/**
+ * A machine whose context is large enough for its history to be stored as patches. It defers `add` while it is locked.
+ */
 const cart = {
   chart: {
     id: "cart",
