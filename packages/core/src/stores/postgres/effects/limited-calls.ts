@@ -215,7 +215,7 @@ async function listReady(
       ...[concurrency, rate?.limit ?? null, rate?.perMs ?? null],
     ]);
   if (service.perKey === undefined || !lastQueue.startsWith(first)) return list(first, end);
-  const next = `${lastQueue} `; // the smallest name that sorts after `lastQueue`
+  const next = `${lastQueue} `; // the appended space makes this sort between `lastQueue` and the next queue name
   const later = await list(next, end);
   return later.length === room ? later : [...later, ...(await list(first, next))].slice(0, room);
 }
