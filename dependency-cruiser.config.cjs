@@ -1,6 +1,7 @@
 // The import rules, which `npm run check` enforces.
 
-// The slices of packages/core/src, lowest layer first, as in ARCHITECTURE.md. Each may import those listed before it.
+// The top-level folders ("slices") of packages/core/src, lowest layer first, as in ARCHITECTURE.md. Each may import
+// those listed before it.
 const SLICES = [
   "kernel",
   "envelope",
@@ -28,7 +29,7 @@ const SLICES = [
   "runtime",
 ];
 
-// The slices outside that order, and what each may import.
+// The slices that are not part of the layer order in `SLICES`, and what each may import.
 const MAY_IMPORT = {
   // Stores persist what the other slices decide, and must not depend on how a worker runs.
   stores: SLICES.filter((slice) => !["intake", "dispatcher", "effects", "runtime"].includes(slice)),
@@ -117,7 +118,7 @@ module.exports = {
       name: "packages-have-doors",
       severity: "error",
       comment: "another package is imported by its name, not by a path into it",
-      // packages/sagascope belongs to the root package, where a workspace import counts as local.
+      // Exempt packages/sagascope: it belongs to the root package, so its imports of workspace packages count as local.
       from: {
         path: `^(${PACKAGES})/`,
         pathNot: `${TESTS}|${WEB_TESTING}|^packages/sagascope/|^examples/(billing|partitioned)/`,

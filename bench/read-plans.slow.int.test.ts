@@ -45,7 +45,7 @@ beforeAll(async () => {
   await fill(insertInstances(SIZES), SIZES.subjects);
   await fill(INSERT_FIELDS, SIZES.subjects);
   await fill(INSERT_COMPLAINTS, COMPLAINTS);
-  await fill(INSERT_TENANTS, TENANT_ORDERS / 6); // a small share, as in a database with a million instances
+  await fill(INSERT_TENANTS, TENANT_ORDERS / 6); // tenant orders are a small share of all instances, as in a database with a million instances
   await fill(insertEffects(SIZES), SIZES.subjects);
   await fill(insertTimers(SIZES), SIZES.subjects);
   await fill(insertEvents(SIZES), SIZES.envelopes);
@@ -79,7 +79,7 @@ async function scansOf(pool: pg.Pool, statements: readonly CapturedStatement[]):
   return scans;
 }
 
-/** The scans that read more rows of a large table than a list may. A partition counts as its parent table. */
+/** Describe the scans of a large table that read more than `ROWS_MAX` rows. A partition counts as its parent table. */
 function oversizedScans(scans: readonly Node[]): readonly string[] {
   return scans
     .filter((node) =>
@@ -95,8 +95,8 @@ function oversizedScans(scans: readonly Node[]): readonly string[] {
 
 const lists = measuredReads("nobody's").filter(({ kind }) => kind === "search" || kind === "list");
 
-describe("the plans of lists and searches", () => {
-  it.each(lists)("for $kind $what contain no full table scan", async (read) => {
+describe("the query plans of lists and searches", () => {
+  it.each(lists)("contain no full table scan for $kind $what", async (read) => {
     capture.begin();
     await read.run({ prisma, pool: database.pool });
     const statements = capture.end();

@@ -20,7 +20,7 @@ const { values } = parseArgs({
   },
 });
 const RUNS = Number(values.runs);
-const CONNECTIONS = 10; // as many as the console has
+const CONNECTIONS = 10; // the same pool size as the console
 
 interface Figure {
   readonly kind: string;
@@ -35,7 +35,7 @@ interface Figure {
 const pool = new pg.Pool({
   connectionString: process.env.DATABASE_URL,
   max: CONNECTIONS,
-  idleTimeoutMillis: 0, // a session's CPU time can be read only while it is open
+  idleTimeoutMillis: 0, // keep connections open, because a session's CPU time can be read only while it is open
 });
 const usedByServer = watchBackends(pool);
 const capture = captureStatements(pool);

@@ -1,4 +1,7 @@
-/** Bulk replay against the engine's transitions per second; see bench/README.md. `DATABASE_URL=… npx tsx bench/replay.ts` */
+/**
+ * Compares the speed of a bulk replay with the engine's transitions per second; see bench/README.md. `DATABASE_URL=…
+ * npx tsx bench/replay.ts`
+ */
 import { parseArgs } from "node:util";
 import pg from "pg";
 import { openDatabases } from "./comparison/databases.ts";

@@ -32,9 +32,9 @@ const { values } = parseArgs({
   },
 });
 
-const MACHINES = 4; // each has one instance per subject
+const MACHINES = 4; // each machine has one instance per subject
 const ROWS_AT_ONCE = 500_000;
-const WEEKS_BACK = 5; // older than anything that is seeded
+const WEEKS_BACK = 5; // how many past weekly partitions to create; enough for the oldest seeded row
 const FILLED = ["instance", "history", "event", "effect", "timer", "dead_letter"];
 
 const subjects = Math.floor(Number(values.instances) / MACHINES);
@@ -57,7 +57,10 @@ await client.query(
   "SET synchronous_commit = off; SET maintenance_work_mem = '512MB'; SET jit = off",
 );
 
-/** Filling the tables without indexes and building those at the end is many times faster. */
+/**
+ * Drop the non-unique indexes and return their definitions, because filling the tables first and building the indexes
+ * afterwards is many times faster.
+ */
 async function dropIndexes(): Promise<readonly string[]> {
   const { rows } = await client.query<{ name: string; definition: string }>(
     `SELECT c.relname AS name, replace(pg_get_indexdef(c.oid), ' ON ONLY ', ' ON ') AS definition
@@ -69,7 +72,7 @@ async function dropIndexes(): Promise<readonly string[]> {
   return rows.map(({ definition }) => definition);
 }
 
-/** A long-running database has partitions for past weeks, but a new one does not. */
+/** Create partitions for past weeks, which a long-running database has but a new one lacks. */
 async function addPastWeeks(parent: "event" | "history"): Promise<void> {
   const { rows } = await client.query<{ first: Date }>(
     "SELECT min(starts_at) AS first FROM sagascope.partitions_of($1)",

@@ -10,7 +10,7 @@ export type ServerCpu = () => number | undefined;
 export async function openServerCpu(pool: pg.Pool): Promise<ServerCpu> {
   const { rows } = await pool.query<{ pid: number }>("SELECT pg_backend_pid() AS pid");
   const backend = readStat(rows[0]?.pid ?? 0);
-  // A remote backend's pid may belong to an unrelated local process.
+  // Check that the pid is a Postgres process, because a remote backend's pid may belong to an unrelated local process.
   const postmaster = backend?.isPostgres ? backend.parent : undefined;
   return () => (postmaster === undefined ? undefined : secondsOf(postmaster));
 }
@@ -26,8 +26,8 @@ export function secondsOf(root: number): number {
 }
 
 /**
- * See proc(5). Fields are counted after the process name, which may contain spaces. `ended` is the CPU time of reaped
- * children.
+ * Parse `/proc/<pid>/stat`; see proc(5). Fields are counted after the process name, which may contain spaces. `ended`
+ * is the CPU time of reaped children.
  */
 function readStat(pid: number) {
   try {

@@ -1,6 +1,6 @@
 /**
- * Whether a worker's memory, step rate and tables drift under a steady load with retention on; see bench/README.md.
- * `DATABASE_URL=… npx tsx bench/soak.ts [--minutes 30] [--rate 20]`
+ * Measures whether a worker's memory, step rate and table sizes drift under a steady load with retention on; see
+ * bench/README.md. `DATABASE_URL=… npx tsx bench/soak.ts [--minutes 30] [--rate 20]`
  */
 import { fork } from "node:child_process";
 import { once } from "node:events";
@@ -42,10 +42,7 @@ const interrupt = new AbortController();
 const { signal } = interrupt;
 for (const name of ["SIGINT", "SIGTERM"]) process.once(name, () => interrupt.abort());
 
-/**
- * Start sagas at a fixed rate, regardless of the worker's progress. Every second one is an XState machine with
- * timeouts.
- */
+/** Start sagas at a fixed rate, regardless of the worker's progress. Half of them are XState machines with timeouts. */
 async function startSagas(application: BenchEngine, from: number, to: number): Promise<void> {
   const messages = Array.from({ length: to - from }, (_, at) => ({
     type: (from + at) % 2 === 0 ? "quick" : "timed",

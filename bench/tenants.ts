@@ -1,7 +1,7 @@
 /**
  * Measures one tenant's saga latency while another tenant has a backlog: `DATABASE_URL=… npx tsx bench/tenants.ts
  * [calls]`. Each round measures a database in which the busy tenant has 1,000 queued calls, and then one in which it
- * has 100,000. It saturates its limit in both.
+ * has 100,000. In both, the busy tenant saturates its call limit.
  */
 import { setTimeout as sleep } from "node:timers/promises";
 import { defineProject, sagaBuilder } from "@sagascope/core";
@@ -49,7 +49,7 @@ async function count(engine: BenchEngine, rows: string): Promise<number> {
   return (await engine.pool.query(`SELECT count(*)::int AS n FROM sagascope.${rows}`)).rows[0].n;
 }
 
-/** The median time from publishing a start to the end of the saga. */
+/** The quiet tenant's median time from publishing a start event to the end of the saga. */
 async function measure(engine: BenchEngine, round: number): Promise<number> {
   const times: number[] = [];
   for (let at = 0; at < SAGAS; at += 1) {

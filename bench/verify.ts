@@ -8,7 +8,7 @@ const service = async () => null;
 const retry = new RetryPolicy({ maxAttempts: 3 });
 const step = { invoke: service, compensate: service, timeoutMs: 1_000, retry };
 
-// The largest comes first, so that it is timed before the JIT has warmed up, as in the CLI.
+// The widest saga comes first, so that it is timed before the JIT has warmed up, as in the CLI.
 for (const width of [10, 5, 2]) {
   const steps = Object.fromEntries(Array.from({ length: width }, (_, at) => [`step${at}`, step]));
   const saga = sagaBuilder("wide").parallel("all", steps).step("last", step).machine();

@@ -9,7 +9,7 @@ import { ADMIN } from "./fixtures/people.ts";
 import { adminSession, ROOT, TEST_STACK_VARIABLES, type TestStack } from "./fixtures/test-stack.ts";
 
 const START = path.join(ROOT, "scripts/start.mjs");
-/** npm sets this for `npm start`. It makes the stack stop whenever its parent exits. */
+/** The variable that npm sets for `npm start`. It makes the local stack stop whenever its parent process exits. */
 const UNDER_NPM = { npm_lifecycle_event: "start" };
 
 /**
@@ -41,7 +41,7 @@ export default async function setUp(): Promise<() => Promise<void>> {
   return tearDown;
 }
 
-/** The stack's first line of output contains its URLs. */
+/** Wait for the stack's first line of output, which contains its URLs. */
 function untilReady(
   child: ChildProcess,
 ): Promise<Pick<TestStack, "url" | "welcomeUrl" | "worldUrl">> {

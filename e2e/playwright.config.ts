@@ -14,11 +14,11 @@ const CHROMIUM_ARGS = [
   "--disable-sync",
 ];
 
-/** Set by the global setup, before the workers read this. */
+/** The global setup sets these variables before Playwright's workers load this file. */
 const { SAGASCOPE_E2E_URL, SAGASCOPE_E2E_DATA = "" } = process.env;
 
 const files = selectTier(["**/*.spec.ts"], TIER);
-/** Creates the admin and saves the session. The slow tier leaves that to the global setup. */
+/** The project that creates the admin and saves the session. In the slow tier, the global setup does that instead. */
 const firstStart =
   TIER === "slow" ? [] : [{ name: "first start", testMatch: "first-start.spec.ts" }];
 
@@ -30,7 +30,8 @@ export default defineConfig({
   workers: 1,
   forbidOnly: Boolean(process.env.CI),
   timeout: 180_000, // generous, so that only a hang fails on a busy machine
-  // Twice the console's fallback refresh. An order takes up to 6 s to reach the page on a loaded machine.
+  // The assertion timeout is twice the console's fallback polling interval. An order takes up to 6 s to reach the page
+  // on a loaded machine.
   expect: { timeout: 30_000 },
   use: {
     baseURL: SAGASCOPE_E2E_URL,

@@ -17,10 +17,13 @@ import { ADMIN, INGRESS, startRestate } from "./restate-server.ts";
 
 const START_TRIES_MAX = 120;
 const START_WAIT_MS = 250;
-/** Enough to reach every partition, so that each has a leader before the clock starts. */
+/**
+ * The number of warm-up workflows: enough to reach every partition, so that each has a leader before the clock starts.
+ */
 const FIRST_RUNS = 200;
 
-// The SDK reads RESTATE_LOGGING when it loads, and needs `Promise.withResolvers`, which Node 20 lacks.
+// Import the SDK only after this setup: it reads RESTATE_LOGGING when it loads, and needs `Promise.withResolvers`,
+// which Node 20 lacks.
 process.env.RESTATE_LOGGING = "ERROR";
 if (!("withResolvers" in Promise)) Object.assign(Promise, { withResolvers });
 const restate = await import("@restatedev/restate-sdk");

@@ -25,5 +25,5 @@ export function watchBackends(pool: pg.Pool): () => number | undefined {
 function usedMs(pid: number): number {
   const stat = readFileSync(`/proc/${pid}/stat`, "utf8");
   const fields = stat.slice(stat.lastIndexOf(")") + 2).split(" ");
-  return (Number(fields[11]) + Number(fields[12])) * TICK_MS; // user and system
+  return (Number(fields[11]) + Number(fields[12])) * TICK_MS; // user and system CPU time
 }

@@ -28,7 +28,7 @@ export interface ReadDatabaseHandles {
   readonly pool: pg.Pool;
 }
 
-/** Instance list filters, with a common and a rare value of each kind. */
+/** The instance list filters to measure, with a common and a rare value for each kind of filter. */
 export const INSTANCE_FILTERS: readonly InstanceFilter[] = [
   {},
   { machine: "order" },
@@ -79,7 +79,7 @@ export function measuredReads(envelope: string): readonly MeasuredRead[] {
     "Order #4242",
     "customer 4242",
     "cust", // a prefix of every value of a searchable field
-    "answered 503", // half of all dead letters
+    "answered 503", // matches half of all dead letters
     "shelf 503", // two common words that never occur in the same error
     envelope,
     "c-4242",

@@ -13,7 +13,10 @@ const IS_RUNNING = "SELECT FROM sagascope.replay_job WHERE id = $1 AND state = '
 
 const WRITE_AT_ONCE = 10_000;
 
-/** Dead letters of the event that the transition benchmark sends, with sealed originals. The first `$6` share a cause. */
+/**
+ * Inserts dead letters, with sealed originals, for the same event that the transition benchmark sends. The first `$6`
+ * of them share a cause.
+ */
 const WRITE_LETTERS = `
   INSERT INTO sagascope.dead_letter (id, project, consumer, work_key, source, reason, machine_id, subject, topic,
     event_type, envelope_id, attempts, errors, fingerprint, cause_title, envelope, sealed, seal_key_id, captured_at)
@@ -30,11 +33,11 @@ const COUNT_WORK = `
 
 /** The size of one bulk replay. */
 export interface ReplayTask {
-  /** Stored dead letters, including those that are not replayed. */
+  /** The number of stored dead letters, including those that are not replayed. */
   readonly letters: number;
   readonly replayed: number;
   readonly subjects: number;
-  /** Undefined: the product's default. */
+  /** The job's concurrency; undefined for the product's default. */
   readonly parallel: number | undefined;
 }
 

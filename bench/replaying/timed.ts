@@ -4,7 +4,7 @@ import type { ServerCpu } from "../server-cpu.ts";
 export interface Timing {
   readonly seconds: number;
   readonly cpuSeconds: number;
-  /** For the whole PostgreSQL server; absent if it is remote. */
+  /** CPU seconds of the whole PostgreSQL server; absent if the server is remote. */
   readonly serverCpuSeconds?: number;
 }
 

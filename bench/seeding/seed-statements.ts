@@ -18,7 +18,7 @@ export const BIG_CONVERSATION = 10_000;
 export const COMPLAINTS = 25;
 /** The number of orders whose subjects have a tenant prefix. */
 export const TENANT_ORDERS = 30_000;
-/** Higher than all of the shop's own order numbers. */
+/** The first number of the tenant orders; higher than all of the shop's own order numbers. */
 export const TENANT_ORDERS_FROM = 700_000_000;
 
 const at = (n: string, of: number) =>
@@ -56,7 +56,7 @@ export const insertInstances = (sizes: SeedSizes): string => `
     'c-' || n, started_at, started_at + interval '2 seconds', CASE WHEN NOT active THEN started_at + interval '9 seconds' END
   FROM (${instances(sizes)}) i`;
 
-/** Old instances of a machine that is no longer used, which a newest-first scan would reach last. */
+/** Inserts old instances of a machine that is no longer used, which a newest-first scan would reach last. */
 export const INSERT_COMPLAINTS = `
   INSERT INTO sagascope.instance (machine_id, subject, project, chart_id, revision, status, phase, states, snapshot, correlation_id,
     started_at, updated_at, finished_at)
@@ -65,7 +65,7 @@ export const INSERT_COMPLAINTS = `
   FROM generate_series($1::int, $2::int) n
   CROSS JOIN LATERAL (SELECT clock_timestamp() - interval '29 days' + n * interval '1 minute' AS started_at) t`;
 
-/** Old orders of many tenants, which a sample of the newest subjects would miss. */
+/** Inserts old orders of many tenants, which a sample of the newest subjects would miss. */
 export const INSERT_TENANTS = `
   INSERT INTO sagascope.instance (machine_id, subject, project, chart_id, revision, status, phase, states, snapshot, correlation_id,
     started_at, updated_at, finished_at)
@@ -118,7 +118,7 @@ export function envelopeId(k: string): string {
   return `md5('e' || (${k}))::uuid::text`;
 }
 
-/** One conversation of many envelopes, each of which causes three others. */
+/** Inserts one large conversation, in which each envelope causes three others. */
 export const INSERT_BIG_CONVERSATION = `
   INSERT INTO sagascope.event (recorded_at, id, source, type, subject, topic, correlation_id, causation_id, machine_id, direction, envelope)
   SELECT clock_timestamp() - interval '1 day' + k * interval '1 millisecond', 'big-' || k, '/campaign', 'campaign.step.' || k % 12,
@@ -150,7 +150,10 @@ export const insertLetters = ({ subjects, letters }: SeedSizes): string => `
     WHERE c.cause = CASE WHEN k % 2 = 0 THEN 1 WHEN k % 10 < 6 THEN 2 WHEN k % 100 < 60 THEN 3 WHEN k % 1000 < 600 THEN 4
       WHEN k % 10000 < 6000 THEN 5 ELSE 6 END) l`;
 
-/** A searchable `customer` for every machine, indexed for the orders $1 to $2. Ten orders share a customer. */
+/**
+ * Declares a searchable field `customer` for every machine, and indexes it for the orders $1 to $2. Ten orders share a
+ * customer.
+ */
 export const INSERT_FIELDS = `
   WITH declared AS (
     INSERT INTO sagascope.searchable_field (project, machine_id, field, redaction, backfill_from)

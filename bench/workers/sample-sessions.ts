@@ -10,7 +10,10 @@ const SAMPLE = `
 
 /** How the workers' database sessions spent their time. */
 export interface SessionTimes {
-  /** Summed over the sessions, by `running` or PostgreSQL's wait event. `running` includes waiting for a CPU. */
+  /**
+   * Milliseconds summed over the sessions, keyed by `running` or by PostgreSQL's wait event. `running` includes waiting
+   * for a CPU.
+   */
   readonly msByActivity: Readonly<Record<string, number>>;
   readonly connectionsMax: number;
 }

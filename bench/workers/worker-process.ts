@@ -1,4 +1,7 @@
-/** One worker of `workers.ts` or `ingest.ts`. It notifies its parent once it is running, and exits with it. */
+/**
+ * One worker process for `workers.ts` or `ingest.ts`. It notifies its parent once it is running, and exits when the
+ * parent does.
+ */
 import { openBenchEngine } from "../contenders/bench-engine.ts";
 import { benchProject } from "../contenders/bench-project.ts";
 

@@ -27,7 +27,8 @@ export function isPythonMissing(): boolean {
  * Install examples/billing outside the checkout, run it as its README says, and verify it against the bank's ledger and
  * the Python service's records.
  *
- * @param project - has the tarball, and a running `sagascope dev` whose server gets the example's database
+ * @param project - a folder with the tarball and a running `sagascope dev`, whose PostgreSQL server will host the
+ *   example's database
  */
 export async function checkBillingExample(project: Folder): Promise<void> {
   const folder = createFolder({ NEXT_TELEMETRY_DISABLED: "1", npm_config_ignore_scripts: "true" });
@@ -50,7 +51,10 @@ export async function checkBillingExample(project: Folder): Promise<void> {
   }
 }
 
-/** Hard links to the project's packages spare npm from unpacking the tarball's dependencies again. */
+/**
+ * Install the example, starting from hard links to the project's packages so that npm need not unpack the tarball's
+ * dependencies again.
+ */
 function install(folder: Folder, project: Folder): Promise<string> {
   return folder.run(`
     cp -Rl "${project.dir}/node_modules" "${project.dir}"/sagascope-*.tgz .
@@ -129,7 +133,7 @@ async function billMonth(example: Example, db: pg.Client): Promise<void> {
      SELECT gen_random_uuid(), unnest($1::text[]), 1500, true, '2020-01-01'`,
     [CUSTOMERS],
   );
-  // As if no worker had run since the month began.
+  // Make the monthly schedule overdue, as if no worker had run since the month began.
   await db.query("UPDATE sagascope.schedule SET next_at = date_trunc('month', now(), 'UTC')");
   const runs = async () =>
     (await db.query("SELECT status FROM sagascope.instance WHERE machine_id = 'monthlyBilling'"))

@@ -70,7 +70,7 @@ export async function runComposeFile(
     SAGASCOPE_SEAL_KEYS: await folder.run("node_modules/.bin/sagascope seal-keys new"),
   };
   const start = async ({ command, healthcheck }: Service) => {
-    const port = await freePort(); // containers have a network each; these processes share one
+    const port = await freePort(); // a free port per service, because unlike containers these processes share one network
     const line = (words: readonly string[]) =>
       words.map((word) => `"${word.replace(/428\d/, port)}"`).join(" ");
     const running = folder.start(line([...entrypoint, ...command]), { ...image, env });
@@ -80,7 +80,7 @@ export async function runComposeFile(
   };
 
   await (await start(services.migrate)).waitFor(/applied \d+/);
-  const web = await start(services.console); // healthy before any worker runs
+  const web = await start(services.console); // the console must become healthy before any worker runs
   const workers = await Promise.all(
     Array.from({ length: services.worker.deploy.replicas }, () => start(services.worker)),
   );

@@ -7,7 +7,7 @@ import { promisify } from "node:util";
 import { expect } from "@playwright/test";
 import { freePort as reservePort } from "../../packages/core/src/testing/fixtures/free-port.ts";
 
-/** Variables of this test run that a user's shell would not have. */
+/** Matches the test run's environment variables that a user's shell would not have, so that they are not passed on. */
 const TEST_VARIABLE =
   /^(SAGASCOPE_|DATABASE_URL|NODE_(ENV|OPTIONS|PATH)$|FORCE_COLOR|INIT_CWD|npm_(package|lifecycle|command|config_local_prefix))/;
 
@@ -15,7 +15,7 @@ const TEST_VARIABLE =
 export interface Running {
   /** Wait for matching output after the previous match. @throws if the command ends first */
   waitFor(pattern: RegExp): Promise<string>;
-  /** Signal its process group, as Ctrl-C does, and resolve to its exit code. */
+  /** Signal the command's process group, as Ctrl-C does, and resolve to its exit code. */
   stop(signal?: NodeJS.Signals): Promise<number | null>;
 }
 

@@ -23,7 +23,7 @@ export function packInto(folder: Folder): Promise<string> {
 /**
  * Follow docs/tutorial.md: run its code blocks in order, and do in a browser what its text says.
  *
- * @param adapt - rewrites its commands for another way to install
+ * @param adapt - rewrites the tutorial's commands for a different installation method
  * @returns `sagascope dev`, still running
  */
 export async function followTutorial(

@@ -9,7 +9,7 @@ import type { Folder } from "./folder.ts";
 const CONFIG = "sagascope.config.ts";
 const IMPORTS =
   'import { fromXState } from "sagascope";\nimport { trip } from "./sagas/trip.js";\n';
-/** Would change if it were decoded twice, or not at all. */
+/** A subject with escapes, so that the test fails if a URL is decoded twice or not at all. */
 const SUBJECT = "trip 7/50%25";
 
 const TRIP = `
@@ -69,7 +69,7 @@ export async function checkXStateMachine(
     }).toPass({ timeout: 90_000 });
 
   await test.step("an early event is deferred, and the child's chart can be opened", async () => {
-    await expect(() => post("start", {})).toPass({ timeout: 90_000 }); // 404 until the reload
+    await expect(() => post("start", {})).toPass({ timeout: 90_000 }); // the endpoint answers 404 until `dev` has reloaded the project
     await arrive();
     await untilShown("Deferred: ARRIVE.");
     await expect(instance.title).toHaveText(SUBJECT);
@@ -78,9 +78,10 @@ export async function checkXStateMachine(
     await expect(instance.tokens).toHaveAttribute("data-state", "cleaning");
   });
 
-  await test.step("an edit to a chart with inline code holds the instance until it is undone", async () => {
+  await test.step("editing a chart with inline code puts the instance on hold until the edit is reverted", async () => {
     folder.edit("sagas/trip.ts", "expecting: { on: {", 'expecting: { on: { LEAVE: "staying",');
-    // The new worker finds the version missing when an event needs it; the old one defers these.
+    // Keep sending ARRIVE: the new worker notices the missing version only when an event needs it, and until then the
+    // old worker just defers these events.
     await untilShown("Held: the worker cannot run version", arrive);
     await post("events", { event: { type: "CLEAN" } });
     folder.write("sagas/trip.ts", TRIP);

@@ -1,6 +1,6 @@
 import type { Page } from "@playwright/test";
 
-/** The two dialogs of a bulk action on instances: choosing it, and applying its dry run. */
+/** The two dialogs of a bulk action on instances: one to choose the action, and one to apply it after its dry run. */
 export function instanceJobDialogs(page: Page) {
   const choice = page.getByRole("dialog", { name: "Bulk action" });
   const consent = page.getByRole("dialog", { name: /^Apply to/ });

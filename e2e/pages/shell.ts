@@ -41,7 +41,7 @@ export function shell(page: Page) {
       page.evaluate<number>(
         "(({ scrollWidth, clientWidth }) => scrollWidth - clientWidth)(document.querySelector('main').parentElement)",
       ),
-    /** How far the document itself can scroll, in pixels. Only the content area should. */
+    /** How far the document itself can scroll, in pixels. It should be 0, because only the content area may scroll. */
     documentScroll: () =>
       page.evaluate<number>("document.documentElement.scrollHeight - innerHeight"),
     theme: page.locator("html"),

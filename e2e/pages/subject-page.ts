@@ -6,7 +6,7 @@ export function subjectPage(page: Page) {
   const machines = page.getByRole("region", { name: "Machines" });
   return {
     title: page.getByRole("heading", { level: 1 }),
-    /** Also at the top of an instance's page. */
+    /** The diagnosis banner, which also appears at the top of an instance's page. */
     diagnosis,
     dryRun: diagnosis.getByRole("link", { name: "Open dry run" }),
     machines: machines.getByRole("link"),

@@ -9,7 +9,10 @@ import { orderDetails, type Till } from "../fixtures/till.ts";
 import type { World } from "../fixtures/world.ts";
 import type { OperationsPages } from "../pages/operations-pages.ts";
 
-/** Screenshots that the docs use are updated in place. All others are only for review, and are not committed. */
+/**
+ * The file for a screenshot. Screenshots that the docs use are updated in place; all others are only for review, and
+ * are not committed.
+ */
 function fileOf(name: string, theme: string): string {
   const inDocs = path.join(ROOT, "docs/images", `${name}.${theme}.png`);
   return existsSync(inDocs)
@@ -23,7 +26,7 @@ const UNDELIVERABLE_ADDRESS = {
   city: "Skerry",
   country: "NO",
 };
-/** Long enough to change the services' behaviour while a shipment is being booked. */
+/** A service latency long enough for the test to change the services' behaviour while a shipment is being booked. */
 const SLOW = { latencyMinMs: 4_000, latencyMaxMs: 4_000 };
 
 const PAGES = {

@@ -103,7 +103,7 @@ const PAGES_WITHOUT_SHELL = [
   "/no-such-page",
 ];
 
-/** The rules whose result depends on the theme. */
+/** The axe rules whose result depends on the theme. */
 const COLOUR_RULES = ["color-contrast", "link-in-text-block"];
 
 const IMPORTED = `asyncapi: 3.0.0
@@ -127,7 +127,7 @@ function collectCspViolations(page: Page): readonly string[] {
   return refused;
 }
 
-test.describe("there are no serious accessibility violations", () => {
+test.describe("accessibility", () => {
   test.beforeAll(async ({ till }) => {
     await till.placeOrder(ORDER, ORDER); // a fixed event id, so that repeats create only one order
     await till.postEvent({
@@ -148,7 +148,11 @@ test.describe("there are no serious accessibility violations", () => {
   });
 
   for (const address of ADDRESSES) {
-    test(`on ${address}, in light and in dark`, async ({ page, shell, asyncapi }) => {
+    test(`${address} has no serious violations in the light or dark theme`, async ({
+      page,
+      shell,
+      asyncapi,
+    }) => {
       const refused = collectCspViolations(page);
       if (address.includes("/import/")) await importOnce(asyncapi);
       await page.goto(address);
@@ -157,14 +161,22 @@ test.describe("there are no serious accessibility violations", () => {
     });
   }
 
-  test("on a dead letter, in light and in dark", async ({ page, shell, letters }) => {
+  test("a dead letter's page has no serious violations in the light or dark theme", async ({
+    page,
+    shell,
+    letters,
+  }) => {
     await letters.open();
     await letters.link(MISTYPED).click();
     await expect(page.getByRole("heading", { level: 1 })).toContainText("no route matches");
     await checkBothThemes(page, shell, false);
   });
 
-  test("on the public pages, which need no sign-in", async ({ page, asyncapi, testStack }) => {
+  test("the public pages, which need no sign-in, have no serious violations", async ({
+    page,
+    asyncapi,
+    testStack,
+  }) => {
     await page.goto("/asyncapi");
     await asyncapi.openToPublic.click();
     await expect(asyncapi.publicPages).toBeVisible();
@@ -184,7 +196,7 @@ test.describe("there are no serious accessibility violations", () => {
     }
   });
 
-  test("in the dialogs that open over a page", async ({ page, shell }) => {
+  test("the dialogs that open over a page have no serious violations", async ({ page, shell }) => {
     await page.goto("/asyncapi");
     await shell.untilReady();
     await page.keyboard.press("?");
@@ -224,7 +236,8 @@ async function checkBothThemes(page: Page, shell: Shell, isBare: boolean): Promi
 /** The axe violations of serious or critical impact. */
 async function seriousViolations(page: Page, rules?: string[]): Promise<readonly string[]> {
   const axe = new AxeBuilder({ page }).options({ resultTypes: ["violations"], runOnly: rules });
-  // The default mode opens a second page for each run, which only cross-origin frames need.
+  // Use axe's legacy mode unless the page has frames, because the default mode opens a second page for each run, which
+  // only cross-origin frames need.
   const { violations } = await axe.setLegacyMode(page.frames().length === 1).analyze();
   return violations
     .filter(({ impact }) => impact === "serious" || impact === "critical")

@@ -11,7 +11,7 @@ channels:
 operations:
   tell: { action: send, channel: { $ref: "#/channels/sent" } }
 `;
-/** Only in the official viewer's bundle. */
+/** A string that appears only in the official viewer's bundle. */
 const VIEWER_SCRIPT = "AsyncApiStandalone";
 
 test.describe("documents of systems and services", () => {
@@ -98,7 +98,7 @@ test.describe("documents of systems and services", () => {
   });
 });
 
-test.describe("the official viewer", () => {
+test.describe("the official AsyncAPI viewer", () => {
   for (const [kind, name, text] of [
     ["machine", "payment", "payment.captured"],
     ["machine", "fulfil", "xsm.fulfil.START"],
@@ -131,7 +131,7 @@ test.describe("the official viewer", () => {
     });
   }
 
-  test("is loaded on its own page only", async ({ page, asyncapi }) => {
+  test("is not loaded by any page other than its own", async ({ page, asyncapi }) => {
     const scripts = async (path: string) => {
       const texts: Promise<string>[] = [];
       page.on("response", (response) => {

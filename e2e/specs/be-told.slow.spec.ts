@@ -3,7 +3,7 @@ import { expect, test } from "../fixtures/test.ts";
 
 const SECRET = "e2e signing secret";
 
-test("creates a channel and a rule, shows why a test notification failed, and audits and exports the changes without the secret", async ({
+test("the alert settings create a channel and a rule, show why a test notification failed, and audit and export the changes without the secret", async ({
   operations,
   audit,
   page,
@@ -36,7 +36,7 @@ test("creates a channel and a rule, shows why a test notification failed, and au
   expect(text).not.toContain(SECRET);
 });
 
-test("previews redaction, and shows the active seal key and the retention policies", async ({
+test("the settings pages preview redaction, and show the active seal key and the retention policies", async ({
   operations,
 }) => {
   await operations.openRedaction();

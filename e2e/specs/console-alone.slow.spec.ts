@@ -40,7 +40,7 @@ test("a built console without a worker evaluates alerts, and accepts events with
         method: "POST",
       });
       expect(response.status).toBe(401);
-      expect(response.headers.get("vary")).toBeNull(); // the router adds it to every response
+      expect(response.headers.get("vary")).toBeNull(); // the Next.js router would add a Vary header to every response
     }).toPass({ timeout: 30_000 });
   } finally {
     server.kill();

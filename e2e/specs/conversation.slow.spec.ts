@@ -33,7 +33,7 @@ test.describe("the conversation of an order", () => {
     await expect(conversation.dockTitle).toHaveText("order.placed");
   });
 
-  test("keeps one selection across three views, controlled by keyboard and stored in the URL", async ({
+  test("keeps the selected envelope across three views, controlled by keyboard and stored in the URL", async ({
     page,
     instance,
     conversation,
@@ -102,7 +102,7 @@ test.describe("a conversation of ten thousand envelopes", () => {
     page,
     conversation,
   }) => {
-    test.slow(); // nine pages
+    test.slow(); // the test loads nine pages
     for (const view of ["graph", "sequence", "time"]) {
       for (const group of ["type", "lane", "none"]) {
         await conversation.open(LARGE, `?view=${view}&group=${group}`);

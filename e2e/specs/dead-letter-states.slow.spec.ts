@@ -21,7 +21,7 @@ test.describe("the dead letter and replay job pages", () => {
     await expect(page.getByText("Selection not found.")).toBeVisible();
   });
 
-  test("are read-only for a viewer, and say so", async ({
+  test("are read-only for a viewer, and show a read-only notice", async ({
     page,
     letters,
     letter,

@@ -5,7 +5,7 @@ const NAME = "Zelda Quorn";
 const ORDER = "erase-1";
 const DETAILS = { ...orderDetails(), customer: NAME, email: "zelda.quorn@example.com" };
 
-test("erases a customer after a dry run, and then no table has the name", async ({
+test("erasing a customer after a dry run removes the customer's name from every table", async ({
   page,
   testStack,
   till,

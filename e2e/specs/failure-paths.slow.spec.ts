@@ -1,6 +1,6 @@
 import { expect, test } from "../fixtures/test.ts";
 
-test("the machine page lists the worker's findings, and draws the chosen path", async ({
+test("the machine page lists the failure paths that the worker found, and draws the selected one", async ({
   page,
 }) => {
   await page.goto("/machines/fulfil");

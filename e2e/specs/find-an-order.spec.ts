@@ -7,7 +7,7 @@ const ROOT_CAUSE =
   /order is waiting for payment\.captured\. payment cannot publish it: capturePayment failed 4 times \(card answered 503.*\)\./;
 
 test.describe("finding an order", () => {
-  test("searches for it, shows the root cause, and replays it in three clicks", async ({
+  test("search finds the order and shows the root cause, and its dead letter is replayed in three clicks", async ({
     page,
     shell,
     subject,
@@ -21,7 +21,7 @@ test.describe("finding an order", () => {
     await world.change({ card: { down: true } });
     await till.placeOrder("order-42");
 
-    await test.step("the machine's heat map shows it and links to it", async () => {
+    await test.step("the machine's heat map shows the dead letter and links to the order", async () => {
       await machine.open("payment");
       await expect(machine.state("capturing")).toHaveAccessibleName(/open dead letters: [1-9]/, {
         timeout: 30_000,
@@ -70,7 +70,7 @@ test.describe("finding an order", () => {
     await expect(subject.diagnosis).toContainText("order completed.");
   });
 
-  test("finds it by keyboard, shows it on its chart, and follows its progress live", async ({
+  test("keyboard search finds the order, and its chart follows its progress live", async ({
     page,
     shell,
     subject,
@@ -104,7 +104,7 @@ test.describe("finding an order", () => {
     await expectAgreement(instance, commandLine, machine);
   });
 
-  test("steps through its history by keyboard, and a link opens the same step in another tab", async ({
+  test("the keyboard steps through the order's history, and a link opens the same step in another tab", async ({
     page,
     instance,
     till,
@@ -139,7 +139,7 @@ test.describe("finding an order", () => {
     await expect(page).not.toHaveURL(/rev=/);
   });
 
-  test("shows a new order on an already open page, and updates on each event without a reload", async ({
+  test("an already open page shows a new order, and updates on each event without a reload", async ({
     instance,
     till,
     world,

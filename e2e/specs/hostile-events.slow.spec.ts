@@ -13,7 +13,7 @@ const MARKUP = [
   "</script><script>window.__pwned=1</script>",
   "{{constructor.constructor('window.__pwned=1')()}}",
 ];
-/** A substring of every payload, as it appears in JSON. */
+/** A substring common to all the XSS payloads, as it appears in JSON. */
 const SHOWN = "window.__pwned=1";
 const LISTS = ["/", "/instances?q=markup", "/conversations", "/choreography", "/audit", "/pipes"];
 const SEED = 99;
@@ -122,8 +122,9 @@ test("every page shows the markup in an event as text", async ({ page, till, dat
   }
 });
 
-// `hostile-input.slow.test.tsx` renders the dead letters and envelopes of such requests.
-test("the server handles hostile requests, and shows the instances that they start as text", async ({
+// This test checks only the instances; `hostile-input.slow.test.tsx` renders the dead letters and envelopes of such
+// requests.
+test("the server survives hostile requests, and the instances that they start are shown as plain text", async ({
   page,
   testStack,
   database,
@@ -151,6 +152,6 @@ test("the server handles hostile requests, and shows the instances that they sta
       await expectText(`instance ${subject}`);
     }
   } finally {
-    await database.closeLettersOf(acceptedIds); // other specs check the open dead letters
+    await database.closeLettersOf(acceptedIds); // clean up, because other specs check the open dead letters
   }
 });

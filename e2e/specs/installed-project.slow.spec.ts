@@ -34,7 +34,7 @@ test.describe("a project that has installed the packed product", () => {
     );
   });
 
-  test("runs an XState machine through the HTTP API, and shows its child and when it is held", ({
+  test("runs an XState machine through the HTTP API, and the console shows its child machine and its held status", ({
     browser,
   }) => checkXStateMachine(folder, browser, `http://localhost:${port}`));
 

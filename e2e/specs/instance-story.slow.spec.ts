@@ -84,7 +84,7 @@ test.describe("an instance and its history", () => {
     expect(svg.name).toMatch(/^fulfil-order-702-step-\d+\.svg$/);
     expect(text).toContain("reserveStock");
     expect(text).not.toMatch(/foreignObject|var\(--|class=|https?:\/\/(?!www\.w3\.org)/);
-    // A string, because these files are type-checked without DOM types.
+    // The script is a string, because these files are type-checked without DOM types.
     const shapes = await page.evaluate<readonly [number, number]>(`(() => {
       const parsed = new DOMParser().parseFromString(${JSON.stringify(text)}, "image/svg+xml");
       return [parsed.querySelectorAll("parsererror").length, parsed.querySelectorAll("rect").length];
@@ -110,7 +110,7 @@ test.describe("an instance and its history", () => {
     await page.keyboard.press("Escape");
     await expect(instance.actions.dialog).toHaveCount(0);
     await instance.open("fulfil", "order-705", "?rev=1");
-    await instance.act.click(); // on a past step, this offers to rewind to it
+    await instance.act.click(); // on a past step, the action dialog offers to rewind to that step
     await expect(instance.actions.step).toHaveValue("1");
     await instance.open("fulfil", "order-705", "?act=rewind");
     await expect(instance.actions.step).toBeFocused();
@@ -187,7 +187,7 @@ test.describe("an instance and its history", () => {
       "fulfil",
       { id: "fulfil", initial: "idle", states },
       async () => {
-        // The server caches the list of versions for one second.
+        // Retry, because the server caches the list of versions for one second.
         await expect(async () => {
           await compare.openVersions("fulfil");
           await expect(compare.differences).toContainText("byHand", { timeout: 5_000 });

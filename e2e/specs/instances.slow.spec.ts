@@ -5,7 +5,7 @@ import { expect, test } from "../fixtures/test.ts";
 
 const ORDERS = Array.from({ length: 40 }, (_, at) => `order-${7000 + at}`);
 
-test.describe("instances", () => {
+test.describe("the instances list", () => {
   test.beforeAll(async ({ till }) => {
     for (const order of ORDERS) await till.placeOrder(order, order); // fixed event ids, so that repeats are deduplicated
   });
@@ -149,12 +149,12 @@ test.describe("instances", () => {
     instances,
     till,
   }) => {
-    const stream = page.waitForResponse(/live\.changes/); // changes made before the stream opens are missed
+    const stream = page.waitForResponse(/live\.changes/); // wait for the live stream, because changes made before it opens are missed
     await instances.open("?q=order-7100");
     await stream;
     await expect(shell.liveness).toHaveText("Live");
     await shell.liveness.click();
-    await expect(shell.liveness).toHaveText(/^Paused/); // other specs' orders may change meanwhile
+    await expect(shell.liveness).toHaveText(/^Paused/); // match only the prefix, because other specs' orders may change meanwhile
     await till.placeOrder("order-7100");
     await expect(shell.liveness).toHaveText(/^Paused: instances\b/);
     await expect(instances.row("order-7100")).toHaveCount(0);

@@ -2,11 +2,11 @@ import { ADMIN } from "../fixtures/people.ts";
 import { expect, test } from "../fixtures/test.ts";
 import { orderDetails } from "../fixtures/till.ts";
 
-/** No other spec's subjects contain this. */
+/** A subject prefix that no other spec's subjects contain. */
 const SUBJECT_PREFIX = "order-58";
 const UNPAID = ["1", "2", "3"].map((digit) => `${SUBJECT_PREFIX}2${digit}`);
 const ODD = `${SUBJECT_PREFIX}29`;
-/** A call is dead-lettered only after four attempts with exponential backoff. */
+/** A long timeout, because a call is dead-lettered only after four attempts with exponential backoff. */
 const UNTIL_DEAD_LETTERED = { timeout: 60_000 };
 
 /** These tests use no mouse, and move the focus only with the keyboard. */
@@ -40,7 +40,7 @@ test.describe("keyboard-only use", () => {
       await keys.press(letters.cause("Card answered").first());
       await expect(page).toHaveURL(/cause=/);
     });
-    await test.step("one is replayed with a reason", async () => {
+    await test.step("one dead letter is replayed with a reason", async () => {
       await keys.press(letters.link(one));
       await expect(letter.verdict).toContainText("Would be retried");
       await keys.write(letter.reason, "by keys");
@@ -49,7 +49,7 @@ test.describe("keyboard-only use", () => {
       await expect(letter.form).toBeFocused();
       await letters.open(`?q=${SUBJECT_PREFIX}`);
     });
-    await test.step("one is edited and replayed", async () => {
+    await test.step("another dead letter is edited and replayed", async () => {
       await keys.press(letters.link(ODD));
       await keys.press(page.getByRole("button", { name: "Edit and replay…" }));
       const dialog = page.getByRole("dialog", { name: "Edit and replay 1 dead letter" });
@@ -62,7 +62,7 @@ test.describe("keyboard-only use", () => {
       await page.keyboard.press("Escape");
       await expect(dialog).toHaveCount(0);
     });
-    await test.step("the rest are replayed in one job", async () => {
+    await test.step("the remaining dead letters are replayed in one job", async () => {
       await letters.open(`?q=${SUBJECT_PREFIX}`);
       await expect(letters.links).toHaveCount(UNPAID.length - 1);
       await keys.press(page.getByRole("button", { name: /^Select all/ }));
@@ -89,7 +89,7 @@ test.describe("keyboard-only use", () => {
     await till.startSaga("order-5810");
     await expect(instance.state("steps.charge")).toHaveAttribute("data-mark", "active");
 
-    // First, because the held call times out and ends the saga after about 46 s.
+    // Act on the instance first, because the held call times out and ends the saga after about 46 s.
     await keys.press(instance.act);
     const { dialog, outcome, reason, submit } = instance.actions;
     await expect(dialog).toBeVisible();
@@ -122,7 +122,8 @@ test.describe("keyboard-only use", () => {
     await instances.open();
     await keys.write(instances.subjectBox, "order-5820");
     await expect(page).toHaveURL(/q=order-5820/);
-    // Only machines with a matching instance are offered, and a worker creates it asynchronously.
+    // Wait for the option: the filter offers only machines with a matching instance, and a worker creates the instance
+    // asynchronously.
     await expect(instances.filter("Machine")).toContainText("order (1)");
     await keys.choose(instances.filter("Machine"), "order");
     await expect(page).toHaveURL(/machine=order/);
@@ -164,7 +165,7 @@ test.describe("keyboard-only use", () => {
     await expect(page).toHaveURL(/q=order-583/);
     await expect(instances.filter("Machine")).toContainText("order (1)");
 
-    await page.route(/instances\.facets/, () => undefined); // never answered
+    await page.route(/instances\.facets/, () => undefined); // leave these requests unanswered
     await keys.write(instances.subjectBox, "order-5830");
     await expect(instances.filter("Machine")).not.toContainText("(1)");
     await keys.choose(instances.filter("Machine"), "order");

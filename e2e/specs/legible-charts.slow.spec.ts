@@ -3,7 +3,10 @@ import { expect, test } from "../fixtures/test.ts";
 
 const SUBJECT = "order-4790";
 
-/** Lists the reasons why the page's chart is clipped or illegible. A string, because these files have no DOM types. */
+/**
+ * A browser script that lists the reasons why the page's chart is clipped or illegible. It is a string because these
+ * files have no DOM types.
+ */
 const FAULTS = `(() => {
   const chart = document.querySelector(".chart-drawing");
   const viewport = chart?.querySelector(".react-flow__viewport");
@@ -43,7 +46,7 @@ test("every chart of the shop opens unclipped and legible, and the subject page 
   world,
   commandLine,
 }) => {
-  test.slow(); // it opens 14 pages
+  test.slow(); // the test opens 14 pages
   await till.startSaga("order-4791");
   await expectLegible(page, "/machines/fulfil");
   await instance.open("fulfil", "order-4791");

@@ -1,6 +1,6 @@
 import { expect, test } from "../fixtures/test.ts";
 
-/** No other spec's subjects start with this. */
+/** A subject prefix that no other spec uses. */
 const SUBJECT_PREFIX = "order-937";
 
 test("a list's rows do not move under the pointer, and a bulk action targets only the rows shown", async ({
@@ -25,7 +25,7 @@ test("a list's rows do not move under the pointer, and a bulk action targets onl
     await expect(instances.link(`${SUBJECT_PREFIX}3`)).toBeVisible();
   });
 
-  await test.step("the dialog starts with the count, and lists the selected rows", async () => {
+  await test.step("the bulk action dialog states the count and lists the selected rows", async () => {
     for (const digit of [1, 2]) await instances.choose(`${SUBJECT_PREFIX}${digit}`, "order");
     await openDialog();
     await expect(dialog).toContainText(

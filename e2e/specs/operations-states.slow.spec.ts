@@ -1,6 +1,9 @@
 import { expect, test } from "../fixtures/test.ts";
 
-/** A page, and what it shows when it is empty and to a viewer. `page-states.test.tsx` has the loading and error states. */
+/**
+ * A page, its empty state, and what it shows to a user with the viewer role. `page-states.test.tsx` tests the loading
+ * and error states.
+ */
 interface PageStates {
   readonly name: string;
   readonly path: string;
@@ -73,8 +76,8 @@ for (const { name, path, empty, viewer } of PAGES) {
   });
 }
 
-test("the audit is shown while its chain is still being checked", async ({ page }) => {
-  await page.route(/audit\.verification/, () => undefined); // never answered
+test("the audit log is shown while its hash chain is still being verified", async ({ page }) => {
+  await page.route(/audit\.verification/, () => undefined); // leave these requests unanswered
   await page.goto("/audit?q=never-there");
   await expect(page.getByText("No matching entries.")).toBeVisible();
   await expect(page.getByText("Checking the chain…")).toBeVisible();

@@ -3,7 +3,7 @@ import type { ByKeys } from "../fixtures/by-keys.ts";
 import { expect, test } from "../fixtures/test.ts";
 import type { InstancePage } from "../pages/instance-page.ts";
 
-/** No other spec's subjects start with this. */
+/** A subject prefix that no other spec uses. */
 const SUBJECT_PREFIX = "order-737";
 const [RESUMED, SKIPPED, CANCELLED, REWOUND] = [
   `${SUBJECT_PREFIX}1`,
@@ -11,7 +11,7 @@ const [RESUMED, SKIPPED, CANCELLED, REWOUND] = [
   `${SUBJECT_PREFIX}3`,
   `${SUBJECT_PREFIX}4`,
 ];
-/** A call is dead-lettered only after four attempts with exponential backoff. */
+/** A long timeout, because a call is dead-lettered only after four attempts with exponential backoff. */
 const UNTIL_DEAD_LETTERED = { timeout: 60_000 };
 
 /** Choose an action, fill in its fields, check its dry run, enter a reason and run it. */

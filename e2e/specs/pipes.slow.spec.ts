@@ -2,7 +2,7 @@ import { expect, test } from "../fixtures/test.ts";
 
 const LATER = "?delayMs=3600000&key=e2e-reminder";
 
-test("shows workers and timers, and lists an event scheduled over HTTP until the CLI cancels it", async ({
+test("the queues page shows workers and timers, and lists an event scheduled over HTTP until the CLI cancels it", async ({
   pipes,
   page,
   testStack,
@@ -33,7 +33,7 @@ test("shows workers and timers, and lists an event scheduled over HTTP until the
   await expect(pipes.timers).toContainText("Scheduled events0");
 });
 
-test("switches between hour, day and week ranges, and does not draw missing samples as zero", async ({
+test("the queues page switches between hour, day and week ranges, and does not draw missing samples as zero", async ({
   pipes,
   page,
 }) => {
@@ -50,7 +50,7 @@ test("switches between hour, day and week ranges, and does not draw missing samp
   await expect(pipes.backlog).toContainText(/No sample was recorded in \d+ of the 23 hours/);
 });
 
-test("lists a schedule, and pauses and runs it with a reason that the audit log shows", async ({
+test("the queues page lists a schedule, and pauses and runs it with a reason that the audit log shows", async ({
   pipes,
   page,
   database,

@@ -33,7 +33,7 @@ test("a bulk dry run offers to replay exactly the dead letters that would succee
   await expect(bulk.dryRunReport).toContainText("3 of 5 dead letters would succeed.");
   const offer = page.getByRole("button", { name: "Replay those that would succeed" });
 
-  await test.step("the dry run's own page offers it too", async () => {
+  await test.step("the dry run's own page makes the same offer", async () => {
     await bulk.dryRunReport.getByRole("link", { name: "These 2 dead letters" }).click();
     await expect(page).toHaveURL(/replay-jobs/);
     await expect(offer).toBeVisible();

@@ -113,7 +113,7 @@ test("graphs open at a readable size, and a failed replay can be followed on a p
   }
 });
 
-test.describe("in Berlin", () => {
+test.describe("with the browser in the Berlin time zone", () => {
   test.use({ timezoneId: "Europe/Berlin" });
 
   test("times, including those in filters, switch to UTC by keyboard, and the choice persists", async ({
@@ -144,7 +144,7 @@ test("the console is not shown as live while it cannot load data", async ({
   database,
 }) => {
   await database.withoutTable("letter_tally", async () => {
-    // The server caches the previous test's result for one second.
+    // Poll until the query fails, because the server caches the previous test's result for one second.
     await expect
       .poll(async () => (await page.request.get("/api/trpc/shell.counts")).status())
       .toBeGreaterThanOrEqual(500);

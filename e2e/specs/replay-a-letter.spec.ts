@@ -6,8 +6,8 @@ import { CARD_NUMBER } from "../fixtures/till.ts";
 const ORDER = "order-4711";
 const REASON = "the card company is back";
 
-test.describe("replay a dead letter", () => {
-  test("recovers an order whose card service was down, once, with a reason [RPL-02, RPL-05, RED-06, SEC-05]", async ({
+test.describe("replaying a dead letter", () => {
+  test("requires a reason, and recovers an order exactly once after a card service outage [RPL-02, RPL-05, RED-06, SEC-05]", async ({
     page,
     letters,
     letter,
@@ -93,7 +93,7 @@ test.describe("replay a dead letter", () => {
       await audit.open();
       await expect(audit.row(REASON).first()).toContainText(ADMIN.email);
       await expect(audit.row(REASON).first()).toContainText(`dead letter of ${ORDER}`);
-      await expect(audit.row("processed").first()).toBeVisible(); // the worker's outcome
+      await expect(audit.row("processed").first()).toBeVisible(); // the audit entry for the worker's outcome
       await expect(audit.chain).toContainText("verified");
       await commandLine.verifyAudit();
     });

@@ -1,12 +1,12 @@
 import { ADMIN } from "../fixtures/people.ts";
 import { expect, test } from "../fixtures/test.ts";
 
-/** No other spec's subjects contain this. */
+/** A subject prefix that no other spec's subjects contain. */
 const SUBJECT_PREFIX = "order-862";
 const ORDERS = ["1", "2", "3", "4"].map((digit) => `${SUBJECT_PREFIX}${digit}`);
 const EXCLUDED = `${SUBJECT_PREFIX}5`;
 const REASON = "the card company has worked through its outage";
-/** A call is dead-lettered only after four attempts with exponential backoff. */
+/** A long timeout, because a call is dead-lettered only after four attempts with exponential backoff. */
 const UNTIL_DEAD_LETTERED = { timeout: 60_000 };
 
 test.describe("bulk replay of dead letters", () => {
