@@ -12,13 +12,13 @@ import { emptyReport } from "./replay-report.ts";
 
 /** The results of executing a command, other than its report. */
 export interface CommandOutcome {
-  /** Calls that its commit created, leased to this worker. */
+  /** The service calls that the command's commit created, leased to this worker. */
   readonly effects: readonly EffectRecord[];
-  /** Absent if the command only stored its report. */
+  /** The command's commit; absent if the command only stored its report. */
   readonly commit?: StepCommit;
 }
 
-/** A command's report and, for a real command, its commit. */
+/** A command's report and, unless the command is a dry run, its commit. */
 interface CommandPlan {
   readonly report: CommandReport;
   readonly commit: StepCommit | undefined;
@@ -77,8 +77,8 @@ async function tryCommit(
 }
 
 /**
- * Every attempt conflicted: either another worker has settled the command, or the instance changes faster than it can
- * be planned. In the second case, fail the command.
+ * Fail a command whose every commit attempt conflicted. Either another worker has settled the command, in which case
+ * this changes nothing, or the instance changes faster than the command can be planned.
  */
 async function failAfterConflicts(
   deps: OperationDependencies,

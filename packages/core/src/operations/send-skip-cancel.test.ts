@@ -31,7 +31,7 @@ async function waitingOrder() {
 }
 
 describe("sending an event to an instance", () => {
-  it("advances it like an external event, records the command as the cause, and is audited", async () => {
+  it("advances the instance like an external event, records the command as the cause, and is audited", async () => {
     const { engine, statesOf, history } = bench();
     await engine.handle(orderEvent("PLACE"));
 
@@ -212,7 +212,7 @@ describe("skipping a step", () => {
 });
 
 describe("cancelling an instance", () => {
-  it("terminates it in its current state, cancels its call and timer, and keeps its history", async () => {
+  it("terminates the instance in its current state, cancels its call and timer, and keeps its history", async () => {
     const { engine, clock, history } = await waitingOrder();
     const before = await engine.findInstance("order", "o-1");
 
@@ -253,7 +253,7 @@ describe("cancelling an instance", () => {
     expect((await engine.inspect.letters())[0]).toMatchObject({ resolution: "cancelled" });
   });
 
-  it("concludes an in-flight replay of its call as cancelled", async () => {
+  it("settles an in-flight replay of the instance's call with the outcome cancelled", async () => {
     const { engine, shop, clock } = bench();
     shop.services.chargeCard = () => {
       throw new Error("card service down");

@@ -9,7 +9,10 @@ const OPERATOR_EVENT = { type: "operator" };
 export interface Return {
   readonly revision: number;
   readonly standing: ActiveWork;
-  /** For each call in the snapshot, the latest request as of that revision, if it is still stored. */
+  /**
+   * For each service call in the snapshot, the most recent time it was requested up to that revision, if that row is
+   * still stored.
+   */
   readonly earlier: readonly EarlierCall[];
 }
 
@@ -78,7 +81,7 @@ export function workChangesOfResume(work: InstanceWork, target: Return): WorkCha
   };
 }
 
-/** A delayed raise belongs to no state. */
+/** Whether a timer is a delayed `raise`. Such a timer belongs to no state. */
 export function isRaise({ label }: { readonly label: string }): boolean {
   return label.startsWith("raise.");
 }

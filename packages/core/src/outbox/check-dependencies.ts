@@ -23,7 +23,7 @@ export function requireStorage(storage: OutboxStorage): void {
   if (missing.length > 0) throw new InvalidConfigError("storage", `lacks ${missing.join(", ")}`);
 }
 
-/** @throws {InvalidConfigError} unless it is a function */
+/** @throws {InvalidConfigError} unless `given` is a function */
 export function requireFunction(setting: string, given: unknown): void {
   if (typeof given === "function") return;
   throw new InvalidConfigError(setting, `must be a function, got ${typeof given}`);

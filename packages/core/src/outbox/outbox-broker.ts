@@ -15,7 +15,9 @@ export interface OutboxBrokerOptions extends BrokerOptions {
   readonly publish: (
     message: Pick<Message, "topic" | "key" | "payload" | "headers">,
   ) => Promise<unknown>;
-  /** Lease after which a silent consumer's messages are redelivered; default 30,000. */
+  /**
+   * Lease duration in milliseconds, after which an unresponsive consumer's messages are redelivered; default 30,000.
+   */
   readonly leaseMs?: number;
   /** Polling interval; default 100. */
   readonly pollMs?: number;
@@ -23,7 +25,7 @@ export interface OutboxBrokerOptions extends BrokerOptions {
 
 const LEASE_MS = 30_000;
 const POLL_MS = 100;
-/** For display only; claims are distinguished by their tokens. */
+/** The owner name on this broker's claims. It is only for display; claims are distinguished by their tokens. */
 const OWNER = "broker";
 
 /**

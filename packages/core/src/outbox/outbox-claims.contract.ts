@@ -87,7 +87,7 @@ export function outboxClaimsContract(options: OutboxContractOptions): void {
       ]);
     });
 
-    it("retakes its owner's messages only with `reclaimsOwn`, under a new token [LEA-01] [LEA-05]", async () => {
+    it("reclaims messages that its owner already holds only with `reclaimsOwn`, and gives them a new token [LEA-01] [LEA-05]", async () => {
       const { first, addTexts } = bench();
       await addTexts(["x"]);
       const [before] = await first.claim(claimOf("a"));
@@ -98,7 +98,7 @@ export function outboxClaimsContract(options: OutboxContractOptions): void {
       expect(after?.token).not.toBe(before?.token);
     });
 
-    it("never overlaps a concurrent claim [RLY-11] [LEA-01]", async () => {
+    it("never returns a message that a concurrent claim also returns [RLY-11] [LEA-01]", async () => {
       const { storage, addTexts } = bench();
       const ids = await addTexts(numbers(60));
       for (const order of ["strict", "loose"] as const) {
@@ -114,7 +114,7 @@ export function outboxClaimsContract(options: OutboxContractOptions): void {
       }
     });
 
-    it("by topic never overlaps a concurrent claim [RLY-11]", async () => {
+    it("never returns a message that a concurrent claim also returns, when filtering by topic [RLY-11]", async () => {
       const { storage, addTexts } = bench();
       await addTexts(numbers(40));
       const request = { limit: 7, order: "loose", topics: ["orders"] } as const;

@@ -12,12 +12,12 @@ import { createOutboxRelay } from "./relay/outbox-relay.ts";
 const POISON = "killer";
 const DELIVERIES_MAX = 20;
 /**
- * Every run crashes, except one that delivers only the other messages, and the last, which dead-letters the poison
- * message.
+ * How many times the process is started. Every start ends in a crash, except one that delivers only the other messages,
+ * and the last, which dead-letters the poison message.
  */
 const RUNS = DELIVERIES_MAX + 2;
 
-/** One run of a process: it handles due messages until none are left or one crashes it. */
+/** Runs a consumer process once: it handles due messages until none are left or a message crashes it. */
 type RunProcess = (
   process: MortalOutbox,
   handle: (text: string) => Promise<void>,
@@ -32,7 +32,7 @@ export function outboxCrashesContract(options: OutboxContractOptions): void {
   ])("a message that always crashes %s", (_name, runProcess) => {
     const bench = outboxBench(options);
 
-    it("is the only one dead-lettered: its neighbours and later messages are delivered", async () => {
+    it("is the only message dead-lettered, while messages claimed with it and later messages are delivered", async () => {
       const { addTexts, storage, passTime, look } = bench();
       const [poisonId = ""] = await addTexts([POISON, "behind it"], { key: "k" });
       const neighbours = [...(await addTexts(["a", "b", "c", "d"]))];
@@ -102,7 +102,7 @@ async function queueOf(
   await queue.drain();
 }
 
-/** The clock is frozen during a run. */
+/** Timers and a clock that never advance, so that no time passes while the process runs. */
 function frozenTime() {
   const clock = manualClock();
   return { timers: clock, nowMs: () => clock.now().getTime() };

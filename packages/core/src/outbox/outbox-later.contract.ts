@@ -42,7 +42,7 @@ export function outboxLaterContract(makeStorage: () => Promise<OutboxLaterUnderT
     });
 
     it.each(["loose", "strict"] as const)(
-      "is found by topic, in %s order [OBX-35]",
+      "is claimed by topic once it is due, in %s order [OBX-35]",
       async (order) => {
         await under.add({ ...contractMessage("later"), delayMs: HOUR_MS });
         const request = { order, topics: ["orders"], limit: F_QUEUE.fetchBatchSize };
@@ -77,7 +77,7 @@ export function outboxLaterContract(makeStorage: () => Promise<OutboxLaterUnderT
       expect([...(await texts())].sort()).toEqual(["elsewhere", "second"]);
     });
 
-    it("with the faststream preset is not replaced while pending or in flight, but can be set again afterwards [INB-21]", async () => {
+    it("is not replaced under the faststream preset while pending or in flight, but can be set again afterwards [INB-21]", async () => {
       await under.setTimers([timer("first", { delayMs: 0 })], F_TIMERS);
       expect(await under.setTimers([timer("again")], F_TIMERS)).toEqual([]);
       const rows = await claim();

@@ -38,7 +38,7 @@ export function outboxOrderContract(options: OutboxContractOptions): void {
       expect(textsOf(await first.claim(claimOf("a")))).toEqual(["k1", "k2", "k3"]);
     });
 
-    it("reaches other keys' messages behind a blocked key's long backlog, each in order [ORD-07] [ORD-08]", async () => {
+    it("claims other keys' messages, each key in order, even behind a blocked key's long backlog [ORD-07] [ORD-08]", async () => {
       const { first, second, addTexts } = bench();
       await addTexts(["h1", ...Array.from({ length: 60 }, (_n, at) => `h${at + 2}`)], {
         key: "hot",

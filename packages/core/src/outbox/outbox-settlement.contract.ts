@@ -10,7 +10,7 @@ import type { GivenUp } from "./outbox-storage.ts";
 
 /** The ways to settle a claim, each of which requires its token. */
 export function outboxSettlementContract(options: OutboxContractOptions): void {
-  describe("settling", () => {
+  describe("settling a claim", () => {
     const bench = outboxBench(options);
     const claimOne = async (text = "x") => {
       const { first, addTexts } = bench();
@@ -27,7 +27,7 @@ export function outboxSettlementContract(options: OutboxContractOptions): void {
       isResolved: false,
     });
 
-    it("an empty list returns 0 [OBX-22]", async () => {
+    it("returns 0 for an empty list [OBX-22]", async () => {
       const { first } = bench();
       const nothing = [
         ...[first.complete([]), first.handBack([], 1), first.retry([]), first.deadLetter([])],
@@ -36,7 +36,7 @@ export function outboxSettlementContract(options: OutboxContractOptions): void {
       expect(await first.renew([], 1)).toEqual([]);
     });
 
-    it("as delivered is final, and counts once [OBX-22] [RLY-01]", async () => {
+    it("complete() is final, and counts the message only once [OBX-22] [RLY-01]", async () => {
       const { first, passTime, look } = bench();
       const { id, row } = await claimOne();
       expect(await first.complete([row])).toBe(1);
@@ -46,7 +46,7 @@ export function outboxSettlementContract(options: OutboxContractOptions): void {
       expect((await look(id))?.state ?? "delivered").toBe("delivered");
     });
 
-    it("as released counts no attempt or delivery, and the message is due after the delay [ORD-07]", async () => {
+    it("handBack() counts no attempt or delivery, and makes the message due after the delay [ORD-07]", async () => {
       const { first, passTime } = bench();
       const { row } = await claimOne();
       expect(await first.handBack([row], 0)).toBe(1);
@@ -59,7 +59,7 @@ export function outboxSettlementContract(options: OutboxContractOptions): void {
       expect(await first.claim(claimOf("a"))).toMatchObject([{ deliveries: 1, attempts: 0 }]);
     });
 
-    it("as failed counts an attempt, keeps the error, and reports how long the message has been failing [LEA-11] [RTY-10]", async () => {
+    it("retry() counts an attempt, keeps the error, and reports how long the message has been failing [LEA-11] [RTY-10]", async () => {
       const { first, passTime, look } = bench();
       const { id, row } = await claimOne();
       const failure = { delayMs: 4_000, error: "RangeError: first", counts: true };
@@ -78,14 +78,14 @@ export function outboxSettlementContract(options: OutboxContractOptions): void {
       expect(again?.failingForMs).toBeLessThan(4_000 + LEASE_MS);
     });
 
-    it("as failed by an outage counts neither attempt nor delivery", async () => {
+    it("retry() after an outage counts neither an attempt nor a delivery", async () => {
       const { first } = bench();
       const { row } = await claimOne();
       await first.retry([{ receipt: row, delayMs: 0, error: "down", counts: false }]);
       expect(await first.claim(claimOf("a"))).toMatchObject([{ attempts: 0, deliveries: 1 }]);
     });
 
-    it("as dead-lettered removes the message and stores a dead letter with its error [RTY-12]", async () => {
+    it("deadLetter() removes the message and stores a dead letter with its error [RTY-12]", async () => {
       const { first, passTime, look } = bench();
       const { id, row } = await claimOne();
       expect(await first.deadLetter([letterOf(row)])).toBe(1);
@@ -94,7 +94,7 @@ export function outboxSettlementContract(options: OutboxContractOptions): void {
       expect(await look(id)).toMatchObject({ state: "dead", attempts: 1, lastError: "gave up" });
     });
 
-    it("is fenced in every form once another consumer has claimed the message [LEA-04] [LEA-08] [LEA-12]", async () => {
+    it("has no effect, by any method, once another consumer has claimed the message [LEA-04] [LEA-08] [LEA-12]", async () => {
       const { first, second, passTime, look } = bench();
       const { id, row } = await claimOne();
       await passTime(LEASE_MS);
@@ -110,7 +110,7 @@ export function outboxSettlementContract(options: OutboxContractOptions): void {
       expect(stolen && (await second.complete([stolen]))).toBe(1);
     });
 
-    it("is fenced for an earlier claim of the same owner [LEA-03] [LEA-08]", async () => {
+    it("has no effect with the token of an earlier claim by the same owner [LEA-03] [LEA-08]", async () => {
       const { first, passTime } = bench();
       const { row: early } = await claimOne();
       await passTime(LEASE_MS);
@@ -119,7 +119,7 @@ export function outboxSettlementContract(options: OutboxContractOptions): void {
       expect(late && (await first.complete([late]))).toBe(1);
     });
 
-    it("a batch affects only the messages that are still held", async () => {
+    it("affects only those messages of a batch that are still held", async () => {
       const { first, second, addTexts, passTime } = bench();
       await addTexts(["x", "y", "z"]);
       const rows = await first.claim(claimOf("a"));
@@ -135,7 +135,7 @@ export function outboxSettlementContract(options: OutboxContractOptions): void {
       expect(await first.complete([row])).toBe(1);
     });
 
-    it("can be postponed by renewing, which returns the messages still held", async () => {
+    it("can be postponed by renewing the lease, and renew() returns the messages that are still held", async () => {
       const { first, second, addTexts, passTime } = bench();
       await addTexts(["x", "y"]);
       const rows = await first.claim(claimOf("a"));

@@ -1,4 +1,4 @@
-/** Proof of one claim of a message. A later claim has a new token, which invalidates this one. */
+/** Proof of one claim of a message. A later claim of the message gets a new token, which invalidates this receipt. */
 export interface Receipt {
   readonly id: string;
   readonly token: string;
@@ -20,25 +20,28 @@ export interface ClaimRequest {
   readonly limit: number;
   readonly leaseMs: number;
   readonly order: OutboxOrder;
-  /** Exact topics; undefined for all. An empty list claims nothing. */
+  /** The exact topic names to claim from; undefined for all topics. An empty list claims nothing. */
   readonly topics?: readonly string[];
-  /** Skip messages written within this time; default 0. */
+  /** Skip messages written within the last this many milliseconds; default 0. */
   readonly visibilityDelayMs?: number;
-  /** Also reclaim this owner's current messages, under a new token. For a process that restarts with the same name. */
+  /**
+   * Whether to also reclaim the messages that this owner currently holds, under a new token. Meant for a process that
+   * restarts with the same name.
+   */
   readonly reclaimsOwn?: boolean;
 }
 
 /** A claimed message as stored. It is untrusted: `readClaimed` validates it before a handler sees it. */
 export interface ClaimedRow extends Receipt {
   readonly topic: string;
-  /** Messages of one key stay in order; null for an unordered message. */
+  /** The ordering key: messages with the same key stay in order. Null for an unordered message. */
   readonly key: string | null;
   readonly payload: Uint8Array;
-  /** As stored; normally a map of strings. */
+  /** The headers as stored; normally a map of strings. */
   readonly headers: unknown;
-  /** Failed attempts. */
+  /** The number of failed attempts. */
   readonly attempts: number;
-  /** Claims, including this one. Crashes increase it without increasing `attempts`. */
+  /** The number of claims, including this one. A crash increases this count without increasing `attempts`. */
   readonly deliveries: number;
   readonly createdAt: Date;
   /** Milliseconds since the first failed attempt; 0 if there is none. */
@@ -49,32 +52,32 @@ export interface ClaimedRow extends Receipt {
 export interface FailedTry {
   readonly receipt: Receipt;
   readonly delayMs: number;
-  /** For display. */
+  /** The error text, for display. */
   readonly error: string;
-  /** Whether it counts as an attempt; an outage does not. */
+  /** Whether the failure counts as an attempt; an outage does not. */
   readonly counts: boolean;
 }
 
 /** Why a message was dead-lettered. */
 export type OutboxLetterReason =
-  /** It has used all its attempts. */
+  /** The message has used all its attempts. */
   | "max_attempts"
-  /** It was delivered too often without being settled. */
+  /** The message was delivered too often without being settled. */
   | "max_deliveries"
-  /** It cannot be read. */
+  /** The message cannot be read. */
   | "corrupt"
-  /** A handler rejected it permanently. */
+  /** A handler rejected the message permanently. */
   | "rejected";
 
 /** A message to dead-letter. */
 export interface GivenUp {
   readonly receipt: Receipt;
   readonly reason: OutboxLetterReason;
-  /** For display. */
+  /** The error text, for display. */
   readonly error: string;
   /** Whether the last failure counts as an attempt. */
   readonly counts: boolean;
-  /** Store the dead letter as resolved, so that it needs no operator action. */
+  /** Whether to store the dead letter as resolved, so that it needs no operator action. */
   readonly isResolved: boolean;
 }
 
@@ -82,7 +85,7 @@ export interface GivenUp {
 export interface OutboxStats {
   /** Messages neither delivered nor dead-lettered, including claimed ones. */
   readonly pending: number;
-  /** Undefined when nothing is pending. */
+  /** The age of the oldest pending message; undefined when nothing is pending. */
   readonly oldestPendingAgeMs: number | undefined;
   /** Unresolved dead letters. */
   readonly dead: number;
@@ -91,27 +94,42 @@ export interface OutboxStats {
 /**
  * Storage for an outbox table. Every implementation passes `outboxStorageContract`.
  *
- * All times use the store's clock. A method that ends a claim requires its token and returns how many messages it affected;
- * the others have been claimed by another consumer. An empty list returns 0 without a round trip.
+ * All times use the store's clock. A method that ends a claim requires the claim's token and returns how many messages
+ * it affected; any unaffected messages have been claimed by another consumer. An empty list returns 0 without a round
+ * trip.
  */
 export interface OutboxStorage {
   /**
    * Lease due messages, oldest first, and count a delivery of each. May return fewer than are available. Safe for
-   * concurrent callers: no two get the same message, and with strict order no two hold messages of one key. Each call
-   * has one new token.
+   * concurrent callers: no two callers get the same message, and with strict order no two callers hold messages of the
+   * same key. All messages of one call share one new token.
    */
   claim(request: ClaimRequest): Promise<readonly ClaimedRow[]>;
-  /** Extend leases. @returns those still held; the others are lost */
+  /**
+   * Extend leases.
+   *
+   * @returns the receipts that are still held; the leases of the others are lost
+   */
   renew(receipts: readonly Receipt[], leaseMs: number): Promise<readonly Receipt[]>;
   /** Mark as delivered; the messages are never claimed again. */
   complete(receipts: readonly Receipt[]): Promise<number>;
-  /** Release without an attempt: due again after the delay, as if never claimed. */
+  /**
+   * Release messages without counting an attempt. They are due again after the delay, as if they had never been
+   * claimed.
+   */
   handBack(receipts: readonly Receipt[], delayMs: number): Promise<number>;
-  /** Record a failed attempt: due again after the delay. An uncounted attempt does not count as a delivery either. */
+  /**
+   * Record failed attempts. Each message is due again after its delay. A failure that does not count as an attempt does
+   * not count as a delivery either.
+   */
   retry(failures: readonly FailedTry[]): Promise<number>;
   /** Atomically replace messages with dead letters. */
   deadLetter(letters: readonly GivenUp[]): Promise<number>;
-  /** @param topics - default all */
+  /**
+   * Count pending messages and unresolved dead letters.
+   *
+   * @param topics - the topics to count; default all
+   */
   stats(topics?: readonly string[]): Promise<OutboxStats>;
   /**
    * Delete delivered messages that were written more than `olderThanMs` ago, and no others. @returns the number deleted

@@ -90,11 +90,11 @@ describe("presets", () => {
     for (const preset of [F_QUEUE, F_QUEUE_LATER]) expect(queueSettingsOf(preset)).toEqual(preset);
   });
 
-  it("of xstate-statemachine relay 100 messages under a 30-second lease [CFG-02]", () => {
+  it("match xstate-statemachine by relaying batches of 100 messages under a 30-second lease [CFG-02]", () => {
     expect(X_RELAY).toMatchObject({ batchSize: 100, leaseMs: 30_000, onFailure: "stop" });
   });
 
-  it("of txoutbox match its defaults [CFG-08] [RTY-11]", () => {
+  it("match the defaults of txoutbox [CFG-08] [RTY-11]", () => {
     const { config_defaults: theirs } = readGolden<{
       readonly config_defaults: Readonly<Record<string, number>>;
     }>("txoutbox_vectors");
@@ -117,7 +117,7 @@ describe("presets", () => {
     expect(Math.max(...delays.map(Number))).toBeLessThanOrEqual(1_250);
   });
 
-  it("of faststream-outbox match its original and later defaults [CFG-06] [CFG-07] [RTY-09]", () => {
+  it("match the original and later defaults of faststream-outbox [CFG-06] [CFG-07] [RTY-09]", () => {
     const { subscriber_defaults_010: theirs } = readGolden<{
       readonly subscriber_defaults_010: Readonly<Record<string, unknown>>;
     }>("faststream_vectors");

@@ -5,7 +5,7 @@ import { checkScheduleKey, checkScheduleTime } from "../ports/schedule-store.ts"
 /** When a message can first be claimed: after a delay or at a time, by the store's clock. Default: immediately. */
 export interface OutgoingTime {
   readonly delayMs?: number;
-  /** Instead of a delay. */
+  /** The time at which the message becomes claimable; an alternative to `delayMs`. */
   readonly deliverAt?: Date;
 }
 
@@ -17,13 +17,16 @@ export type OutgoingTimer = OutgoingMessage & { readonly timerId: string };
 
 /** How to handle a timer whose name is already pending or in flight. */
 export interface TimerOptions {
-  /** Replace the existing timer (the default), which its consumer can then no longer settle, or keep it. */
+  /**
+   * `replace` (the default) replaces the existing timer, so a consumer that has claimed it can no longer settle it.
+   * `keep` leaves the existing timer in place.
+   */
   readonly whereSet?: "replace" | "keep";
 }
 
 /**
- * Validate delayed messages. They may not have a key: a delayed message would block its key's later messages, and would
- * not be blocked by one in flight.
+ * Validate delayed messages. A delayed message may not have a key, because it would block the later messages of that
+ * key, and would not itself be blocked by a message in flight.
  *
  * @throws {InvalidConfigError} naming the first invalid setting
  */

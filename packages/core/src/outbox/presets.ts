@@ -4,8 +4,8 @@ import type { RelaySettings } from "./relay/relay-settings.ts";
 import { exponentialRetry, noRetry } from "./retry/retry-strategies.ts";
 
 /**
- * Relay settings compatible with xstate-statemachine: a rejected message stays pending, uses no attempt, and ends the
- * round.
+ * Relay settings compatible with xstate-statemachine: a message that the destination rejects stays pending, uses no
+ * attempt, and ends the current batch.
  */
 export const X_RELAY: RelaySettings = {
   batchSize: 100,

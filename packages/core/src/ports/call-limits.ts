@@ -2,22 +2,23 @@ import type { CallRate } from "../projects/project.ts";
 import type { ServiceLimit } from "../projects/service-limits.ts";
 
 /**
- * The due time of a step's timeout while its call waits for a limit. The trigger `effect_lease_changed` uses the same
- * value.
+ * The far-future due time given to a step's timeout to pause it while its call waits for a limit. The trigger
+ * `effect_lease_changed` uses the same value.
  */
 export const PAUSED_DUE_AT = "9999-01-01T00:00:00Z";
 
 /**
- * The queue of calls that start no further attempt, because their saga was cancelled or their `forEach` has stopped. It belongs to no
- * service, so an ordinary claim takes them without a permit and the worker ends them. An attempt in flight keeps its lease.
+ * The queue for calls that must start no further attempt, because their saga was cancelled or their `forEach` has
+ * stopped. This queue belongs to no service, so an ordinary claim takes its calls without a permit, and the worker ends
+ * them. An attempt in flight keeps its lease.
  */
 export const WITHDRAWN_QUEUE = "withdrawn";
 
 /**
- * The state of an admitted attempt, as its worker reports it. `held`: the destination may not have received it yet.
- * `sent`: it has, and the attempt is still in flight. A rate window counts an attempt from its admission until `perMs`
- * after it was `sent` or `ended`, so a delay between claim and request cannot make the calls of two windows arrive
- * together.
+ * The state of an admitted attempt, as its worker reports it. `held`: the destination may not have received the request
+ * yet. `sent`: the destination has received it, and the attempt is still in flight. A rate window counts an attempt
+ * from its admission until `perMs` after it was `sent` or `ended`, so a delay between claim and request cannot make the
+ * calls of two windows arrive together.
  */
 export interface PermitReport {
   readonly id: string;
@@ -29,7 +30,7 @@ export interface QueuedCall {
   readonly id: string;
   readonly token: string;
   readonly queue: string;
-  /** The timeout timer of its saga step, which is paused while the call is queued. */
+  /** The ref of the timeout timer of the call's saga step. The timer is paused while the call is queued. */
   readonly timerRef?: string | undefined;
 }
 
@@ -55,13 +56,16 @@ export function longestWindowMs({ rate, perKey }: ServiceLimit): number {
   return Math.max(rate?.perMs ?? 0, perKey?.rate?.perMs ?? 0);
 }
 
-/** A queue with due calls, and how many its key's limits allow. */
+/** A queue with due calls, and the number of calls that its key's limits allow to start. */
 export interface ReadyQueue {
   readonly queue: string;
   readonly allowed: number;
 }
 
-/** Divide `room` evenly among at most `room` queues. `hasMore` is true if a queue gets less than its limits allow. */
+/**
+ * Divide `room` free call slots evenly among the queues, of which there must be at most `room`. `hasMore` is true if a
+ * queue gets fewer slots than its limits allow.
+ */
 export function divideSlots(
   queues: readonly ReadyQueue[],
   room: number,

@@ -29,8 +29,8 @@ export interface HandleMessageOptions<Body> {
 }
 
 /**
- * Call a handler and return its verdict: its explicit settlement, or else the one that `ackPolicy` derives from how it
- * returned. Never throws.
+ * Call a handler and return its verdict. An explicit ack, nack or reject decides; otherwise `ackPolicy` decides, based
+ * on whether the handler returned or threw. Never throws.
  */
 export async function handleMessage<Body>(
   message: Message,

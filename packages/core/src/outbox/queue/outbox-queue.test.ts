@@ -25,7 +25,7 @@ describe("a queue", () => {
     expect(outbox.rows().every(({ status }) => status === "delivered")).toBe(true);
   });
 
-  it("consumes only its own topics, with the prefix [RLY-11] [DSP-35]", async () => {
+  it("consumes only its own topics, with `topicPrefix` applied [RLY-11] [DSP-35]", async () => {
     const { queue, add } = queueBench();
     const seen: unknown[] = [];
     const one = queue({ topicPrefix: "eu." });
@@ -53,7 +53,7 @@ describe("a queue", () => {
     expect(() => one.getOne()).toThrow("subscribe");
   });
 
-  it("retries a message whose handler threw, following its strategy [DSP-34] [RTY-06]", async () => {
+  it("retries a message whose handler threw, following the retry strategy [DSP-34] [RTY-06]", async () => {
     const { queue, add, clock, row } = queueBench();
     const [id] = add(["x"]);
     let tries = 0;
@@ -74,7 +74,7 @@ describe("a queue", () => {
     expect(row(id)).toMatchObject({ status: "delivered", attempts: 2, deliveries: 3 });
   });
 
-  it("dead-letters or drops a message when its strategy stops retrying [RTY-06] [RTY-09]", async () => {
+  it("dead-letters or drops a message when the retry strategy stops retrying [RTY-06] [RTY-09]", async () => {
     const { queue, add, outbox, lines } = queueBench();
     const one = queue();
     const bad = () => {
@@ -121,7 +121,7 @@ describe("a queue", () => {
     expect(lines).toMatchObject([{ level: "error", message: "stopped retrying a message" }]);
   });
 
-  it("lets a handler settle manually, and honours only its first call [DSP-33]", async () => {
+  it("lets a handler settle a message manually, and honours only the first ack, nack or reject [DSP-33]", async () => {
     const { queue, add, outbox } = queueBench();
     const answers: boolean[] = [];
     const one = queue();

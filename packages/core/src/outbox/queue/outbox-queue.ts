@@ -25,20 +25,24 @@ export interface OutboxQueue {
     handler: MessageHandler<Body>,
     options?: SubscribeOptions<Body>,
   ): void;
-  /** Run every subscriber until stopped; those that subscribe later run at once. */
+  /** Run every subscriber until stopped. Subscribers added later start immediately. */
   start(): Promise<void>;
   /** Poll now instead of waiting for the next interval. */
   wake(): void;
-  /** Handle what is due and return, instead of {@link start}. @returns how many messages were handled */
+  /**
+   * Handle all due messages and then return; an alternative to {@link start}.
+   *
+   * @returns how many messages were handled
+   */
   drain(): Promise<number>;
   /**
-   * Stop claiming and let all subscribers finish their claimed messages; those unfinished at the deadline are released. Does
-   * not close the store. Idempotent.
+   * Stop claiming and let all subscribers finish their claimed messages. Messages unfinished at the deadline are
+   * released. Does not close the store. Idempotent.
    *
-   * @param deadlineMs - default each subscriber's `gracefulMs`
+   * @param deadlineMs - defaults to each subscriber's `gracefulMs`
    */
   stop(deadlineMs?: number): Promise<void>;
-  /** False if the store does not answer, or a subscriber stopped unexpectedly. */
+  /** Whether the queue is healthy. False if the store does not answer, or a subscriber stopped unexpectedly. */
   ping(): Promise<boolean>;
   /** @throws {NotAQueueOperationError} always: an outbox table does not support request/reply */
   request(): never;
@@ -48,13 +52,13 @@ export interface OutboxQueue {
 
 /** Options of one subscriber. */
 export interface SubscribeOptions<Body> extends WithRetryPolicy<QueueSettings> {
-  /** Default: by the content type. */
+  /** Decodes a message's body; by default according to its content type. */
   readonly decode?: DecodeBody<Body>;
 }
 
 export interface OutboxQueueOptions {
   readonly storage: OutboxStorage;
-  /** Default: the host name and a random suffix. */
+  /** The owner name on this queue's claims; by default the host name and a random suffix. */
   readonly owner?: string;
   /** Prefix for every topic name; default none. */
   readonly topicPrefix?: string;

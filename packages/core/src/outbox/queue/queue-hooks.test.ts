@@ -59,7 +59,7 @@ describe("a queue's metrics hooks, even when they throw [OPS-06]", () => {
   it("report a lease that had expired at settlement", async () => {
     const { calls, hooks } = brokenRecorder();
     const { queue, add, outbox } = queueBench();
-    outbox.storage.complete = async () => 0; // another consumer has claimed them
+    outbox.storage.complete = async () => 0; // as if another consumer had claimed the message
     const one = queue({ hooks });
     one.subscribe(["orders"], () => undefined);
     add(["good"]);

@@ -10,7 +10,7 @@ const POLL = { minMs: 50, maxMs: 200, factor: 2 };
 const never = () => new Promise<never>(() => undefined);
 
 describe("a running queue", () => {
-  it("survives a failing store with exponential backoff, up to the maximum delay [DSP-31]", async () => {
+  it("retries a failing store with exponential backoff, up to the maximum delay [DSP-31]", async () => {
     const { queue, add, clock, outbox, lines } = queueBench();
     const seen: unknown[] = [];
     const one = queue();

@@ -12,21 +12,21 @@ import type { OutboxPoisonPolicy } from "../work/decide-failure.ts";
 
 /** How a handler's outcome settles its message. */
 export type AckPolicy =
-  /** Ack when it returns; nack, and so retry, when it throws. */
+  /** Ack when the handler returns; nack, and so retry, when it throws. */
   | "nack_on_error"
-  /** Ack when it returns; reject without a retry when it throws. */
+  /** Ack when the handler returns; reject without a retry when it throws. */
   | "reject_on_error"
-  /** The handler settles the message; one that it leaves unsettled is rejected. */
+  /** The handler settles the message itself; a message that it leaves unsettled is rejected. */
   | "manual";
 
 /** Settings of a subscriber. Durations are milliseconds. */
 export interface QueueSettings {
   /** Maximum concurrent handlers. */
   readonly concurrency: number;
-  /** Messages prefetched into this process. */
+  /** The number of messages prefetched into this process. */
   readonly fetchBatchSize: number;
   readonly order: OutboxOrder;
-  /** Renewed while a message waits for its handler or is handled. */
+  /** The duration of a claim's lease, which is renewed while the message waits for its handler or is being handled. */
   readonly leaseMs: number;
   /** Handler timeout; default none. */
   readonly handlerTimeoutMs?: number;
@@ -38,7 +38,7 @@ export interface QueueSettings {
   readonly poll: PollSettings;
   /** Maximum backoff while the store fails; it starts at 1 second and doubles. */
   readonly storageErrorDelayMaxMs: number;
-  /** Completed messages settled per statement; a larger value means more redeliveries after a crash. */
+  /** The number of completed messages settled per statement; a larger value means more redeliveries after a crash. */
   readonly flushSize: number;
   /** How long `stop` waits for handlers. */
   readonly gracefulMs: number;

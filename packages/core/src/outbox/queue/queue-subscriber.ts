@@ -20,12 +20,12 @@ import { createSettlementBatcher } from "./settlement-batcher.ts";
 /** Initial backoff after a store error. */
 const STORAGE_ERROR_MS = 1_000;
 
-/** Prefetches one handler's messages and runs it with bounded concurrency. */
+/** Prefetches the messages of one handler, and runs the handler with bounded concurrency. */
 export interface QueueSubscriber {
   readonly topics: readonly string[];
   start(): void;
   wake(): void;
-  /** Fetch and handle until nothing is due, for tests and cron jobs, instead of {@link start}. */
+  /** Fetch and handle messages until none is due; an alternative to {@link start} for tests and cron jobs. */
   drain(): Promise<number>;
   /**
    * Stop fetching and finish the prefetched messages. At the deadline, handlers are aborted and their messages
@@ -34,7 +34,7 @@ export interface QueueSubscriber {
    * @returns how many messages were abandoned
    */
   stop(deadlineMs: number): Promise<number>;
-  /** False once its loop has crashed. */
+  /** Whether the subscriber's loop is still running; false once it has crashed. */
   isAlive(): boolean;
 }
 
@@ -115,7 +115,7 @@ export function createQueueSubscriber<Body>(
       const work = workRun(run, crew)
         .catch((error: unknown) => {
           logger.error("messages could not be processed", { owner, topics, error });
-          watch.remove(run); // they are redelivered when their leases expire
+          watch.remove(run); // the messages are redelivered when their leases expire
         })
         .finally(() => {
           working.delete(work);
@@ -144,7 +144,8 @@ export function createQueueSubscriber<Body>(
     if (rows.length === 0) return { found: 0, waitMs };
     const plan = planClaim(order === "strict" ? toRuns(rows) : rows.map((row) => [row]));
     const { together, alone } = plan;
-    // Other messages may be in flight, so a suspect cannot run alone yet: release it for `tryAlone`.
+    // A suspected poison message cannot run alone yet, because other messages may be in flight. Release it, so that
+    // `tryAlone` claims it later.
     const back =
       alone === undefined ? plan.back : [...plan.back, { kind: "untried", row: alone } as const];
     back.forEach(line.add);

@@ -57,7 +57,7 @@ interface Body {
   readonly n: number;
 }
 
-/** Records the messages that the destination receives, in order. */
+/** A fake destination that records the messages it receives, in order. */
 function createDestination() {
   const seen: SeenEnvelope[] = [];
   return {
@@ -68,7 +68,7 @@ function createDestination() {
   };
 }
 
-/** Messages that were published but whose lease was lost before they could be completed. */
+/** Count the messages that were published but whose lease was lost before they could be completed. */
 function countLost(lines: readonly LoggedLine[]): number {
   return lines
     .filter(({ message, fields }) => message === "lease lost" && fields.phase === "complete")
@@ -85,7 +85,7 @@ const relaySettings = {
 };
 
 describe("several relays over one table, while slow producers commit out of order and roll back", () => {
-  it("lose nothing, duplicate nothing and keep each key's order without faults [RLY-08] [EXA-14] [ORD-08]", async () => {
+  it("lose nothing, duplicate nothing and keep each key's order when no fault occurs [RLY-08] [EXA-14] [ORD-08]", async () => {
     const { seen, take } = createDestination();
     const relays = Array.from({ length: RELAYS }, () =>
       createOutboxRelay<Body>({
@@ -111,7 +111,7 @@ describe("several relays over one table, while slow producers commit out of orde
     let isOver = false;
     const stops: (() => Promise<void>)[] = [];
 
-    /** Sometimes fails, and sometimes outlasts a lease that is never renewed. */
+    /** A publish function that sometimes fails, and sometimes takes longer than the lease, which is never renewed. */
     const publishOf = (mortal: MortalOutbox): OutboxRelayOptions<Body>["publish"] => {
       return (message) =>
         mortal.alive(async () => {
@@ -193,7 +193,7 @@ describe("several relays over one table, while slow producers commit out of orde
     expect(verdict.doubled).toBeLessThanOrEqual(cuts * BATCH + countLost(lines));
   });
 
-  it("can be replaced by several queues, with the same guarantees [RLY-10] [ORD-04] [ORD-08]", async () => {
+  it("give the same guarantees when the consumers are queues instead of relays [RLY-10] [ORD-04] [ORD-08]", async () => {
     const { seen, take } = createDestination();
     const queues = Array.from({ length: RELAYS }, () => {
       const queue = createOutboxQueue({ storage: storage() });

@@ -12,7 +12,7 @@ import { type RelaySettings, relaySettingsOf, worstCaseRoundMs } from "./relay-s
 
 const POLL = { minMs: 50, maxMs: 200, factor: 2 };
 
-/** A relay on a manual clock that records its rounds. */
+/** A relay on a manual clock, with a record of its rounds. */
 function running(options: Partial<Parameters<ReturnType<typeof relayBench>["relay"]>[0]> = {}) {
   const bench = relayBench();
   const rounds: RelayRound[] = [];
@@ -32,7 +32,7 @@ function running(options: Partial<Parameters<ReturnType<typeof relayBench>["rela
 }
 
 describe("a running relay", () => {
-  it("polls immediately after a full batch, soon after a partial one, and backs off while idle [RLY-14] [RLY-10]", async () => {
+  it("polls immediately after a full batch, soon after a partial batch, and backs off while idle [RLY-14] [RLY-10]", async () => {
     const { one, add, clock, claims, rounds } = running();
     add([1, 2, 3, 4, 5, 6, 7]);
     one.start();
@@ -124,7 +124,7 @@ describe("a running relay", () => {
     expect(clock.waitingTimers()).toBe(0);
   });
 
-  it("finishes its round on stop and claims no more; stop is idempotent [RLY-15] [RLY-17]", async () => {
+  it("finishes its current batch on stop and claims no more; stop is idempotent [RLY-15] [RLY-17]", async () => {
     let finish: (() => void) | undefined;
     const published: unknown[] = [];
     const publish: PublishMessage<unknown> = async ({ body }) => {
@@ -223,7 +223,7 @@ describe("a running relay", () => {
     ["poll.maxMs", { poll: { minMs: 2, maxMs: 1, factor: 2 } }],
     ["poll.factor", { poll: { minMs: 1, maxMs: 1, factor: 0.5 } }],
     ["poll.jitter", { poll: { minMs: 1, maxMs: 1, factor: 1, jitter: 2 } }],
-  ])("rejects an invalid %s by name [ERR-04] [RLY-06]", (setting, settings) => {
+  ])("rejects an invalid %s and names the setting [ERR-04] [RLY-06]", (setting, settings) => {
     expect(() => relaySettingsOf(settings)).toThrow(InvalidConfigError);
     expect(() => relaySettingsOf(settings)).toThrow(setting);
   });

@@ -16,35 +16,38 @@ import { type RelaySettings, relaySettingsOf, worstCaseRoundMs } from "./relay-s
 /** Forwards messages from an outbox table to a broker or function. Several relays may share one table. */
 export interface OutboxRelay {
   readonly owner: string;
-  /** Run rounds until stopped. */
+  /** Run rounds until stopped. A round claims one batch of messages, publishes it and settles it. */
   start(): void;
   /**
-   * Stop after the current round. At the deadline the round is aborted: accepted messages are settled and the rest released.
-   * If called again, the shortest deadline applies.
+   * Stop after the current round. At the deadline the round is aborted: messages that the destination accepted are
+   * settled and the rest are released. If called again, the shortest deadline applies.
    *
-   * @param deadlineMs - default none
+   * @param deadlineMs - by default there is no deadline
    */
   stop(deadlineMs?: number): Promise<void>;
   /** Poll now instead of waiting for the next interval. Safe to call at any time; a call is never lost. */
   wake(): void;
   /**
-   * Run one round, for cron jobs and tests, instead of {@link start}.
+   * Claim, publish and settle one batch; an alternative to {@link start} for cron jobs and tests.
    *
-   * @throws what the store threw at the claim; with `onFailure: "stop"` also what the destination threw
+   * @throws the store's error if the claim fails; with `onFailure: "stop"` also the destination's error
    */
   runOnce(): Promise<RelayRound>;
   /** Run rounds until nothing is due. @returns how many messages were published */
   drain(): Promise<number>;
-  /** False once the loop stopped unexpectedly, or the store does not answer. */
+  /** Whether the relay is healthy. False if its loop stopped unexpectedly, or the store does not answer. */
   isHealthy(): Promise<boolean>;
 }
 
 export interface OutboxRelayOptions<Body> extends WithRetryPolicy<RelaySettings> {
   readonly storage: OutboxStorage;
   readonly publish: PublishMessage<Body>;
-  /** Default: by the content type. */
+  /** Decodes a message's body; by default according to its content type. */
   readonly decode?: DecodeBody<Body>;
-  /** Unique among relays; default the host name and a random suffix. */
+  /**
+   * The owner name on this relay's claims, which must be unique among relays; by default the host name and a random
+   * suffix.
+   */
   readonly owner?: string;
   readonly wakeUps?: OutboxWakeUps;
   readonly hooks?: RelayHooks;
@@ -150,7 +153,10 @@ export function createOutboxRelay<Body = unknown>(options: OutboxRelayOptions<Bo
   };
 }
 
-/** Polling is the fallback, so missing notifications only add latency. */
+/**
+ * Listen for new-message notifications. A failure is only logged, because polling is the fallback and missing
+ * notifications only add latency.
+ */
 async function listen(
   wakeUps: OutboxWakeUps | undefined,
   onWake: () => void,

@@ -87,7 +87,7 @@ describe("a relay's round with failures", () => {
     },
   );
 
-  it("survives settlement failures, leaving those messages to their lease [RLY-04] [RLY-19]", async () => {
+  it("survives a failure to settle messages, and leaves them claimed until their leases expire [RLY-04] [RLY-19]", async () => {
     const { add, relay, outbox, lines, row } = relayBench();
     const ids = add(["fails", "ok"]);
     const down = async () => {
@@ -138,7 +138,7 @@ describe("a relay's round with failures", () => {
     expect(await relay(settings).runOnce()).toMatchObject({ claimed: 3, published: 3 });
   });
 
-  it("calls its hooks, and survives those that throw [RLY-20]", async () => {
+  it("calls its hooks, and survives hooks that throw [RLY-20]", async () => {
     const { add, relay, lines, published } = relayBench();
     add(["x", "bad"]);
     const calls: string[] = [];
@@ -158,7 +158,7 @@ describe("a relay's round with failures", () => {
     for (let tick = 0; tick < 10; tick += 1) await Promise.resolve();
 
     expect(calls[0]).toBe("onClaimed");
-    expect(calls.slice(1).sort()).toEqual(["onDeadLetter", "onPublished"]); // concurrent, so in any order
+    expect(calls.slice(1).sort()).toEqual(["onDeadLetter", "onPublished"]); // these two hooks run concurrently, so their order varies
     const failed = lines.filter(({ message }) => message === "a hook failed");
     expect(failed.map(({ fields }) => fields.hook)).toEqual([...calls, "onRound"]);
   });

@@ -8,16 +8,19 @@ import type { Outcome } from "../work/outcome.ts";
 /** Callbacks for metrics and logs. Errors thrown by a hook are ignored. */
 export interface RelayHooks {
   readonly onClaimed?: (rows: readonly ClaimedRow[]) => void;
-  /** A message is sent to the destination, or to its handler. */
+  /** Called when a message is sent to the destination, or to its handler. */
   readonly onOffered?: (message: Message) => void;
   readonly onPublished?: (message: Message) => void;
   readonly onRetry?: (row: ClaimedRow, failure: RelayRetry) => void;
   readonly onDeadLetter?: (row: ClaimedRow, letter: RelayLetter) => void;
-  /** A message is blocked behind an earlier one with the same key that awaits a retry. */
+  /** Called when a message is blocked behind an earlier message with the same key that awaits a retry. */
   readonly onBlocked?: (row: ClaimedRow, head: ClaimedRow) => void;
-  /** Leases expired before renewal or settlement: the messages will be redelivered and may already be claimed elsewhere. */
+  /**
+   * Called when leases expired before renewal or settlement. The messages will be redelivered and may already be
+   * claimed elsewhere.
+   */
   readonly onLeaseLost?: (lost: LostLeases) => void;
-  /** A stop exceeded its deadline; in-flight messages are aborted and released. */
+  /** Called when a stop exceeds its deadline; in-flight messages are aborted and released. */
   readonly onDrainTimeout?: () => void;
   readonly onRound?: (round: RelayRound, durationMs: number) => void;
 }
@@ -77,13 +80,13 @@ export function createHookCaller(hooks: RelayHooks, logger: Logger) {
   };
 }
 
-/** The counts of one relay round. */
+/** The message counts of one relay round, which claims, publishes and settles one batch. */
 export interface RelayRound {
   readonly claimed: number;
   readonly published: number;
   readonly retried: number;
   readonly deadLettered: number;
-  /** Held back behind a failed message of their key. */
+  /** Messages held back behind a failed message with the same key. */
   readonly blocked: number;
   /** `retried` and `deadLettered` together. */
   readonly failed: number;

@@ -75,7 +75,7 @@ describe("a relay's round", () => {
     expect((await one.runOnce()).claimed).toBe(1);
   });
 
-  it("dead-letters a message after its last attempt, and continues with its key [RTY-12] [ORD-09]", async () => {
+  it("dead-letters a message after its last attempt, and continues with the later messages of its key [RTY-12] [ORD-09]", async () => {
     const { add, relay, clock, outbox, published, note } = relayBench();
     add(["head", "f1", "f2"], { key: "k" });
     let hasF1Failed = false;

@@ -39,7 +39,7 @@ export interface RelayRoundOptions<Body> {
   readonly logger: Logger;
 }
 
-/** Runs rounds, one at a time. */
+/** Runs a relay's rounds, one at a time. A round processes one batch of messages. */
 export interface RelayRounds {
   /**
    * Claim a batch, publish it and settle it.

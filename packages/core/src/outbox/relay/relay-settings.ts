@@ -11,28 +11,34 @@ import type { OutboxPoisonPolicy } from "../work/decide-failure.ts";
 
 /** Settings of a relay. Durations are milliseconds. */
 export interface RelaySettings {
-  /** Exact topics; undefined for all. */
+  /** The exact topic names to relay; undefined for all topics. */
   readonly topics?: readonly string[];
-  /** Messages per round. */
+  /** The maximum number of messages claimed per round. */
   readonly batchSize: number;
-  /** Keys published concurrently. */
+  /** The maximum number of keys published concurrently. */
   readonly concurrency: number;
   readonly order: OutboxOrder;
-  /** Renewed during a round, so it only determines how long a crashed relay's messages wait. */
+  /**
+   * The duration of a claim's lease. Leases are renewed during a round, so this only determines how long a crashed
+   * relay's messages wait.
+   */
   readonly leaseMs: number;
   /** Count timeouts and connection errors as attempts instead of treating them as outages; default false. */
   readonly countsNetworkErrors?: boolean;
-  /** A publish that takes longer is aborted and retried. */
+  /** The timeout of one publish. A publish that takes longer is aborted and retried. */
   readonly publishTimeoutMs: number;
   readonly retry: RetryStrategy;
   /** Maximum attempts per message; `Infinity` for as many as the strategy allows. */
   readonly attemptsMax: number;
-  /** Maximum claims per message, which exceed attempts if a relay crashes on it; `Infinity` for no limit. */
+  /**
+   * Maximum claims per message; `Infinity` for no limit. A message has more claims than attempts if a relay crashes on
+   * it.
+   */
   readonly deliveriesMax: number;
   readonly onPoison: OutboxPoisonPolicy;
   /**
-   * Retry each failed message individually, or end the round at the first failure and release everything without counting an
-   * attempt.
+   * `retry` retries each failed message individually. `stop` ends the round at the first failure, and releases the
+   * unpublished messages without counting an attempt.
    */
   readonly onFailure: "retry" | "stop";
   readonly poll: PollSettings;
@@ -40,7 +46,7 @@ export interface RelaySettings {
   readonly storageErrorDelayMs: number;
   /** Skip messages younger than this. */
   readonly visibilityDelayMs: number;
-  /** A relay restarted under the same owner name immediately reclaims its messages. */
+  /** Whether a relay restarted under the same owner name immediately reclaims its messages. */
   readonly reclaimsOwn: boolean;
 }
 

@@ -5,8 +5,8 @@ import type { PublishMessage } from "./relay-round.ts";
 
 const LEASE_MS = 1_000;
 
-describe("the symptoms of a relay", () => {
-  it("whose lease is shorter than a publish: 'lease lost' each round, and duplicates at the destination [OPS-08]", async () => {
+describe("the symptoms of relay problems", () => {
+  it("a lease shorter than a publish causes 'lease lost' in each round, and duplicates at the destination [OPS-08]", async () => {
     const { add, relay, clock, outbox, lines, published } = relayBench();
     add(["slow"]);
     const storage: OutboxStorage = { ...outbox.storage, renew: async () => [] };
@@ -14,7 +14,7 @@ describe("the symptoms of a relay", () => {
       published.push(String(body));
       clock.advance(LEASE_MS);
       const thief = { owner: "another", limit: 1, leaseMs: 1, order: "strict" } as const;
-      await outbox.storage.claim(thief); // as any other relay would
+      await outbox.storage.claim(thief); // another relay claims the message whose lease has expired
       clock.advance(1);
     };
     const one = relay({ storage, publish, leaseMs: LEASE_MS });
@@ -26,7 +26,7 @@ describe("the symptoms of a relay", () => {
     expect((await outbox.storage.stats()).pending).toBe(1);
   });
 
-  it("that is too slow or absent: the backlog grows and ages, and no lease is lost [OPS-08]", async () => {
+  it("a slow or absent relay lets the backlog grow and age, but loses no lease [OPS-08]", async () => {
     const { add, relay, clock, outbox, lines } = relayBench();
     const one = relay({ batchSize: 1 });
     const grown: number[] = [];
@@ -41,7 +41,7 @@ describe("the symptoms of a relay", () => {
     expect(lines.filter(({ message }) => message === "lease lost")).toEqual([]);
   });
 
-  it("that was killed: its rows stay claimed until the lease expires, while a stopped relay releases them [OPS-08]", async () => {
+  it("a killed relay's rows stay claimed until the lease expires, whereas a stopped relay releases them [OPS-08]", async () => {
     const { add, relay, clock, outbox, published } = relayBench();
     add(["x"]);
     const claim = { owner: "killed", limit: 9, leaseMs: LEASE_MS, order: "strict" } as const;

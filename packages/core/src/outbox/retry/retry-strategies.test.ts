@@ -66,7 +66,7 @@ function secondsOf(strategy: RetryStrategy, tries: number): readonly (number | n
 describe("retry strategies", () => {
   for (const golden of ["faststream_retry_010", "faststream_retry_head"]) {
     for (const one of readGolden<{ cases: readonly FaststreamCase[] }>(golden).cases) {
-      it(`matches the delays of ${one.strategy} in ${golden} [RTY-06] [RTY-07] [RTY-10]`, () => {
+      it(`match the delays of ${one.strategy} in ${golden} [RTY-06] [RTY-07] [RTY-10]`, () => {
         const delays = one.delays ?? one.delays_by_attempt_1_to_7_null_is_terminal ?? [];
         expect(delays.length).toBeGreaterThan(0);
         expect(secondsOf(strategyOf(one), delays.length)).toEqual(delays);
@@ -74,7 +74,7 @@ describe("retry strategies", () => {
     }
   }
 
-  it("applies jitter in both directions, even beyond the cap, and never overflows [RTY-11]", () => {
+  it("apply jitter in both directions, even beyond the maximum delay, and never overflow [RTY-11]", () => {
     const { defaults, cases } = readGolden<{
       readonly defaults: Readonly<Record<"base_s" | "factor" | "maximum_s" | "jitter", number>>;
       readonly cases: readonly {
@@ -96,7 +96,7 @@ describe("retry strategies", () => {
     }
   });
 
-  it("receives the error a queue's handler threw, so it can retry only transient ones [RTY-08][EXA-10]", async () => {
+  it("receive the error that a queue's handler threw, so they can retry only transient errors [RTY-08] [EXA-10]", async () => {
     class TransientError extends Error {}
     const thrown = { transient: new TransientError("busy"), permanent: new TypeError("bad") };
     const received: unknown[] = [];
@@ -134,7 +134,7 @@ describe("retry strategies", () => {
     expect(outbox.letters()).toHaveLength(1);
   });
 
-  it("accepts a saga's `RetryPolicy`", () => {
+  it("can be built from a saga's `RetryPolicy`", () => {
     const strategy = policyRetry(new RetryPolicy({ maxAttempts: 2, baseMs: 7, jitter: "none" }));
     expect(secondsOf(strategy, 3)).toEqual([0.007, null]);
   });
@@ -151,12 +151,12 @@ describe("retry strategies", () => {
     ],
     ["attemptsMax", () => constantRetry({ delayMs: 1, attemptsMax: 0 })],
     ["totalMsMax", () => constantRetry({ delayMs: 1, totalMsMax: -1 })],
-  ])("rejects an invalid %s by name [ERR-04]", (setting, make) => {
+  ])("reject an invalid %s and name the setting [ERR-04]", (setting, make) => {
     expect(make).toThrow(InvalidConfigError);
     expect(make).toThrow(setting);
   });
 
-  it("rejects attempt 0, and a random value outside 0 to 1 [RTY-11]", () => {
+  it("reject attempt 0, and a random value outside 0 to 1 [RTY-11]", () => {
     const jitter = { kind: "added", share: 0.5 } as const;
     const strategy = exponentialRetry({ initialMs: 1, jitter, rng: () => 1.01 });
     expect(() => strategy({ attempts: 0, error: undefined, failingForMs: 0 })).toThrow("attempts");

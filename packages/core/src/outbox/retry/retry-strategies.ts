@@ -47,7 +47,7 @@ export interface ExponentialRetryOptions extends RetryLimits {
   readonly factor?: number;
   /** Maximum delay before jitter; default none. */
   readonly maxMs?: number;
-  /** Default none. */
+  /** Random jitter to apply to each delay; default none. */
   readonly jitter?: RetryJitter;
   /** Random number source, 0 to 1; default `Math.random`. */
   readonly rng?: () => number;

@@ -15,7 +15,7 @@ export interface FailurePolicy {
    * an outage.
    */
   readonly longestWaitMs: number;
-  /** Recognises further outages, besides errors whose fault is `infrastructure`. */
+  /** Whether an error counts as an outage, in addition to errors whose fault is `infrastructure`. */
   readonly isOutage?: (error: unknown) => boolean;
 }
 
@@ -27,7 +27,7 @@ export type OutboxPoisonPolicy =
   | "skip"
   /** Keep retrying forever; with strict order, its key's later messages wait. */
   | "block"
-  /** Discard it. */
+  /** Discard the message. */
   | "drop";
 
 export interface Failure {

@@ -1,7 +1,7 @@
 import { isError } from "../../kernel/realm.ts";
 import { createRedactor } from "../../kernel/redaction/redactor.ts";
 
-/** The text is only for display, so longer errors are truncated. */
+/** The length at which an error text is truncated; the text is only for display. */
 const CHARACTERS_MAX = 1_000;
 const redactor = createRedactor();
 

@@ -10,11 +10,18 @@ export type LeasePhase = "renew" | "complete" | "retry" | "hand back" | "give up
 
 /** Tracks which claimed messages are still leased, and renews their leases while they are processed. */
 export interface LeaseWatch {
-  /** @param askedAtMs - taken before the claim was sent, so the store's lease started no earlier */
+  /**
+   * Start tracking claimed messages.
+   *
+   * @param askedAtMs - the time just before the claim was sent, so the store's lease started no earlier
+   */
   add(rows: readonly ClaimedRow[], askedAtMs: number): void;
   /** Stop tracking settled messages. */
   remove(rows: readonly ClaimedRow[]): void;
-  /** False once the lease may have expired, so another consumer may hold the message. */
+  /**
+   * Whether the message's lease is certainly still held. False once it may have expired, because another consumer may
+   * then hold the message.
+   */
   isHeld(row: ClaimedRow): boolean;
   count(): number;
 }
@@ -50,7 +57,7 @@ export function createLeaseWatch(options: LeaseWatchOptions): LeaseWatch {
       const kept = new Set((await storage.renew(rows, leaseMs)).map(({ id }) => id));
       const lost = rows.filter((row) => heldUntilMs.has(row) && !kept.has(row.id));
       for (const row of rows) {
-        if (!heldUntilMs.has(row)) continue; // settled meanwhile
+        if (!heldUntilMs.has(row)) continue; // the message was settled during the renewal
         if (kept.has(row.id)) heldUntilMs.set(row, askedAtMs + leaseMs);
         else heldUntilMs.set(row, Number.NEGATIVE_INFINITY);
       }

@@ -20,17 +20,17 @@ export type Outcome =
   /** The lease may be lost, so the message is not settled. */
   | { readonly kind: "lost"; readonly row: ClaimedRow };
 
-/** Failed, and will be retried. */
+/** The outcome of a message that failed and will be retried. */
 export interface Retried {
   readonly kind: "retry";
   readonly row: ClaimedRow;
   readonly delayMs: number;
   readonly error: unknown;
-  /** Whether it counts as an attempt. */
+  /** Whether the failure counts as an attempt. */
   readonly counts: boolean;
 }
 
-/** Dead-lettered. */
+/** The outcome of a message that is dead-lettered. */
 export interface DeadLetteredOutcome {
   readonly kind: "dead";
   readonly row: ClaimedRow;

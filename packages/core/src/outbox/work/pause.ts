@@ -3,7 +3,7 @@ import type { Timers } from "../../kernel/clock.ts";
 
 /** A wait that may end early. */
 export interface Pause {
-  /** Wait for `ms` or until `wake` is called. A `wake` since the last wait ends this one immediately. */
+  /** Wait for `ms` or until `wake` is called. If `wake` was called since the last wait, this wait ends immediately. */
   wait(ms: number): Promise<void>;
   wake(): void;
 }

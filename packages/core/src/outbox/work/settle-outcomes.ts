@@ -9,8 +9,9 @@ import type { Outcome } from "./outcome.ts";
 export type SettleOutcomes = (outcomes: readonly Outcome[]) => Promise<void>;
 
 /**
- * Each kind of outcome is written by its own statement, and one failing does not prevent the others. Messages that
- * could not be settled are redelivered when their leases expire.
+ * Create a function that writes outcomes to the store. Each kind of outcome is written by its own statement, and a
+ * failed statement does not prevent the others. Messages that could not be settled are redelivered when their leases
+ * expire.
  */
 export function createSettler(
   storage: OutboxStorage,

@@ -1,14 +1,17 @@
 import type { ClaimedRow } from "../outbox-storage.ts";
 import type { Outcome } from "./outcome.ts";
 
-/** Delay for a suspect with more crashes than the others, so that those run first. */
+/**
+ * The release delay for a suspected poison message with more crashes than the other suspects, so that the others run
+ * first.
+ */
 export const REPEAT_SUSPECT_DELAY_MS = 5_000;
 
 /** How to process the messages of one claim. */
 export interface ClaimPlan {
-  /** Runs without suspects; they may be in flight together. */
+  /** Ordered sequences of messages that contain no suspected poison message, and so may be in flight together. */
   readonly together: readonly (readonly ClaimedRow[])[];
-  /** A suspect to run with nothing else in flight. */
+  /** A suspected poison message to run with nothing else in flight. */
   readonly alone: ClaimedRow | undefined;
   /** Messages to release before anything runs, since a crash while holding them would count a delivery against each. */
   readonly back: readonly Extract<Outcome, { kind: "untried" }>[];
@@ -17,9 +20,9 @@ export interface ClaimPlan {
 }
 
 /**
- * A suspected poison message runs alone, after the other messages are settled; its successors in the run wait with it.
- * A poison message therefore uses up only its own deliveries, plus at most one of each message that was not yet a
- * suspect.
+ * Plan how to process a claim. A suspected poison message runs alone, after the other messages are settled, and the
+ * messages after it in its sequence wait with it. A poison message therefore uses up only its own deliveries, plus at
+ * most one delivery of each message that was not yet a suspect.
  *
  * @param runs - sequences of messages that must stay in order
  */
@@ -47,7 +50,7 @@ export function planClaim(runs: readonly (readonly ClaimedRow[])[]): ClaimPlan {
   };
 }
 
-/** Earlier claims that were never settled, presumably because of a crash. */
+/** The number of earlier claims that were never settled, presumably because of a crash. */
 function crashCount({ deliveries, attempts }: ClaimedRow): number {
   return deliveries - attempts - 1;
 }

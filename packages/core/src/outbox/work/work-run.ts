@@ -11,25 +11,27 @@ import type { Outcome } from "./outcome.ts";
 export type Verdict =
   | { readonly kind: "delivered" }
   | { readonly kind: "failed"; readonly error: unknown }
-  /** Must not be retried. */
+  /** The message failed and must not be retried. */
   | { readonly kind: "rejected"; readonly error: unknown }
   /** The call was aborted, and its result is unknown. */
   | { readonly kind: "abandoned" };
 
-/** The dependencies for processing a run of messages. */
+/** The dependencies for processing a run: a sequence of messages that must stay in order. */
 export interface MessageRunContext<Body> {
   readonly policy: FailurePolicy;
   readonly decode: DecodeBody<Body>;
-  /** Never throws. */
+  /** Pass a message to the handler or destination. Never throws. */
   offer(message: Message, body: Body): Promise<Verdict>;
   isHeld(row: ClaimedRow): boolean;
-  /** If true, no further message is started. */
+  /** Whether the consumer is stopping, in which case no further message is started. */
   isStopping(): boolean;
   onOutcome(outcome: Outcome): void;
   readonly nowMs: () => number;
 }
 
-/** Process an ordered run of messages serially. If one is to be retried, its successors wait with it. */
+/**
+ * Process an ordered sequence of messages serially. If a message is to be retried, the messages after it wait with it.
+ */
 export async function workRun<Body>(
   rows: readonly ClaimedRow[],
   crew: MessageRunContext<Body>,
@@ -44,7 +46,10 @@ export async function workRun<Body>(
   }
 }
 
-/** Group messages by key, keeping the claim order. A message without a key is its own run. */
+/**
+ * Group messages by key into ordered sequences (runs), keeping the claim order. A message without a key forms its own
+ * run.
+ */
 export function toRuns(rows: readonly ClaimedRow[]): readonly (readonly ClaimedRow[])[] {
   return [...groupBy(rows, (row) => row.key ?? row).values()];
 }

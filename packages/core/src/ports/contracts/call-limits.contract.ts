@@ -16,7 +16,7 @@ const service = (limits: Partial<ServiceLimit>): ServiceLimit => ({
   concurrency: Infinity,
   ...limits,
 });
-/** The tenant of `a-1` is `a`. */
+/** The limit key is the subject's first character: `a` for `a-1`. */
 const key = ({ subject }: { readonly subject: string }) => subject.charAt(0);
 const subjectsOf = (calls: readonly EffectRecord[]) => calls.map(({ subject }) => subject).sort();
 
@@ -124,7 +124,7 @@ export function callLimitsContract(options: EngineContractOptions): void {
       expect(subjectsOf(await claim(limit, "second"))).toEqual(["a-2"]);
     });
 
-    it("leave a queue to the ordinary claim once its limit is removed or gets a key", async () => {
+    it("leave queued calls to the ordinary claim once their limit is removed or becomes a per-key limit", async () => {
       const [limit, other] = [
         service({ concurrency: 1 }),
         service({ src: "ship", concurrency: 1 }),
@@ -149,7 +149,7 @@ export function callLimitsContract(options: EngineContractOptions): void {
       expect(found).toMatchObject([{ permitId: lost?.permitId ?? "none" }]);
     });
 
-    it("pause a call's timeout whenever it waits, even if it was stored before its limit was declared", async () => {
+    it("pause a call's timeout whenever the call is queued, even if the call was stored before its limit was declared", async () => {
       const limit = service({ concurrency: 1 });
       const { stores, under, shards } = bench();
       const dueAfter = async (ms: number) => {
@@ -194,7 +194,7 @@ export function callLimitsContract(options: EngineContractOptions): void {
       return written.effects[0] as EffectRecord;
     };
 
-    it("reaches the attempt after a crash, and the stale attempt cannot overwrite it", async () => {
+    it("is passed to the next attempt after a crash, and the stale attempt cannot overwrite it", async () => {
       const stale = await create(1);
       expect(await effects().saveProgress?.(stale, { page: 1 })).toBe(true);
       const takeOver = async () => {
@@ -208,7 +208,7 @@ export function callLimitsContract(options: EngineContractOptions): void {
       expect((await takeOver()).call.progress).toBeNull();
     });
 
-    it("is found in the earlier attempts of a saga step, and not in a run before those", async () => {
+    it("is found in the earlier attempts of a saga step, but not in a previous execution of that step", async () => {
       const first = await create(1);
       await effects().saveProgress?.(first, 7);
       await end([first]);

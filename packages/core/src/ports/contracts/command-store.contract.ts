@@ -45,7 +45,7 @@ export function commandStoreContract(options: EngineContractOptions): void {
       expect(await claim()).toEqual([]);
     });
 
-    it("on an instance carry their action, and are refused if it is malformed", async () => {
+    it("carry their instance action, and are refused if the action is malformed", async () => {
       const { under } = bench();
       const send = (action: object, reason = "asked") =>
         under.requestCommand({
@@ -163,7 +163,7 @@ export function commandStoreContract(options: EngineContractOptions): void {
       expect(await find(id)).toMatchObject({ status: "refused", result: { refusals: ["no"] } });
     });
 
-    it("that retry a call stay open, without a lease, until the call ends", async () => {
+    it("stay open, without a lease, until the call that they retry ends", async () => {
       const { stores, under, shards } = bench();
       const {
         effects: [effect],
@@ -209,7 +209,7 @@ export function commandStoreContract(options: EngineContractOptions): void {
       });
     });
 
-    it("that create a call stay open, and the call refers to them", async () => {
+    it("stay open when they create a call, and the call refers to its command", async () => {
       const { stores, under } = bench();
       const commandId = await request("l-1", false);
       await claim();
@@ -231,7 +231,7 @@ export function commandStoreContract(options: EngineContractOptions): void {
       expect(await find(commandId)).toMatchObject({ status: "running", result: waits.progress });
     });
 
-    it("finish when their call is cancelled with its state", async () => {
+    it("finish when their call is cancelled because its state is exited", async () => {
       const { stores } = bench();
       const {
         effects: [effect],
@@ -256,7 +256,7 @@ export function commandStoreContract(options: EngineContractOptions): void {
       });
     });
 
-    it("find no call for an unknown id", async () => {
+    it("findEffect returns undefined for an unknown call id", async () => {
       expect(await bench().stores.commands.findEffect("999999")).toBeUndefined();
     });
   });

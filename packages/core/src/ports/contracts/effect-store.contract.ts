@@ -47,7 +47,7 @@ export function effectStoreContract(options: EngineContractOptions): void {
       await expect(late).rejects.toMatchObject({ code: "COMMIT_CONFLICT" });
     });
 
-    it("count an attempt and record the crash if their lease expires in isolation", async () => {
+    it("count an attempt and record the crash if their lease expires while they run in isolation", async () => {
       const effect = await create();
       expect(await bench().under.storesOf("second").effects.markAlone(effect.id, true)).toBe(false);
       expect(await bench().stores.effects.markAlone(effect.id, true)).toBe(true);
@@ -148,7 +148,7 @@ export function effectStoreContract(options: EngineContractOptions): void {
       expect(await claim()).toEqual([]);
       await bench().under.passTime(5_000);
       expect(await claim()).toMatchObject([{ id: effect.id, attempts: 2, errors: [failure] }]);
-      // The token has changed, so a stale attempt cannot reschedule it again.
+      // The token has changed, so a stale attempt cannot reschedule the call again.
       await bench().stores.effects.rescheduleEffect(effect, 0, []);
       expect(await state(effect.id)).toMatchObject({ errors: [failure] });
     });
@@ -161,7 +161,7 @@ export function effectStoreContract(options: EngineContractOptions): void {
       expect(await claim()).toMatchObject([{ id: effect.id, attempts: 1 }]);
     });
 
-    it("that are released after they started keep the interruption among their errors", async () => {
+    it("keep the interruption among their errors when they are released after starting", async () => {
       const effect = await create();
       await bench().stores.effects.releaseEffects([effect.id], 0, failure);
       expect(await claim()).toMatchObject([{ id: effect.id, attempts: 1, errors: [failure] }]);
@@ -211,7 +211,7 @@ export function effectStoreContract(options: EngineContractOptions): void {
       expect(await claim()).toEqual([]);
     });
 
-    it("are cancelled with their state, and record only the first late result", async () => {
+    it("are cancelled when their state is exited, and record only the first late result", async () => {
       const effect = await create();
       const { stores } = bench();
       await stores.effects.recordLateResult(effect.id, { output: "not late yet" });

@@ -31,7 +31,7 @@ export function importedLettersContract(options: EngineContractOptions): void {
     const page = { source: "order", afterId: "", limit: 10 };
     const ids = (letters: readonly { readonly id: string }[]) => letters.map(({ id }) => id);
 
-    it("get a message key once, and are found by it within their project", async () => {
+    it("get a message key only once, and are found by that key within their project", async () => {
       await write("l-1", { messageKey: "a" });
       await write("l-2");
       await write("l-3", { messageKey: "a", project: "another" });
@@ -58,7 +58,7 @@ export function importedLettersContract(options: EngineContractOptions): void {
       expect(unpaired.flat()).toHaveLength(1);
     });
 
-    it("replace their message only with one that is sealed for their id", async () => {
+    it("replace their stored message only with a message that is sealed for their own id", async () => {
       const workKey = "import:a";
       const sealed = async () => [
         ...((await store().listByWorkKeys("order", [workKey]))[0]?.sealed ?? []),

@@ -17,7 +17,7 @@ const KEY = { machineId: "order", subject: "o-1" };
 
 /** The contract of the `CommandStore` reads that operator actions on an instance use. */
 export function instanceWorkContract(options: EngineContractOptions): void {
-  describe("an instance's state, as operator actions read it,", () => {
+  describe("an instance's state as read by operator actions", () => {
     const bench = contractBench(options);
     const commit = (...commits: StepCommit[]) => bench().stores.lanes.commit(commits);
     const step = (revision: number, event: string, extra: Partial<StepCommit> = {}) => {
@@ -85,7 +85,7 @@ export function instanceWorkContract(options: EngineContractOptions): void {
       });
     });
 
-    it("is available for an earlier revision, while that is retained", async () => {
+    it("is available for an earlier revision, as long as that revision is retained", async () => {
       const { stores, chartId } = bench();
       await commit(step(1, "GO"));
       await commit(step(2, "GO"));
@@ -149,7 +149,7 @@ export function instanceWorkContract(options: EngineContractOptions): void {
       expect((await stores.commands.findCalls(KEY, ["a"], 3))[0]).not.toHaveProperty("lateOutput");
     });
 
-    it("can be migrated to chart versions that are looked up by name", async () => {
+    it("chart versions to migrate to can be looked up by name", async () => {
       const { stores, chartId, under } = bench();
       const current = under.charts.find(({ machineId }) => machineId === "order");
       const { version = "" } = current ?? {};

@@ -43,7 +43,7 @@ export function fullCommit(
   });
 }
 
-/** Everything that a commit may have written. */
+/** Read every kind of row that a commit may have written. */
 export async function everythingIn({ under }: ContractBench): Promise<unknown> {
   const { inspect } = under;
   return {
