@@ -27,7 +27,7 @@ export function feedCursorsContract(options: FeedContractOptions): void {
         fence: undefined,
       });
 
-    it("is undefined, not 0, before its first advance [OBX-48]", async () => {
+    it("reads as undefined, not 0, before its first advance [OBX-48]", async () => {
       expect(await bench().cursors.read(all)).toBeUndefined();
     });
 
@@ -38,7 +38,7 @@ export function feedCursorsContract(options: FeedContractOptions): void {
       expect(await bench().cursors.read(all)).toBe(5n);
     });
 
-    it("keeps every digit, and is visible to other workers [OBX-48] [ENV-47]", async () => {
+    it("stores a position beyond 2^53 exactly, and is visible to other workers [OBX-48] [ENV-47]", async () => {
       await to(HUGE_POSITION + 1n);
       expect(await bench().under.storesOf("another").cursors.read(all)).toBe(HUGE_POSITION + 1n);
     });
@@ -55,7 +55,7 @@ export function feedCursorsContract(options: FeedContractOptions): void {
       expect(await bench().cursors.read(all)).toBe(64n);
     });
 
-    it("fences a replaced leader's move, along with its dead letters [LEA-17]", async () => {
+    it("rejects a move from a replaced leader, and does not store that move's dead letters [LEA-17]", async () => {
       const { under, cursors, leases } = bench();
       const stale = await leases.acquire(all, LEASE_MS);
       await under.passTime(LEASE_MS + 1);
@@ -96,13 +96,13 @@ export function feedCursorsContract(options: FeedContractOptions): void {
       expect([await failure(0n), await failure(0n), await failure(3n)]).toEqual([1, 2, 1]);
     });
 
-    it("does not count an outage, and resets the failures when it advances", async () => {
+    it("does not count an outage as a failure, and resets the failure count when it advances", async () => {
       expect([await failure(0n), await failure(0n, false), await failure(0n)]).toEqual([1, 1, 2]);
       await to(1n);
       expect(await failure(1n)).toBe(1);
     });
 
-    it("throws for another topic or an unregistered feed [OBX-49]", async () => {
+    it("throws when read with the wrong topic or for an unregistered feed [OBX-49]", async () => {
       const { cursors } = bench();
       const elsewhere = partitionOf("all", { topic: "other" });
       await expect(cursors.read(elsewhere)).rejects.toThrow(ForeignCursorError);
@@ -116,7 +116,7 @@ export function feedCursorsContract(options: FeedContractOptions): void {
       expect(await cursors.read(all)).toBe(2n);
     });
 
-    it("restarts from the lowest position, with new tokens, when the partition count changes", async () => {
+    it("restarts from the lowest partition's position, with new fencing tokens, when the partition count changes", async () => {
       const { under, cursors, leases } = bench();
       const two = (partition: number) => partitionOf("all", { partition, partitions: 2 });
       await to(5n);
@@ -132,7 +132,7 @@ export function feedCursorsContract(options: FeedContractOptions): void {
     });
   });
 
-  describe("the start of a feed", () => {
+  describe("a feed's start position (startAt)", () => {
     const bench = feedBench(options);
     const startOf = async (startAt: Parameters<typeof feedProject>[0]["startAt"]) => {
       const { under, cursors } = bench();
@@ -162,7 +162,7 @@ export function feedCursorsContract(options: FeedContractOptions): void {
       expect(await startOf("latest")).toBe(3n);
     });
 
-    it("can be a position, which is delivered first", async () => {
+    it("can be a position, and the event at that position is delivered first", async () => {
       await publishThree();
       expect(await startOf({ position: "2" })).toBe(1n);
     });
@@ -183,7 +183,7 @@ export function feedCursorsContract(options: FeedContractOptions): void {
     });
   });
 
-  describe("moving a feed", () => {
+  describe("an operator's move of a feed's cursor", () => {
     const bench = feedBench(options);
     const all = partitionOf("all");
     const operation = { project: "contract", feed: "all", reason: "index lost", actor: "ada" };
@@ -221,7 +221,7 @@ export function feedCursorsContract(options: FeedContractOptions): void {
       expect(await cursors.read(all)).toBeUndefined();
     });
 
-    it("needs a reason, a feed, and a position that exists", async () => {
+    it("is rejected unless it has a reason, a registered feed and a valid position", async () => {
       const { under, source } = bench();
       await under.publish("events", numbered("a", 1));
       await source.advance("events");

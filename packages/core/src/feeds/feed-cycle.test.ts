@@ -27,7 +27,7 @@ const down = () => {
 
 describe("one cycle of a feed", () => {
   it.each(drains.map((drain) => [JSON.stringify(drain), drain] as const))(
-    "drains %s as in the golden file [RLY-24] [RLY-27]",
+    "drains the scenario %s as the golden file records [RLY-24] [RLY-27]",
     async (_title, drain) => {
       const count = typeof drain.records === "number" ? drain.records : drain.records.length;
       const scene = feedScene(drain.BatchSize === undefined ? {} : { batchSize: drain.BatchSize });
@@ -46,7 +46,7 @@ describe("one cycle of a feed", () => {
     },
   );
 
-  it("finds all five drain scenarios in the golden file", () => {
+  it("is tested against all five drain scenarios of the golden file", () => {
     expect(drains).toHaveLength(5);
   });
 
@@ -141,7 +141,7 @@ describe("one cycle of a feed", () => {
     expect(scene.batches).toEqual([[3]]);
   });
 
-  it("rejects a store that cannot sequence events, and names it [OBX-47] [ERR-05]", () => {
+  it("rejects a store that cannot sequence events, and names the store in the error [OBX-47] [ERR-05]", () => {
     const blind = () => feedScene({ wrapStores: (stores) => ({ ...stores, source: undefined }) });
     expect(blind).toThrow(InvalidConfigError);
     expect(blind).toThrow(/feed 'test'.*store 'memory'/);

@@ -31,7 +31,7 @@ async function threeCycles(options: FeedSceneOptions): Promise<FeedScene["traffi
 }
 
 describe("the lease of a feed", () => {
-  it("is requested by each standby cycle, which reads nothing [RLY-27] [LEA-16]", async () => {
+  it("is requested once per cycle by a standby worker, which reads no events [RLY-27] [LEA-16]", async () => {
     const leader = feedScene();
     leader.publish(3);
     await leader.cycle.runOnce();
@@ -67,12 +67,12 @@ describe("the lease of a feed", () => {
     expect({ acquires, renewals, held: 1 }).toEqual(expected("3 cycles default"));
   });
 
-  it("is renewed by each cycle when the interval is 0 [LEA-16]", async () => {
+  it("is renewed in each cycle when renewMs is 0 [LEA-16]", async () => {
     const { acquires, renewals } = await threeCycles({ renewMs: 0 });
     expect({ acquires, renewals }).toEqual(expected("3 cycles, renew interval 0"));
   });
 
-  it("is renewed before each further batch when the interval is 0 [LEA-16]", async () => {
+  it("is renewed before each further batch when renewMs is 0 [LEA-16]", async () => {
     const scene = feedScene({ batchSize: 1, renewMs: 0 });
     scene.publish(3);
     await scene.cycle.runOnce();
@@ -94,7 +94,7 @@ describe("the lease of a feed", () => {
     );
   });
 
-  it("is renewed a third of its duration after the last renewal [LEA-16]", async () => {
+  it("is renewed once a third of its duration has passed since the last renewal [LEA-16]", async () => {
     const scene = feedScene();
     await scene.cycle.runOnce();
     const renewals: number[] = [];
@@ -130,7 +130,7 @@ describe("the lease of a feed", () => {
     expect(scene.log).toMatchObject([{ level: "warn", message: expect.stringContaining("lost") }]);
   });
 
-  it("fences the cursor when it is lost during a delivery, leaving the batch to the new leader [LEA-17] [LEA-19]", async () => {
+  it("prevents the cursor from advancing if it is lost during a delivery, which leaves the batch to the new leader [LEA-17] [LEA-19]", async () => {
     const scene: FeedScene = feedScene({ onBatch: () => takeOver(scene) });
     scene.publish(3);
 
@@ -168,7 +168,7 @@ describe("the lease of a feed", () => {
     expect(expected("renew refused between cycles")).toEqual({ acquires: 2, outcome: "Completed" });
   });
 
-  it("makes this worker a standby when another takes it between cycles [LEA-17]", async () => {
+  it("makes this worker a standby when another worker takes it between cycles [LEA-17]", async () => {
     const scene = feedScene({ renewMs: 0 });
     await scene.cycle.runOnce();
     takeOver(scene);

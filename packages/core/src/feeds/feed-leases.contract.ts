@@ -76,7 +76,7 @@ export function feedLeasesContract(options: FeedContractOptions): void {
       expect(await leases.renew(all, first, LEASE_MS)).toBe(false);
     });
 
-    it("reports an expired leader and the batches started since, until the cursor advances", async () => {
+    it("reports in suspectTries that a leader's lease expired, and counts the batches started since until the cursor advances", async () => {
       const { under, leases, cursors } = bench();
       const lapse = () => under.passTime(LEASE_MS + 1);
       const first = await acquire("first");
@@ -116,12 +116,12 @@ export function feedLeasesContract(options: FeedContractOptions): void {
       expect((await acquire("third"))?.suspectTries).toBe(0);
     });
 
-    it("is denied for a different partition count, and throws for an unknown feed", async () => {
+    it("is denied to a worker with a different partition count, and throws for an unknown feed", async () => {
       expect(await acquire("old", partitionOf("all", { partitions: 2 }))).toBeUndefined();
       await expect(acquire("first", partitionOf("nobody"))).rejects.toThrow(UnknownFeedError);
     });
 
-    it("has a fair share of partitions that depends on the number of live workers [LIM-18]", async () => {
+    it("reports a fair share of partitions that depends on the number of live workers [LIM-18]", async () => {
       const { under, leases } = bench();
       await under.register(feedProject({ name: "all", partitions: 5 }));
       expect(await leases.fairShare("all")).toBe(5);

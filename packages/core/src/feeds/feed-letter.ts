@@ -74,7 +74,7 @@ export function buildFeedLetter(
   );
 }
 
-/** The column holds valid JSON, but not necessarily a valid envelope. */
+/** Decode a stored event, or return undefined: the column holds valid JSON, but not necessarily a valid envelope. */
 function decodedOf(text: string): Envelope | undefined {
   try {
     return readEnvelope(text);

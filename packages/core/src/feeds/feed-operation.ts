@@ -8,7 +8,7 @@ const REASON_CHARACTERS_MAX = 1_000;
 export interface FeedOperation {
   readonly project: string;
   readonly feed: string;
-  /** Recorded in the audit log. */
+  /** Why the change is made; recorded in the audit log. */
   readonly reason: string;
   readonly actor: string;
 }

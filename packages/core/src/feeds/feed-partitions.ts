@@ -31,8 +31,8 @@ export interface PartitionParts {
 }
 
 /**
- * Create every partition of a project's feeds. The partitions of one feed can see each other, so that a worker leads no
- * more than its fair share.
+ * Create every partition of a project's feeds. Each partition knows the other partitions of its feed, so that a worker
+ * leads no more than its fair share.
  */
 export function createPartitions(parts: PartitionParts): readonly RunningPartition[] {
   return (parts.project.feeds ?? []).flatMap((feed, index) => {
@@ -70,7 +70,10 @@ function createPartition(
   return { feed, partition, cycle, sink, worker };
 }
 
-/** A feed with one partition goes to the first worker that asks. */
+/**
+ * Whether this worker may lead the partition without exceeding its fair share. A feed with only one partition goes to
+ * the first worker that asks.
+ */
 async function isWithinFairShare(
   { leases }: FeedStores,
   { feed, partition, partitions }: FeedPartition,

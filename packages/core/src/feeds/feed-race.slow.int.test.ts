@@ -16,7 +16,7 @@ const RACE = { producers: 6, transactionsEach: 60, subjects: 20 };
 const BATCH = 10;
 const STOP_MS = 5_000;
 const TIMINGS = { batchSize: BATCH, pollMs: 20, retryMinMs: 10, retryMaxMs: 50 };
-/** Short, so that tests do not wait long for a dead leader's lease to expire. */
+/** A short lease, so that tests do not wait long for a dead leader's lease to expire. */
 const SHORT_LEASE = { leaseMs: 600 };
 
 let database: TestDatabase;

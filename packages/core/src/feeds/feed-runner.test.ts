@@ -76,7 +76,7 @@ describe("the feeds of a project", () => {
     expect(leaders()).toEqual([undefined, undefined]);
   });
 
-  it("keep running when one of them fails", async () => {
+  it("keep running when one feed fails", async () => {
     const bad = async () => {
       throw new Error("refused");
     };

@@ -37,14 +37,14 @@ export type FeedRun = { readonly feed: string; readonly partition: number } & (
 export interface FeedRunnerOptions {
   readonly project: Project;
   readonly stores: FeedStores;
-  /** Undefined: originals of dead letters are not kept. */
+  /** The keys that seal dead letters. If undefined, the originals of dead letters are not kept. */
   readonly keys: SealKeyRing | undefined;
   readonly logger: Logger;
   readonly hints?: FeedNotifications;
   readonly clock?: Clock;
   readonly timers?: Timers;
   readonly newId?: () => string;
-  /** Monotonic time of this process in milliseconds, by which leases are renewed. */
+  /** This process's monotonic time in milliseconds, used to decide when to renew leases. */
   readonly nowMs?: () => number;
 }
 
@@ -100,7 +100,7 @@ export function createFeedRunner(options: FeedRunnerOptions): FeedRunner {
     stop: async (deadlineMs) => {
       await listening?.close();
       await Promise.all(all.map(({ worker }) => worker.stop(deadlineMs)));
-      await Promise.all(all.map(({ sink }) => sink.close())); // covers workers that never started
+      await Promise.all(all.map(({ sink }) => sink.close())); // also closes the sinks of feed workers that never started
     },
   };
 }

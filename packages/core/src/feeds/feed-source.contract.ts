@@ -10,7 +10,7 @@ import { UnknownTopicError } from "./errors.ts";
 
 /** The guarantees of every `FeedSource`. */
 export function feedSourceContract(options: FeedContractOptions): void {
-  describe("a source", () => {
+  describe("a feed source", () => {
     const bench = feedBench(options);
 
     it("numbers a topic from 1 without gaps, in publish order [ORD-13]", async () => {
@@ -94,7 +94,7 @@ export function feedSourceContract(options: FeedContractOptions): void {
       expect(JSON.parse(record?.envelope ?? "")).toMatchObject({ id: "a-1", data: { n: 1 } });
     });
 
-    it("returns an empty page without `scannedTo` at the end", async () => {
+    it("returns an empty page without `scannedTo` at the end of the topic", async () => {
       const { under, source } = bench();
       await under.publish("events", numbered("a", 1), numbered("a", 2));
       await source.advance("events");
@@ -145,7 +145,7 @@ export function feedSourceContract(options: FeedContractOptions): void {
   });
 }
 
-/** A new stream needs several `advance` calls to open. */
+/** Call `advance` until the topic's stream is open; a new stream needs several calls. */
 async function untilOpen(
   source: { advance(topic: string): Promise<{ readonly state: string }> },
   topic: string,

@@ -5,7 +5,7 @@ import type { FeedRecord } from "../projects/feed.ts";
 export interface FeedPartition {
   readonly feed: string;
   readonly topic: string;
-  /** Zero-based. */
+  /** The partition's index, starting at 0. */
   readonly partition: number;
   /** The feed's partition count. */
   readonly partitions: number;
@@ -14,11 +14,12 @@ export interface FeedPartition {
 /** The progress of sequencing a topic. */
 export interface StreamState {
   /**
-   * The stream is unreadable until the events published before its first feed are numbered. `opening`: call again now.
-   * `blocked`: call again later, because an open transaction may not have seen the feed.
+   * Whether the stream can be read. It cannot until the events published before its first feed was registered are
+   * numbered. `opening`: call `advance` again now. `blocked`: call it again later, because a transaction that is still
+   * open may not have seen the feed.
    */
   readonly state: "blocked" | "opening" | "open";
-  /** Some published events cannot be numbered yet, so poll again soon. */
+  /** Whether some published events cannot be numbered yet. If so, poll again soon. */
   readonly isHeldBack: boolean;
   /** Identifies the sequence that the positions belong to. */
   readonly lineage: string;
@@ -37,7 +38,8 @@ export interface FeedPageRequest extends FeedPartition {
 export interface FeedPage {
   readonly records: readonly FeedRecord[];
   /**
-   * `records` holds all of this partition's matching events up to this position; undefined if no events follow `after`.
+   * The position up to which the topic was scanned: `records` holds all of this partition's matching events up to it.
+   * Undefined if no events follow `after`.
    */
   readonly scannedTo: bigint | undefined;
   /** Number of events deleted from the store before this feed delivered them. */
@@ -71,17 +73,17 @@ export interface FeedSource {
 /** An event with its shard and lineage. */
 export interface FoundRecord {
   readonly record: FeedRecord;
-  /** The shard of its subject. A partition is a set of shards. */
+  /** The shard of the event's subject, which determines its partition: a partition is a set of shards. */
   readonly shard: number;
   readonly lineage: string;
 }
 
-/** The fencing token of a partition's leader. A stale one cannot move the cursor. */
+/** The fencing token of a partition's leader. A stale token cannot move the cursor. */
 export interface FeedFence {
   readonly token: string;
   /**
-   * Set if an earlier leader's lease expired, so the events after the cursor may have crashed it. Counts the batches
-   * started at this position since then that never finished. Undefined if no leader crashed.
+   * The number of batches started at this position, and never finished, since an earlier leader's lease expired. An
+   * expired lease means that the events after the cursor may have crashed that leader. Undefined if no leader crashed.
    */
   readonly suspectTries?: number;
 }
@@ -89,18 +91,18 @@ export interface FeedFence {
 /** A request to advance a cursor. */
 export interface CursorMove {
   readonly position: bigint;
-  /** Undefined where feeds run without leases. */
+  /** The leader's fencing token; undefined if the feed runs without leases. */
   readonly fence: FeedFence | undefined;
   /** Dead letters of the skipped events, written atomically with the cursor. */
   readonly letters?: readonly NewDeadLetter[];
-  /** Store those dead letters as already resolved. */
+  /** Whether to store `letters` as already resolved. */
   readonly closeLetters?: boolean;
 }
 
 /** Stores each partition's position. Every implementation passes `feedStoresContract`. */
 export interface FeedCursorStore {
   /**
-   * The last delivered position; undefined, never 0, before the first.
+   * The last delivered position; undefined, never 0, before the first delivery.
    *
    * @param fence - if given, `fenced` is returned when another worker leads or an operator has moved the cursor
    * @throws {UnknownFeedError} if the feed is not registered
@@ -134,7 +136,7 @@ export interface FeedCursorStore {
     failure: {
       readonly after: bigint;
       readonly error: ErrorRecord;
-      /** False for an outage, which is displayed but not counted. */
+      /** Whether the failure counts against the batch. False for an outage, which is only displayed. */
       readonly counts: boolean;
       readonly fence: FeedFence | undefined;
     },
@@ -165,11 +167,16 @@ export interface FeedLeaseStore {
 
 /** The store ports that feeds need. */
 export interface FeedStores {
-  /** For error messages. */
+  /** The store's name, for error messages. */
   readonly name: string;
-  /** Undefined if the store cannot sequence events; feeds then reject it. */
+  /**
+   * The source of numbered events. Undefined if the store cannot sequence events, in which case feeds reject the store.
+   */
   readonly source: FeedSource | undefined;
   readonly cursors: FeedCursorStore;
-  /** Undefined if the store has no leases; feeds then reject it unless `requireLease` is false. */
+  /**
+   * The lease store. Undefined if the store has no leases, in which case feeds reject it unless `requireLease` is
+   * false.
+   */
   readonly leases: FeedLeaseStore | undefined;
 }

@@ -107,7 +107,7 @@ describe("a feed's worker", () => {
     expect(scene.batches).toEqual([[1]]);
   });
 
-  it("coalesces a thousand notifications during a cycle into one more cycle, never concurrent [RLY-28]", async () => {
+  it("coalesces a thousand notifications during a cycle into one more cycle, and never runs two cycles at once [RLY-28]", async () => {
     let inside = 0;
     let most = 0;
     const scene: WorkerScene = workerScene({
@@ -244,7 +244,7 @@ describe("a feed's worker", () => {
     expect(scene.db.feedCursors.rows()).toMatchObject([{ position: 1n }]);
   });
 
-  it("abandons a batch that outlasts the stop deadline, which is then redelivered", async () => {
+  it("abandons a batch that outlasts the stop deadline, and the next leader redelivers it", async () => {
     const scene = workerScene({ onBatch: () => new Promise(() => undefined) });
     scene.publish(1);
     scene.worker.start();
@@ -292,7 +292,7 @@ describe("a feed to a webhook", () => {
     [500, "999999", 3_600],
     [401, "soon", 1],
   ])(
-    "waits out status %i with Retry-After %s for %i s, and logs the outage",
+    "after status %i with Retry-After %s, waits %i s and logs the outage",
     async (status, retryAfter, waitS) => {
       let requests = 0;
       const sink = toWebhook({

@@ -7,7 +7,10 @@ import type { FeedPartition } from "./feed-stores.ts";
 import { feedRetryDelayMs, requestedDelayMs } from "./retry-delay.ts";
 import type { SinkInUse } from "./sink-in-use.ts";
 
-/** Polling interval while an open transaction holds events back; most transactions end sooner. */
+/**
+ * The polling interval while an open transaction delays the numbering of events. Most transactions end within this
+ * time.
+ */
 const HELD_BACK_MS = 50;
 
 /** Runs one partition's cycles for as long as the worker lives. */
@@ -43,8 +46,9 @@ interface Pause {
 }
 
 /**
- * Waits the poll interval between cycles, or less if events are held back or a notification arrives. Notifications
- * during a cycle cause one more cycle. A standby, or a worker whose cycle failed, ignores notifications.
+ * Create a worker that runs cycles in a loop. It waits the poll interval between cycles, or less if events are held
+ * back or a notification arrives. Notifications during a cycle cause one more cycle. A standby, or a worker whose cycle
+ * failed, ignores notifications.
  */
 export function createFeedWorker(options: FeedWorkerOptions): FeedWorker {
   const { cycle, sink, partition, settings, timers, logger } = options;
@@ -82,7 +86,7 @@ export function createFeedWorker(options: FeedWorkerOptions): FeedWorker {
     }
   };
 
-  /** Keeping the lease stops other workers from calling a sink that asked for a pause. */
+  /** Wait while keeping the lease, so that other workers do not call a sink that asked for a pause. */
   const waitAsLeader = async (waitMs: number): Promise<void> => {
     const stepMs = (settings.leaseMs - settings.renewMs) / 2;
     for (let leftMs = waitMs; leftMs > 0 && !isStopping; leftMs -= stepMs) {

@@ -14,7 +14,7 @@ export interface LeaseKeeper {
   release(): Promise<void>;
   /** Discard the lease locally, without contacting the store, because another worker holds it. */
   drop(): void;
-  /** Undefined while this worker does not lead, and where feeds run without leases. */
+  /** The lease's fencing token. Undefined while this worker does not lead, or if the feed runs without leases. */
   fence(): FeedFence | undefined;
   isLeading(): boolean;
 }
@@ -25,8 +25,8 @@ export interface LeaseKeeperOptions {
   readonly typeFilter?: string;
   readonly leaseMs: number;
   /**
-   * Measured from the last successful renewal or acquisition, so lease traffic depends on time and not on the number of
-   * batches or cycles.
+   * The time between renewals, measured from the last successful renewal or acquisition. Lease traffic therefore
+   * depends on time, not on the number of batches or cycles.
    */
   readonly renewMs: number;
   readonly nowMs: () => number;

@@ -55,7 +55,7 @@ describe("a batch that the sink rejects", () => {
     expect(await scene.cycle.runOnce()).toMatchObject({ skipped: 2, cursor: 2n });
   });
 
-  it("is bisected so that only the bad event is dead-lettered, and keeps its order [DLQ-19] [LIM-19]", async () => {
+  it("is bisected so that only the bad event is dead-lettered, and the other events keep their order [DLQ-19] [LIM-19]", async () => {
     const scene = feedScene({ onPoison: deadLetterAfter(1), onBatch: refuse([5]) });
     scene.publish(8, "one");
 

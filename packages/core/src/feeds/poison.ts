@@ -8,7 +8,7 @@ import { BatchRefusedError } from "./errors.ts";
 export interface Refusal {
   /** Number of leading events that were accepted. */
   readonly accepted: number;
-  /** Why the rest was rejected. */
+  /** Why the remaining events were rejected. */
   readonly error: unknown;
   /** Whether the first unaccepted event is known to be the cause. */
   readonly identifiesEvent: boolean;
@@ -36,7 +36,10 @@ export type PoisonDecision =
   /** Halve the batch until the bad events are isolated. */
   | { readonly action: "bisect" };
 
-/** A failure that does not count is always retried, regardless of the policy. */
+/**
+ * Decide how to handle a rejected batch. A failure that is not the events' fault, such as an outage, is always retried,
+ * regardless of the policy.
+ */
 export function decidePoison(
   policy: FeedPoisonPolicy,
   refusal: Refusal,

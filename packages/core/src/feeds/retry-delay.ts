@@ -1,7 +1,9 @@
 import { exponentialDelayMs } from "../kernel/exponential-delay.ts";
 import { isError } from "../kernel/realm.ts";
 
-/** Beyond this, the delay far exceeds any sensible maximum. */
+/**
+ * The maximum number of times that the backoff doubles. Beyond this, the delay would far exceed any sensible maximum.
+ */
 const DOUBLINGS_MAX = 16;
 
 /** The exponential backoff after consecutive failed cycles, in milliseconds, capped at `maxMs`. */
@@ -10,7 +12,7 @@ export function feedRetryDelayMs(failures: number, minMs: number, maxMs: number)
   return exponentialDelayMs(doubling, Math.min(failures, DOUBLINGS_MAX + 1));
 }
 
-/** A mistaken `Retry-After` must not stop a feed for days. */
+/** The cap on a delay that a sink requests, so that a mistaken `Retry-After` cannot stop a feed for days. */
 const REQUESTED_MAX_MS = 3_600_000;
 
 /** The wait that a sink asked for through its error's `retryAfterMs`; 0 if it asked for none. */

@@ -1,8 +1,8 @@
 import type { FeedFence } from "./feed-stores.ts";
 
 /**
- * After a crash, the batch is retried whole and then its first event alone. If both attempts crash, that event is not
- * retried.
+ * The number of retries that may crash a worker before an event counts as poison. After a crash, the batch is retried
+ * whole, and then its first event is retried alone. If both retries crash, that event is not retried again.
  */
 export const POISON_CRASHES_MAX = 2;
 
@@ -16,9 +16,13 @@ export interface Suspect {
 
 /** Tracks crashes of earlier leaders to isolate a poison event. */
 export interface Suspicion {
-  /** @returns undefined if no leader crashed */
+  /** The suspicion of the events after the cursor, for the leader with this fence; undefined if no leader crashed. */
   of(fence: FeedFence | undefined): Suspect | undefined;
-  /** The attempt finished without a crash. @param batch - the number of events in the suspected page */
+  /**
+   * Record that the attempt finished without a crash.
+   *
+   * @param batch - the number of events in the suspected page
+   */
   survived(batch: number): void;
   end(): void;
 }

@@ -13,9 +13,12 @@ export interface FeedCycleResult {
   readonly batches: number;
   /** Events that were skipped, each with a dead letter. */
   readonly skipped: number;
-  /** The last delivered position; undefined, never 0, before the first. */
+  /** The last delivered position; undefined, never 0, before the first delivery. */
   readonly cursor: bigint | undefined;
-  /** Some published events could not be numbered yet because an older transaction is open. They will follow soon. */
+  /**
+   * Whether some published events could not be numbered yet because an older transaction is open. They will follow
+   * soon.
+   */
   readonly isHeldBack: boolean;
 }
 

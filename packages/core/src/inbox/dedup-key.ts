@@ -19,7 +19,7 @@ const FORBIDDEN = /[\p{Cc}\p{Cs}]/u;
  */
 export function dedupKeyOf(rule: DedupKey, envelope: Envelope): string | undefined {
   if (rule === "id") return envelope.id;
-  // Senders may write an empty causationid, which refers to no envelope.
+  // Fall back to the envelope's id if `causationid` is absent or empty; some senders write an empty one.
   if (rule === "causationid") return envelope.causationid || envelope.id;
   return checkKey(rule(envelope));
 }

@@ -8,7 +8,7 @@ export interface EncodedRecord {
    */
   readonly messageId: string;
   readonly contentType: string;
-  /** JSON text. */
+  /** The encoded event, as JSON text. */
   readonly body: string;
   /** The same content as flat fields, for sinks such as Redis Streams. */
   readonly fields: readonly EncodedField[];
@@ -19,7 +19,7 @@ export type EncodedField = readonly [name: string, value: string | Uint8Array];
 
 /** How events are encoded for a sink. */
 export interface FeedEncoding {
-  /** Content type of several bodies in one JSON array. */
+  /** The content type to use when several bodies are sent as one JSON array. */
   readonly batchContentType: string;
   /** @throws {EnvelopeCorruptError} if the stored event cannot be encoded in this format */
   encode(record: FeedRecord): EncodedRecord;

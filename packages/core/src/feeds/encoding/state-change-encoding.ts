@@ -19,13 +19,13 @@ const FINGERPRINT_EXTENSION = "fingerprint";
 const SERIALIZER_EXTENSION = "serializerid";
 
 export interface StateChangeOptions {
-  /** Names the store that the changes come from; default the topic. */
+  /** The name of the store that the changes come from; defaults to the topic. */
   readonly store?: string;
   /** First part of every address; default `sagascope`. */
   readonly root?: string;
-  /** Used for envelopes without a `fingerprint` extension. */
+  /** The fingerprint to use for envelopes without a `fingerprint` extension. */
   readonly fingerprint?: string;
-  /** Used for envelopes without a content type; default `application/json`. */
+  /** The payload content type to use for envelopes without one; default `application/json`. */
   readonly payloadContentType?: string;
 }
 

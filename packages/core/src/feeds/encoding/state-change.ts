@@ -12,7 +12,7 @@ export interface StateAddress {
 export interface StateChange {
   readonly store: string;
   readonly address: StateAddress;
-  /** Counts the changes of one address. */
+  /** The number of this change among the changes of its address. */
   readonly revision: number;
   /** The position in one store's feed; meaningless in another store. */
   readonly globalPosition: bigint;
@@ -27,7 +27,7 @@ export interface StateChange {
   readonly contentType?: string;
   /** The payload's serializer; never inferred. */
   readonly serializerId?: string;
-  /** Opaque: forwarded, never parsed. */
+  /** The change's payload. It is opaque: forwarded, never parsed. */
   readonly payload?: Uint8Array;
   readonly correlationId?: string;
   readonly causationId?: string;
@@ -35,7 +35,7 @@ export interface StateChange {
   readonly error?: string;
 }
 
-/** `root::path::partition`. */
+/** An address as text: `root::path::partition`. */
 export function canonicalAddress({ root, path, partition }: StateAddress): string {
   return `${root}::${path}::${partition}`;
 }

@@ -5,7 +5,7 @@ import type { EncodedRecord } from "../../encoding/feed-encoding.ts";
 export interface StreamTarget {
   readonly key: string;
   readonly lineage: string;
-  /** Undefined: never trimmed. */
+  /** The length to which the stream is trimmed; undefined for no trimming. */
   readonly maxLength: number | undefined;
   readonly approximate: boolean;
 }
@@ -82,7 +82,7 @@ export type AppendAnswer =
       readonly taken: number;
       readonly id: string;
       readonly ours: string;
-      /** Empty if there is no entry under that id. */
+      /** The message id stored under that entry id; empty if there is no such entry. */
       readonly theirs: string;
     }
   | { readonly kind: "error"; readonly taken: number; readonly message: string };
@@ -102,7 +102,7 @@ export function readAppendAnswer(answer: unknown): AppendAnswer {
   }
 }
 
-/** The hash tag keeps the key in the same cluster slot as the stream. */
+/** The key of the stream's lineage marker. A Redis hash tag keeps it in the same cluster slot as the stream. */
 function lineageKeyOf(key: string): string {
   return key.includes("{") ? `${key}:lineage` : `{${key}}:lineage`;
 }

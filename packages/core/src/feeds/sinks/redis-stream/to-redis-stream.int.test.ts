@@ -37,7 +37,7 @@ const record = (position: number, fields: { readonly id?: string } = {}): FeedRe
   };
 };
 
-describe.skipIf(missing)(`a Redis stream${skipReason(missing, "a Redis server")}`, () => {
+describe.skipIf(missing)(`a Redis stream sink${skipReason(missing, "a Redis server")}`, () => {
   const client = createClient({ url: TEST_REDIS_URL });
   const opened: OpenFeedSink[] = [];
 
@@ -76,7 +76,7 @@ describe.skipIf(missing)(`a Redis stream${skipReason(missing, "a Redis server")}
   const entries = async (key = `${keyPrefix}:orders`) => (await client.xRange(key, "-", "+")) ?? [];
   const ids = async () => (await entries()).map(({ id }) => id);
 
-  it("gets one entry per event, with an id derived from its position [BRK-34]", async () => {
+  it("appends one entry per event, with an id derived from its position [BRK-34]", async () => {
     const { deliver } = await openSink();
     expect(await deliver(record(1), record(2))).toEqual({ duplicates: 0 });
     expect(await ids()).toEqual(["1-0", "2-0"]);
@@ -100,7 +100,7 @@ describe.skipIf(missing)(`a Redis stream${skipReason(missing, "a Redis server")}
     expect(await ids()).toEqual(["1-0", "2-0", "3-0"]);
   });
 
-  it("rejects an event whose position holds another, naming both, and accepts the events before it [BRK-34]", async () => {
+  it("rejects an event whose position already holds another event, names both in the error, and accepts the events before it [BRK-34]", async () => {
     const { deliver } = await openSink();
     await deliver(record(1), record(2));
     const refused = await deliver(record(2), record(1, { id: "other" })).catch((error) => error);
@@ -121,7 +121,7 @@ describe.skipIf(missing)(`a Redis stream${skipReason(missing, "a Redis server")}
     expect(await ids()).toEqual(["1-0", "3-0"]);
   });
 
-  it("rejects a feed with another lineage [BRK-35]", async () => {
+  it("rejects events from a different lineage than the stream's [BRK-35]", async () => {
     await (await openSink()).deliver(record(1));
     const foreign = await openSink({}, { lineage: "lineage-2" });
     await expect(foreign.deliver(record(5))).rejects.toThrow(ForeignStreamError);
@@ -129,7 +129,7 @@ describe.skipIf(missing)(`a Redis stream${skipReason(missing, "a Redis server")}
     expect(await ids()).toEqual(["1-0"]);
   });
 
-  it("is trimmed only if `maxLength` is set [BRK-36]", async () => {
+  it("trims the stream only if `maxLength` is set [BRK-36]", async () => {
     const many = Array.from({ length: 300 }, (_entry, n) => record(n + 1));
     await (await openSink()).deliver(...many);
     expect(await ids()).toHaveLength(300);
@@ -137,7 +137,7 @@ describe.skipIf(missing)(`a Redis stream${skipReason(missing, "a Redis server")}
     expect(await ids()).toHaveLength(10);
   });
 
-  it("keeps extra entries with approximate trimming, the default [BRK-36]", async () => {
+  it("keeps more than `maxLength` entries with approximate trimming, which is the default [BRK-36]", async () => {
     const many = Array.from({ length: 300 }, (_entry, n) => record(n + 1));
     await (await openSink({ maxLength: 10 })).deliver(...many);
     const kept = (await ids()).length;
@@ -145,7 +145,7 @@ describe.skipIf(missing)(`a Redis stream${skipReason(missing, "a Redis server")}
     expect(kept).toBeLessThan(300);
   });
 
-  it("gets state changes as fields, with the payload as bytes and absent fields omitted [BRK-34] [ENV-46]", async () => {
+  it("writes state changes as fields, with the payload as bytes and absent fields omitted [BRK-34] [ENV-46]", async () => {
     const { deliver } = await openSink({ encoding: stateChangeEncoding({ store: "primary" }) });
     await deliver(record(7));
     const bytes = client.withTypeMapping({ [RESP_TYPES.BLOB_STRING]: Buffer });
@@ -163,7 +163,7 @@ describe.skipIf(missing)(`a Redis stream${skipReason(missing, "a Redis server")}
     expect(Object.keys(fields)).not.toContain("serializerId");
   });
 
-  it("is separate per partition, with the partition count in its key", async () => {
+  it("uses a separate stream per partition, with the partition count in its key", async () => {
     await (await openSink({}, { partition: 1, partitions: 3 })).deliver(record(4));
     await (await openSink({ stream: "named" })).deliver(record(1));
     expect((await entries(`${keyPrefix}:orders:1/3`)).map(({ id }) => id)).toEqual(["4-0"]);
@@ -177,7 +177,7 @@ describe.skipIf(missing)(`a Redis stream${skipReason(missing, "a Redis server")}
     expect(await ids()).toEqual(["638000000000000001-0"]);
   });
 
-  it("can be written through the caller's redis or ioredis client, which stays open", async () => {
+  it("can use the caller's redis or ioredis client, and leaves that client open", async () => {
     const other = new Redis(TEST_REDIS_URL);
     try {
       for (const [at, borrowed] of [client, other].entries()) {
@@ -193,7 +193,7 @@ describe.skipIf(missing)(`a Redis stream${skipReason(missing, "a Redis server")}
     }
   });
 
-  it("is reached through ioredis when only that is installed", async () => {
+  it("connects through ioredis when only that package is installed", async () => {
     const notFound = Object.assign(new Error("Cannot find package 'redis'"), {
       code: "ERR_MODULE_NOT_FOUND",
     });

@@ -77,7 +77,7 @@ describe("the append script's reply", () => {
     [["clash", 1, "5-0", "a", ""], { kind: "clash", taken: 1, id: "5-0", ours: "a", theirs: "" }],
     [["error", 3, "OOM"], { kind: "error", taken: 3, message: "OOM" }],
     ["strange", { kind: "error", taken: 0, message: "unknown answer" }],
-  ])("%j is parsed", (answer, expected) => {
+  ])("is parsed from %j", (answer, expected) => {
     expect(readAppendAnswer(answer)).toEqual(expected);
   });
 });

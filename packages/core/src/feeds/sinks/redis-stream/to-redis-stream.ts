@@ -22,15 +22,15 @@ import { ForeignStreamError, RedisUnavailableError } from "./errors.ts";
 const DEFAULT_KEY_PREFIX = "sagascope";
 
 export interface RedisStreamOptions {
-  /** `redis://…`, for which the package `redis` or `ioredis` must be installed; or `client`. */
+  /** A `redis://…` URL, which requires the package `redis` or `ioredis`. Set either `url` or `client`. */
   readonly url?: string;
   /** A connected client of `redis` or `ioredis`; the feed never closes it. */
   readonly client?: RedisClient;
-  /** Default `sagascope`. */
+  /** The prefix of the stream's key; default `sagascope`. */
   readonly keyPrefix?: string;
   /**
-   * The stream's key is `<keyPrefix>:<stream>`, followed by `:<partition>/<partitions>` if the feed has several
-   * partitions. Default the feed's name.
+   * The stream's name; defaults to the feed's name. The stream's key is `<keyPrefix>:<stream>`, followed by
+   * `:<partition>/<partitions>` if the feed has several partitions.
    */
   readonly stream?: string;
   /**
@@ -40,7 +40,7 @@ export interface RedisStreamOptions {
   readonly maxLength?: number;
   /** Trim approximately (`~`), which is much cheaper; default true. */
   readonly approximate?: boolean;
-  /** Default CloudEvents. */
+  /** How events are encoded; CloudEvents by default. */
   readonly encoding?: FeedEncoding;
 }
 

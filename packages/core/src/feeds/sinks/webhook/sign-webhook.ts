@@ -35,7 +35,10 @@ export function webhookIdOf(messageIds: readonly string[]): string {
   return `msg_${hash.slice(0, ID_CHARACTERS)}`;
 }
 
-/** The signature headers of the Standard Webhooks specification. There are several keys during a rotation. */
+/**
+ * The signature headers of the Standard Webhooks specification, with one signature per key. There are several keys
+ * while a secret is being rotated.
+ */
 export function webhookHeaders(
   keys: readonly WebhookKey[],
   message: { readonly id: string; readonly at: Date; readonly body: string },

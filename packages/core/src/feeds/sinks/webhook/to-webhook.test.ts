@@ -131,8 +131,8 @@ describe("a webhook's signature", () => {
   });
 });
 
-describe("a webhook", () => {
-  it("gets one request per event, in order, with the envelope unchanged", async () => {
+describe("a webhook sink", () => {
+  it("sends one request per event, in order, with the envelope unchanged", async () => {
     await deliver([record(1), record(2)], { headers: { authorization: "Bearer x" } });
     expect(received.map(({ body }) => body)).toEqual([record(1).envelope, record(2).envelope]);
     expect(received[0]?.headers).toMatchObject({
@@ -141,7 +141,7 @@ describe("a webhook", () => {
     });
   });
 
-  it('gets a batch as one array with `requests: "batch"`', async () => {
+  it('sends a batch as one array with `requests: "batch"`', async () => {
     await deliver([record(1), record(2)], { requests: "batch" });
     expect(received).toHaveLength(1);
     expect(JSON.parse(received[0]?.body ?? "").map(({ id }: { id: string }) => id)).toEqual([
@@ -151,14 +151,14 @@ describe("a webhook", () => {
     expect(received[0]?.headers["content-type"]).toBe("application/cloudevents-batch+json");
   });
 
-  it("gets state changes when that encoding is configured", async () => {
+  it("sends state changes when that encoding is configured", async () => {
     await deliver([record(1)], { encoding: stateChangeEncoding({ store: "primary" }) });
     expect(JSON.parse(received[0]?.body ?? "")).toMatchObject({
       format: "statesman.state-change/v1",
     });
   });
 
-  it("gets the same id for resent events, and a different id for others", async () => {
+  it("uses the same webhook-id for a resent event, and a different one for each other event", async () => {
     await deliver([record(1), record(2)]);
     await deliver([record(1)]);
     const [first, second, again] = received.map(({ headers }) => headers["webhook-id"]);
@@ -167,7 +167,7 @@ describe("a webhook", () => {
     expect(first).toMatch(/^msg_[0-9a-f]{32}$/);
   });
 
-  it("that rejects an event reports the accepted count, and the failure counts against the event", async () => {
+  it("reports how many events were accepted when the receiver rejects one, and counts the failure against that event", async () => {
     answer = ({ body }, response) =>
       void response.writeHead(body.includes("e-2") ? 422 : 200).end("no");
     const refused = await deliver([record(1), record(2), record(3)]).catch((error) => error);
@@ -178,7 +178,7 @@ describe("a webhook", () => {
   });
 
   it.each([408, 425, 429, 502, 503, 504])(
-    "that responds with %i is treated as an outage",
+    "treats response status %i as an outage",
     async (status) => {
       answer = (_request, response) => void response.writeHead(status).end();
       const { cause } = await deliver([record(1)]).catch((error) => error);
@@ -187,7 +187,7 @@ describe("a webhook", () => {
     },
   );
 
-  it("that is unreachable is treated as an outage", async () => {
+  it("treats an unreachable receiver as an outage", async () => {
     server.closeAllConnections();
     await new Promise<void>((resolve) => server.close(() => resolve()));
     const { cause } = await deliver([record(1)]).catch((error) => error);
@@ -196,14 +196,14 @@ describe("a webhook", () => {
     await new Promise<void>((resolve) => server.listen(0, "127.0.0.1", resolve));
   });
 
-  it("that redirects is not followed", async () => {
+  it("does not follow a redirect, and treats it as an outage", async () => {
     answer = (_request, response) => void response.writeHead(307, { location: "/else" }).end();
     const { cause } = await deliver([record(1)]).catch((error) => error);
     expect(cause).toBeInstanceOf(WebhookUnavailableError);
     expect(received).toHaveLength(1);
   });
 
-  it("that does not respond is aborted, and reports the accepted count", async () => {
+  it("reports how many events were accepted when an unanswered request is aborted", async () => {
     const abort = new AbortController();
     answer = ({ body }, response) => {
       if (body.includes("e-2")) abort.abort(new Error("too late"));
@@ -213,7 +213,7 @@ describe("a webhook", () => {
     expect(error).toMatchObject({ accepted: 1, cause: { code: "WEBHOOK_UNAVAILABLE" } });
   });
 
-  it("gets the events before an unencodable one, and then fails", async () => {
+  it("sends the events before one that cannot be encoded, and then fails", async () => {
     const bad = { ...record(2), envelope: "{}" };
     const encoding = stateChangeEncoding({});
     for (const requests of ["each", "batch"] as const) {

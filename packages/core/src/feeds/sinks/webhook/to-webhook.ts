@@ -23,13 +23,13 @@ const REFUSAL_STATUSES: ReadonlySet<number> = new Set([400, 409, 412, 413, 415, 
 
 export interface WebhookOptions {
   readonly url: string;
-  /** `whsec_…` as the receiver has it; several during rotation. */
+  /** The signing secret (`whsec_…`) that the receiver also has. Pass several while rotating it. */
   readonly secret: string | readonly string[];
   /** One request per event (the default), or one per batch as a JSON array. */
   readonly requests?: "each" | "batch";
-  /** Default CloudEvents. */
+  /** How events are encoded; CloudEvents by default. */
   readonly encoding?: FeedEncoding;
-  /** Added to every request. */
+  /** Headers to add to every request. */
   readonly headers?: Readonly<Record<string, string>>;
   readonly fetch?: typeof fetch;
   readonly clock?: Clock;
@@ -133,14 +133,14 @@ async function post(
   throw new WebhookUnavailableError(`answered ${response.status}`, { retryAfterMs });
 }
 
-/** Seconds or an HTTP date (RFC 9110, 10.2.3), as milliseconds from now. */
+/** Parse a `Retry-After` value, in seconds or as an HTTP date (RFC 9110, 10.2.3), into milliseconds from now. */
 function parseRetryAfter(value: string, now: Date): number | undefined {
   if (/^\d+(\.\d+)?$/.test(value)) return Number(value) * 1_000;
   const atMs = value.endsWith("GMT") ? Date.parse(value) : Number.NaN;
   return Number.isNaN(atMs) ? undefined : Math.max(0, atMs - now.getTime());
 }
 
-/** `fetch` reports only "fetch failed"; the reason is in its cause. */
+/** The reason why a request failed. `fetch` reports only "fetch failed", and puts the real reason in `cause`. */
 function reasonOf(error: unknown): string {
   const cause = isError(error) && isError(error.cause) ? error.cause : error;
   return errorMessage(cause);
