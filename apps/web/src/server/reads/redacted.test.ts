@@ -21,7 +21,7 @@ const mask = async (prisma: PrismaClient) =>
   (await readRedaction(prisma)).shared.redact({ lot: "L-1" }).value;
 
 describe("readRedaction", () => {
-  it("shares one query among concurrent callers, and queries again later", async () => {
+  it("shares one query among concurrent callers, and queries again for a later caller", async () => {
     const { prisma, asked } = databaseWith([LOTS, []]);
     expect(await Promise.all([mask(prisma), mask(prisma)])).toEqual([
       { lot: "***" },

@@ -55,7 +55,7 @@ export interface ShownError {
   readonly name: string;
   readonly message: string;
   readonly code?: string;
-  /** Its `cause` chain, outermost first. */
+  /** The error's `cause` chain, outermost first. */
   readonly causes?: readonly ShownError[];
   readonly at: Date | undefined;
   readonly attempt: number;

@@ -11,7 +11,10 @@ import type { Sibling } from "./sibling-settings.ts";
 const TIMEOUT_MS = 5_000;
 const ANSWER_BYTES_MAX = 1_048_576;
 
-/** A sibling's results with absolute links, or why it was not searched. The reason is never the sibling's own text. */
+/**
+ * A sibling console's search results with absolute links, or the reason why the search failed. The reason never
+ * contains text sent by the sibling.
+ */
 export type SiblingAnswer = SearchAnswer | { readonly failed: string };
 
 const KINDS = {
@@ -38,10 +41,16 @@ const hit = z.object({
 } satisfies Record<Exclude<keyof SearchHit, "at">, z.ZodType>);
 const group = z.object({ kind: z.enum(KINDS), hits: z.array(hit), more: z.boolean() });
 const answer = z.object({ groups: z.array(group), indexing: z.array(z.string()).optional() });
-/** Only the plain half of the wire format is read: nothing that a sibling sends is revived as an object. */
+/**
+ * Read only the plain `json` part of the tRPC wire format and ignore its type metadata, so that nothing a sibling sends
+ * is deserialized into a class instance.
+ */
 const response = z.object({ result: z.object({ data: z.object({ json: answer.nullable() }) }) });
 
-/** Search a sibling for a user. It never throws, and follows no redirect, so the token goes to the configured origin only. */
+/**
+ * Search a sibling console on behalf of a user. Never throws. Follows no redirects, so that the token is sent only to
+ * the configured origin.
+ */
 export async function askSibling(
   { origin, token }: Sibling,
   request: UserSearch,
@@ -51,7 +60,8 @@ export async function askSibling(
   const input = encodeURIComponent(wire.stringify(request));
   let reply: Response | undefined;
   try {
-    // Not inline: the CLI type-checks this file against Node's RequestInit, which has no `cache`.
+    // The options are a separate variable because the CLI type-checks this file against Node's RequestInit, which has
+    // no `cache` and would reject an inline literal.
     const init = {
       headers: { authorization: `Bearer ${token}` },
       redirect: "manual",

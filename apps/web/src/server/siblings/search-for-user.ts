@@ -3,19 +3,19 @@ import { type DatabaseHandles, narrowDatabase } from "../access/narrow-database.
 import { findUserActor } from "../auth/find-actor.ts";
 import { type SearchAnswer, search } from "../reads/search/search.ts";
 
-/** A search that another console runs for one of its users. */
+/** A search that a sibling console requests on behalf of one of its users. */
 export interface UserSearch {
   readonly text: string;
-  /** The user's verified address, which identifies their account here. */
+  /** The user's verified email address, which identifies their account on the console being searched. */
   readonly email: string;
-  /** The limit of their role on the other console; absent for all machines. */
+  /** The machines that the user's role on the requesting console is limited to; absent if unrestricted. */
   readonly machines?: readonly string[];
 }
 
 /**
- * Search this console's database within three limits: the token's, the user's role here, and their role on the other
- * console. Naming a user can therefore only narrow what the token could read anyway. It never queries this console's
- * own siblings.
+ * Search this console's database on behalf of a sibling console's user. Results are limited to the machines allowed by
+ * all of: the token, the user's role here, and their role on the requesting console. Naming a user can therefore only
+ * narrow what the token could read anyway. Never queries this console's own siblings.
  *
  * @param db - not yet limited to any machines
  * @returns null if the user has no account here or may not view anything, without revealing which

@@ -3,9 +3,9 @@ import { z } from "zod";
 /** The console of another deployment, which this one includes in searches. */
 export interface Sibling {
   readonly name: string;
-  /** Where both this server and browsers reach it. */
+  /** The origin at which both this server and browsers reach the sibling. */
   readonly origin: string;
-  /** An API token of that console. It never leaves this server, except to that origin. */
+  /** An API token for the sibling. This server sends it only to `origin`. */
   readonly token: string;
 }
 
@@ -13,7 +13,9 @@ const SIBLINGS_MAX = 16;
 const PAIR = /^([A-Za-z0-9][\w.-]{0,39})=([!-~]+)$/;
 const LOOPBACK = new Set(["localhost", "127.0.0.1", "[::1]"]);
 
-/** `name=value,name=value`. Errors never quote the text, which may hold a token. */
+/**
+ * A schema for settings of the form `name=value,name=value`. Its errors never quote the text, which may hold a token.
+ */
 function namedValues(example: string) {
   const split = (text: string): string[] => text.split(/[,\n]/).flatMap((one) => one.trim() || []);
   return z
@@ -35,7 +37,7 @@ function namedValues(example: string) {
     );
 }
 
-/** `SAGASCOPE_SIBLINGS` */
+/** The schema of `SAGASCOPE_SIBLINGS`. */
 export const siblingUrls = namedValues("eu=https://eu.sagas.example.com")
   .refine((pairs) => pairs.length <= SIBLINGS_MAX, `must list at most ${SIBLINGS_MAX} consoles`)
   .refine(
@@ -43,7 +45,7 @@ export const siblingUrls = namedValues("eu=https://eu.sagas.example.com")
     "must list https:// URLs (http:// only for localhost) without a path, query or credentials",
   );
 
-/** `SAGASCOPE_SIBLING_TOKENS` */
+/** The schema of `SAGASCOPE_SIBLING_TOKENS`. */
 export const siblingTokens = namedValues("eu=sgs_TOKEN");
 
 function isSafeOrigin(text: string): boolean {
@@ -59,7 +61,10 @@ interface SiblingSettings {
   readonly SAGASCOPE_PUBLIC_URL?: string;
 }
 
-/** The listed consoles except this one, so that all of them can share one list. A missing token is empty. */
+/**
+ * The configured sibling consoles. This console is filtered out, so that all consoles can share one list. A sibling
+ * without a configured token gets an empty string.
+ */
 export function siblingsOf(settings: SiblingSettings): readonly Sibling[] {
   const own = settings.SAGASCOPE_PUBLIC_URL && new URL(settings.SAGASCOPE_PUBLIC_URL).origin;
   return settings.SAGASCOPE_SIBLINGS.map(({ name, value }) => ({

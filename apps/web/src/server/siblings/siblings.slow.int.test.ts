@@ -110,7 +110,7 @@ describe("searching a sibling console", () => {
     expect(JSON.stringify([answer, requests[0]?.url])).not.toContain(token);
   });
 
-  it("shows only machines that the role here, the role there and the token all allow", async () => {
+  it("shows only machines allowed by the token and by the user's roles on both consoles", async () => {
     expect(machinesIn(await searchAs({ machines: ["parcel"] }))).toEqual(["parcel"]);
     expect(machinesIn(await searchAs({}, "limited"))).toEqual(["parcel", "refund"]);
     await setAccount({ role: "finance" });
@@ -176,11 +176,15 @@ describe("searching a sibling console", () => {
       JSON.stringify({ result: { data: { json: { groups } } } }),
       "could not be read",
     ],
-  ])("reports %s instead of no results", async (_what, status, body, reason) => {
-    respond = (_request, response) => response.writeHead(status, { location: "/moved" }).end(body);
-    expect(await searchAs({})).toEqual({ failed: expect.stringContaining(reason) });
-    expect(requests).toHaveLength(1);
-  });
+  ])(
+    "reports a failure, not an empty result, when the sibling responds with %s",
+    async (_what, status, body, reason) => {
+      respond = (_request, response) =>
+        response.writeHead(status, { location: "/moved" }).end(body);
+      expect(await searchAs({})).toEqual({ failed: expect.stringContaining(reason) });
+      expect(requests).toHaveLength(1);
+    },
+  );
 
   it("reports a sibling that times out or is down", async () => {
     respond = () => undefined;

@@ -9,7 +9,7 @@ import { HOSTILE_NAMES, hostileProject } from "./hostile-project.ts";
 /** The number of hostile requests shared by the ingest, dispatcher and console tests. */
 export const HOSTILE_COUNT: number = sized(1_000, 100_000);
 const SEED = 20_261_130;
-const CHUNK = 500; // the in-memory store scans all of its data, so small chunks are faster
+const CHUNK = 500; // requests per chunk; small chunks are faster, because the in-memory store scans all of its data
 
 /** A request, and the event endpoint's result for it. */
 export interface HostileAnswer {

@@ -88,7 +88,10 @@ export async function readEnvelope(envelope: Envelope, seq: number): Promise<Env
   return roundTripWire(await getEnvelope(prisma, id));
 }
 
-/** The selected columns. Other columns, such as the sealed original, are never returned. */
+/**
+ * A Prisma query with its selected columns. The fake returns only these, so other columns, such as the sealed original,
+ * never appear.
+ */
 interface Query {
   readonly select: Readonly<Record<string, true>>;
 }

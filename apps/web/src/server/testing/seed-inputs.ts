@@ -1,6 +1,9 @@
 import type pg from "pg";
 
-/** Project `ops`, with a live worker that reports these inputs. They are declared sources unless `kind` says otherwise. */
+/**
+ * Seed the project `ops` with a live worker that reports these inputs. Each input is a declared dead-letter source
+ * unless its `kind` says otherwise.
+ */
 export async function seedInputs(
   pool: pg.Pool,
   inputs: readonly { readonly name: string; readonly [field: string]: unknown }[],

@@ -166,7 +166,7 @@ export async function seedLetter(
   });
 }
 
-/** Copies `event_at` in SQL, because a `Date` would lose the event's microseconds. */
+/** Insert a delivery. Copies `event_at` from the event in SQL, because a `Date` would lose the event's microseconds. */
 export async function seedDelivery(
   prisma: PrismaClient,
   row: Row<Prisma.DeliveryUncheckedCreateInput, "sink" | "subject" | "eventSeq">,

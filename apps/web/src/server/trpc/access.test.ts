@@ -209,12 +209,12 @@ describe("access to procedures", () => {
     (entry): entry is [string, Permission | "self"] => entry[1] !== "anyone",
   );
 
-  it.each(guarded)("refuses anonymous callers at %s", async (path) => {
+  it.each(guarded)("is refused to anonymous callers for %s", async (path) => {
     expect(await codeOf(path, undefined)).toBe("UNAUTHORIZED");
   });
 
   it.each(guarded.flatMap(([path, access]) => ROLES.map((role) => ({ path, access, role }))))(
-    "admits $role to $path only with $access",
+    "is granted to the role $role for $path only if the role has $access access",
     async ({ path, access, role }) => {
       const may = access === "self" || isAllowed(role, access);
       expect((await codeOf(path, role)) !== "FORBIDDEN").toBe(may);
@@ -222,7 +222,7 @@ describe("access to procedures", () => {
   );
 
   it.each(PERMISSIONS)(
-    "limits a custom role with only %s to that permission's procedures",
+    "is limited, for a custom role with only %s, to the procedures that require that permission",
     async (only) => {
       const actor: Actor = { ...ADA, role: "own", permissions: [only] };
       for (const [path, access] of guarded) {
@@ -232,19 +232,19 @@ describe("access to procedures", () => {
     },
   );
 
-  it("limits a user who must enrol a second factor to their own account", async () => {
+  it("is limited to the user's own account while they must enrol a second factor", async () => {
     const actor: Actor = { ...actorInRole(ADA, "admin"), mustEnrol: true };
     for (const [path, access] of guarded) {
       expect((await codeAs(path, actor)) !== "FORBIDDEN", path).toBe(access === "self");
     }
   });
 
-  it("matches the reference page, which vitest -u regenerates", async () => {
+  it("matches the permissions reference page (regenerate it with vitest -u)", async () => {
     const page = path.join(import.meta.dirname, "../../../../../docs/reference/permissions.md");
     await expect(referencePage()).toMatchFileSnapshot(page);
   });
 
-  it("is refused to everyone if a procedure does not declare it", async () => {
+  it("is refused to everyone if a procedure declares no access rule", async () => {
     const forgetful = router({ oops: guardedProcedure.query(() => "secret") });
     const caller = createCallerFactory(forgetful)(contextAs("admin"));
     await expect(caller.oops()).rejects.toMatchObject({ code: "FORBIDDEN" });

@@ -59,7 +59,7 @@ const tokenFor = async (scope: TokenScope) =>
     })
   ).token;
 
-/** The CLI, with no database to fall back on. */
+/** Run the CLI against the console, with no database URL to fall back on. */
 const cli = (token: string, ...argv: string[]) =>
   runHere({ SAGASCOPE_CONSOLE: base, SAGASCOPE_TOKEN: token }, argv);
 
@@ -77,26 +77,29 @@ async function letterOf(subject: string): Promise<string> {
 const REAL = ["--no-dry-run", "--yes", "--reason", "mended"];
 
 describe("the command line with a token", () => {
-  it.each(["console", "database"])("erases a subject on the %s in two steps", async (where) => {
-    const token = await tokenFor("administer");
-    const run = (...argv: string[]) =>
-      where === "console" ? cli(token, ...argv) : runHere({ DATABASE_URL: database.url }, argv);
-    const subject = `erased-on-${where}`;
-    await letterOf(subject);
-    expect((await cli(await tokenFor("operate"), "erase", "dry-run", subject)).code).toBe(2);
-    const { stdout } = await run("erase", "dry-run", subject, "--end-running");
-    expect(stdout).toContain("warning: 1 open dead letter can never be replayed");
-    const [, id = "", hash = ""] = /erase run (\S+) --hash (\S+)/.exec(stdout) ?? [];
-    expect((await run("erase", "run", id, "--hash", hash, "--reason", "asked")).code).toBe(2);
-    expect((await run("erase", "run", id, "--hash", hash, "--yes", "--reason", "asked")).code).toBe(
-      0,
-    );
-    expect(JSON.parse((await run("erase", "show", id, "--json")).stdout)).toMatchObject({
-      status: "done",
-      counts: { deadLetters: 1, events: 1 },
-    });
-    expect(await database.prisma.deadLetter.count({ where: { subject } })).toBe(0);
-  });
+  it.each(["console", "database"])(
+    "erases a subject in two steps, connected to the %s",
+    async (where) => {
+      const token = await tokenFor("administer");
+      const run = (...argv: string[]) =>
+        where === "console" ? cli(token, ...argv) : runHere({ DATABASE_URL: database.url }, argv);
+      const subject = `erased-on-${where}`;
+      await letterOf(subject);
+      expect((await cli(await tokenFor("operate"), "erase", "dry-run", subject)).code).toBe(2);
+      const { stdout } = await run("erase", "dry-run", subject, "--end-running");
+      expect(stdout).toContain("warning: 1 open dead letter can never be replayed");
+      const [, id = "", hash = ""] = /erase run (\S+) --hash (\S+)/.exec(stdout) ?? [];
+      expect((await run("erase", "run", id, "--hash", hash, "--reason", "asked")).code).toBe(2);
+      expect(
+        (await run("erase", "run", id, "--hash", hash, "--yes", "--reason", "asked")).code,
+      ).toBe(0);
+      expect(JSON.parse((await run("erase", "show", id, "--json")).stdout)).toMatchObject({
+        status: "done",
+        counts: { deadLetters: 1, events: 1 },
+      });
+      expect(await database.prisma.deadLetter.count({ where: { subject } })).toBe(0);
+    },
+  );
 
   it("lists, shows, dry-runs, replays and resolves through the console, under the token's name", async () => {
     const token = await tokenFor("operate");
@@ -201,7 +204,7 @@ describe("the command line with a token", () => {
     });
   });
 
-  it("lists, shows and acts on instances, and lists feeds, as it does on the database", async () => {
+  it("lists, shows and acts on instances, and lists feeds, as it does with direct database access", async () => {
     const token = await tokenFor("operate");
     await publish(database.pool, "commands", "pay", "inst-1", { n: 7 });
     await eventually("the instance", async () => {

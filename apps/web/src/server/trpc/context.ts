@@ -15,7 +15,7 @@ import type { LiveHub } from "../live/live-hub.ts";
 import { liveHub } from "../live/process-hub.ts";
 import type { ReadCache } from "../live/read-cache.ts";
 
-/** Stored on the global object to survive hot reloads, like the pool. */
+/** The actor cache is stored on the global object to survive hot reloads, like the database pool. */
 const holder = globalThis as typeof globalThis & { sagascopeActors?: KnownActors };
 
 function knownActors(): KnownActors {
@@ -33,7 +33,7 @@ export interface Context {
   readonly findActor: () => Promise<Actor | undefined>;
   /** Like `findActor`, but bypassing the one-second cache. For results that a page keeps while it is open. */
   readonly findActorNow: () => Promise<Actor | undefined>;
-  /** The API token of the request, even if its scopes give it no role here. */
+  /** Look up the request's API token, even if its scopes grant no console role. */
   readonly findToken?: () => Promise<TokenGrant | undefined>;
   readonly consoleUrl?: string;
   readonly prisma: PrismaClient;

@@ -39,11 +39,11 @@ const CODE_BY_FAULT = {
  */
 export function toTRPCError(error: TRPCError): TRPCError {
   const { cause } = error;
-  if (cause === undefined) return error; // thrown as a TRPCError on purpose
+  if (cause === undefined) return error; // the procedure threw a TRPCError deliberately
   const narrowed = notByMachineOf(cause);
   if (narrowed) return fromSagascopeError(narrowed);
   if (cause instanceof SagascopeError) return fromSagascopeError(cause);
-  if (error.code !== "INTERNAL_SERVER_ERROR") return error; // input validation
+  if (error.code !== "INTERNAL_SERVER_ERROR") return error; // an input validation error
   if (isDatabaseUnavailable(cause)) {
     return new TRPCError({
       code: "SERVICE_UNAVAILABLE",

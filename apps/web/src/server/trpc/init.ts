@@ -18,8 +18,8 @@ interface Meta {
   readonly access?: Permission | "self" | "anyone";
 }
 
-const PING_MS = 15_000; // proxies drop an idle stream after 30 s or more
-const STREAM_MAX_MS = 300_000; // the browser then reconnects, which rechecks its permissions
+const PING_MS = 15_000; // the keep-alive interval; proxies drop a stream that is idle for 30 s or more
+const STREAM_MAX_MS = 300_000; // a stream's maximum duration; the browser then reconnects, which rechecks its permissions
 const SILENCE_MS = 35_000; // the browser reconnects after two missed pings
 
 const t = initTRPC
@@ -72,7 +72,8 @@ export const guardedProcedure = t.procedure
       if (await isWithinMachines(ctx, path, await getRawInput(), machines)) return next();
       throw forbidden(`the role '${actor.role}' may do this to ${machines.join(", ")} only`);
     }
-    // A filtered audit chain cannot be verified, so showing it would mislead.
+    // Refuse the audit log to machine-limited roles. A filtered hash chain cannot be verified, so showing it would be
+    // misleading.
     if (access === "readAudit") throw toTRPCError(asCause(new NotByMachineError("the audit")));
     const hub = narrowHub(ctx.hub, machines);
     return next({ ctx: { ...narrowDatabase(ctx.pool, machines), hub } });
@@ -113,8 +114,8 @@ export function protectedProcedure(permission: Permission | "self") {
  * most once per `readEveryMs`, so that database load does not grow with the number of browsers. A call right after a
  * change may wait for that interval.
  *
- * The body must not depend on `ctx.actor`. For a machine-limited role, `ctx.prisma` and `ctx.pool` already hide other
- * machines' rows.
+ * The procedure's resolver must not depend on `ctx.actor`. For a machine-limited role, `ctx.prisma` and `ctx.pool`
+ * already hide other machines' rows.
  */
 export function readProcedure(permission: Permission = "view") {
   return protectedProcedure(permission).use(async ({ ctx, path, getRawInput, next }) => {

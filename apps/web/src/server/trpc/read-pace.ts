@@ -1,8 +1,8 @@
 const DEFAULT_INTERVAL_MS = 250;
 
 /**
- * The minimum interval between reads, in ms, for procedures that do not use the default. Each matches the refetch
- * interval of the pages that show it; keep them in sync.
+ * The minimum interval between reads, in ms, for procedures that do not use the default. Each value matches the refetch
+ * interval of the pages that call the procedure; keep the two in sync.
  */
 const PACE_MS: Readonly<Record<string, number>> = {
   "asyncapi.changes": 2_000,

@@ -11,13 +11,17 @@ import { toTRPCError } from "./error-mapping.ts";
 import { appRouter } from "./router.ts";
 
 /**
- * Calls per request. Limited because some procedures need no sign-in and each can query the database. The browser's
- * batch link splits at the same size.
+ * The maximum calls per request. Limited because some procedures need no sign-in and each call can query the database.
+ * The browser's tRPC batch link splits batches at the same size.
  */
 const BATCH_MAX = 50;
-/** Fits the largest AsyncAPI document, escaped inside JSON, with room for a batch. */
+/**
+ * The body size limit. Fits the largest AsyncAPI document, escaped inside JSON, with room for other calls in the batch.
+ */
 const BODY_BYTES_MAX = 2 * DOCUMENT_BYTES_MAX + 1_048_576;
-/** The largest anonymous request holds only a link's secret, a name and a password. */
+/**
+ * The body size limit for anonymous callers, whose largest request holds only a link's secret, a name and a password.
+ */
 const ANONYMOUS_BYTES_MAX = 65_536;
 
 /**
@@ -52,7 +56,10 @@ export async function serveTRPC(request: Request): Promise<Response> {
   });
 }
 
-/** The caller must be identified before the body is read. Errors are sanitized like those of a procedure. */
+/**
+ * Create the context, which identifies the caller, before the body is read. Errors are sanitized like those of a
+ * procedure.
+ */
 async function contextOf(request: Request): Promise<Context> {
   try {
     return await createContext(request);

@@ -48,7 +48,7 @@ describe("createFirstAdmin", () => {
     expect(await isInviteOpen(database.prisma)).toBe(false);
   });
 
-  it("lets one of two callers with the same secret win", async () => {
+  it("creates only one admin when two callers use the same secret concurrently", async () => {
     await invite();
     const calls = [admin, { ...admin, email: "eve@example.com" }].map((each) =>
       createFirstAdmin(database.prisma, each),
@@ -74,7 +74,7 @@ describe("createFirstAdmin", () => {
     );
   });
 
-  it("takes over an account that was registered under the address first", async () => {
+  it("takes over an account that was registered earlier with the same email address", async () => {
     await invite();
     await addUser("ada@example.com", "viewer");
     await createFirstAdmin(database.prisma, { ...admin, passwordHash: undefined });

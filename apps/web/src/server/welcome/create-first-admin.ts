@@ -23,7 +23,8 @@ export interface FirstAdmin {
 
 /**
  * Create the first admin and consume the invitation in one transaction. The invitation's row is locked first, so the
- * second of two concurrent callers finds it gone. Users who signed up earlier do not close the invitation.
+ * second of two concurrent callers finds it gone. The invitation stays usable even if other users have already signed
+ * up.
  *
  * @throws {InviteRefusedError} if the secret is wrong, or an admin can already sign in
  */

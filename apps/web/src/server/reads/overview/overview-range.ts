@@ -3,7 +3,10 @@ import { z } from "zod";
 const MINUTE_MS = 60_000;
 const HOUR_MS = 3_600_000;
 
-/** Each chart range's length, bucket size, and the granularity of the engine's counts that it sums. */
+/**
+ * For each chart range: its length, its bucket size, and the granularity of the engine counts that are summed into its
+ * buckets.
+ */
 const RANGES = {
   "15m": { spanMs: 15 * MINUTE_MS, bucketMs: MINUTE_MS, grain: "minute", grainMs: MINUTE_MS },
   "1h": { spanMs: HOUR_MS, bucketMs: MINUTE_MS, grain: "minute", grainMs: MINUTE_MS },
@@ -44,7 +47,10 @@ export function letterBucketsOf(
   return { sinceMs: endsMs - count * bucketMs, bucketMs, count };
 }
 
-/** Convert sparse counts to one value per bucket, with 0 for empty buckets. Out-of-range rows go to the nearest end. */
+/**
+ * Convert sparse counts to one value per bucket, with 0 for empty buckets. A row outside the range is added to the
+ * first or last bucket, whichever is nearer.
+ */
 export function spreadOverBuckets(
   { count }: Pick<Buckets, "count">,
   rows: readonly { readonly bucket: number; readonly count: number }[],

@@ -12,8 +12,8 @@ export interface DispatcherLine {
 }
 
 /**
- * Sum the counts per consumer, busiest first. The parts count attempts rather than deliveries, since a service call's
- * dead letter does not end a delivery.
+ * Sum the engine's counts per consumer, busiest consumer first. The three numbers count attempts rather than
+ * deliveries, because a service call's dead letter does not end a delivery.
  */
 export function dispatcherLines(counted: readonly CountedSpan[]): readonly DispatcherLine[] {
   const lines = new Map<string, DispatcherLine>();

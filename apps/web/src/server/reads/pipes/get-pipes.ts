@@ -32,12 +32,12 @@ export interface Pipes {
   /** Dead-letter sources and intakes. */
   readonly inputs: readonly InputStatus[];
   readonly outbox: readonly OutboxLine[];
-  /** The backlog is larger than the counting limit. */
+  /** Whether the backlog is larger than the counting limit. */
   readonly isCut: boolean;
   readonly scheduled: {
     readonly waiting: number;
     readonly due: number;
-    /** There are more scheduled events than the counting limit. */
+    /** Whether there are more scheduled events than the counting limit. */
     readonly isCut: boolean;
     readonly nextDueAt: Date | null;
   };

@@ -9,7 +9,7 @@ export interface OutboxLine {
   readonly waiting: number;
   readonly retrying: number;
   readonly oldestAt: Date | null;
-  /** Open dead letters. */
+  /** The number of open dead letters. */
   readonly dead: number;
 }
 

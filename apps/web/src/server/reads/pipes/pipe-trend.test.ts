@@ -25,7 +25,7 @@ const current = (fields: Partial<PipeSample>): PipeSample => ({
 const FEED = { kind: "feed", project: "shop", name: "search" } as const;
 
 describe("the backlog trend", () => {
-  it("puts each sample in its minute, and the current backlog in the last", () => {
+  it("puts each sample in its minute's bucket, and the current backlog in the last bucket", () => {
     const trend = pipeTrend(
       HOUR,
       [recorded(0, { waiting: 3, ageMs: 100 }), recorded(57, { waiting: 7 })],

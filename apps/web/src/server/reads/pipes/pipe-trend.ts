@@ -26,13 +26,13 @@ export interface PipeTrend {
   readonly all: TrendValues;
   /** Only consumers that had a backlog. */
   readonly lines: readonly TrendLine[];
-  /** Completed buckets in which no worker recorded a sample. */
+  /** The number of completed buckets in which no worker recorded a sample. */
   readonly missing: number;
 }
 
 interface Line {
   readonly of: Pick<TrendLine, "project" | "name"> & { readonly kind: PipeKind };
-  /** By bucket. */
+  /** The sampled backlog, keyed by bucket index. */
   readonly seen: Map<number, { readonly waiting: number; readonly ageMs: number }>;
 }
 

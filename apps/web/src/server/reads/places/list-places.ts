@@ -33,7 +33,7 @@ export interface RememberedPlace extends PlaceKey {
 const PINNED_MAX = 20;
 const RECENT_MAX = 8;
 
-/** A user's pinned places, then the recent ones. Deleted targets are omitted. */
+/** A user's pinned places, then their recently visited places. Places whose target was deleted are omitted. */
 export async function listPlaces(
   prisma: PrismaClient,
   actor: Pick<Actor, "id">,
@@ -63,7 +63,7 @@ export async function listPlaces(
   });
 }
 
-/** Split `<machine>/<subject>` at the first slash, since a machine's name has none. */
+/** Split `<machine>/<subject>` at the first slash. A subject may contain slashes, but a machine's name cannot. */
 export function splitInstance(place: string): readonly [machineId: string, subject: string] {
   const at = place.indexOf("/");
   return [place.slice(0, at), place.slice(at + 1)];

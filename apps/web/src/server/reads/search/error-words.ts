@@ -5,7 +5,10 @@ import { caseVariants } from "./search-key.ts";
 const BETWEEN_WORDS = /[\u0000-/:-@[-`{-\u00BF\u2000-\u206F\u3000-\u303F]+/;
 const WORD_CHARACTERS_MAX = 60;
 const WORDS_MAX = 12;
-/** A shorter text matches too many errors to be useful, and a shorter last word is not matched as a prefix. */
+/**
+ * The minimum length of the search text, because a shorter text matches too many errors to be useful. Also the minimum
+ * length at which the last word is matched as a prefix.
+ */
 const CHARACTERS_MIN = 3;
 
 function wordsOf(text: string): string[] {
@@ -32,7 +35,10 @@ export function errorQueryOf(text: string): string | undefined {
   return terms.join(" & ");
 }
 
-/** Whether a masked error still holds every word. The index has errors as they were masked at capture, under older rules. */
+/**
+ * Whether an error, masked by the current rules, still contains every word of the text. The check is needed because the
+ * index holds errors as they were masked at capture, possibly under older rules.
+ */
 export function showsWords(shown: string, text: string): boolean {
   const lower = shown.toLowerCase();
   return wordsOf(text).every((word) => lower.includes(word.toLowerCase()));

@@ -2,9 +2,11 @@ import { fieldKeyOf } from "@sagascope/core/internal";
 import type { PrismaClient } from "@sagascope/database";
 import type { SearchableField } from "../instances/searchable-fields.ts";
 
-/** Index entries read per field and interpretation of the text. Only these are ranked. */
+/**
+ * The most index entries read for each field and each interpretation of the search text. Only these entries are ranked.
+ */
 const ENTRIES_MAX = 200;
-/** A shorter text matches only whole words. */
+/** The minimum length for prefix matching. A shorter text matches only whole words. */
 const PREFIX_MIN = 3;
 const LAST = "\u{10ffff}";
 
@@ -14,11 +16,14 @@ export interface FieldMatch {
   readonly subject: string;
   readonly field: string;
   readonly value: string;
-  /** The text is the whole value or its last words, not only a prefix. */
+  /** Whether the search text equals the whole value or its last words, as opposed to being only a prefix. */
   readonly exact: boolean;
 }
 
-/** Instances by the value of a searchable field: `Mara Lindqvist`, `lindq`, or with the field's name, `customer: mara`. */
+/**
+ * Find instances by the value of a searchable field. The text can be a value (`Mara Lindqvist`), a prefix (`lindq`), or
+ * a field name and a value (`customer: mara`).
+ */
 export async function findByField(
   prisma: PrismaClient,
   text: string,
@@ -39,7 +44,8 @@ export async function findByField(
     .filter(({ key }) => key !== "");
   if (lookups.length === 0) return [];
   const ends = lookups.map(({ key }) => key + (key.length < PREFIX_MIN ? "\u0001" : LAST));
-  // The upper bound is applied last: given a narrow range, the planner would read and sort all of it.
+  // The key's upper bound is applied outside the subquery. Inside it, the planner would see a narrow range, and would
+  // read and sort all of that range.
   return prisma.$queryRaw<FieldMatch[]>`
     SELECT v.machine_id AS "machineId", v.subject, l.field, v.value, v.key = l.key AS exact
     FROM unnest(${lookups.map(({ id }) => id)}::int[], ${lookups.map(({ field }) => field)}::text[],

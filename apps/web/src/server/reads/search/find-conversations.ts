@@ -3,9 +3,9 @@ import { paths } from "@/lib/paths.ts";
 import type { SearchHit } from "./search-hit.ts";
 import type { SubjectPatterns } from "./subject-patterns.ts";
 
-const ENVELOPES_SCANNED = 200; // envelopes of the matching subjects; most share one correlation id
+const ENVELOPES_SCANNED = 200; // the most envelopes read for the matching subjects; most of them share one correlation id
 
-/** Conversations by correlation id, then by subject. */
+/** Find conversations by correlation id, then by subject. */
 export async function findConversations(
   prisma: PrismaClient,
   text: string,

@@ -5,7 +5,7 @@ import { readEventRefs } from "../envelopes/event-refs.ts";
 import type { SearchHit } from "./search-hit.ts";
 import type { SubjectPatterns } from "./subject-patterns.ts";
 
-/** The envelopes with this id, or else the newest ones of the subject that was typed. */
+/** Find the envelopes whose id is the search text, followed by the newest envelopes of the matching subjects. */
 export async function findEnvelopes(
   prisma: PrismaClient,
   text: string,
@@ -33,7 +33,7 @@ export async function findEnvelopes(
   const refOf = await readEventRefs(prisma, found);
   const hrefOf = (event: (typeof found)[number]) =>
     paths.conversation(event.correlationId, { event: refOf(event) });
-  // A sender may have repeated an event.
+  // Remove duplicates, because a sender may have sent the same event twice.
   const events = found.filter(
     (event, at) => found.findIndex((other) => hrefOf(other) === hrefOf(event)) === at,
   );

@@ -8,7 +8,7 @@ import { readRedaction } from "../redacted.ts";
 import { errorQueryOf, showsWords } from "./error-words.ts";
 import type { SearchHit } from "./search-hit.ts";
 
-/** Matches that are read: one outage gives all its sagas the same error. */
+/** The most matching sagas that are read. A limit is needed because one outage gives all its sagas the same error. */
 const MATCHES_MAX = 1_000;
 
 interface Match {
@@ -19,7 +19,10 @@ interface Match {
   readonly at: Date;
 }
 
-/** Groups of failed sagas by the words of their errors. Words that only one saga of a group has, such as an id, find that saga. */
+/**
+ * Find groups of failed sagas by the words in their errors. If only one saga of a group matches, as when searching for
+ * an id, the hit is that saga.
+ */
 export async function findFailures(prisma: PrismaClient, text: string): Promise<SearchHit[]> {
   const query = errorQueryOf(text);
   if (query === undefined) return [];

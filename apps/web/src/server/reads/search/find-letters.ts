@@ -6,17 +6,21 @@ import { errorQueryOf, showsWords } from "./error-words.ts";
 import type { SearchHit } from "./search-hit.ts";
 import type { SubjectPatterns } from "./subject-patterns.ts";
 
-/** Matches of an error text that are read: one outage gives a million dead letters the same text. */
+/**
+ * The most dead letters read for a search by error text. A limit is needed because one outage can give a million dead
+ * letters the same text.
+ */
 const BY_ERROR_MAX = 50;
 /**
- * The index collects all matches before it returns any, so search this many of the newest dead letters first. An
- * outage's text is found there.
+ * How many of the newest dead letters are scanned before the full-text index is used. The index collects all matches
+ * before it returns any, which is slow for an outage's error text; that text is found among the newest dead letters
+ * instead.
  */
 const NEWEST_MAX = 32;
 /**
- * The last word is a prefix, so the index collects the rows of all words that begin with it. Beyond `work_mem` it keeps
- * only their pages, and the server then parses the errors of other rows on them. This is enough for about 8 GB of dead
- * letters.
+ * The `work_mem` for the index search; enough for about 8 GB of dead letters. The last search word is a prefix, so the
+ * index collects the rows of all words that begin with it. If those rows exceed `work_mem`, PostgreSQL remembers only
+ * their pages, and must then parse the errors of unrelated rows on those pages.
  */
 const INDEX_MEMORY = "64MB";
 
@@ -33,8 +37,9 @@ const SELECT = {
 } as const;
 
 /**
- * Dead letters by their id, their envelope's id or their subject, open ones first; then open ones by the words of their errors.
- * An imported one is in no conversation, so its correlation id finds it too.
+ * Find dead letters by their id, their envelope's id or their subject, open ones first. Then find open dead letters by
+ * the words in their errors. An imported dead letter belongs to no conversation, so it is also matched by its
+ * correlation id.
  */
 export async function findLetters(
   prisma: PrismaClient,
@@ -86,7 +91,7 @@ async function findByError(
     WHERE sagascope.error_words(cause_title, errors) @@ ${query}::tsquery`;
   const shown = newest.length < limit ? [] : await readShown(prisma, newest, text, await masking);
   if (shown.length >= limit) return shown;
-  // The setting is evaluated once, before the scan, and ends with the statement's transaction.
+  // `set_config` is evaluated once, before the scan, and its `work_mem` lasts only for this statement's transaction.
   const indexed = await prisma.$queryRaw<{ id: string }[]>`
     SELECT id FROM sagascope.dead_letter
     WHERE (SELECT set_config('work_mem', ${INDEX_MEMORY}, true)) IS NOT NULL

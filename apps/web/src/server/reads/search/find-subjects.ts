@@ -5,7 +5,10 @@ import type { FieldMatch } from "./find-by-field.ts";
 import { searchKeyOf, unquoted } from "./search-key.ts";
 import type { SubjectPatterns } from "./subject-patterns.ts";
 
-/** Subjects that are described in full. More candidates are first narrowed by a cheaper ranking. */
+/**
+ * The most subjects for which full details are loaded. If there are more candidates, a cheaper ranking narrows them
+ * first.
+ */
 const DESCRIBED_MAX = 24;
 const INSTANCES_MAX = 200;
 
@@ -16,11 +19,11 @@ const MATCH = { whole: 0, words: 1, beginning: 2 } as const;
 export interface FoundSubject {
   readonly subject: string;
   readonly exact: boolean;
-  /** The searchable field that it was found by. */
+  /** The searchable field through which the subject was found, if any. */
   readonly field: FieldMatch | undefined;
-  /** Instances that need attention come first. */
+  /** The subject's instances; those that need attention come first. */
   readonly instances: readonly InstanceRow[];
-  /** Includes dead letters that belong to no machine. */
+  /** The number of open dead letters, including those that belong to no machine. */
   readonly openLetters: number;
 }
 
@@ -88,7 +91,10 @@ export async function findSubjects(
 
 const URGENCY_MAX = DISPLAY_STATUSES.indexOf("active") + 2;
 
-/** Open dead letters first, then the order of the statuses; all that ended normally rank alike. */
+/**
+ * An instance's sort rank; lower is more urgent. Instances with open dead letters come first, and the rest follow the
+ * order of `DISPLAY_STATUSES`. All instances that ended normally have the same rank.
+ */
 function urgencyOf({ openLetters, displayStatus }: InstanceRow): number {
   return openLetters > 0 ? 0 : Math.min(URGENCY_MAX, DISPLAY_STATUSES.indexOf(displayStatus) + 1);
 }
@@ -97,7 +103,7 @@ function byAttention(a: InstanceRow, b: InstanceRow): number {
   return urgencyOf(a) - urgencyOf(b) || b.startedAt.getTime() - a.startedAt.getTime();
 }
 
-/** The candidates that exist, best first. */
+/** The candidate subjects that have an instance or a dead letter, best match first. */
 function narrow(prisma: PrismaClient, candidates: readonly Candidate[]) {
   return prisma.$queryRaw<{ subject: string; openLetters: number }[]>`
     SELECT c.subject, l.open AS "openLetters"
@@ -114,7 +120,10 @@ function narrow(prisma: PrismaClient, candidates: readonly Candidate[]) {
     LIMIT ${DESCRIBED_MAX}`;
 }
 
-/** Uses index order, so that a prefix shared by a million subjects costs no more than a rare one. */
+/**
+ * Find subjects by prefix. The query sorts in index order, so that a prefix shared by a million subjects costs no more
+ * than a rare prefix.
+ */
 function findByBeginning(prisma: PrismaClient, { prefixes }: SubjectPatterns, limit: number) {
   const each = prefixes.map(
     (prefix) => Prisma.sql`(
@@ -126,5 +135,5 @@ function findByBeginning(prisma: PrismaClient, { prefixes }: SubjectPatterns, li
   >`SELECT subject FROM (${Prisma.join(each, " UNION ")}) AS i`;
 }
 
-/** A subject has an instance in each of a few machines. */
+/** Instance rows read per wanted subject, because a subject usually has instances in a few machines. */
 const ROWS_PER_SUBJECT = 4;

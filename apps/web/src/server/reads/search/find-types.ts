@@ -7,12 +7,13 @@ import { listDocumentedServices } from "../observers/list-documented-services.ts
 import type { SearchHit } from "./search-hit.ts";
 import { escapeLike } from "./subject-patterns.ts";
 
-/** The maximum number of charts to search, the same as the map draws. */
+/** The maximum number of charts to search; the same limit as for the choreography map. */
 const MACHINES_MAX = 200;
 
 /**
- * Find event types that a machine consumes, that a machine or external service declares it publishes, or that have dead
- * letters. The last case also finds mistyped types. There are few of each, so a scan is fine.
+ * Find event types that a machine consumes, that a machine or external service is declared to publish, or that have
+ * dead letters. Searching dead letters also finds types that a sender misspelled. There are few types in each case, so
+ * a scan is fine.
  */
 export async function findTypes(
   prisma: PrismaClient,
@@ -72,7 +73,10 @@ async function findPublished(prisma: PrismaClient, text: string): Promise<Search
   );
 }
 
-/** Cached per chart version, which is immutable, so that each keystroke does not parse the charts again. */
+/**
+ * The event types that a chart publishes. Cached per chart version, which is immutable, so that the charts are not
+ * parsed again on each keystroke.
+ */
 const publishedBy = createChartCache(typesOf);
 
 function typesOf(chart: Chart): readonly string[] {

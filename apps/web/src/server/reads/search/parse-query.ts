@@ -8,7 +8,7 @@ export type SearchKind =
   | "type"
   | "machine";
 
-/** The search text, and the kind that a prefix restricts it to. */
+/** The search text, and the kind of result that a prefix such as `type:` restricts the search to. */
 export interface SearchQuery {
   readonly text: string;
   readonly only: SearchKind | undefined;

@@ -11,7 +11,7 @@ import { search } from "./search.ts";
 import { searchKeyOf } from "./search-key.ts";
 
 let database: WebTestDatabase;
-/** More than one batch of the backfill. */
+/** The number of pre-existing orders; more than one batch of the backfill. */
 const OLD_ORDERS = 450;
 
 const register = (order: Partial<MachineDefinition>) =>
@@ -36,7 +36,10 @@ function failingOnce(): SqlPool {
   return { ...pool, transaction: (name, run) => pool.transaction(name, (sql) => run(wrap(sql))) };
 }
 
-/** Index everything, without the backfill's settling time, and retry after each failure as a worker does. */
+/**
+ * Run the field indexer to completion, skipping the delay before a backfill starts, and retry after each failure as a
+ * worker does.
+ */
 async function index(): Promise<void> {
   await database.pool.query("UPDATE sagascope.searchable_field SET declared_at = '-infinity'");
   const pool = failingOnce();
@@ -114,7 +117,7 @@ async function found(text: string, kind = "subject", prisma = database.prisma): 
 const listed = (filter: Parameters<typeof listInstances>[1]) =>
   listInstances(database.prisma, filter, { cursor: undefined, limit: 5 });
 
-describe("search, as people type", () => {
+describe("search with free-form input", () => {
   it.each([
     ...[
       "order 42",
@@ -134,7 +137,7 @@ describe("search, as people type", () => {
     ["order 9001", "9001"],
     ["invoice 555", "Invoice_555"],
     ["555", "Invoice_555"],
-  ])("opens the subject page for %s", async (typed, subject) => {
+  ])("returns the subject's page as the exact top hit for %s", async (typed, subject) => {
     const { groups } = await search(database.prisma, typed);
     expect(groups[0]?.hits[0]).toMatchObject({
       id: subject,
@@ -152,7 +155,7 @@ describe("search, as people type", () => {
     ]);
   });
 
-  it("ranks what needs attention first, and a machine before subjects that only begin with its name", async () => {
+  it("ranks subjects that need attention first, and a machine before subjects that only begin with the machine's name", async () => {
     expect(await found("77")).toEqual(["return-77", "refund-77"]);
     expect(await found("42", "instance")).toEqual(["payment/order-42", "order/order-42"]);
     expect((await search(database.prisma, "order")).groups[0]?.hits[0]?.href).toBe(
@@ -160,7 +163,7 @@ describe("search, as people type", () => {
     );
   });
 
-  it("computes the same key as the database", async () => {
+  it("computes the same search key in TypeScript as in the database", async () => {
     const text = `${String.fromCharCode(...Array.from({ length: 95 }, (_, n) => n + 32))}Üß😀`;
     const { rows } = await database.pool.query("SELECT sagascope.search_key($1) AS key", [text]);
     expect(rows).toEqual([{ key: searchKeyOf(text) }]);
@@ -173,7 +176,7 @@ describe("search, as people type", () => {
     },
   );
 
-  it("finds no dead letter by text that is masked now, or of another role's machine", async () => {
+  it("does not find a dead letter by text that the current rules mask, or outside a limited role's machines", async () => {
     expect(await found("rejected", "letter")).toEqual(["l-2"]);
     expect(await found("8642", "letter")).toEqual([]);
     expect(
@@ -214,7 +217,7 @@ describe("search, as people type", () => {
 });
 
 describe("searchable fields", () => {
-  it("are backfilled for existing instances, and search says so meanwhile", async () => {
+  it("are backfilled for existing instances, and search results list the fields that are still being indexed", async () => {
     await register({ searchable: ["customer", "note"] });
     expect(await search(database.prisma, "mara")).toEqual({
       groups: [],
@@ -231,7 +234,7 @@ describe("searchable fields", () => {
     expect((await listed({ field: "customer", value: "Lindqvist" })).count).toBe(0);
   });
 
-  it("follow an instance's context, and go with the instance", async () => {
+  it("are updated when an instance's context changes, and deleted with the instance", async () => {
     const where = { machineId_subject: { machineId: "order", subject: "order-142" } };
     for (const customer of ["First Name", "Second Person"]) {
       await database.prisma.instance.update({
@@ -275,7 +278,7 @@ describe("searchable fields", () => {
     ]).toEqual([0, 0]);
   });
 
-  it("gave the results above although each of the indexer's writes failed", () => {
+  it("passed the preceding tests even though each of the indexer's writes failed once", () => {
     expect([...failedStatements]).toEqual(
       expect.arrayContaining([
         "lock field index",

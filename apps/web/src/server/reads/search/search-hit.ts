@@ -6,9 +6,9 @@ export interface SearchHit {
   readonly id: string;
   readonly title: string;
   readonly subtitle: string;
-  /** Its page in the console. */
+  /** The URL of the hit's page in the console. */
   readonly href: string;
-  /** An exact match, possibly after normalization. */
+  /** Whether the match is exact, possibly after normalization. */
   readonly exact: boolean;
   readonly at: Date | undefined;
   /** Set for a subject or an instance. */

@@ -4,7 +4,7 @@ import { seedChart, seedEvent, seedInstance, seedLetter } from "../../testing/se
 import { search } from "./search.ts";
 
 let database: WebTestDatabase;
-/** Publishes an event that has no consumer. */
+/** A transition that publishes an event that has no consumer. */
 const PUBLISHES = { target: "idle", meta: { publish: { type: "fulfil.looked" } } };
 
 /** An imported document. */
@@ -56,7 +56,7 @@ async function found(text: string) {
 }
 
 describe("search", () => {
-  it("ranks the exact order first, on every machine, then orders with that number as a prefix", async () => {
+  it("ranks the instances of the order with the exact number first, then orders whose number begins with it", async () => {
     const { groups } = await search(database.prisma, "42");
     expect(groups[0]?.hits.map(({ href }) => href)).toEqual([
       "/subjects/order-42",
@@ -69,7 +69,7 @@ describe("search", () => {
     ]);
   });
 
-  it("finds everything about one order", async () => {
+  it("finds an order's conversation, dead letter and envelope by its subject", async () => {
     expect(await found("order-42")).toMatchObject({
       conversation: ["c-7f31e0"],
       letter: ["letter-1"],
@@ -98,7 +98,7 @@ describe("search", () => {
     ["nothing-like-this", {}],
     ["%", {}],
     ["  ", {}],
-  ])("finds %s and nothing else", async (text, expected) => {
+  ])("returns only the expected hits for '%s'", async (text, expected) => {
     expect(await found(text)).toEqual(expected);
   });
 

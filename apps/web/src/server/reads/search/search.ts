@@ -18,7 +18,7 @@ import { findSubjectPatterns, type SubjectPatterns } from "./subject-patterns.ts
 export interface SearchGroup {
   readonly kind: SearchKind;
   readonly hits: readonly SearchHit[];
-  /** `hits` is truncated. */
+  /** Whether `hits` is truncated. */
   readonly more: boolean;
 }
 
@@ -48,7 +48,7 @@ export async function search(prisma: PrismaClient, typed: string): Promise<Searc
           findSubjects(prisma, literal, patterns, found, limit),
         )
       : Promise.resolve([]);
-  // An id may itself contain quotes or `#`.
+  // Search with the unquoted text first, then with the literal text, because an id may itself contain quotes or `#`.
   const byId = async (find: typeof findEnvelopes) => {
     const hits = await find(prisma, text, patterns, limit);
     return hits.length > 0 || text === literal ? hits : find(prisma, literal, patterns, limit);
@@ -71,7 +71,8 @@ export async function search(prisma: PrismaClient, typed: string): Promise<Searc
   );
   const indexing = fields.filter(({ isIndexing }) => isIndexing).map(({ field }) => field);
   return {
-    // Enter opens the first hit, so an exact one of any kind goes before subjects that only begin with the text.
+    // Sort groups with an exact hit first. Enter opens the first hit, so an exact hit of any kind must precede subjects
+    // that only begin with the text.
     groups: groups
       .filter(({ hits }) => hits.length > 0)
       .sort((a, b) => Number(hasExact(b)) - Number(hasExact(a))),
@@ -83,7 +84,10 @@ function hasExact({ hits }: SearchGroup): boolean {
   return hits.some(({ exact }) => exact);
 }
 
-/** `payment 42` also means the subjects ending in `42` that the machine `payment` has an instance for. */
+/**
+ * The subject patterns for a search text. A text such as `payment 42` also matches subjects that end in `42` and have
+ * an instance of the machine `payment`.
+ */
 async function findPatterns(prisma: PrismaClient, text: string): Promise<SubjectPatterns> {
   const [, name = "", rest] = /^([^\s/]+)[\s/]+(.+)$/s.exec(unquoted(text)) ?? [];
   const patterns = await findSubjectPatterns(prisma, text);

@@ -12,7 +12,7 @@ import {
 
 const TENANTS = 3_000;
 const ORDERS = 30_000;
-const PAGES_MAX = 120; // seven ranges of twenty rows, each row on its own page, would exceed this
+const PAGES_MAX = 120; // the most database pages a search may read; seven index ranges of twenty rows, each row on its own page, would exceed this
 const UNKNOWN_NUMBER = "987654321";
 
 let database: WebTestDatabase;
@@ -23,7 +23,7 @@ beforeAll(async () => {
     machineId: "order",
     chart: { id: "order", initial: "idle", states: { idle: {} } },
   });
-  // The newest 500 belong to one tenant; every other tenant has ten older ones.
+  // The newest 500 orders belong to one tenant; every other tenant has ten older orders.
   const insert = (first: number, last: number, subject: string) =>
     database.pool.query(
       `INSERT INTO sagascope.instance (machine_id, subject, project, chart_id, revision, status, phase, states, snapshot,
@@ -105,7 +105,7 @@ describe("search among subjects of thousands of tenants", () => {
   });
 
   it.each(["27654", "order-27654", "77", "7", "return-77", UNKNOWN_NUMBER])(
-    "reads a bounded number of pages for %s",
+    "reads a bounded number of database pages when searching for %s",
     async (typed) => {
       expect(await pagesOf(typed)).toBeLessThan(PAGES_MAX);
     },

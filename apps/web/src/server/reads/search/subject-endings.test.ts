@@ -2,7 +2,7 @@
 import { describe, expect, it } from "vitest";
 import { endingRanges } from "./subject-endings.ts";
 
-/** Compared by bytes, as the index does. */
+/** Whether a subject falls in one of the text's suffix ranges. Compares bytes, as the index does. */
 function matchesSuffix(subject: string, text: string): boolean {
   const backward = Buffer.from([...subject].reverse().join(""));
   return endingRanges(text).some(

@@ -10,9 +10,12 @@ const LAST = "\u{10ffff}"; // the highest code point, as the upper bound of a pr
 export interface BackwardRange {
   readonly from: string;
   readonly before: string;
-  /** The range is over search keys instead of raw subjects. */
+  /** Whether the range is over search keys (see `searchKeyOf`) instead of raw subjects. */
   readonly isOfKeys?: true;
-  /** A regular expression that the subject has to match as well, because a key has no word boundaries. */
+  /**
+   * A regular expression that the subject must also match. Needed because a search key has no separators, so the range
+   * alone cannot enforce word boundaries.
+   */
   readonly boundary?: string;
 }
 
@@ -33,10 +36,13 @@ export function endingRanges(text: string): readonly BackwardRange[] {
   return /^[\p{L}\p{N}]/u.test(text) ? marks : [between("", LAST)];
 }
 
-/** A longer key is specific enough without a word boundary. */
+/** The longest search key for which a word boundary is checked. A longer key is specific enough without one. */
 const BOUNDARY_KEY_MAX = 60;
 
-/** Like {@link endingRanges}, ignoring case and separators: `Order 42` is `order-42`, and the end of `acme:ORDER_42`. */
+/**
+ * Like {@link endingRanges}, but ignoring case and separators: `Order 42` matches `order-42` and the end of
+ * `acme:ORDER_42`.
+ */
 export function keyRanges(text: string): readonly BackwardRange[] {
   const keys = caseVariants(text)
     .map(searchKeyOf)
@@ -44,7 +50,8 @@ export function keyRanges(text: string): readonly BackwardRange[] {
   return keys.flatMap((key): BackwardRange[] => {
     const backward = [...key].reverse().join("");
     const whole = { from: backward, before: `${backward}\u0001`, isOfKeys: true } as const;
-    // A bare number is found by `endingRanges`. A bare word is a suffix of too many keys to check each one's boundary.
+    // Match only the whole key for a bare number or a bare word. `endingRanges` already finds a number as a suffix, and
+    // a word is a suffix of too many keys to check each key's word boundary.
     if (!/\d/.test(key) || /^\d+$/.test(text)) return [whole];
     const length = [...key].length;
     const first = /^\d/.test(key) ? "0-9" : "A-Za-z";
@@ -76,7 +83,7 @@ export async function findSubjectsByEnding(
   return firstSubjects(prisma, rowsEndingIn(ranges, ENDINGS_MAX));
 }
 
-/** Subjects of open dead letters that end with a text. They need not have an instance. */
+/** The subjects that end with a text and have an open dead letter. These subjects need not have an instance. */
 export async function findLetterSubjects(prisma: PrismaClient, text: string): Promise<string[]> {
   const ranges = [...keyRanges(text), ...(/^\d+$/.test(text) ? numberKeyRanges(text) : [])];
   if (ranges.length === 0) return [];
@@ -84,10 +91,10 @@ export async function findLetterSubjects(prisma: PrismaClient, text: string): Pr
   return firstSubjects(prisma, rowsEndingIn(ranges, LETTERS_MAX, letters));
 }
 
-/** One subject may have many dead letters. */
+/** The most dead letters read per range. Higher than `ENDINGS_MAX`, because one subject may have many dead letters. */
 const LETTERS_MAX = 100;
 
-/** Keys in which a letter precedes the number. */
+/** The ranges of search keys that end with a letter followed by these digits. */
 function numberKeyRanges(digits: string): BackwardRange[] {
   const backward = [...digits].reverse().join("");
   const boundary = `(^|[^0-9])${digits}$`;
@@ -100,7 +107,10 @@ async function firstSubjects(prisma: PrismaClient, found: Prisma.Sql): Promise<s
   return rows.map(({ subject }) => subject);
 }
 
-/** At most `limit` rows per range, in index order, so that a common suffix costs no more than a rare one. */
+/**
+ * A query for the rows in these suffix ranges. Reads at most `limit` rows per range, in index order, so that a common
+ * suffix costs no more than a rare one.
+ */
 export function rowsEndingIn(
   ranges: readonly BackwardRange[],
   limit: number,

@@ -8,7 +8,7 @@ import {
   keyRanges,
 } from "./subject-endings.ts";
 
-const RECENT = 500; // few programs generate subjects, so the newest instances show every prefix
+const RECENT = 500; // the newest instances scanned for subject prefixes; few programs generate subjects, so these show every prefix
 const PREFIXES_MAX = 20;
 const NUMBER = /\d/;
 
@@ -18,12 +18,12 @@ const NUMBER = /\d/;
  */
 export interface SubjectPatterns {
   readonly exact: readonly string[];
-  /** For `startsWith`, already escaped. */
+  /** Subject prefixes for `startsWith`, with LIKE wildcards already escaped. */
   readonly prefixes: readonly string[];
   readonly endings: readonly BackwardRange[];
 }
 
-/** A text's patterns, with the subjects that end with it added to `exact`. */
+/** The subject patterns for a search text. Subjects that end with the text are looked up and added to `exact`. */
 export async function findSubjectPatterns(
   prisma: PrismaClient,
   text: string,
@@ -55,7 +55,7 @@ export async function readSubjectPatterns(
   );
 }
 
-/** A text's patterns, given the prefixes of these subjects. */
+/** The subject patterns for a search text, using the prefixes found in `subjects`. */
 export function patternsOf(text: string, subjects: readonly string[]): SubjectPatterns {
   const known = subjects.flatMap((subject) =>
     subject.split(NUMBER, 1).filter((prefix) => prefix !== ""),
@@ -85,7 +85,7 @@ function endingsOf(text: string): BackwardRange[] {
   return [...keyRanges(plain), ...[...spellings].flatMap(endingRanges)];
 }
 
-/** Prisma passes `startsWith` to LIKE unescaped, where these three characters are special. */
+/** Escape the three characters that are special in LIKE. Prisma passes `startsWith` to LIKE unescaped. */
 export function escapeLike(text: string): string {
   return text.replaceAll(/[\\%_]/g, "\\$&");
 }

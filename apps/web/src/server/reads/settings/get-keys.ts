@@ -8,9 +8,9 @@ export interface SealKeyState {
   readonly keyId: string;
   /** `wrong`: the console has a key with this id, but it does not decrypt the data stored under that id. */
   readonly state: "current" | "opens" | "missing" | "wrong";
-  /** The number of dead-letter originals sealed with it. */
+  /** The number of dead-letter originals sealed with this key. */
   readonly letters: number;
-  /** The number of alert channels sealed with it. */
+  /** The number of alert channels sealed with this key. */
   readonly channels: number;
 }
 
@@ -18,7 +18,7 @@ export interface SealKeysState {
   /** Whether this process has keys at all. */
   readonly hasKeys: boolean;
   readonly keys: readonly SealKeyState[];
-  /** Open dead letters whose original was not stored because no key was configured. */
+  /** The number of open dead letters whose original was not stored because no key was configured. */
   readonly unsealedLetters: number;
 }
 

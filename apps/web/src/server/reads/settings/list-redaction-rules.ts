@@ -17,6 +17,6 @@ export async function listRedactionRules(prisma: PrismaClient): Promise<Redactio
   return rows.map(({ machineId, settings, ...row }) => ({
     ...row,
     machineId: machineId || undefined,
-    settings: settings as RedactionSettings, // validated when the project was defined
+    settings: settings as RedactionSettings, // the cast is safe: the settings were validated when the project was defined
   }));
 }

@@ -4,7 +4,7 @@ import { createDisplayRedaction } from "@sagascope/core/internal";
 import type { PrismaClient } from "@sagascope/database";
 import { listRedactionRules } from "./list-redaction-rules.ts";
 
-/** What was masked, and why. */
+/** One masked part of a payload, and the reason it was masked. */
 export interface MaskedPart {
   /** JSON Pointer. */
   readonly path: string;

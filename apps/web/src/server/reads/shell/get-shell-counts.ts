@@ -8,7 +8,7 @@ import { hasOnlySources } from "./has-only-sources.ts";
 const PROJECTS = `
   SELECT project FROM sagascope.machine UNION SELECT project FROM sagascope.letter_source
   UNION SELECT project FROM sagascope.subscription`;
-/** A limited role may not read this table. */
+/** The projects of feeds. A separate fragment, because a machine-limited role may not read the feed table. */
 const OF_FEEDS = "UNION SELECT project FROM sagascope.feed";
 
 /** The data for the navigation shell around every page. */

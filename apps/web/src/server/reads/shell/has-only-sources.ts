@@ -5,10 +5,13 @@ const ONLY_SOURCES = `
   SELECT EXISTS (SELECT 1 FROM sagascope.letter_source)
      AND NOT EXISTS (SELECT 1 FROM sagascope.machine_version)
      AND NOT EXISTS (SELECT 1 FROM sagascope.subscription)`;
-/** A limited role may not read this table. */
+/** A separate fragment, because a machine-limited role may not read the feed table. */
 const NO_FEEDS = "AND NOT EXISTS (SELECT 1 FROM sagascope.feed)";
 
-/** Whether the user sees dead-letter sources, and no machines, relays or feeds. The console then hides its pages for those. */
+/**
+ * Whether the user sees only dead-letter sources, with no machines, relays or feeds. The console then hides the pages
+ * for machines, relays and feeds.
+ */
 export async function hasOnlySources(pool: pg.Pool, isLimitedRole: boolean): Promise<boolean> {
   const [row] = await fromPg(pool).query<{ answer: boolean }>(
     "check for only sources",

@@ -9,7 +9,7 @@ import { readRedaction, shownErrors } from "../redacted.ts";
 const ENTRIES_MAX = 200;
 const OCCURRENCES_MAX = 20;
 const MACHINES_MAX = 200;
-/** One extra row, to detect truncation. */
+/** Read one extra row, to detect truncation. */
 const take = ENTRIES_MAX + 1;
 
 /** One thing that happened to a subject. */
@@ -176,7 +176,7 @@ async function listLetters(
   return rows.flatMap((row): TimelineEntry[] => {
     const { id, consumer: actor, eventType, capturedAt, resolvedAt, resolution } = row;
     const shared = { actor, href: paths.deadLetter(id) };
-    // The row holds the latest error, so each earlier failure is described by its own occurrence.
+    // Describe each failure from its own occurrence row, because the dead letter's row holds only the latest error.
     const failures =
       row.deadLetterOccurrences.length > 0
         ? row.deadLetterOccurrences

@@ -55,7 +55,7 @@ describe("a subject that is stuck in a running engine", () => {
     expect((await cli("diagnose", "order-0")).stderr).toContain("has no instance");
   });
 
-  it("hides the other machine from a role that is limited to one", async () => {
+  it("is shown to a role limited to one machine without any details of the other machine", async () => {
     const actor = { ...actorAs("viewer"), machines: ["order"] };
     const { subjects } = createCallerFactory(appRouter)({
       ...contextAs(undefined, database),
@@ -92,7 +92,7 @@ describe("a subject that is stuck in a running engine", () => {
     });
   });
 
-  it("is counted in its machines' states, and each count leads to its instances", async () => {
+  it("is counted in its machines' states, and each count matches the filtered instance list", async () => {
     const order = await viewer().machines.get({ machineId: "order" });
     const longestWaitMs = expect.any(Number);
     expect(order?.states.toSorted((a, b) => a.path.localeCompare(b.path))).toEqual([

@@ -13,9 +13,9 @@ export interface SavedView {
   readonly name: string;
   /** The page's query string, without the question mark. */
   readonly query: string;
-  /** Visible to all users. */
+  /** Whether the view is visible to all users. */
   readonly shared: boolean;
-  /** Owned by the current user. */
+  /** Whether the current user owns the view. */
   readonly own: boolean;
   readonly ownerName: string;
 }

@@ -16,7 +16,7 @@ import { protectedProcedure, readProcedure, router } from "../init.ts";
 
 const id = z.string().min(1).max(100);
 const name = z.string().trim().min(1).max(100);
-/** An omitted or empty secret keeps its stored value. */
+/** Optional text for a channel's secret. An omitted or empty secret keeps its stored value. */
 const text = z.string().trim().max(2_000).optional();
 const address = z.string().trim().min(3).max(320);
 

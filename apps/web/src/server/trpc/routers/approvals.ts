@@ -29,7 +29,10 @@ function decide(permission: ApprovalPermission) {
     );
 }
 
-/** Approval by a second person. The procedure that starts a job or an erasure also stores the request. */
+/**
+ * Approval of jobs and erasures by a second person. Requests are not created here, but by the procedure that starts the
+ * job or erasure.
+ */
 export const approvalsRouter = router({
   required: protectedProcedure("view").query(({ ctx }) => isApprovalRequired(fromPg(ctx.pool))),
 

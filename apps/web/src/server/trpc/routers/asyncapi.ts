@@ -28,7 +28,7 @@ export const asyncapiRouter = router({
     .input(key)
     .query(({ ctx, input }) => getDocument(ctx, input)),
 
-  /** A validated example of one of its messages. */
+  /** A validated example of one of a document's messages. */
   example: readProcedure()
     .input(key.extend({ message: z.string().min(1).max(2_000) }))
     .query(({ ctx, input }) => getMessageExample(ctx, input)),

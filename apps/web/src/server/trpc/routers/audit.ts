@@ -27,7 +27,7 @@ const listInput = z.object({
   limit: z.int().min(1).max(PAGE_MAX).default(50),
 });
 
-/** Every page is audited, since a client can request any page on its own. */
+/** Audit the export of one page. Every page is audited separately, because a client can request any page on its own. */
 function recordPage(
   { pool, actor }: { readonly pool: pg.Pool; readonly actor: Actor },
   detail: object,
@@ -42,14 +42,17 @@ export const auditRouter = router({
       listAudit(ctx.prisma, filter, { cursor, limit }),
     ),
 
-  /** Raw chain rows, for export and external verification. Secrets are masked. */
+  /** Raw rows of the audit log's hash chain, for export and external verification. Secrets are masked. */
   rows: protectedProcedure("readAudit")
     .input(
       z.object({
         filter: auditFilterSchema,
         beforeSeq: listInput.shape.cursor,
         limit: z.int().min(1).max(EXPORT_PAGE_MAX).default(EXPORT_PAGE_MAX),
-        /** A request for more rows than a page of the list counts as an export anyway. */
+        /**
+         * Whether to audit the request as an export. A request for more than `PAGE_MAX` rows is audited as an export
+         * regardless.
+         */
         isExport: z.boolean().default(false),
       }),
     )
@@ -88,10 +91,10 @@ export const auditRouter = router({
   /** Whether the newest rows match their hashes. */
   verification: readProcedure("readAudit").query(({ ctx }) => verifyAudit(ctx.prisma)),
 
-  /** Who last checked the chain, and the result. */
+  /** Who last checked the audit log's hash chain, and the result. */
   lastCheck: readProcedure("readAudit").query(({ ctx }) => findLastCheck(ctx.prisma)),
 
-  /** Verify as much of the chain as takes a few seconds, and audit the check. */
+  /** Verify as much of the hash chain as is possible in a few seconds, and record the check in the audit log. */
   check: protectedProcedure("readAudit").mutation(async ({ ctx }) => {
     const verification = await checkAudit(ctx.prisma, ctx.actor);
     ctx.reads.clear();

@@ -33,8 +33,8 @@ const feedAct = z.object({
 });
 
 /**
- * Backs `sagascope instances` and `sagascope feeds` when they use a console. Returns the rows that they would otherwise
- * read from the database.
+ * Serves the CLI commands `sagascope instances` and `sagascope feeds` when they connect to a console. Returns the rows
+ * that those commands would otherwise read from the database.
  */
 export const commandLineRouter = router({
   instances: readProcedure()

@@ -20,12 +20,12 @@ export const conversationsRouter = router({
     .input(z.object({ correlationId }))
     .query(({ ctx, input }) => getConversation(ctx.prisma, input.correlationId)),
 
-  /** A page of its envelopes' metadata, after a position. */
+  /** A page of the metadata of a conversation's envelopes, after a position. */
   skeleton: readProcedure()
     .input(z.object({ correlationId, after: seq }))
     .query(({ ctx, input }) => getSkeleton(ctx, input)),
 
-  /** The steps, calls and timers caused by the few envelopes that are drawn. */
+  /** The steps, calls and timers caused by the given envelopes. The page requests only the envelopes that it draws. */
   deeds: readProcedure()
     .input(z.object({ correlationId, seqs: z.array(seq).min(1).max(ACTIVITY_ENVELOPES_MAX) }))
     .query(({ ctx, input }) => listEnvelopeActivity(ctx.prisma, input)),

@@ -49,7 +49,7 @@ const archiveInput = z.intersection(
   }),
 );
 
-/** Assigning or annotating a cause needs no reason in the console, but a given reason is stored. */
+/** The input for assigning or annotating a cause. The reason is optional, and is stored if given. */
 const triageInput = z.object({ cause: id, reason: z.string().trim().max(REASON_MAX).optional() });
 
 const listInput = z.object({
@@ -190,8 +190,8 @@ export const deadLettersRouter = router({
     ),
 
   /**
-   * Permanently delete one dead letter, or the resolved ones older than an age. Open ones are deleted only with
-   * `unresolved`.
+   * Permanently delete one dead letter, or all resolved dead letters older than an age. Open dead letters are deleted
+   * only if `unresolved` is set.
    */
   purge: protectedProcedure("administer")
     .input(

@@ -11,7 +11,7 @@ import { protectedProcedure, router } from "../init.ts";
 const name = z.string().min(1).max(1_024);
 const id = z.string().min(1).max(200);
 
-/** Strict: a mistyped option must not change what is erased. */
+/** What to erase. Unknown fields are rejected, so that a mistyped option cannot silently change what is erased. */
 const target = z.strictObject({
   subjects: z.array(name).max(ERASED_SUBJECTS_MAX).optional(),
   field: name.optional(),
@@ -20,9 +20,9 @@ const target = z.strictObject({
   endRunning: z.boolean().optional(),
 });
 
-/** Erasing one customer. Only mutations take a name, so that none is ever part of a URL. */
+/** Erasure of one customer's data. Only mutations take a customer's name, so that the name never appears in a URL. */
 export const erasureRouter = router({
-  /** Find and freeze what would be erased. */
+  /** Find the data that would be erased, and freeze that set for `run`. */
   dryRun: protectedProcedure("erase")
     .input(target)
     .mutation(({ ctx, input }) =>
@@ -34,7 +34,7 @@ export const erasureRouter = router({
     .input(z.object({ id }))
     .query(async ({ ctx, input }) => (await findErasure(fromPgPool(ctx.pool), input.id)) ?? null),
 
-  /** Apply a dry run. */
+  /** Erase the data that a dry run found. */
   run: protectedProcedure("erase")
     .input(
       z.object({

@@ -4,7 +4,10 @@ import { overviewRangeSchema } from "../../reads/overview/overview-range.ts";
 import { readProcedure, router } from "../init.ts";
 
 export const failedSagasRouter = router({
-  /** Failed sagas by failed step and error. `instances.list` and `instanceJobs.preview` take a fingerprint as `failure`. */
+  /**
+   * Failed sagas, grouped by failed step and error. Pass a group's fingerprint as `failure` to `instances.list` or
+   * `instanceJobs.preview`.
+   */
   groups: readProcedure()
     .input(
       z.object({ machine: z.string().max(200).optional(), ended: overviewRangeSchema.optional() }),

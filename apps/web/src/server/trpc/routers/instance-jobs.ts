@@ -32,7 +32,7 @@ const action = z.discriminatedUnion("kind", [
   }),
 ]);
 
-/** Strict: a mistyped filter must not select more than intended. */
+/** Unknown fields are rejected, so that a mistyped filter cannot select more instances than intended. */
 const previewInput = z.strictObject({
   ...instanceFilterSchema.shape,
   machine: id,
@@ -47,17 +47,23 @@ const startInput = z.object({
   ratePerSecond: z.number().optional(),
 });
 
-/** Sending to, resuming, compensating, terminating, restarting or migrating many instances. `replayJobs.get`, `list` and `items` read these jobs too. */
+/**
+ * Bulk actions on instances: send an event, resume, compensate, terminate, restart or migrate. These jobs are read
+ * through `replayJobs.get`, `replayJobs.list` and `replayJobs.items`.
+ */
 export const instanceJobsRouter = router({
-  /** Freeze the instances that match a filter, with the action. Nothing changes. */
+  /**
+   * Create a frozen selection of the instances that match a filter, together with the action to apply. Changes no
+   * instance.
+   */
   preview: protectedProcedure("operate")
     .input(previewInput)
-    // Core checks the payload.
+    // The cast is safe, because the core package validates the action's payload.
     .mutation(({ ctx, input }) =>
       previewInstances(ctx, ctx.actor, { ...input, action: input.action as BulkAction }),
     ),
 
-  /** Freeze the instances for which a job failed, with its action. Nothing changes. */
+  /** Create a frozen selection of the instances for which a job failed, with the same action. Changes no instance. */
   selectFailed: protectedProcedure("operate")
     .input(z.object({ id }))
     .mutation(({ ctx, input }) =>
@@ -78,7 +84,7 @@ export const instanceJobsRouter = router({
       startInstanceJob(ctx.pool, ctx.actor, { ...input, dryRun: true }),
     ),
 
-  /** Apply the action. */
+  /** Start a job that applies the selection's action to its instances. */
   start: protectedProcedure("operate")
     .input(
       startInput.extend({
@@ -92,7 +98,7 @@ export const instanceJobsRouter = router({
       startInstanceJob(ctx.pool, ctx.actor, { ...input, dryRun: false }),
     ),
 
-  /** Change its rate limit or concurrency; a rate of null is no limit. */
+  /** Change a job's rate limit or concurrency; a null rate means no limit. */
   setPace: protectedProcedure("operate")
     .input(
       z.object({

@@ -24,7 +24,7 @@ const keySchema = z.object({
   subject: z.string().min(1).max(1_024),
 });
 
-/** Limited to the column's 32-bit range. */
+/** A revision or chart id, limited to the 32-bit range of its database column. */
 const rowNumber = z.int32().min(1);
 
 const momentSchema = keySchema.extend({ revision: rowNumber.optional() });
@@ -57,7 +57,7 @@ export const instancesRouter = router({
     .input(keySchema)
     .query(({ ctx, input }) => getInstance(ctx.prisma, input.machineId, input.subject)),
 
-  /** Its newest steps, or those before a revision. */
+  /** An instance's newest steps, or those before a revision. */
   history: readProcedure()
     .input(keySchema.extend({ before: rowNumber.optional() }))
     .query(({ ctx, input }) =>

@@ -15,7 +15,10 @@ afterAll(() => database.drop());
 const invoke = async () => null;
 const order = { machineId: "order" };
 
-/** Both deploys have the same chart, so only the workers can show that the code has changed. */
+/**
+ * Start an engine with this number of compensation attempts. Every deploy has the same chart, so only the running
+ * workers reveal that the code has changed.
+ */
 function deploy(attemptsMax: number) {
   const saga = sagaBuilder("order")
     .step("charge", { invoke, compensate: invoke })
@@ -38,8 +41,8 @@ async function findingIds(machines = callerAs("viewer", database).machines) {
   });
 }
 
-describe("a machine's findings", () => {
-  it("come from the running workers, once per deploy, and only to roles that may see the machine", async () => {
+describe("a machine's verification findings", () => {
+  it("are computed by the running workers once per deploy, and shown only to roles that may see the machine", async () => {
     const status = async () =>
       (await callerAs("viewer", database).machines.verification(order)).status;
     const first = await deploy(1);

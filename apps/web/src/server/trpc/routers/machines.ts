@@ -6,13 +6,13 @@ import { listStarts } from "../../reads/machines/list-starts.ts";
 import { measureStays } from "../../reads/machines/measure-stays.ts";
 import { protectedProcedure, readProcedure, router } from "../init.ts";
 
-/** Without a version, all versions are added up. */
+/** Selects a machine and optionally a version. Without a version, counts are summed over all versions. */
 const machineInput = z.object({
   machineId: z.string().min(1).max(200),
   version: z.string().max(200).optional(),
 });
 
-/** One machine across its instances. */
+/** Queries about one machine, aggregated over its instances. */
 export const machinesRouter = router({
   /** Instances and open dead letters per state and per version; null if there is no such machine. */
   get: readProcedure()
@@ -35,8 +35,8 @@ export const machinesRouter = router({
     .query(({ ctx, input }) => findVerification(fromPg(ctx.pool), input.machineId)),
 
   /**
-   * Request the findings from a worker. This changes no instance and runs once per machine and set of workers, so any
-   * viewer may call it.
+   * Ask a worker to run `sagascope verify`. Any viewer may call this, because it changes no instance and runs only once
+   * per machine and set of workers.
    */
   verify: protectedProcedure("view")
     .input(machineInput.pick({ machineId: true }))

@@ -10,7 +10,10 @@ const STEPS_MAX = 1_000;
 const name = z.string().min(1).max(1_024);
 const revision = z.int().min(1);
 
-/** The input common to all actions. A dry run by default; a real run needs a reason, which core checks. */
+/**
+ * The input common to all instance actions. The default is a dry run; a real run needs a reason, which the core package
+ * checks.
+ */
 const orderInput = z.object({
   machineId: name,
   subject: name,
@@ -20,14 +23,20 @@ const orderInput = z.object({
   ifRevision: revision.optional(),
 });
 
-/** Operator actions on an instance. Core validates user-supplied JSON, so the same limits apply to every client. */
+/**
+ * Operator actions on an instance. The core package validates user-supplied JSON, so the same limits apply to every
+ * client.
+ */
 export const operationsRouter = router({
   /** A command's status and result. */
   command: readProcedure()
     .input(z.object({ id: z.string().min(1).max(200) }))
     .query(({ ctx, input }) => getInstanceCommand(ctx.pool, input.id)),
 
-  /** Create an instance. Invalid data or an existing subject is returned as a result that names the field. */
+  /**
+   * Create an instance. If the data is invalid or the subject already exists, returns a result that names the offending
+   * field instead of throwing.
+   */
   start: protectedProcedure("operate")
     .input(
       z.object({
@@ -77,21 +86,21 @@ export const operationsRouter = router({
       }),
     ),
 
-  /** Cancel it with compensation. */
+  /** Cancel the instance with compensation. */
   compensate: protectedProcedure("operate")
     .input(orderInput)
     .mutation(({ ctx, input: { ifRevision, ...order } }) =>
       runInstanceCommand(ctx, ctx.actor, { ...order, action: { kind: "compensate", ifRevision } }),
     ),
 
-  /** Terminate it in its current state, without compensation. */
+  /** Terminate the instance in its current state, without compensation. */
   cancel: protectedProcedure("operate")
     .input(orderInput)
     .mutation(({ ctx, input: { ifRevision, ...order } }) =>
       runInstanceCommand(ctx, ctx.actor, { ...order, action: { kind: "cancel", ifRevision } }),
     ),
 
-  /** Restore its state after an earlier step. */
+  /** Restore the instance to the state that it had after an earlier step. */
   rewind: protectedProcedure("operate")
     .input(orderInput.extend({ revision }))
     .mutation(({ ctx, input: { revision: to, ifRevision, ...order } }) =>
@@ -111,7 +120,7 @@ export const operationsRouter = router({
       }),
     ),
 
-  /** Move it to another version of its chart. */
+  /** Move the instance to another version of its chart. */
   migrate: protectedProcedure("operate")
     .input(orderInput.extend({ version: name.optional(), states: z.record(name, name).optional() }))
     .mutation(({ ctx, input: { version, states, ifRevision, ...order } }) =>

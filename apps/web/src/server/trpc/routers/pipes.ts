@@ -20,7 +20,7 @@ export const pipesRouter = router({
     .input(z.object({ range: overviewRangeSchema.default("1h") }).default({ range: "1h" }))
     .query(({ ctx, input }) => getPipes(fromPg(ctx.pool), input.range)),
 
-  /** Release a dead worker's leases. A dry run lists them. */
+  /** Release a dead worker's leases. A dry run only lists the leases. */
   handBack: protectedProcedure("operate")
     .input(z.object({ workerId: name, dryRun: z.boolean().default(true), reason }))
     .mutation(async ({ ctx, input }) => {

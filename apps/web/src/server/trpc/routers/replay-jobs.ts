@@ -30,10 +30,13 @@ const name = z.string().min(1).max(1_024);
 const id = z.string().min(1).max(200);
 const reason = z.string().trim().max(REASON_MAX).optional();
 
-/** The filter for a selection of dead letters. Core does the remaining validation, for every client. */
+/**
+ * The filter for a selection of dead letters. The core package does the remaining validation, so that it applies to
+ * every client.
+ */
 const selectionInput = z.object({
   purpose: z.enum(SELECTION_PURPOSES).default("replay"),
-  /** Captured within this time. */
+  /** Only dead letters captured within this period before now. */
   since: letterFilterSchema.shape.since,
   project: name.optional(),
   machine: name.optional(),
@@ -93,7 +96,7 @@ export const replayJobsRouter = router({
     .input(z.object({ id }))
     .query(({ ctx, input }) => getSelection(ctx.pool, input.id)),
 
-  /** Freeze the dead letters that match a filter, and summarize them. Nothing changes. */
+  /** Create a frozen selection of the dead letters that match a filter, and summarize it. Changes no dead letter. */
   preview: protectedProcedure("dryRun")
     .input(selectionInput)
     .mutation(({ ctx, input }) => previewSelection(ctx.pool, ctx.actor, input)),
@@ -108,7 +111,10 @@ export const replayJobsRouter = router({
     .input(z.object({ id }))
     .query(({ ctx, input }) => countWouldSucceed(fromPg(ctx.pool), input.id)),
 
-  /** Freeze those dead letters for a replay. Nothing changes. */
+  /**
+   * Create a frozen selection, for a replay, of the dead letters that a dry run predicts will succeed. Changes no dead
+   * letter.
+   */
   selectSucceeded: protectedProcedure("dryRun")
     .input(z.object({ id }))
     .mutation(({ ctx, input }) => previewSelection(ctx.pool, ctx.actor, { succeededIn: input.id })),
@@ -118,7 +124,10 @@ export const replayJobsRouter = router({
     .input(z.object({ id }))
     .query(({ ctx, input }) => countLeftToRetry(fromPg(ctx.pool), input.id)),
 
-  /** Freeze the open dead letters that failed or were held back in a job, for another replay. Nothing changes. */
+  /**
+   * Create a frozen selection, for another replay, of the open dead letters that failed or were held back in a job.
+   * Changes no dead letter.
+   */
   selectFailed: protectedProcedure("dryRun")
     .input(z.object({ id }))
     .mutation(({ ctx, input }) =>
@@ -131,7 +140,7 @@ export const replayJobsRouter = router({
       startInput.extend({
         reason: z.string().trim().min(1, "a reason is required").max(REASON_MAX),
         canary: z.int().optional(),
-        /** How long to wait for imported messages to fail again; 0 for not at all. */
+        /** How long to wait after the canary to see whether imported messages fail again; 0 means no wait. */
         canaryWaitMs: z.int().optional(),
         pauseShare: z.number().optional(),
         requestOnly: z.boolean().optional(),
@@ -149,7 +158,7 @@ export const replayJobsRouter = router({
     )
     .mutation(({ ctx, input }) => startResolution(ctx.pool, ctx.actor, input)),
 
-  /** Change a job's rate limit or concurrency; a rate of null is no limit. */
+  /** Change a job's rate limit or concurrency; a null rate means no limit. */
   setPace: protectedProcedure("replay")
     .input(
       z.object({

@@ -26,13 +26,17 @@ export const searchRouter = router({
       const sibling = siblingsOf(env()).find(({ name }) => name === input.name);
       if (sibling === undefined) return { failed: "it is not listed in SAGASCOPE_SIBLINGS" };
       if (actor.tokenId !== undefined) return { failed: "API tokens cannot search siblings" };
-      // Self-registration accepts any address, including that of a user of the sibling.
+      // Require a verified email address. Self-registration accepts any address, so a user could otherwise impersonate
+      // a user of the sibling console.
       const user = await database().prisma.user.findUnique({ where: { id: actor.id } });
       if (!user?.emailVerified) return { failed: "your email address is not verified" };
       return askSibling(sibling, { text: input.text, email: user.email, machines: actor.machines });
     }),
 
-  /** What a sibling calls. It is not an option of `all`, which an older console would answer without the user's limits. */
+  /**
+   * The search that a sibling console calls on behalf of its user. A separate procedure rather than an option of `all`,
+   * because an older console would ignore the option and return results without the user's limits.
+   */
   forUser: protectedProcedure("view")
     .input(
       z.object({

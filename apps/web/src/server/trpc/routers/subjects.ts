@@ -6,19 +6,20 @@ import { readProcedure, router } from "../init.ts";
 
 const subjectInput = z.object({ subject: z.string().min(1).max(2_048) });
 
-/** One business key across all machines. */
+/** Queries about one subject (business key) across all machines. */
 export const subjectsRouter = router({
-  /** Every machine's position, and the root cause. */
+  /** The state of each machine's instance of the subject, and the root cause of any problem. */
   diagnosis: readProcedure()
     .input(subjectInput)
     .query(({ ctx, input }) =>
-      // Reads are shared only among callers with the same machines, so this may depend on them.
+      // Depending on `ctx.actor.machines` is safe here, because results are shared only among callers with the same
+      // machines.
       diagnoseSubject(fromPg(ctx.pool), input.subject, {
         isPartial: ctx.actor.machines !== undefined,
       }),
     ),
 
-  /** Its events, steps, failed attempts and dead letters in one sequence. */
+  /** The subject's events, steps, failed attempts and dead letters in one sequence. */
   timeline: readProcedure()
     .input(subjectInput)
     .query(({ ctx, input }) => listTimeline(ctx.prisma, input.subject)),

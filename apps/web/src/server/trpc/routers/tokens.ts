@@ -9,7 +9,7 @@ const names = z.array(z.string().trim().max(200)).max(200);
 export const tokensRouter = router({
   list: protectedProcedure("administer").query(({ ctx }) => listTokens(ctx.pool)),
 
-  /** The response contains the token, which is shown only this once. */
+  /** Create an API token. The response contains the token, which is shown only this once. */
   create: protectedProcedure("administer")
     .input(
       z.object({

@@ -16,8 +16,8 @@ export const usersRouter = router({
   list: protectedProcedure("administer").query(({ ctx }) => listUsers(ctx.prisma)),
 
   /**
-   * Invite a user. The response contains the one-time link's secret, which is shown only this once. It is empty if
-   * passwords are turned off.
+   * Invite a user. The response contains the one-time link's secret, which is shown only this once. The secret is empty
+   * if passwords are turned off.
    */
   invite: protectedProcedure("administer")
     .input(

@@ -9,7 +9,7 @@ import { acceptLink, findLink } from "../../people/invitations.ts";
 import { createFirstAdmin, isInviteOpen } from "../../welcome/create-first-admin.ts";
 import { openProcedure, router } from "../init.ts";
 
-const LINKS_PER_MINUTE = 20; // per IP address; low enough for a 256-bit secret
+const LINKS_PER_MINUTE = 20; // attempts per IP address; far too few to guess a 256-bit secret
 
 const token = z.string().min(1).max(200);
 const password = z
