@@ -23,7 +23,10 @@ interface Lane<Item> {
   dueAtMs: number;
 }
 
-/** Operations take constant time in the number of lanes, except those that scan all queued or delayed lanes. */
+/**
+ * Create empty lanes. The cost of an operation does not depend on the number of lanes, except for operations that scan
+ * all queued or delayed lanes.
+ */
 export function createLanes<Item>(): Lanes<Item> {
   const lanes = new Map<string, Lane<Item>>();
   /** Ready lanes, as a two-stack queue. */
@@ -39,7 +42,7 @@ export function createLanes<Item>(): Lanes<Item> {
     lanes.set(name, made);
     return made;
   };
-  /** Pop from the end, since `shift` would move all other elements. */
+  /** The next ready lane. Uses `pop` on a reversed array, since `shift` would move all other elements. */
   const nextReady = (): string | undefined => {
     if (front.length === 0) {
       front = ready.reverse();
@@ -48,7 +51,7 @@ export function createLanes<Item>(): Lanes<Item> {
     return front.pop();
   };
   const dueOf = (name: string) => lanes.get(name)?.dueAtMs ?? 0;
-  /** Requeued items that are due go ahead of the other ready lanes. */
+  /** Make the delayed lanes that are due ready again, ahead of the other ready lanes. */
   const wakeDelayed = (nowMs: number): void => {
     const due = [...delayed].filter((name) => dueOf(name) <= nowMs);
     for (const name of due) delayed.delete(name);

@@ -13,7 +13,7 @@ import { redisStreamsBroker } from "./redis-streams/redis-streams-broker.ts";
 const prefix = `sagascope-test-${randomUUID()}`;
 
 it.skipIf(await isServerMissing(TEST_RABBITMQ_URL))(
-  "finds a RabbitMQ queue named after the prefix and the topic",
+  "findNamesake finds a RabbitMQ queue named after the prefix and the topic",
   async () => {
     const service = await startRabbitService();
     onTestFinished(() => service.close());
@@ -28,7 +28,7 @@ it.skipIf(await isServerMissing(TEST_RABBITMQ_URL))(
 );
 
 it.skipIf(await isServerMissing(TEST_REDIS_URL))(
-  "finds a Redis stream named after the prefix and the topic",
+  "findNamesake finds a Redis stream named after the prefix and the topic",
   async () => {
     const client = await createClient({ url: TEST_REDIS_URL }).connect();
     const stream = `${prefix}:orders`;

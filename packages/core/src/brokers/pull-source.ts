@@ -8,8 +8,8 @@ export interface PullSource {
   /**
    * Fetch up to `max` messages. May wait briefly for the first one, or longer until `hurry` is aborted.
    *
-   * @param hurry - aborted when a caller is waiting for this pull to end; if it is already aborted at the start, the
-   *   result must be accurate
+   * @param hurry - aborted when a caller is waiting for this pull to end. If it is already aborted at the start, an
+   *   empty result must mean that the topic is empty.
    */
   pull(max: number, signal: AbortSignal, hurry?: AbortSignal): Promise<readonly Arrival[]>;
   renew?(arrivals: readonly Arrival[]): Promise<void>;
@@ -42,7 +42,11 @@ export function createPullSource(inflow: Inflow, source: PullSource): BrokerSour
       };
     });
 
-  /** @returns the delay before the next pull; undefined to wait for buffer space */
+  /**
+   * Pull one batch.
+   *
+   * @returns the delay before the next pull; undefined to wait for buffer space
+   */
   const pullOnce = async (): Promise<number | undefined> => {
     const waiters = emptinessWaiters.splice(0);
     hurry = new AbortController();

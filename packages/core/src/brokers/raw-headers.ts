@@ -34,7 +34,7 @@ export function timeOf(value: string | number | undefined): Date | undefined {
   return year >= 1970 && year <= 9999 ? time : undefined;
 }
 
-/** The headers that have a text form. Of a repeated name, the last value wins. */
+/** The headers that have a text form. If a name is repeated, the last value wins. */
 export function textHeaders(rawHeaders: RawHeaders): Record<string, string> {
   return Object.fromEntries(
     rawHeaders.flatMap(([name, value]) => {

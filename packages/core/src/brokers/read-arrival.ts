@@ -37,7 +37,10 @@ export function readArrival(content: Content, { maxBytes, decode }: ReadSettings
   }
 }
 
-/** A Redis entry may lack the body field but have others, so report that instead of an empty body. */
+/**
+ * The error for a Redis entry that has other fields but lacks the body field. It is more helpful than an error about an
+ * empty body.
+ */
 function missingBody(content: Content): EnvelopeCorruptError | undefined {
   if (content.body.byteLength > 0) return undefined;
   const { rawHeaders, properties } = rawMessageOf(content);
@@ -59,7 +62,7 @@ function mapMessage(content: Content, decode: DecodeMessage): ReadArrival | unde
       isStructured: false,
     };
   } catch (error) {
-    // A parser's message quotes the body, which must stay sealed.
+    // Replace a syntax error, because a parser's error message quotes the body, which must stay sealed.
     const isQuoting = error instanceof SyntaxError;
     return {
       kind: "undecodable",

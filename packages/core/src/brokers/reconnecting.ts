@@ -21,7 +21,10 @@ export interface ReconnectingOptions<Connection> {
   isDenied(error: unknown): boolean;
 }
 
-/** Connection errors are thrown as `BrokerUnavailableError`; the broker's error responses are rethrown unchanged. */
+/**
+ * Create a reconnecting connection. Connection errors are thrown as `BrokerUnavailableError`; the broker's error
+ * responses are rethrown unchanged.
+ */
 export function createReconnecting<Connection>(
   options: ReconnectingOptions<Connection>,
 ): Reconnecting<Connection> {

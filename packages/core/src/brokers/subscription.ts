@@ -13,9 +13,9 @@ import { rawMessageOf, stampAttempt } from "./read-arrival.ts";
 const DEFAULT_WINDOW = 256;
 /** Delay before retrying to store an undecodable message. */
 const STORE_RETRY_MS = 1_000;
-/** Polling interval for an empty topic, which has no notification. */
+/** How often to check whether a topic is empty; there is no notification for that. */
 const EMPTY_POLL_INTERVAL_MS = 20;
-/** Renewals per lease, so that two may fail. */
+/** Renewals per lease period, so that two renewals may fail without losing the lease. */
 const RENEWALS_PER_LEASE = 3;
 
 export interface SubscriptionParts extends Pick<BrokerOptions, "onUndecodable"> {
@@ -52,11 +52,11 @@ export function createSubscription(parts: SubscriptionParts): SubscriptionInUse 
   const lanes = createLanes<Held>();
   const inFlight = new Map<BrokerDelivery, Held>();
   const changes = createBroadcast();
-  /** Pending releases of messages that arrived after the close. */
+  /** Pending releases of messages that arrived after the subscription was closed. */
   const late: Promise<unknown>[] = [];
   /** Undecodable messages that are being stored. */
   const recording = new Set<Held>();
-  /** Stale lanes that are being released. Nothing is fetched meanwhile. */
+  /** Pending releases of lanes whose leases went stale. Nothing is fetched while there are any. */
   const releasing = new Set<Promise<void>>();
   let isClosed = false;
   let ending: Promise<void> | undefined;
@@ -67,7 +67,8 @@ export function createSubscription(parts: SubscriptionParts): SubscriptionInUse 
     watched.push(made);
     return made;
   };
-  // Tracked separately, so that a successful fetch does not clear a settlement error, for example.
+  // Health is tracked separately for each activity, so that, for example, a successful fetch does not clear a
+  // settlement error.
   const [fetching, renewing, settling, storing] = [part(), part(), part(), part()];
 
   const inflow: Inflow = {
@@ -114,7 +115,8 @@ export function createSubscription(parts: SubscriptionParts): SubscriptionInUse 
     );
     try {
       if (here.length > 0) await source.renew?.(here.map(({ arrival }) => arrival));
-      // An expired lease may have passed to another consumer, and not every broker reports that.
+      // Do not count a lease as renewed if it had already expired: it may have passed to another consumer, and not
+      // every broker reports that.
       const expiredBeforeMs = clock.nowMs() - (source.leaseMs ?? Infinity);
       for (const held of here) if (held.renewedAtMs > expiredBeforeMs) held.renewedAtMs = startedMs;
       if (here.length > 0) renewing.worked();
@@ -131,14 +133,14 @@ export function createSubscription(parts: SubscriptionParts): SubscriptionInUse 
   planRenewal();
 
   /**
-   * Past half its lease, a message could be delivered to another consumer while it is being handled here. Its lane's
-   * buffered messages are released instead.
+   * Whether a message is past half its lease. It could then be delivered to another consumer while being handled here,
+   * so its lane's buffered messages are released instead of dispatched.
    */
   const isLeaseStale = (held: Held): boolean =>
     source.leaseMs !== undefined && clock.nowMs() - held.renewedAtMs > source.leaseMs / 2;
   /**
-   * A fetch that overlapped the release would return later messages without the earlier ones, so the two are
-   * serialised.
+   * Release a lane's messages, after any fetch in flight has finished. A fetch that overlapped the release would return
+   * later messages without the earlier ones.
    */
   const releaseLane = async (held: Held): Promise<void> => {
     await source.fetched?.();
@@ -162,7 +164,7 @@ export function createSubscription(parts: SubscriptionParts): SubscriptionInUse 
       lanes.free(held.lane);
     } catch (error) {
       storing.failed(new MessageNotStoredError(error));
-      // A subscription that only drains would never end if it retried.
+      // Do not retry with `idleMs: 0`, because a subscription that only drains the backlog would then never end.
       const retryAtMs = idleMs === 0 ? Infinity : clock.nowMs() + STORE_RETRY_MS;
       if (held.isLost) lanes.free(held.lane);
       else if (isClosed) await releaseAll([held]);
@@ -246,7 +248,7 @@ export function createSubscription(parts: SubscriptionParts): SubscriptionInUse 
 
   const isBusy = (): boolean => recording.size + releasing.size > 0;
 
-  /** Nothing can be dispatched, and nothing will arrive until a message is published or settled. */
+  /** Whether nothing can be dispatched, and nothing will arrive until a message is published or settled. */
   const hasNothing = async (): Promise<boolean> => {
     if (isBusy()) return false;
     const isEmpty = await source.isEmpty();
@@ -268,7 +270,7 @@ export function createSubscription(parts: SubscriptionParts): SubscriptionInUse 
   };
   const releaseAndClose = async (): Promise<void> => {
     const unsettled = [...inFlight.values()].filter(({ isLost }) => !isLost);
-    for (const held of unsettled) held.isLost = true; // settling them has no effect from here on
+    for (const held of unsettled) held.isLost = true; // settling these deliveries has no effect from here on
     const released = unsettled.map(({ arrival }) => ignoring(arrival.release(true)));
     await Promise.all([...released, ...late]);
     await ignoring(source.close());

@@ -6,7 +6,7 @@ import { hasProgram, type OwnServer, startOwnServer } from "../testing/fixtures/
 import { skipReason } from "../testing/fixtures/skip-reason.ts";
 import { makeTestCertificate, type TestCertificate } from "../testing/fixtures/test-certificate.ts";
 
-const PASSWORD = "p@ss/word:1"; // must be escaped as %40, %2F and %3A in a URL
+const PASSWORD = "p@ss/word:1"; // contains characters that a URL must escape (as %40, %2F and %3A)
 
 /** Test certificates need openssl. */
 const isOpensslMissing = !(await hasProgram("openssl"));

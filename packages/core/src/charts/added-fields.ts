@@ -7,7 +7,7 @@ import { machinesOf } from "./xstate/loaded-machine.ts";
 
 /** A field of the initial context that an earlier chart lacks. `json` is a context with only this field. */
 export interface AddedField extends StoredValue {
-  /** See `LoadedMachine.name`. */
+  /** The machine's name; see `LoadedMachine.name`. */
   readonly machine: string;
   readonly path: readonly string[];
 }

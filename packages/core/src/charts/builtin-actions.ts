@@ -47,7 +47,10 @@ export function problemOfAction(action: unknown): string | undefined {
   return undefined;
 }
 
-/** The promise from an async guard would be treated as `true`, and one from an async assigner as an empty update. */
+/**
+ * Whether a value is an async function. Such functions are rejected: an async guard's promise would be treated as
+ * `true`, and an async assigner's as an empty update.
+ */
 export function isAsyncFunction(value: unknown): boolean {
   return typeof value === "function" && value.constructor.name === "AsyncFunction";
 }

@@ -9,7 +9,7 @@ export interface ChartProblems {
   throwIfAny(chartId: string | undefined): void;
 }
 
-/** Keeps only the first 100 problems, so that a malicious chart cannot exhaust memory. */
+/** Create a collector that keeps only the first 100 problems, so that a malicious chart cannot exhaust memory. */
 export function collectProblems(): ChartProblems {
   const problems: ChartProblem[] = [];
   return {

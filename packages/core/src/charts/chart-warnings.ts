@@ -5,8 +5,8 @@ import { type IndexedState, indexStates } from "./state-index.ts";
 import { transitionGroupsOf } from "./state-transitions.ts";
 
 /**
- * Find constructs that are valid but probably unintended. `JSON.stringify` of a machine silently drops inline guards,
- * which produces exactly these patterns.
+ * Find constructs that are valid but probably unintended. They typically come from `JSON.stringify` of a machine, which
+ * silently drops inline guards.
  */
 export function chartWarningsOf(chart: Chart): readonly ChartProblem[] {
   const index = indexStates(chart);
@@ -52,5 +52,5 @@ function initialLeaves({
   const key = typeof initial === "string" ? initial : initial?.target;
   const first = children.find(({ keys }) => keys.at(-1) === key);
   if (first?.kind !== "history") return first === undefined ? [path] : initialLeaves(first);
-  return children.flatMap(initialLeaves); // its default target may be any of them
+  return children.flatMap(initialLeaves); // the history state's default target may be any of these children
 }

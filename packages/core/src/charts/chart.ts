@@ -14,7 +14,7 @@ export interface ChartGuard {
 
 /** One candidate transition; the candidates for an event are tried in order. */
 export interface ChartTransition {
-  /** As written: `sibling`, `.child`, `#id` or `#id.child`. Absent for a targetless transition. */
+  /** The targets as written: `sibling`, `.child`, `#id` or `#id.child`. Absent for a targetless transition. */
   readonly target?: readonly string[];
   readonly guard?: ChartGuard;
   readonly actions?: readonly ChartAction[];
@@ -26,7 +26,7 @@ export interface ChartTransition {
 
 /** A service that runs while its state is active. */
 export interface ChartInvoke {
-  /** Always set, to XState's default if the source omits it, so that every effect has a name. */
+  /** The invoke id. Always set (to XState's default if the source omits it), so that every effect has a name. */
   readonly id: string;
   readonly src: string;
   readonly input?: JsonValue;
@@ -54,7 +54,7 @@ export interface ChartState {
   readonly target?: readonly string[];
   readonly on?: Readonly<Record<string, readonly ChartTransition[]>>;
   readonly always?: readonly ChartTransition[];
-  /** Keyed by milliseconds or by the name of a delay. */
+  /** Delayed transitions, keyed by milliseconds or by the name of a delay. */
   readonly after?: Readonly<Record<string, readonly ChartTransition[]>>;
   readonly onDone?: readonly ChartTransition[];
   readonly invoke?: readonly ChartInvoke[];

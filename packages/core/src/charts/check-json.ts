@@ -1,7 +1,10 @@
 import { isPlainPrototype } from "../kernel/realm.ts";
 import { type ChartProblems, joinPath } from "./chart-problems.ts";
 
-/** Far above any real chart. The parser and XState both recurse, so depth must be bounded. */
+/**
+ * The maximum nesting depth of a chart's JSON, far above any real chart. The parser and XState both recurse, so depth
+ * must be bounded.
+ */
 export const CHART_DEPTH_MAX = 200;
 /** Maximum number of values in a chart, counting every object, array and scalar. */
 export const CHART_VALUES_MAX = 200_000;

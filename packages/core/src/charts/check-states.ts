@@ -10,7 +10,10 @@ import {
 } from "./state-index.ts";
 import { transitionGroupsOf } from "./state-transitions.ts";
 
-/** Real charts have tens of states; the checks below compare states pairwise, so the number has to be bounded. */
+/**
+ * The maximum number of states; real charts have tens. The checks below compare states pairwise, so the number has to
+ * be bounded.
+ */
 export const CHART_STATES_MAX = 2_000;
 
 /** Checks that need the whole state tree: duplicate ids, transition targets and conflicting invoke ids. */
@@ -66,7 +69,10 @@ function checkHistory(index: StateIndex, state: IndexedState, problems: ChartPro
   }
 }
 
-/** An initial history state without a default target would fall back to the initial state, which is itself. */
+/**
+ * Reject an initial history state that has no default target: it would fall back to the parent's initial state, which
+ * is itself.
+ */
 function checkInitial({ state, children, place }: IndexedState, problems: ChartProblems): void {
   const { initial } = state;
   const key = typeof initial === "string" ? initial : initial?.target;
@@ -105,8 +111,8 @@ function hint(source: IndexedState): string {
 }
 
 /**
- * An effect is identified by its invoke id, so services that may run concurrently must not share one. XState would let
- * the second replace the first.
+ * Reject services that may run concurrently and share an invoke id. An effect is identified by that id, and XState
+ * would let the second service replace the first.
  */
 function checkInvokeIds(index: StateIndex, problems: ChartProblems): void {
   const users = new Map<string, IndexedState[]>();
@@ -126,7 +132,10 @@ function checkInvokeIds(index: StateIndex, problems: ChartProblems): void {
   }
 }
 
-/** True if one state is an ancestor of the other, or if their least common ancestor is parallel. */
+/**
+ * Whether two states can be active at once: one is an ancestor of the other, or their least common ancestor is
+ * parallel.
+ */
 function canBeActiveTogether(one: IndexedState, other: IndexedState): boolean {
   const line = [one, ...ancestorsOf(one)];
   const meeting = [other, ...ancestorsOf(other)].find((state) => line.includes(state));

@@ -29,7 +29,7 @@ export interface MachineInternals {
   readonly deferrals: Deferrals;
   /** The `self` actor that XState sees. Never started, stateless, and shared by all steps. */
   readonly self: AnyActorRef;
-  /** By XState event type. */
+  /** The chart's `after` timers, by XState event type. */
   readonly timers: ReadonlyMap<string, TimerDeclaration>;
   /** Returns a fresh initial context for a new instance. */
   readonly initialContext: (input: JsonValue | undefined) => Record<string, unknown>;
@@ -55,7 +55,10 @@ export interface CompiledMachine {
 export interface VersionOptions {
   /** Whether the code is declared compatible with this chart's version. */
   readonly isCompatible?: boolean;
-  /** Context fields that the code expects. An instance that lacks one gets its initial value with its next step. */
+  /**
+   * Context fields that the code expects. An instance that lacks such a field gets the field's initial value at its
+   * next step.
+   */
   readonly addedFields?: readonly AddedField[];
 }
 
@@ -66,11 +69,11 @@ export interface CompileOptions extends VersionOptions {
 }
 
 /**
- * Compile a chart with the implementations of its names. The chart is parsed again, so that unvalidated JSON cannot get
- * through.
+ * Compile a chart with the implementations of its actions, guards, delays and services. The chart is parsed again, so
+ * that unvalidated JSON cannot get through.
  *
- * @throws {InvalidChartError} if the chart is invalid, or listing each action, guard, delay and service that is missing
- *   from `logic` or unusable, with the chart paths that use it
+ * @throws {InvalidChartError} if the chart is invalid, or if an implementation is missing from `logic` or unusable. The
+ *   error lists each such implementation with the chart paths that use it.
  */
 export function compileChart(
   chart: Chart,
@@ -148,14 +151,20 @@ function pick<T, R>(record: Readonly<Record<string, T>> = {}, map: (value: T) =>
   return Object.fromEntries(entries.filter(([, value]) => value !== undefined));
 }
 
-/** XState evaluates its built-in guards (`and`, `not`) through their `check` method. */
+/**
+ * Wrap a guard so that the witness records its use. For a built-in guard (`and`, `not`), the `check` method is wrapped,
+ * because XState evaluates that instead.
+ */
 function witnessedGuard(guard: Guard, witness: WitnessSlot): Guard {
   if (!("check" in guard)) return witnessed(synchronous(guard), witness);
   const check = witnessed(guard.check as (...args: unknown[]) => unknown, witness);
   return Object.assign(() => true, guard, { check });
 }
 
-/** A promise is truthy: a guard that returns one would always pass. */
+/**
+ * Wrap a guard so that it throws if it returns a promise. A promise is truthy, so the guard would otherwise always
+ * pass.
+ */
 function synchronous(guard: Guard): Guard {
   return (args, params) => {
     const passed: unknown = guard(args, params);

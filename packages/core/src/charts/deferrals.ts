@@ -27,7 +27,10 @@ export function isDeferred(
   );
 }
 
-/** A `meta.defer` that is not a list is treated as the user's own metadata. */
+/**
+ * Check that a `meta.defer` list contains only event names. A `meta.defer` that is not a list is treated as the user's
+ * own metadata.
+ */
 export function checkDeferral({ state, place }: IndexedState, problems: ChartProblems): void {
   const keys = state.meta?.defer;
   if (!Array.isArray(keys) || keys.every((key) => typeof key === "string" && key !== "")) return;

@@ -1,9 +1,12 @@
-/** Batches offset commits: one request is in flight, and offsets that arrive meanwhile go into the next. */
+/**
+ * Batches offset commits: one request is in flight at a time, and offsets that arrive meanwhile go into the next
+ * request.
+ */
 export interface OffsetCommits {
   /**
-   * Commit a partition's offset, or a later one.
+   * Commit a partition's offset. A later offset may be committed in its place.
    *
-   * @returns once the broker has stored it, or the partition was dropped with `forget`
+   * @returns once the broker has stored the offset, or the partition was dropped with `forget`
    * @throws whatever `send` throws
    */
   commit(partition: number, offset: number): Promise<void>;
@@ -28,7 +31,7 @@ export function createOffsetCommits(
   const sendWaiting = async (before: Promise<void>): Promise<void> => {
     busy += 1;
     try {
-      await before.catch(() => undefined); // that request's own callers receive its error
+      await before.catch(() => undefined); // ignored here, because the previous request's callers receive its error
       next = undefined;
       const offsets = waiting;
       waiting = new Map();

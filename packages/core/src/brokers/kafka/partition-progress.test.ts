@@ -26,7 +26,7 @@ describe("partition progress [BRK-30]", () => {
     expect([progress.committable(), progress.ahead(), progress.next()]).toEqual([14, 0, 14]);
   });
 
-  it("never passes an unsettled offset, never moves backwards and ends after the last, in any settlement order", () => {
+  it("never commits past an unsettled offset or moves backwards, and ends after the last offset, in any settlement order", () => {
     fc.assert(
       fc.property(
         offsets.chain((all) =>
@@ -78,7 +78,7 @@ describe("partition progress [BRK-30]", () => {
     );
   });
 
-  it("ignores a repeated or unknown offset being settled", () => {
+  it("ignores settling an offset that is unknown or already settled", () => {
     const progress = createPartitionProgress();
     progress.received(3);
     progress.settled(99);

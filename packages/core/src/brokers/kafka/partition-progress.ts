@@ -6,7 +6,7 @@
 export interface PartitionProgress {
   received(offset: number): void;
   settled(offset: number): void;
-  /** Record that no more messages precede this offset. */
+  /** Record that the partition has been fetched up to this offset. */
   reached(offset: number): void;
   /**
    * The offset to commit: the first unsettled one, where the next owner resumes. Undefined until a message is received.
@@ -14,12 +14,12 @@ export interface PartitionProgress {
   committable(): number | undefined;
   /** The next offset to fetch; undefined until a message is received or an end is reached. */
   next(): number | undefined;
-  /** The distance from the first unsettled offset to the end of those received. */
+  /** The distance from the first unsettled offset to the end of the received offsets. */
   ahead(): number;
 }
 
 export function createPartitionProgress(): PartitionProgress {
-  /** Sorted by offset, since a set keeps insertion order. */
+  /** The unsettled offsets. They are in ascending order, since a set keeps insertion order. */
   const unsettled = new Set<number>();
   let received: number | undefined;
   let next: number | undefined;

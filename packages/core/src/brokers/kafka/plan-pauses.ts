@@ -1,9 +1,9 @@
 /** The state of an assigned partition that decides whether it is paused. */
 export interface PartitionState {
   readonly partition: number;
-  /** The distance from its first unsettled offset to the end of those received. */
+  /** The distance from the partition's first unsettled offset to the end of the received offsets. */
   readonly ahead: number;
-  /** The partition is being revoked. */
+  /** Whether the partition is being revoked. */
   readonly isLeaving: boolean;
 }
 

@@ -20,7 +20,7 @@ export function hasTokenCallback(settings: KafkaSettings): boolean {
 }
 
 /**
- * Wraps the OAuth token callback so that it cannot crash the process. The client's own handler throws when a refresh
+ * Wrap the OAuth token callback so that it cannot crash the process. The client's own handler throws when a refresh
  * fails, and when any result arrives after the client was closed. After a failure, librdkafka retries in 10 seconds.
  */
 export function withSafeTokenRefresh(
@@ -37,7 +37,7 @@ export function withSafeTokenRefresh(
       schedule(() => {
         let problem = error;
         try {
-          // The client rewrites the error's message, so it gets a copy.
+          // Pass a copy of the error, because the client rewrites its message.
           done(error ? new Error(messageOf(error)) : null, token);
         } catch (thrown) {
           problem ||= thrown;
@@ -46,7 +46,7 @@ export function withSafeTokenRefresh(
       });
     };
     const fail = (error: unknown) => finish(error || "no reason given");
-    // librdkafka never asks again while a refresh is unanswered.
+    // Time out the refresh, because librdkafka never asks for a token again while a refresh is unanswered.
     const timer = setTimeout(fail, waitMs, `no token within ${waitMs} ms`).unref();
     try {
       const result = refresh(config, finish);

@@ -26,7 +26,7 @@ export interface MemoryBrokerServer {
   clear(): void;
 }
 
-/** The queues that several memory brokers can share. */
+/** Create the queues that several memory brokers can share. */
 export function createMemoryBrokerServer(): MemoryBrokerServer {
   const topics = new Map<string, Lanes<MemoryMessage>>();
   const topic = (name: string): Lanes<MemoryMessage> => {

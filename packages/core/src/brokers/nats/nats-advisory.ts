@@ -8,12 +8,15 @@ import { countOf, textHeaders, textOf, timeOf } from "../raw-headers.ts";
 import { type JetStreamConnection, rawHeadersOf } from "./nats-connection.ts";
 
 const ADVISORY = /^io\.nats\.jetstream\.advisory\.v1\.(max_deliver|terminated)$/;
-/** What the client accepts as the name of a stream or consumer. */
+/** Matches the names that the NATS client accepts for a stream or consumer. */
 const NAME = /^[^\s.*>/\\]+$/;
-/** In a cluster, a message and its advisory may be stamped by different servers. */
+/** The tolerated clock skew. In a cluster, a message and its advisory may be timestamped by different servers. */
 const CLOCK_SKEW_MS = 5_000;
 
-/** The message that an advisory points to. Any other message in the stream is a dead letter itself. */
+/**
+ * Fetch the failed message that an advisory points to. A received message that is not an advisory is treated as the
+ * dead letter itself.
+ */
 export async function failedMessageOf(
   nats: JetStreamConnection,
   received: JsMsg,
@@ -75,7 +78,10 @@ export async function failedMessageOf(
   };
 }
 
-/** A stream that was recreated or restored uses its sequence numbers again, but a message cannot be newer than its failure. */
+/**
+ * Fetch the failed message by its sequence number. A message that is newer than the failure is a different one, because
+ * a recreated or restored stream reuses sequence numbers.
+ */
 async function findFailed(
   nats: JetStreamConnection,
   stream: string,
@@ -93,7 +99,10 @@ async function findFailed(
   return new Date(created) > failedAt ? undefined : stored;
 }
 
-/** An imported message's position in its stream. Release 0.2.0 did not record `storedAt`, which distinguishes a recreated stream. */
+/**
+ * Identify an imported message by its position in its stream. `storedAt` distinguishes a recreated stream; release
+ * 0.2.0 did not record it, so the message id is the fallback.
+ */
 export function identifyNatsMessage({ properties, headers }: RawMessage): string | undefined {
   const { stream, sequence, storedAt = headers["Nats-Msg-Id"] } = properties;
   return sequence === undefined ? undefined : JSON.stringify([stream, sequence, storedAt]);

@@ -25,7 +25,10 @@ export interface NatsOptions extends BrokerOptions {
   readonly connection?: Partial<NodeConnectionOptions>;
   /** Prefix for the names of streams and subjects; default `sagascope`. */
   readonly prefix?: string;
-  /** Subjects of a stream, each with one envelope in flight; default 16. Must be the same for all clients of the topic. */
+  /**
+   * The number of NATS subjects per topic, each with one envelope in flight; default 16. Must be the same for all
+   * clients of the topic.
+   */
   readonly shards?: number;
   /** Copies that a cluster keeps of each stream; default 1. */
   readonly replicas?: number;
@@ -82,7 +85,8 @@ function natsDriver(options: Settings): BrokerDriver {
         replicas: options.replicas ?? 1,
       };
       if (options.createsTopics !== false) return makeNatsTopic(manager, wanted, isRepair);
-      // A publisher may use a stream of another name or account, which cannot be inspected.
+      // Report only a configuration mismatch: a publisher may use a stream with another name or in another account,
+      // which cannot be inspected.
       await checkNatsTopic(manager, wanted).catch((error: unknown) => {
         if (error instanceof InvalidConfigError) throw error;
       });
@@ -106,7 +110,8 @@ function natsDriver(options: Settings): BrokerDriver {
       try {
         await publish(message);
       } catch (error) {
-        // With a plain subscriber on the subject, a missing stream shows only as a timeout.
+        // Recheck the topic after an outage too: if the subject has a core NATS subscriber, a missing stream shows only
+        // as a timeout.
         if (isOutage(error)) topics.forget(message.topic);
         if (!isStreamMissing(error)) throw error;
         await publish(message);
@@ -139,7 +144,7 @@ function natsDriver(options: Settings): BrokerDriver {
     },
     existing: natsExisting(nats, options, (stream) => stream.startsWith(`${prefix}_`)),
     async checkTopic(topic) {
-      if (options.createsTopics === false) return; // the topic may then use a stream of any name
+      if (options.createsTopics === false) return; // with `createsTopics: false`, the topic may use a stream of any name
       const wanted = { topic, stream: streamOf(topic), subjectPrefix: `${prefix}.${topic}` };
       await nats.manage(`topic '${topic}'`, (manager) => requireFreeSubjects(manager, wanted));
     },

@@ -7,13 +7,13 @@ import { BrokerAddressMissingError } from "../errors.ts";
 import { createReconnecting } from "../reconnecting.ts";
 import { classifyNatsError, isDenied, isNotFound, NAME } from "./nats-errors.ts";
 
-/** The two packages, and a connection. */
+/** An open NATS connection, and the loaded JetStream package. */
 export interface NatsParts {
   readonly connection: NatsConnection;
   readonly jetstream: typeof import("@nats-io/jetstream");
 }
 
-/** A connection that opens on first use. It throws the broker errors. */
+/** A connection that opens on first use. Methods throw the common broker errors. */
 export interface JetStreamConnection {
   use<Result>(act: (parts: NatsParts) => Promise<Result>): Promise<Result>;
   /** @param what - names the stream or consumer in a `BrokerAddressMissingError` */
@@ -21,7 +21,7 @@ export interface JetStreamConnection {
     what: string,
     act: (manager: JetStreamManager, client: JetStreamClient) => Promise<Result>,
   ): Promise<Result>;
-  /** @throws {BrokerAddressMissingError} */
+  /** @throws {BrokerAddressMissingError} if the stream does not exist */
   streamInfo(stream: string): Promise<StreamInfo>;
   /** Resolves once a stream has stored the message. */
   publish(subject: string, body: Uint8Array, headers: RawHeaders): Promise<void>;
@@ -118,7 +118,8 @@ async function connect(options: Settings): Promise<NatsParts> {
     });
   const [user, pass] = [url.username, url.password].map(decodeURIComponent);
   if (!user || pass) return { connection: await open(user ? { user, pass } : {}), jetstream };
-  // NATS clients read a lone name as a token, but it can also be a user without a password.
+  // A URL with a name but no password: try the name as a token, as NATS clients do, and then as a user without a
+  // password.
   const connection = await open({ token: user }).catch((error: unknown) => {
     if (!isDenied(error)) throw error;
     return open({ user });

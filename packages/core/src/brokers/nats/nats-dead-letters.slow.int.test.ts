@@ -73,7 +73,7 @@ describe.skipIf(!(await hasProgram("nats-server")))("a NATS source", () => {
   }
 
   it.for(["recreated", "purged"])(
-    "does not import another message from a stream that was %s",
+    "does not import an unrelated message with the same sequence number from a stream that was %s",
     async (how, context) => {
       const { manager, stream, createStream, fail, publish, take } = await start(context);
       await fail("failed");
@@ -130,7 +130,7 @@ describe.skipIf(!(await hasProgram("nats-server")))("a NATS source", () => {
 
   it("reads the permissions that the server reports for the user", async (context) => {
     const { connection, queue, subject } = await start(context, "limited");
-    // NATS 2.10 answers this request itself.
+    // Fake the server's answer on NATS 2.9; from 2.10 on, the server answers this request itself.
     if (connection.info?.version.startsWith("2.9.")) {
       const data = { permissions: { publish: { deny: ["*.orders"] } } };
       connection.subscribe("$SYS.REQ.USER.INFO", {

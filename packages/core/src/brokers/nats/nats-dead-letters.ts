@@ -23,16 +23,18 @@ export interface NatsDeadLetterOptions
 }
 
 const BATCH_MAX = 50;
-/** The shortest wait that the client allows. */
+/** How long a fetch waits for messages; the shortest wait that the client allows. */
 const WAIT_MS = 1_000;
-/** These headers would make the server drop or reject the replay, or purge the stream. */
+/**
+ * Headers that are removed from a replay, because they would make the server drop or reject it, or purge the stream.
+ */
 const PUBLISH_DIRECTIVES = /^Nats-(Msg-Id$|Expected-|Rollup$)/i;
 
 /**
- * Imports through a durable consumer of its own, and fetches each message by its sequence number. A replay publishes to the
- * message's subject again.
+ * A dead-letter adapter for NATS. It reads advisories through its own durable consumer, and fetches each failed message
+ * by its sequence number. A replay publishes to the message's subject again.
  *
- * @throws {InvalidConfigError} if the URL is not NATS
+ * @throws {InvalidConfigError} if the URL is not a NATS URL
  */
 export function natsDeadLetters(options: NatsDeadLetterOptions): DeadLetterAdapter {
   const { stream, timeoutMs = 5_000 } = options;
@@ -57,7 +59,10 @@ export function natsDeadLetters(options: NatsDeadLetterOptions): DeadLetterAdapt
   };
 }
 
-/** The advisories that the consumer has not acknowledged: all of them before the first import creates it. */
+/**
+ * Count the advisories that the consumer has not acknowledged. Before the first import creates the consumer, all
+ * advisories count.
+ */
 async function countBacklog(
   nats: JetStreamConnection,
   stream: string,
@@ -114,7 +119,8 @@ async function planReplay(
   const message = { ...withMarker(stored, marker, PUBLISH_DIRECTIVES), properties: { subject } };
   return {
     destination: `subject '${subject}' of stream '${stream}'`,
-    // A healthy pull consumer has no pending request while it is busy, so all consumers are counted.
+    // Count all consumers, not only those with a pending pull request, because a healthy consumer has none while it is
+    // busy.
     consumers: receivers.length,
     warnings: [
       `NATS cannot address one consumer: every subscriber of the subject gets it again${also}`,

@@ -12,7 +12,7 @@ export const NAME = "nats";
 /** JetStream API codes: the message, or its headers, exceed the stream's limit. */
 const TOO_LARGE: ReadonlySet<unknown> = new Set([10_054, 10_097]);
 
-/** Missing, wrong or expired credentials, or no permission for a subject. */
+/** Whether the error means missing, wrong or expired credentials, or no permission for a subject. */
 export function isDenied(error: unknown): boolean {
   const names = [
     "AuthorizationError",

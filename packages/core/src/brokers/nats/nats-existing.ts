@@ -8,11 +8,11 @@ import { ensureConsumer, type JetStreamConnection, natsName } from "./nats-conne
 import { NAME } from "./nats-errors.ts";
 import { createNatsSource } from "./nats-source.ts";
 
-/** The server closes a connection whose protocol line exceeds 4,096 bytes. */
+/** The maximum length of a subject. The server closes a connection whose protocol line exceeds 4,096 bytes. */
 const SUBJECT_BYTES_MAX = 3_500;
 
 /**
- * Existing streams and subjects. An input has a durable consumer of its own, with one message in flight.
+ * The driver for existing streams and subjects. Each input has its own durable consumer, with one message in flight.
  *
  * @param isOwn - whether a stream belongs to one of the broker's topics
  */
@@ -39,7 +39,8 @@ export function natsExisting(
     input(address, group) {
       checkAddress(NAME, address, [[["stream"], ["subject", "group", "dedicated"]]]);
       const { stream = "", subject, dedicated } = address;
-      // An existing consumer keeps its filter, so each filter needs its own.
+      // Include the subject filter in the consumer's name: an existing consumer keeps its filter, so each filter needs
+      // its own consumer.
       const consumer = address.group ?? natsName([group, subject].filter(Boolean).join("."));
       const check = async () => {
         const { config } = await nats.streamInfo(stream);
@@ -88,7 +89,8 @@ export function natsExisting(
         .replace(/[^.]*\{type\}.*$/, ">")
         .replace(/[^.]*\{subject\}[^.]*/g, "*");
       return {
-        // If the server maps the subject, no stream lists it, and only the named stream can be checked.
+        // Check the named stream if there is one. If the server maps the subject, no stream lists that subject, so it
+        // cannot be looked up.
         check: async () =>
           void (await (stream === undefined
             ? requireStreamFor(pattern, `a stream for subject '${template}'`)
@@ -105,7 +107,7 @@ export function natsExisting(
   };
 }
 
-/** One token of a subject, written as xstate-statemachine writes it. */
+/** Escape text as one token of a NATS subject, the same way as xstate-statemachine. */
 function tokenOf(text: string): string {
   return text.replace(/[.*>\s]/g, "_") || "_";
 }

@@ -4,7 +4,7 @@ import { bodyJson } from "../message-field.ts";
 import type { JetStreamConnection } from "./nats-connection.ts";
 import { findStreamOf, matchesSubject } from "./nats-subjects.ts";
 
-/** Answered by NATS 2.10 and later with the user's own permissions. */
+/** The subject on which NATS 2.10 and later report the user's own permissions. */
 const USER_INFO = "$SYS.REQ.USER.INFO";
 
 /** What an import reads, and where its replays go. */
@@ -16,8 +16,8 @@ interface NatsAccess {
 }
 
 /**
- * Returns one message for each permission that is missing or cannot be checked. Read-only requests are tried.
- * Publishing is never tried, because a core subscriber would receive even a message that the stream rejects.
+ * Returns one message for each permission that is missing or cannot be checked. Read-only requests are actually sent.
+ * Publishing is never tried, because a core NATS subscriber would receive even a message that the stream rejects.
  */
 export async function checkNatsPermissions(
   nats: JetStreamConnection,
@@ -34,7 +34,7 @@ export async function checkNatsPermissions(
         else if (!(error instanceof BrokerAddressMissingError)) throw error;
       },
     );
-  await nats.use(async () => undefined); // a rejected login is not a missing permission
+  await nats.use(async () => undefined); // connect first, so that a rejected login is not reported as a missing permission
   await attempt(
     "import",
     nats.manage("the consumer", ({ consumers }) => consumers.info(stream, consumer)),

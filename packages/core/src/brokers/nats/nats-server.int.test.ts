@@ -41,7 +41,7 @@ describe.skipIf(isMissing)(
       ).rejects.toMatchObject({ code: "BROKER_DENIED" });
     });
 
-    it("finds a stream that overlaps a topic's subjects, or captures subjects of its name", async () => {
+    it("reports a stream that overlaps a topic's subjects, and finds a stream that captures subjects named like the topic", async () => {
       await manager.streams.add({ name: "WIDE", subjects: ["taken.>", "invoices.*"] });
       await expect(open({ prefix: "taken" }).checkTopic?.("orders")).rejects.toMatchObject({
         code: "INVALID_CONFIG",
@@ -75,7 +75,7 @@ describe.skipIf(isMissing)(
       expect(broker.health().healthy).toBe(true);
     });
 
-    it("does not attribute a full stream to the message", async () => {
+    it("treats a full stream as an infrastructure fault, not the message's", async () => {
       const broker = open();
       await broker.publish("full", envelopeOf("a", 1));
       await manager.streams.update("sagascope_full", { max_msgs: 1 });

@@ -17,11 +17,12 @@ export interface NatsSourceParts {
 
 /** How long a pull request waits at the server; the client's minimum. */
 const WAIT_MS = 1_000;
-/** How many times the shards must appear empty, to allow for messages in transit. */
+/** How many consecutive checks must find the shards empty, to allow for messages in transit. */
 const EMPTY_CHECKS = 2;
 const EMPTY_CHECK_INTERVAL_MS = 50;
 /**
- * A message in transit arrives within this time. After that, an ack-pending message must be held by another consumer.
+ * The longest that a message is assumed to be in transit. After that, an unacknowledged message must be held by another
+ * consumer.
  */
 const IN_TRANSIT_MAX_MS = 1_000;
 
@@ -48,7 +49,8 @@ export function createNatsSource(inflow: Inflow, parts: NatsSourceParts): Broker
       redeliveries: deliveryCount - 1,
       async ack() {
         done();
-        // Wait for the server's confirmation: it delivers no more of the shard until it has processed the ack.
+        // Wait for the server's confirmation, because it delivers no more messages of the shard until it has processed
+        // the ack.
         await use(async () => void (await message.ackAck({ timeout: timeoutMs })));
       },
       async requeue(delayMs) {
@@ -65,14 +67,14 @@ export function createNatsSource(inflow: Inflow, parts: NatsSourceParts): Broker
     return arrival;
   };
 
-  /** Getting a consumer is a request to the server, so it is cached while its connection keeps delivering messages. */
+  /** Consumer handles, cached while they keep delivering messages, because getting one is a request to the server. */
   const delivering = new Map<string, { connection: NatsParts["connection"]; consumer: Consumer }>();
 
   const pullNext = async (name: string, signal: AbortSignal): Promise<readonly Arrival[]> => {
     await ensure();
     const message = await use(async ({ connection, jetstream }) => {
       const cached = delivering.get(name);
-      delivering.delete(name); // after an empty or failed pull, getting it again detects a deleted consumer
+      delivering.delete(name); // after an empty or failed pull the handle is fetched again, which detects a deleted consumer
       const consumer =
         cached?.connection === connection
           ? cached.consumer

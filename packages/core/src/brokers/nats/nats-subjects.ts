@@ -4,14 +4,15 @@ import type { JetStreamConnection } from "./nats-connection.ts";
 import { NAME } from "./nats-errors.ts";
 
 /**
- * A literal subject that is not a system subject: publishing to `$JS.API.…` or `$KV.…` would change the server's state.
+ * Matches a subject that has no wildcards and is not a system subject. Publishing to `$JS.API.…` or `$KV.…` would
+ * change the server's state.
  */
 const PLAIN_SUBJECT = /^[^\s$*>][^\s*>]*$/;
 
 /**
- * The stream that stores a subject, and those of its consumers that receive the subject.
+ * Find the stream that stores a subject, and the stream's consumers that receive the subject.
  *
- * @throws {BrokerAddressMissingError} if there is none
+ * @throws {BrokerAddressMissingError} if no stream stores the subject
  */
 export async function findStreamOf(
   nats: JetStreamConnection,

@@ -14,10 +14,10 @@ export interface NatsTopic {
 }
 
 /**
- * Create a topic's missing stream and consumers. The highest shard is created first, so it records the count from the
- * start.
+ * Create a topic's missing stream and consumers. The highest shard's consumer is created first, so that other clients
+ * can read the shard count from the start.
  *
- * @throws {InvalidConfigError} if the topic has another shard count
+ * @throws {InvalidConfigError} if the topic has a different shard count
  */
 export async function makeNatsTopic(
   manager: JetStreamManager,
@@ -54,7 +54,7 @@ export async function makeNatsTopic(
       await manager.consumers.update(stream, found.name, { ack_wait });
     }
   }
-  await checkNatsTopic(manager, wanted); // another client may have created it at the same time
+  await checkNatsTopic(manager, wanted); // check again, because another client may have created the topic at the same time
 }
 
 /** @throws {InvalidConfigError} if another stream captures the topic's subjects: JetStream allows one stream per subject */
@@ -79,7 +79,10 @@ function requireCount(existing: ReadonlyMap<number, unknown>, { topic, shards }:
   if (count > 0 && count !== shards) throw shardMismatch(topic, count, shards);
 }
 
-/** Empty if the account may not list consumers: it can still work, without the check. */
+/**
+ * The stream's shard consumers. Empty if the account may not list consumers; the broker then works without checking the
+ * shard count.
+ */
 async function listShards(manager: JetStreamManager, stream: string) {
   const shards = new Map<number, ConsumerInfo>();
   try {

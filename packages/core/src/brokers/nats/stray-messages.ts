@@ -12,8 +12,9 @@ interface ShardedStream {
 }
 
 /**
- * A topic's stream accepts any last token, but its consumers read only shard numbers. Until the signal is aborted, move every other
- * message to the shard of its token, in order per token.
+ * Periodically move stray messages to a shard, until the signal is aborted. A topic's stream accepts any last subject
+ * token, but its consumers read only shard numbers. A message with any other token is moved to the shard that the token
+ * hashes to, in order per token.
  */
 export async function moveStrayMessages(
   nats: JetStreamConnection,
@@ -21,7 +22,7 @@ export async function moveStrayMessages(
   signal: AbortSignal,
 ): Promise<void> {
   while (!signal.aborted) {
-    // The shards' consumers report outages, and another worker may have moved a message first.
+    // Ignore errors: the shards' consumers already report outages, and another worker may have moved a message first.
     await sweep(nats, topic, signal).catch(() => undefined);
     await sleep(SWEEP_MS, { signal });
   }
@@ -38,13 +39,14 @@ function sweep(
       const token = subject.slice(subjectPrefix.length + 1);
       if (/^(0|[1-9]\d*)$/.test(token) && Number(token) < shards) continue;
       for (let moved = 0; moved < count && !signal.aborted; moved += 1) {
-        // The server supports this query, but the client declares it only for direct gets.
+        // The cast is needed because the server supports this query, but the client's types declare it only for direct
+        // gets.
         const oldest = await streams.getMessage(stream, { next_by_subj: subject } as never);
         if (oldest === null) break;
         await nats.publish(`${subjectPrefix}.${shardOfSubject(token, shards)}`, oldest.data, [
           ...rawHeadersOf(oldest.header).filter(([name]) => !NOT_COPIED.test(name)),
           ["sagascope-subject", subject],
-          ["Nats-Msg-Id", `${stream}:${oldest.seq}:${oldest.timestamp}`], // several workers may move it
+          ["Nats-Msg-Id", `${stream}:${oldest.seq}:${oldest.timestamp}`], // deduplicates the copy if several workers move the same message
         ]);
         await streams.deleteMessage(stream, oldest.seq, false);
       }

@@ -9,9 +9,12 @@ interface FrameSource {
 }
 
 const CONTENT_HEADER_FRAME = 2;
-/** After the frame header (7 bytes), class, weight and body size. */
+/**
+ * The offset of the property flags in a content header frame: after the frame header (7 bytes), class, weight and body
+ * size.
+ */
 const FLAGS_AT = 19;
-/** Content type and encoding, the properties that precede the headers. */
+/** The flags of content type and content encoding, the two properties that precede the headers. */
 const PRECEDING_FLAGS = [0x8000, 0x4000];
 
 const tables = new WeakMap<object, Buffer>();
@@ -28,7 +31,8 @@ export function keepHeaderBytes(model: ChannelModel): void {
     const bytes = source.rest;
     const frame = receive();
     const headers = frame ? frame.fields?.headers : undefined;
-    // `recvFrame` calls itself until a frame is complete, so the innermost call sees the whole of it first.
+    // Record each table only once. `recvFrame` calls itself until a frame is complete, so the innermost call is the
+    // first to see the whole frame.
     const isNew = typeof headers === "object" && headers !== null && !tables.has(headers);
     if (isNew && Buffer.isBuffer(bytes) && bytes[0] === CONTENT_HEADER_FRAME)
       tables.set(headers, tableBytes(bytes));
@@ -54,7 +58,7 @@ function tableBytes(frame: Buffer): Buffer {
 
 type Read = (bytes: Buffer) => HeaderValue;
 
-/** By RabbitMQ's type tag: the width, amqplib's name, and the reader. */
+/** The numeric types by RabbitMQ's type tag: width in bytes, amqplib's name for the type, and a reader. */
 const NUMBERS: Readonly<Record<string, readonly [number, string, Read]>> = {
   b: [1, "int8", (bytes) => bytes.readInt8()],
   B: [1, "uint8", (bytes) => bytes.readUInt8()],
@@ -90,7 +94,10 @@ function readArray(bytes: Buffer): HeaderValue[] {
   return values;
 }
 
-/** The value and its size with the tag. amqplib has already rejected unknown tags. */
+/**
+ * Read one value, and return it with its size in bytes, including the type tag. amqplib has already rejected unknown
+ * tags.
+ */
 function readValue(bytes: Buffer): readonly [HeaderValue, number] {
   const tag = bytes.toString("latin1", 0, 1);
   const number = NUMBERS[tag];

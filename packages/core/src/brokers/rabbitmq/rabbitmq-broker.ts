@@ -59,7 +59,8 @@ type Settings = RabbitMqOptions &
 
 function rabbitMqDriver(options: Settings): BrokerDriver {
   const { shards, prefetch, timeoutMs, prefix = "sagascope" } = options;
-  // A resource alarm blocks any connection that publishes, so consumers use a separate one and can still ack.
+  // Use separate connections, because a resource alarm blocks any connection that publishes, and consumers must still
+  // be able to ack.
   const [publishing, consuming] = [rabbitConnection(options), rabbitConnection(options)];
   const vhost = vhostOf(options.url);
   const queueOf = (topic: string, shard: number) => `${prefix}.${topic}.${shard}`;
@@ -122,7 +123,7 @@ function rabbitMqDriver(options: Settings): BrokerDriver {
       consuming.use(({ openChannel }) =>
         withinTime({ timeoutMs }, async () => {
           const channel = await openChannel();
-          channel.on("error", () => undefined); // the call rejects as well
+          channel.on("error", () => undefined); // ignored, because the failing call also rejects
           await channel.close();
         }),
       ),

@@ -8,7 +8,7 @@ import { openSession, type RabbitSession } from "./rabbitmq-session.ts";
 
 const NOT_FOUND = 404;
 
-/** A connection that opens on first use and again after it is lost. It throws the broker errors. */
+/** A connection that opens on first use and again after it is lost. Methods throw the common broker errors. */
 export interface RabbitConnection {
   use<Result>(act: (session: RabbitSession) => Promise<Result>): Promise<Result>;
   /**
@@ -38,7 +38,7 @@ export function rabbitConnection(options: Parameters<typeof openSession>[0]): Ra
       use(({ openChannel }) =>
         withinTime({ timeoutMs: options.timeoutMs }, async () => {
           const channel = await openChannel();
-          channel.on("error", () => undefined); // the call rejects as well
+          channel.on("error", () => undefined); // ignored, because the failing call also rejects
           const result = await call(channel).catch((error: unknown) => {
             throw codeOf(error) === NOT_FOUND ? new BrokerAddressMissingError(NAME, what) : error;
           });
@@ -55,7 +55,7 @@ export function vhostOf(url: string): string {
   return querystring.unescape(new URL(url).pathname.slice(1)) || "/";
 }
 
-/** Whether AMQP can carry a queue or exchange name. */
+/** Whether a string is a valid AMQP queue or exchange name. */
 export function isAmqpName(name: string): boolean {
   return name !== "" && Buffer.byteLength(name) <= 255;
 }

@@ -43,7 +43,7 @@ function copyQueueOf(consumer: string): string {
   return `${consumer}.copy`;
 }
 
-/** The copy queue of a source that no longer copies, if it still exists. */
+/** Report the leftover copy queue of a source that no longer uses copy mode, if the queue still exists. */
 export async function leftoverCopy(
   { inspector, vhost }: RabbitClient & { readonly vhost: string },
   consumer: string,
@@ -64,9 +64,10 @@ function shellWord(text: string): string {
 }
 
 /**
- * The keys to bind with: those that are set, or else one that matches every message. Creates nothing.
+ * The routing keys with which to bind the copy queue: the configured keys, or else one that matches every message.
+ * Creates nothing.
  *
- * @throws {InvalidConfigError} if none are set and the exchange has no such key
+ * @throws {InvalidConfigError} if no keys are configured and the exchange has no key that matches everything
  */
 export async function copyBindingKeys(
   client: RabbitClient,
@@ -84,11 +85,12 @@ export async function copyBindingKeys(
   );
 }
 
-/** Declare and bind the queue. It is durable, so it collects failures while no worker runs. */
+/** Declare and bind the copy queue. It is durable, so it collects failures while no worker runs. */
 export async function declareCopy(client: RabbitClient, copy: RabbitCopy): Promise<void> {
   const { queue, exchange } = copy;
   const keys = await copyBindingKeys(client, copy);
-  // An operator may have created it with other arguments, such as a quorum queue.
+  // Do not redeclare an existing queue: an operator may have created it with other arguments, for example as a quorum
+  // queue.
   const exists = (await client.inspector.findQueue(queue)) !== undefined;
   await client.consuming.ask(`exchange '${exchange}'`, async (channel) => {
     if (!exists) await channel.assertQueue(queue, { durable: true });
@@ -97,8 +99,8 @@ export async function declareCopy(client: RabbitClient, copy: RabbitCopy): Promi
 }
 
 /**
- * AMQP reveals an existing exchange's type only by rejecting a declaration with another type. Undefined if the account
- * may not declare it.
+ * An existing exchange's type; undefined if the account may not declare the exchange. AMQP reveals the type only by
+ * rejecting a declaration with a different type.
  */
 function exchangeType({ consuming }: RabbitClient, exchange: string): Promise<string | undefined> {
   return consuming
@@ -108,7 +110,7 @@ function exchangeType({ consuming }: RabbitClient, exchange: string): Promise<st
       (error: unknown) => {
         if (error instanceof BrokerDeniedError) return undefined;
         if (!(error instanceof BrokerNotReadyError)) throw error;
-        // The type is compared first, so an error about any other argument means that the type matched.
+        // RabbitMQ compares the type first, so an error about any other argument means that the type matched.
         if (!error.message.includes("inequivalent arg 'type'")) return "direct";
         return /current is '+([\w-]+)'/.exec(error.message)?.[1];
       },

@@ -18,7 +18,7 @@ import { NAME } from "./rabbitmq-errors.ts";
 const PREFETCH = 50;
 const IDLE_MS = 1_000;
 
-/** What a quorum queue adds to each delivery. */
+/** Matches the headers that a quorum queue adds to each delivery. */
 const DELIVERY_HEADER = /^x-(delivery|acquired)-count$/;
 
 interface ReaderSettings {
@@ -96,7 +96,8 @@ async function failedMessageOf(
     properties: { ...properties, exchange, routingKey },
   };
   const failure = await settings.failureOf(message);
-  // Without an id, two equal messages cannot be distinguished from a redelivery, so both are kept.
+  // Deduplicate only messages that have an id. Without one, two equal messages cannot be distinguished from a
+  // redelivery, so both are kept.
   const hasId = (failure.messageId ?? message.headers[MARKER_HEADER]) !== undefined;
   return {
     ...failure,

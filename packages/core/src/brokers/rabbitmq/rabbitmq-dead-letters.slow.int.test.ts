@@ -17,7 +17,10 @@ import { replayExchange } from "./rabbitmq-names.ts";
 const BODY = Buffer.from("{}");
 const CELERY = { lang: "py", task: "shop.charge", id: "t-1", retries: 2 };
 
-/** A queue that receives `key` from `events`, and dead-letters by that key into `dlq`. */
+/**
+ * Set up a service queue that is bound to the exchange `events` with `key`, and dead-letters into `dlq` with the same
+ * key.
+ */
 async function service(context: TestContext, dlxType = "topic", url = TEST_RABBITMQ_URL) {
   const rabbit = await closing(context, rabbitTopology(url));
   const key = rabbit.name("placed");
@@ -49,7 +52,7 @@ async function service(context: TestContext, dlxType = "topic", url = TEST_RABBI
   return { rabbit, key, events, dlx, work, dlq, copyQueue, source, fail, take };
 }
 
-/** As release 0.2.0 stored it: without the exchange and key by which it arrived. */
+/** A message as release 0.2.0 stored it: without the exchange and routing key by which it arrived. */
 function stored(headers: object): RawMessage {
   const rawHeaders = Object.entries(headers);
   return { body: BODY, rawHeaders, headers: textHeaders(rawHeaders), properties: {} };
@@ -84,7 +87,7 @@ describe.skipIf(await isServerMissing(TEST_RABBITMQ_URL)).concurrent("a RabbitMQ
     context.expect((await take(queue)).origin).toBe(work);
   });
 
-  it("lets any consumer retry through the delivery's exchange, until its queue is deleted", async (context) => {
+  it("lets a consumer retry a replayed message through the exchange that delivered it, which exists until the consumer's queue is deleted", async (context) => {
     const { rabbit, key, work, source, fail, take } = await service(context);
     const queue = source();
     await fail();
@@ -109,7 +112,7 @@ describe.skipIf(await isServerMissing(TEST_RABBITMQ_URL)).concurrent("a RabbitMQ
     context.expect((await rabbit.next(work)).fields.routingKey).toBe(key);
   });
 
-  it("fails a replay whose queue is deleted after the check, and leaves no exchange", async (context) => {
+  it("fails a replay whose queue is deleted after planning, and leaves no replay exchange behind", async (context) => {
     const { rabbit, work, source, fail, take } = await service(context);
     const queue = source();
     await fail();
@@ -148,7 +151,7 @@ describe.skipIf(await isServerMissing(TEST_RABBITMQ_URL)).concurrent("a RabbitMQ
     await expect(refused.send()).rejects.toThrow("no queue is bound");
   });
 
-  it("resets a Celery task's retries, lets it retry through the delivery's exchange, and rejects it once expired", async (context) => {
+  it("resets a Celery task's retries, lets the task retry through the exchange that delivered it, and rejects an expired task", async (context) => {
     const { expect } = context;
     const { rabbit, key, work, source, fail, take } = await service(context);
     const queue = source();
@@ -170,7 +173,7 @@ describe.skipIf(await isServerMissing(TEST_RABBITMQ_URL)).concurrent("a RabbitMQ
     );
   });
 
-  it("reports the queue's consumers", async (context) => {
+  it("reports the number of the dead-letter queue's consumers", async (context) => {
     const { rabbit, dlq, source } = await service(context);
     await rabbit.consume(dlq, () => undefined);
     context.expect(await source().inspect()).toEqual({ messages: 0, consumers: 1 });
@@ -255,7 +258,7 @@ describe.skipIf(await isRabbitMissing())("a RabbitMQ source's account", () => {
     expect((await rabbit.next(dlq)).fields.redelivered).toBe(false);
   });
 
-  it("replays with the permissions that it has, and warns if the key is not kept", async (context) => {
+  it("replays with the permissions that it has, and warns if the routing key cannot be kept", async (context) => {
     const { expect } = context;
     const { rabbit, key, work, source, fail, take } = await service(
       context,

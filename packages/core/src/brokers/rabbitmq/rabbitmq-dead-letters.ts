@@ -25,10 +25,11 @@ export interface RabbitMqDeadLetterOptions
 }
 
 /**
- * Imports by consuming, which removes messages; with `copy`, from a queue of its own. A replay keeps its routing key and reaches only
- * the queue that failed.
+ * A dead-letter adapter for RabbitMQ. It imports by consuming, which removes the messages; with `copy`, it consumes a
+ * queue of its own instead. A replay keeps its routing key and reaches only the queue where the message failed.
  *
- * @throws {InvalidConfigError} if the URL is not AMQP; the adapter throws it if `copy` names no exchange
+ * @throws {InvalidConfigError} if the URL is not an AMQP URL; the returned adapter throws it if `copy` names no
+ *   exchange
  */
 export function rabbitMqDeadLetters(options: RabbitMqDeadLetterOptions): DeadLetterAdapter {
   const { url, queue, timeoutMs = 5_000 } = options;
@@ -117,7 +118,8 @@ async function confirmedFailure(
   message: RawMessage,
 ): Promise<Failure> {
   const { possibleOrigin: possible, ...failure } = rabbitFailure(message, queue, vhost);
-  // The dead-letter queue may be the delay queue of a retry loop, and the import is its consumer.
+  // Never confirm the dead-letter queue itself as the origin: it may be the delay queue of a retry loop, and its
+  // consumer is our own import.
   if (possible === undefined || possible.queue === queue) return failure;
   const found = await inspector.findQueue(possible.queue);
   const isOrigin = found !== undefined && (found.consumerCount > 0 || !possible.needsConsumer);

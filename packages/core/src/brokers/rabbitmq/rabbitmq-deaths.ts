@@ -2,7 +2,7 @@ import type { RawMessage } from "../../envelope/messages/raw-message.ts";
 import { valueAt } from "../../kernel/json-pointer.ts";
 import { countOf, plainValue, textOf, timeOf } from "../raw-headers.ts";
 
-/** How a message was addressed. The exchange `""` is the default exchange; either may be unknown. */
+/** How a message was addressed. The exchange `""` is the default exchange. Either field may be unknown. */
 export interface Routing {
   readonly exchange?: string;
   readonly routingKey?: string;
@@ -40,12 +40,12 @@ export function wasDelivered({ reason }: { readonly reason?: string }): boolean 
   return reason === "rejected" || reason === "delivery_limit";
 }
 
-/** A header without its AMQP type; null if it is absent. */
+/** A header's value without its AMQP type wrapper; null if the header is absent. */
 export function headerValue({ rawHeaders }: RawMessage, name: string): unknown {
   return plainValue(rawHeaders.find(([found]) => found === name)?.[1]);
 }
 
-/** A value that AMQP can carry as a routing key or exchange name. The empty string is one. */
+/** The value as a routing key or exchange name; undefined if AMQP cannot carry it. The empty string is valid. */
 export function shortString(value: unknown): string | undefined {
   const text = value === "" ? value : textOf(value);
   return text !== undefined && Buffer.byteLength(text) <= 255 ? text : undefined;

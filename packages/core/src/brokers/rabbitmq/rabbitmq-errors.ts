@@ -33,7 +33,7 @@ export function classifyRabbitMqError(error: unknown): unknown {
     : new BrokerUnavailableError(NAME, error.message, options);
 }
 
-/** The AMQP reply code; a failed handshake has it only in its message. */
+/** An error's AMQP reply code. For a failed handshake, the code appears only in the error's message. */
 export function codeOf(error: unknown): unknown {
   const { code, message } = (error ?? {}) as { readonly code?: unknown; readonly message?: string };
   if (typeof code === "number") return code;

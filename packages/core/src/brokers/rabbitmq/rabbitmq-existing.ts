@@ -9,7 +9,10 @@ import { QUEUE } from "./rabbitmq-topic.ts";
 /** AMQP's limit on a routing key, message id or type. */
 const SHORT_BYTES_MAX = 255;
 
-/** Existing queues and exchanges. An input on an exchange binds a queue of its own, so that it gets copies. */
+/**
+ * The driver for existing queues and exchanges. An input on an exchange binds its own queue, so that it receives copies
+ * of the messages.
+ */
 export function rabbitExisting(
   publishing: RabbitConnection,
   consuming: RabbitConnection,

@@ -30,7 +30,7 @@ it.each([
   ["orders", "", "exchange:orders"],
   [replayExchange("a.b"), "order.placed", "a.b"],
 ])(
-  "reads Spring's cause, and the origin of exchange '%s' and key '%s'",
+  "reads the cause of a Spring exception, and derives the origin from exchange '%s' and routing key '%s'",
   (exchange, key, origin) => {
     const headers = { ...spring(exchange, key), ...death("delay", "expired", "", "delay") };
     expect(rabbitFailure(message(headers), "errors", "/")).toMatchObject({
@@ -47,12 +47,15 @@ it.each([
   ["orders.billing.dlq", undefined, "orders.billing"],
   ["orders.billing.dlq", "orders.shipping", undefined],
   ["errors.dlq", "errors", undefined],
-])("in %s, the key %s suggests the Spring Cloud Stream queue %s", (dlq, key, queue) => {
-  const failure = rabbitFailure(message(spring("orders", "placed"), key), dlq, "/");
-  expect(failure.possibleOrigin?.queue).toBe(queue);
-});
+])(
+  "in dead-letter queue %s, the routing key %s suggests the Spring Cloud Stream queue %s",
+  (dlq, key, queue) => {
+    const failure = rabbitFailure(message(spring("orders", "placed"), key), dlq, "/");
+    expect(failure.possibleOrigin?.queue).toBe(queue);
+  },
+);
 
-it("reads Rascal's error, unless another queue rejected the message since", () => {
+it("reads Rascal's error, unless another queue has rejected the message since", () => {
   const rascal = {
     originalQueue: "mail",
     error: { message: "mailbox is full", code: "EFULL" },
@@ -78,11 +81,11 @@ it.each([
   [death("delay", "expired", "retry", "30s"), "work", undefined],
   [death("work", "rejected", "events", "k".repeat(256)), "work", undefined],
   [spring("events", "placed"), "work", "placed"],
-])("finds the routing key of a replay (%#)", (headers, queue, key) => {
+])("originalRoutingKey finds the routing key for a replay (case %#)", (headers, queue, key) => {
   expect(originalRoutingKey(message(headers), queue)).toBe(key);
 });
 
-it("leaves an application's headers that only resemble a framework's", () => {
+it("a replay keeps an application's headers that only resemble a framework's", () => {
   const own = { retries: 2, "retry-count": 2, "x-original-exchange": "events", rascal: "yes" };
   expect(Object.fromEntries(replayedMessage(message(own), "marker").rawHeaders)).toEqual({
     ...own,
@@ -95,7 +98,7 @@ it.each([
   [{ exchange: "" }, "copy.exchange cannot be the default exchange"],
   [{ exchange: "dlx", routingKeys: [] }, "copy.routingKeys must be a list"],
   [{ exchange: "dlx", routingKeys: "orders" }, "copy.routingKeys must be a list"],
-])("rejects copy: %j without connecting", (copy, problem) => {
+])("the adapter rejects the copy setting %j without connecting", (copy, problem) => {
   const adapter = rabbitMqDeadLetters({ url: "amqp://127.0.0.1:1", queue: "dlq" });
   expect(() => adapter("sagascope.ops.billing", { copy: copy as CopySetting })).toThrow(problem);
 });

@@ -8,7 +8,7 @@ import { cloudStreamQueue, springFailure } from "./frameworks/spring.ts";
 import { type Death, deathsOf, type Routing, wasDelivered } from "./rabbitmq-deaths.ts";
 import { exchangeDestination, queueOfReplayExchange } from "./rabbitmq-names.ts";
 
-/** By `x-death` reason: the error's name, and its message up to the queue's name. */
+/** For each `x-death` reason: the error's name, and the start of its message, to which the queue's name is appended. */
 const REASONS = new Map([
   ["rejected", ["Rejected", "rejected by a consumer of"]],
   ["delivery_limit", ["DeliveryLimit", "reached the delivery limit of"]],
@@ -16,10 +16,13 @@ const REASONS = new Map([
   ["maxlen", ["QueueFull", "dropped by the length limit of"]],
 ]);
 
-/** A queue that is a message's origin if the broker confirms it. */
+/** A queue that may be a message's origin, subject to confirmation by the broker. */
 export interface PossibleOrigin {
   readonly queue: string;
-  /** Only a consumer distinguishes a service's queue from a delay queue. */
+  /**
+   * Whether the queue must have a consumer to be confirmed. Only a consumer distinguishes a service's queue from a
+   * delay queue.
+   */
   readonly needsConsumer: boolean;
 }
 
@@ -28,7 +31,7 @@ export interface RabbitFailure extends Failure {
   readonly possibleOrigin?: PossibleOrigin;
 }
 
-/** Why and where a message failed: by its framework's headers, or else by RabbitMQ's `x-death`. */
+/** Why and where a message failed, according to its framework's headers, or else RabbitMQ's `x-death` header. */
 export function rabbitFailure(message: RawMessage, queue: string, vhost: string): RabbitFailure {
   const { properties } = message;
   const failure = frameworkFailure(message, queue, vhost) ?? recordedFailure(message, queue);
@@ -48,7 +51,8 @@ function recordedFailure(message: RawMessage, queue: string): RabbitFailure {
   const rascal = rascalFailure(message);
   const spring = springFailure(message);
   if (rejection !== undefined) {
-    // A forwarded message keeps the error that Rascal recorded in an earlier queue.
+    // Use Rascal's error only if it was recorded in the rejecting queue, because a forwarded message keeps the error
+    // from an earlier queue.
     const recorded = spring ?? (rascal?.origin === rejection.queue ? rascal : undefined);
     const failure = failureOfDeath(rejection);
     return { ...failure, origin: rejection.queue, error: recorded?.error ?? failure.error };
@@ -60,7 +64,8 @@ function recordedFailure(message: RawMessage, queue: string): RabbitFailure {
   }
   if (rascal !== undefined)
     return { error: rascal.error, origin: rascal.origin, attempts: rascal.attempts };
-  // An application that parks a message after its retries leaves the same record as a queue whose messages expire.
+  // The last queue is only a possible origin. An application that parks a message after its delayed retries leaves the
+  // same `x-death` as a service queue whose messages expire.
   const [last] = deaths;
   if (last !== undefined)
     return { ...failureOfDeath(last), possibleOrigin: { queue: last.queue, needsConsumer: true } };
@@ -72,14 +77,19 @@ function failureOfDeath({ queue, reason, count, time }: Death): Failure {
   return { error: { name, message: `${words} ${queue}` }, attempts: count, failedAt: time };
 }
 
-/** The default exchange and the exchange of an earlier replay each lead to one queue. */
+/**
+ * The replay destination for a routing. The default exchange and the exchange of an earlier replay each lead to one
+ * queue; for any other exchange, the destination is the exchange itself.
+ */
 function destinationOf({ exchange, routingKey }: Routing): string | undefined {
   if (exchange === undefined || routingKey === undefined) return undefined;
   if (exchange === "") return routingKey || undefined;
   return queueOfReplayExchange(exchange) ?? exchangeDestination(exchange);
 }
 
-/** The application published it to the queue itself, without `x-death`. */
+/**
+ * The failure of a message that has no `x-death`, because the application published it to the dead-letter queue itself.
+ */
 function withoutDeaths({ headers }: RawMessage, queue: string): RabbitFailure {
   const { "x-first-death-queue": first, "x-first-death-reason": reason } = headers;
   const error = unrecordedError(queue);

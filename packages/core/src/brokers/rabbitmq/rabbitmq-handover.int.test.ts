@@ -13,7 +13,7 @@ import { rabbitMqBroker } from "./rabbitmq-broker.ts";
 const SHARDS = 2;
 const SUBJECTS = 4;
 const EACH = 5;
-/** The handover is a race, so one round proves little. */
+/** How often the test is repeated. The handover is a race, so one round proves little. */
 const ROUNDS = sized(2, 5);
 
 const isMissing = await isServerMissing(TEST_RABBITMQ_URL);
@@ -96,7 +96,7 @@ describe.skipIf(isMissing)(
         }
         await publishAll(staying, EACH);
         expect(unsettled.length).toBeLessThan(SHARDS);
-        await leaving.close({ drainMs: 0 }); // releases the rest
+        await leaving.close({ drainMs: 0 }); // releases the remaining unsettled messages
 
         await untilSeen(seen, 2 * EACH);
         expect(sorted(seen)).toEqual(inOrder(2 * EACH));

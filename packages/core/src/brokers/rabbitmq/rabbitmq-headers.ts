@@ -13,7 +13,10 @@ export function headersOf(
   };
 }
 
-/** The CloudEvents AMQP binding allows native types for attributes. An AMQP 0-9-1 timestamp is in seconds. */
+/**
+ * A header's value as text. The CloudEvents AMQP binding allows native types for attributes; an AMQP 0-9-1 timestamp is
+ * in seconds.
+ */
 function headerText(value: unknown): string | undefined {
   if (value === null || value === undefined) return undefined;
   if (typeof value !== "object" || Buffer.isBuffer(value)) return String(value);

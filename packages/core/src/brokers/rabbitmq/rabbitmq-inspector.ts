@@ -5,20 +5,20 @@ import { isAmqpName, type RabbitConnection } from "./rabbitmq-connection.ts";
 import { NAME } from "./rabbitmq-errors.ts";
 import { replayExchange } from "./rabbitmq-names.ts";
 
-/** The default exchange, as permissions name it. */
+/** The default exchange's name in RabbitMQ permissions. */
 const DEFAULT_EXCHANGE = "amq.default";
 /** How long a permission is cached, so that a bulk replay does not ask for each message. */
 const PERMISSION_MS = 5_000;
 
 /** Asks the broker about queues and permissions. It creates nothing, and neither publishes nor receives a message. */
 export interface RabbitInspector {
-  /** @throws {BrokerAddressMissingError} */
+  /** @throws {BrokerAddressMissingError} if the queue does not exist */
   getQueue(name: string): Promise<Replies.AssertQueue>;
   /** Undefined if the queue is missing, exclusive to another connection, or hidden from the account. */
   findQueue(name: string): Promise<Replies.AssertQueue | undefined>;
   /** True only if the broker confirms that there is no such queue. */
   isQueueMissing(name: string): Promise<boolean>;
-  /** @throws {BrokerAddressMissingError} */
+  /** @throws {BrokerAddressMissingError} if the exchange does not exist */
   requireExchange(name: string): Promise<void>;
   /** @param exchange - `""` is the default exchange */
   mayPublish(exchange: string): Promise<boolean>;
@@ -28,13 +28,17 @@ export interface RabbitInspector {
   mayBind(queue: string, exchange: string): Promise<boolean>;
   /** Whether the account may declare a queue that Sagascope owns. */
   mayConfigure(queue: string): Promise<boolean>;
-  /** Undefined if the account may not write to `writable`, which the check needs. */
+  /**
+   * Whether the account may read a queue. Undefined if the check is impossible, because it needs write permission on
+   * the exchange `writable`.
+   */
   mayRead(queue: string, writable?: string): Promise<boolean | undefined>;
 }
 
 /**
- * AMQP cannot list permissions. Removing a binding that does not exist changes nothing, but RabbitMQ first checks
- * `write` on its destination and then `read` on its source, and names the one that it denies.
+ * Create an inspector. AMQP cannot list permissions, so it probes them by removing a binding that does not exist. That
+ * changes nothing, but RabbitMQ first checks `write` on the binding's destination and then `read` on its source, and
+ * names the permission that it denies.
  */
 export function rabbitInspector(connection: RabbitConnection): RabbitInspector {
   const unusedKey = `sagascope.check.${randomUUID()}`;
@@ -99,7 +103,8 @@ export function rabbitInspector(connection: RabbitConnection): RabbitInspector {
       return denied === undefined;
     },
     async mayConfigure(queue) {
-      // Permissions match names, whatever their kind, and deleting an exchange that does not exist changes nothing.
+      // Probe by deleting a nonexistent exchange with the queue's name, which changes nothing. Permissions match by
+      // name, whether of a queue or an exchange.
       const isTaken = await requireExchange(queue).then(
         () => true,
         (error: unknown) => ifAnswered(error, false),

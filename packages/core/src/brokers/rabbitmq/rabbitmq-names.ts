@@ -5,9 +5,10 @@ const REPLAY_EXCHANGE = /^sagascope\.replay\.[0-9a-f]{16}\.(.+)$/s;
 const EXCHANGE_DESTINATION = /^exchange:(.+)$/s;
 
 /**
- * The name of a private exchange that leads to one queue. It ends with the queue's name, for frameworks that record only the exchange.
+ * The name of a private exchange that leads to one queue. It ends with the queue's name, so that the queue can be
+ * recovered when a framework records only the exchange.
  *
- * @param use - gives another name, for a permission check that must not touch the real exchange
+ * @param use - varies the name, for a permission check that must not touch the real exchange
  */
 export function replayExchange(queue: string, use = "replay"): string {
   const digest = createHash("sha256").update(`${use}\n${queue}`).digest("hex");

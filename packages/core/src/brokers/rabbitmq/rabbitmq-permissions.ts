@@ -66,7 +66,10 @@ async function sendProblem(
     : `the account may not ${action} '${queue}': it needs write on 'amq.default'`;
 }
 
-/** Messages name their own destinations, so only the permissions that every replay needs can be checked. */
+/**
+ * Check replay permissions when the destinations are not known in advance. Each message names its own, so only the
+ * permissions that every replay needs can be checked.
+ */
 async function unknownDestinationsProblem(
   inspector: RabbitInspector,
   queue: string,

@@ -25,7 +25,8 @@ export interface RabbitSender extends RabbitClient {
 /**
  * Prepare sending a message to the consumer that failed, as that consumer first received it.
  *
- * @param stored - as it was imported: it still records its routing if an operator removed those headers from `given`
+ * @param stored - the message as it was imported, which still records its routing if an operator removed those headers
+ *   from `given`
  */
 export async function planRabbitReplay(
   sender: RabbitSender,
@@ -59,7 +60,7 @@ export async function planRabbitReplay(
     routingKey: routingKey ?? destination,
     isRetryAddress: task !== undefined,
   });
-  // MassTransit and NServiceBus do not use routing keys.
+  // Do not warn about an unknown key for MassTransit and NServiceBus, which do not use routing keys.
   const isKeyUnknown =
     routingKey === undefined && frameworkFailure(stored, sender.queue, sender.vhost) === undefined;
   const unknown = isKeyUnknown
@@ -77,7 +78,7 @@ export async function planRabbitPutBack(
 ): Promise<Redelivery> {
   const { queue } = sender;
   const { consumerCount: consumers } = await sender.inspector.getQueue(queue);
-  // Release 0.2.0 did not store the key.
+  // The fallbacks are for messages imported by release 0.2.0, which did not store the routing key.
   const routingKey =
     shortString(stored.properties.routingKey) ?? deathsOf(stored)[0]?.routingKey ?? queue;
   const route = await routeToQueue(sender, { queue, routingKey });
@@ -92,7 +93,7 @@ function sending(
 ): Pick<Redelivery, "warnings" | "message" | "send"> {
   const { userId, exchange: _exchange, routingKey: _routingKey, ...others } = given.properties;
   const isForeign = userId !== undefined && userId !== user;
-  // RabbitMQ would deliver a copy to every queue that these headers name.
+  // Remove `BCC` and `CC`, because RabbitMQ would deliver a copy to every queue that they name.
   const rawHeaders = given.rawHeaders.filter(
     ([name]) => name !== "BCC" && (name !== "CC" || route.ignoresCc),
   );

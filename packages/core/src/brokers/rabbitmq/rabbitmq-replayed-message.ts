@@ -8,7 +8,10 @@ import { deathsOf, type Routing, wasDelivered } from "./rabbitmq-deaths.ts";
 
 const DEATH_HEADERS = /^x-(death$|(first|last)-death-)/;
 
-/** The message without the record of its failure, which would use up the consumer's retries and hide the next failure. */
+/**
+ * Prepare a message for replay by removing the headers that record its failure. They would use up the consumer's
+ * retries and hide the next failure.
+ */
 export function replayedMessage(message: RawMessage, marker: string): RawMessage {
   const isCelery = celeryTask(message) !== undefined;
   const reset = (name: string, value: HeaderValue): HeaderValue => {
@@ -34,7 +37,7 @@ export function originalRoutingKey(message: RawMessage, queue: string): string |
   const own = deathsOf(message).filter((death) => death.queue === queue);
   const recorded = own.find(wasDelivered) ?? own[0] ?? recordedRouting(message);
   const { exchange, routingKey, queue: from = routingKey } = recorded ?? {};
-  // On the default exchange the key was only the queue's address, so it changes with the destination.
+  // On the default exchange the routing key was just the queue's name, so use the destination queue's name instead.
   return exchange === "" && routingKey === from ? queue : routingKey;
 }
 

@@ -6,7 +6,7 @@ import type { RabbitInspector } from "./rabbitmq-inspector.ts";
 import { replayExchange } from "./rabbitmq-names.ts";
 
 export interface RabbitClient {
-  /** A resource alarm blocks this connection, so nothing else depends on it. */
+  /** The connection for publishing. A resource alarm blocks it, so it is used for nothing else. */
   readonly publishing: RabbitConnection;
   readonly consuming: RabbitConnection;
   readonly inspector: RabbitInspector;
@@ -15,7 +15,7 @@ export interface RabbitClient {
 /** A way to deliver a message. */
 export interface Route {
   readonly warnings: readonly string[];
-  /** True if a `CC` header cannot send a copy to another queue. */
+  /** Whether the route ignores a `CC` header, so that the header cannot send a copy to another queue. */
   readonly ignoresCc: boolean;
   /** Resolves once the broker has confirmed that a queue accepted the message. */
   send(message: RawMessage): Promise<void>;
@@ -25,20 +25,24 @@ export interface Route {
 export interface QueueTarget {
   readonly queue: string;
   readonly routingKey: string;
-  /** The consumer is known to retry by publishing to the exchange and key of the delivery, which `BCC` would not lead back to the queue. */
+  /**
+   * Whether the consumer is known to retry by publishing to the delivery's exchange and routing key. After a delivery
+   * by `BCC`, such a retry would not reach the queue.
+   */
   readonly isRetryAddress?: boolean;
 }
 
-/** What an account needs for {@link routeToQueue} to keep every routing key. */
+/** Describe the permissions that an account needs for {@link routeToQueue} to keep every routing key. */
 export function replayExchangePermissions(queue: string): string {
   return `configure, write and read on 'sagascope.replay.*', and write on '${queue}'`;
 }
 
 /**
- * The best route that the account may use to reach one queue and no other. A private fanout exchange is preferred to `BCC`, which
- * also reaches a queue named like the key and adds a routing key that the next dead-letter exchange matches.
+ * The best route that the account may use to reach one queue and no other. A private fanout exchange is preferred to
+ * `BCC`, because `BCC` also reaches a queue named like the routing key, and adds a routing key that the next
+ * dead-letter exchange matches.
  *
- * @throws {BrokerDeniedError} if there is none
+ * @throws {BrokerDeniedError} if the account may use no route
  */
 export async function routeToQueue(client: RabbitClient, target: QueueTarget): Promise<Route> {
   const { inspector } = client;
@@ -102,24 +106,24 @@ function byName(client: RabbitClient, queue: string, warnings: readonly string[]
 }
 
 /**
- * The exchange stays until RabbitMQ deletes it with the queue. Many consumers retry by publishing to the exchange of the delivery, and
- * would lose their channel if it were gone.
+ * Route through a private fanout exchange. The exchange stays until RabbitMQ deletes it with the queue, because many
+ * consumers retry by publishing to the delivery's exchange, and would lose their channel if it were gone.
  */
 function byPrivateExchange(client: RabbitClient, { queue, routingKey }: QueueTarget): Route {
   const exchange = replayExchange(queue);
-  /** Auto-delete does not apply to an exchange that was never bound. */
+  /** Delete the exchange explicitly, because auto-delete does not apply to an exchange that was never bound. */
   const removeUnbound = (): Promise<unknown> =>
     client.consuming
       .ask(`exchange '${exchange}'`, (channel) =>
         channel.deleteExchange(exchange, { ifUnused: true }),
       )
-      .catch(() => undefined); // the outcome of the publish is what the caller needs
+      .catch(() => undefined); // ignore cleanup errors, so that the caller gets the publish error
   return {
     warnings: [],
     ignoresCc: true,
     async send(message) {
       try {
-        // On the connection that publishes, since another node of a cluster may see the binding later.
+        // Bind on the publishing connection, since another node of a cluster may see the binding only later.
         await client.publishing.ask(`queue '${queue}'`, async (channel) => {
           await channel.assertExchange(exchange, "fanout", { durable: true, autoDelete: true });
           await channel.bindQueue(queue, exchange, "");

@@ -11,7 +11,7 @@ afterEach(() => {
   vi.restoreAllMocks();
 });
 
-it("closes the connection without crashing when its channel cannot be opened", async () => {
+it("startSession closes the connection without crashing when its channel cannot be opened", async () => {
   const model = Object.assign(new EventEmitter(), {
     close: vi.fn(async () => undefined),
     async createConfirmChannel() {
@@ -25,7 +25,7 @@ it("closes the connection without crashing when its channel cannot be opened", a
   expect(model.close).toHaveBeenCalledOnce();
 });
 
-it("leaks no abort listeners while retrying during an outage", async () => {
+it("a source leaks no abort listeners while retrying during an outage", async () => {
   vi.useFakeTimers();
   const added = vi.spyOn(AbortSignal.prototype, "addEventListener");
   const removed = vi.spyOn(AbortSignal.prototype, "removeEventListener");
@@ -39,7 +39,7 @@ it("leaks no abort listeners while retrying during an outage", async () => {
   });
   const left = () => added.mock.calls.length - removed.mock.calls.length;
   await vi.advanceTimersByTimeAsync(60_000);
-  const before = left(); // the stop listener and the current backoff wait
+  const before = left(); // the remaining listeners are the stop listener and the current backoff wait
   expect(added.mock.calls.length).toBeGreaterThan(20);
   await vi.advanceTimersByTimeAsync(60_000);
   expect(added.mock.calls.length).toBeGreaterThan(40);
@@ -47,7 +47,7 @@ it("leaks no abort listeners while retrying during an outage", async () => {
   await source.close();
 });
 
-it("close and the last ack both wait for the channel's close event, even if its close call never resolves", async () => {
+it("closing a source and the last ack both wait for the channel's close event, even if channel.close() never resolves", async () => {
   const pushed: Arrival[] = [];
   const inflow = {
     ...IDLE_INFLOW,
@@ -80,7 +80,7 @@ it("close and the last ack both wait for the channel's close event, even if its 
   expect(ends.sort()).toEqual(["closed", "settled"]);
 });
 
-it("requeues a failed message with reject, which RabbitMQ 4.3 counts, and an untouched one with nack", async () => {
+it("a source requeues a failed message with reject, which RabbitMQ 4.3 counts as a delivery, and an undispatched one with nack", async () => {
   const pushed: Arrival[] = [];
   const message = { content: Buffer.from("{}"), fields: {}, properties: {} };
   const channel = Object.assign(new EventEmitter(), {

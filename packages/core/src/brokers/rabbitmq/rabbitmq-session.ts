@@ -57,7 +57,7 @@ interface Unconfirmed {
 interface SessionParts {
   readonly timeoutMs: number;
   readonly onLost: (session: RabbitSession) => void;
-  /** Destroy the socket: a blocked or silent server never answers a close. */
+  /** Destroys the socket. Needed because a blocked or silent server never answers a close request. */
   readonly destroy: () => void;
 }
 
@@ -115,7 +115,8 @@ export async function startSession(
     });
 
   const session: RabbitSession = {
-    // During an alarm the connection is kept and nothing is sent: every retry would arrive later as a duplicate.
+    // During a resource alarm, keep the connection and send nothing, because every retry would arrive later as a
+    // duplicate.
     async publish(...message) {
       if (alarm !== undefined) throw alarm;
       return withinTime({ timeoutMs }, () => confirmed(...message)).catch((error: unknown) => {
@@ -129,7 +130,10 @@ export async function startSession(
   return session;
 }
 
-/** An oversized message closes the channel and fails all publishes on it; only those over the limit are at fault. */
+/**
+ * The error for a publish that was not confirmed. An oversized message closes the channel and fails all publishes on
+ * it, but only messages over the limit are at fault.
+ */
 function whyUnconfirmed(error: unknown, channelError: Error | undefined, bytes: number): unknown {
   if (String(error).includes("nacked"))
     return new BrokerNotReadyError(NAME, "the queue is full or unavailable");

@@ -16,21 +16,21 @@ export interface RabbitSourceParts {
   readonly openChannel: () => Promise<Channel>;
 }
 
-/** How many times the queues must appear empty, to allow for messages in transit. */
+/** How many consecutive checks must find the queues empty, to allow for messages in transit. */
 const EMPTY_CHECKS = 2;
 const EMPTY_CHECK_INTERVAL_MS = 50;
 
 /**
- * Uses one channel per queue, and reopens all of them when any is lost. A consumer stops by closing its channel, never
- * with `basic.cancel`: on a cancel, RabbitMQ immediately activates the next consumer and sends it later messages while
- * the cancelled consumer's message is still unacked. Closing a channel requeues its message at the head of the queue
- * atomically with activating the next consumer.
+ * Create a source that uses one channel per queue, and reopens all channels when any is lost. A consumer stops by
+ * closing its channel, never with `basic.cancel`. On a cancel, RabbitMQ immediately activates the next consumer and
+ * sends it later messages while the cancelled consumer's message is still unacked. Closing a channel requeues its
+ * message at the head of the queue atomically with activating the next consumer.
  */
 export function createRabbitSource(inflow: Inflow, parts: RabbitSourceParts): BrokerSource {
   const { prefetch = 1 } = parts;
   const stopped = new AbortController();
   const { signal } = stopped;
-  /** By queue name. */
+  /** The open channels, by queue name. */
   const channels = new Map<string, Channel>();
   /** The unacked messages of each queue that has any. */
   const unacked = new Map<string, Set<Arrival>>();
@@ -104,8 +104,8 @@ export function createRabbitSource(inflow: Inflow, parts: RabbitSourceParts): Br
       },
       async requeue(delayMs) {
         redeliveries += 1;
-        // RabbitMQ has no delayed requeue, so the message waits here, unacked. With prefetch it always does, because
-        // later messages of its subject may already be here and would overtake it.
+        // Keep the message here, unacked, if there is a delay, because RabbitMQ has no delayed requeue. With prefetch,
+        // always keep it, because later messages of its subject may already be here and would overtake it.
         if (delayMs > 0 || prefetch > 1) return { kind: "kept", redeliveries };
         await requeueNow(true);
         return { kind: "returned" };
@@ -135,7 +135,7 @@ export function createRabbitSource(inflow: Inflow, parts: RabbitSourceParts): Br
     await channel.consume(queue, (message) => {
       if (message === null) return void channel.close().catch(() => undefined); // the queue was deleted
       arrived += 1;
-      if (signal.aborted || channels.get(queue) !== channel) return; // requeued when its channel closes
+      if (signal.aborted || channels.get(queue) !== channel) return; // drop the message; it is requeued when its channel closes
       const arrival = toArrival(channel, queue, message);
       unacked.set(queue, (unacked.get(queue) ?? new Set<Arrival>()).add(arrival));
       inflow.push([arrival]);
@@ -208,7 +208,8 @@ export function createRabbitSource(inflow: Inflow, parts: RabbitSourceParts): Br
           return false;
         }
         const before = arrived;
-        // A queue with unacked messages may deliver none of its ready messages until those are settled.
+        // Ready messages are not always deliverable: a queue with unacked messages may deliver nothing more until they
+        // are settled.
         const blocked = unacked.size === parts.queues.length;
         const waiting = await ready();
         await wait(EMPTY_CHECK_INTERVAL_MS);
@@ -242,7 +243,7 @@ function closeChannel(channel: Channel): Promise<void> {
   });
 }
 
-/** `x-delivery-count` is absent on the first delivery. */
+/** The number of earlier deliveries. `x-delivery-count` is absent on the first delivery. */
 function redeliveriesOf({ fields, properties }: ConsumeMessage): number {
   const count = Number(properties.headers?.["x-delivery-count"] ?? Number.NaN);
   if (Number.isSafeInteger(count)) return count;

@@ -4,8 +4,8 @@ import { shardMismatch } from "../check-broker-options.ts";
 import { codeOf, isRefusal } from "./rabbitmq-errors.ts";
 
 /**
- * Without a delivery limit, a quorum queue requeues a message at its tail. The limit is so high that the broker never
- * drops a message.
+ * A delivery limit is set only because, without one, a quorum queue requeues a message at its tail. It is so high that
+ * the broker never drops a message.
  */
 const DELIVERY_LIMIT = 1_000_000_000;
 
@@ -31,9 +31,9 @@ interface RabbitTopic {
 }
 
 /**
- * Create a topic's missing queues. Shard 0 is created last, so a topic that has it is complete.
+ * Create a topic's missing queues. Shard 0 is created last, so a topic that has shard 0 is complete.
  *
- * @throws {InvalidConfigError} if the topic has another shard count
+ * @throws {InvalidConfigError} if the topic has a different shard count
  */
 export async function makeRabbitTopic(wanted: RabbitTopic, isRepair: boolean): Promise<void> {
   const { topic, shards, queueOf } = wanted;
@@ -47,7 +47,7 @@ export async function makeRabbitTopic(wanted: RabbitTopic, isRepair: boolean): P
   }
 }
 
-/** Undefined if the account may not ask. */
+/** Whether a shard's queue exists; undefined if the account may not check. */
 async function exists(wanted: RabbitTopic, shard: number): Promise<boolean | undefined> {
   try {
     await onChannel(wanted, (channel) => channel.checkQueue(wanted.queueOf(shard)));
@@ -65,7 +65,7 @@ function onChannel(
 ): Promise<void> {
   return withinTime({ timeoutMs }, async () => {
     const channel = await openChannel();
-    channel.on("error", () => undefined); // the call rejects as well
+    channel.on("error", () => undefined); // ignored, because the failing call also rejects
     await call(channel);
     await channel.close();
   });

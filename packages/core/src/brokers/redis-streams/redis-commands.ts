@@ -18,14 +18,17 @@ const TRANSIENT =
   /^(LOADING|READONLY|MASTERDOWN|CLUSTERDOWN|TRYAGAIN|BUSY |OOM|MISCONF|NOREPLICAS)/;
 /** Replies for a missing or wrong password, or no permission for the command, key or channel. */
 const DENIED = /^(NOAUTH|WRONGPASS|NOPERM)/;
-/** The only replies that a message itself causes. */
+/** Matches the only error replies that are caused by the message itself. */
 const TOO_LARGE = /invalid bulk length|exceeds maximum allowed size|too large to be stored/;
 const REDIRECTED = /^(MOVED|ASK) /;
 /** Advice for a user who connected to a cluster by URL. */
 export const CLUSTER_HELP =
   "the server is part of a Redis Cluster; pass a cluster client of redis or ioredis as `client`";
 
-/** Sends commands over a connection that opens on first use and again after it is lost. It throws the broker errors. */
+/**
+ * Sends commands over a connection that opens on first use and again after it is lost. Commands throw the common broker
+ * errors.
+ */
 export function redisCommands({
   url,
   client,
@@ -40,13 +43,13 @@ export function redisCommands({
     open: async () =>
       client === undefined ? connectRedis(url, undefined, timeoutMs) : borrowRedis(client),
     close: (opened) => opened.close(),
-    // After a failover, only a new connection reaches the new primary.
+    // Treat READONLY as a broken connection, because after a failover only a new connection reaches the new primary.
     isAnswer: (error) => isReply(error) && !String(error).includes("READONLY"),
     isDenied,
   });
   const send: SendRedis = async (command) => {
     try {
-      // The clients' own timeouts cover only sending, so a hung server would block the call forever.
+      // Add our own timeout: the clients' timeouts cover only sending, so a hung server would block the call forever.
       return await connection.use((opened) =>
         withinTime({ timeoutMs }, () => opened.sendForBytes(command)),
       );

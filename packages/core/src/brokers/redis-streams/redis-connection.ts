@@ -42,7 +42,10 @@ const KEY_AT: Readonly<Record<string, number>> = { EVAL: 3, XGROUP: 2 };
 /** A client of either package. */
 export type RedisClient = NodeRedisClient | NodeRedisCluster | IoRedisClient;
 
-/** A command times out instead of waiting for a connection that may never recover; the feed retries it. */
+/**
+ * The default command timeout, so that a command does not wait for a connection that may never recover. A feed retries
+ * the command.
+ */
 const COMMAND_TIMEOUT_MS = 5_000;
 
 /** Return RESP's `$` and `+` types as buffers. The `redis` package calls them BLOB_STRING and SIMPLE_STRING. */
@@ -118,7 +121,7 @@ async function connectNodeRedis(
   });
   client.on("error", ignore);
   try {
-    // `connectTimeout` covers the socket only, not the handshake.
+    // Add our own timeout, because `connectTimeout` covers only the socket, not the handshake.
     await withinTime({ timeoutMs }, () => client.connect());
   } catch (error) {
     client.destroy();
@@ -149,5 +152,8 @@ async function connectIoRedis(
   return { ...sendersOf(client, timeoutMs), close: async () => client.disconnect() };
 }
 
-/** The next command reports a broken connection. Without a listener, the error event would crash the process. */
+/**
+ * A no-op error listener. Without a listener, the error event would crash the process; the next command reports the
+ * broken connection.
+ */
 function ignore(): void {}

@@ -9,7 +9,7 @@ import { createRedisShard, type SendRedis } from "./redis-shard.ts";
 
 const POLL_MS = 25;
 
-/** Existing streams. An input has a consumer group of its own, and never deletes or trims entries. */
+/** The driver for existing streams. Each input has its own consumer group, and never deletes or trims entries. */
 export function redisExisting(send: SendRedis, leaseMs: number, keyPrefix: string): ExistingDriver {
   const missing = (key: string) => new BrokerAddressMissingError(NAME, `stream '${key}'`);
   const check = async (key: string): Promise<void> => {

@@ -42,7 +42,7 @@ async function startClusterNode(firstSlot: number) {
 }
 
 describe.skipIf(isMissing)(`Redis${skipReason(isMissing, "redis-server")}`, () => {
-  it("trims what every group has acknowledged, and nothing unread or pending", async () => {
+  it("trims entries that every group has acknowledged, but no unread or pending entry", async () => {
     const { client, open } = await startRedis();
     const broker = open();
     for (let n = 0; n < 12; n += 1) await broker.publish("t", envelopeOf(`s-${n}`, n));
@@ -55,7 +55,7 @@ describe.skipIf(isMissing)(`Redis${skipReason(isMissing, "redis-server")}`, () =
     expect(await client.xLen(KEY)).toBe(0);
   });
 
-  it("sends acknowledgements that are made together as one command, which leaves other entries pending", async () => {
+  it("sends concurrent acknowledgements as one command, and leaves other entries pending", async () => {
     const { client, open } = await startRedis();
     const broker = open();
     for (let n = 0; n < 12; n += 1) await broker.publish("t", envelopeOf(`s-${n}`, n));
@@ -72,7 +72,7 @@ describe.skipIf(isMissing)(`Redis${skipReason(isMissing, "redis-server")}`, () =
     ["sagascope", 1],
     ["audit", 2],
   ])(
-    "keeps day-old entries for a group that never read only if the group was named: %s",
+    "keeps day-old entries for a group that has never read only if it is not the default group: %s",
     async (group, left) => {
       const { client, open } = await startRedis();
       await client.xAdd(KEY, `${Date.now() - 25 * 3_600_000}-0`, {
@@ -107,7 +107,7 @@ describe.skipIf(isMissing)(`Redis${skipReason(isMissing, "redis-server")}`, () =
     ).rejects.toMatchObject({ code: "BROKER_UNAVAILABLE" });
   });
 
-  it("does not attribute an unexpected reply to the message", async () => {
+  it("treats an unexpected error reply as an infrastructure fault, not the message's", async () => {
     const { client, open } = await startRedis();
     await client.set(KEY, "not a stream");
     await expect(open().publish("t", envelopeOf("a", 1))).rejects.toMatchObject({
@@ -115,7 +115,7 @@ describe.skipIf(isMissing)(`Redis${skipReason(isMissing, "redis-server")}`, () =
     });
   });
 
-  it("works on a cluster through either client, and explains that a URL does not", async () => {
+  it("works on a cluster with a cluster client of either package, and explains that a URL is not enough", async () => {
     const [one, two] = [await startClusterNode(0), await startClusterNode(8_192)];
     await one.client.sendCommand(["CLUSTER", "MEET", "127.0.0.1", String(two.port), two.bus]);
     for (const { client } of [one, two])

@@ -20,7 +20,7 @@ export interface RedisShardParts {
   readonly leaseMs: number;
   /** The field that holds the body; default `event`, or xstate-statemachine's `ce`. */
   readonly field?: string;
-  /** Acknowledge without deleting: the stream belongs to another service. */
+  /** Whether to acknowledge entries without deleting them, because the stream belongs to another service. */
   readonly keepsEntries?: boolean;
 }
 
@@ -106,7 +106,10 @@ function fieldsOf(fields: readonly Buffer[]): readonly Field[] {
   return entries;
 }
 
-/** An entry's other fields as headers. `contentType` is the field name that feeds' streams use as well. */
+/**
+ * Convert an entry's fields other than the body to headers. The field `contentType`, which feeds also write to their
+ * streams, becomes `content-type`.
+ */
 function headersOf(fields: readonly Field[]): Readonly<Record<string, string>> {
   return Object.fromEntries(
     fields.map(([name, value]) => [

@@ -20,7 +20,7 @@ export interface RedisSourceParts {
   readonly onError: (error: unknown) => void;
 }
 
-/** Each poll sends one small command per shard. */
+/** The polling interval. Each poll sends one small command per shard. */
 const POLL_INTERVAL_MS = 25;
 /** How often the list of consumers is refreshed. */
 const MEMBERSHIP_REFRESH_MS = 500;
@@ -61,7 +61,8 @@ export function createRedisSource(inflow: Inflow, parts: RedisSourceParts): Brok
       const asked = assigned.map((_, at) => assigned[(at + turn) % assigned.length]).slice(0, max);
       const each = Math.max(1, Math.floor(max / Math.max(1, asked.length)));
       const answers = await Promise.allSettled(asked.map((shard) => shard?.take(each) ?? []));
-      // A shard counts what it returned as held and never returns it again, so another shard's failure must not discard it.
+      // Keep the successful shards' messages even if another shard failed. A shard marks the messages that it returns
+      // as held, and never returns them again.
       const taken = answers.flatMap((one) => (one.status === "fulfilled" ? one.value : []));
       const failure = answers.find((one) => one.status === "rejected");
       if (failure === undefined) return taken;

@@ -17,9 +17,12 @@ import { createRedisSource, type RedisSettings } from "./redis-source.ts";
 
 /** Redis Streams, from Redis 6.2 on. */
 export interface RedisStreamsOptions extends BrokerOptions {
-  /** `redis://…` or `rediss://…`, credentials included; needs the package `redis` or `ioredis`. Or `client`. */
+  /**
+   * `redis://…` or `rediss://…`, credentials included; needs the package `redis` or `ioredis`. Give either `url` or
+   * `client`.
+   */
   readonly url?: string;
-  /** A connected client of either package; never closed here. */
+  /** A connected client of `redis` or `ioredis`. The broker never closes it. */
   readonly client?: RedisClient;
   /** Streams are `<keyPrefix>:<topic>:<shard>`; default `sagascope`. */
   readonly keyPrefix?: string;
@@ -39,7 +42,7 @@ export interface RedisStreamsOptions extends BrokerOptions {
 const SHARDS = 8;
 const LEASE_MS = 15_000;
 const TIMEOUT_MS = 5_000;
-/** The server lost the stream or group, so the topic must be recreated. */
+/** Matches the error that means the server lost the stream or group, so that the topic must be recreated. */
 const GROUP_MISSING = /NOGROUP/;
 
 /**
@@ -95,7 +98,7 @@ function redisStreamsDriver(options: RedisStreamsOptions): BrokerDriver {
     async ping() {
       await send(["PING"]);
       if (client !== undefined) return;
-      const cluster = await send(["CLUSTER", "INFO"]).catch(() => ""); // an error on a standalone server
+      const cluster = await send(["CLUSTER", "INFO"]).catch(() => ""); // a standalone server answers with an error
       if (Number(/cluster_size:(\d+)/.exec(String(cluster))?.[1]) > 1)
         throw new BrokerNotReadyError(NAME, CLUSTER_HELP);
     },

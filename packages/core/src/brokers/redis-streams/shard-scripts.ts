@@ -42,12 +42,15 @@ return taken
 `;
 
 /**
- * A publisher creates its group too, so that a consumer that starts later misses nothing. If the default group is never read, it
- * holds entries that the other groups have acknowledged for only this long.
+ * How long the default group, if it is never read, retains entries that the other groups have acknowledged. Such a
+ * group exists because a publisher creates its group too, so that a consumer that starts later misses nothing.
  */
 const UNUSED_GROUP_MS = 86_400_000;
 
-/** Acknowledges entries and trims what every group has acknowledged. KEYS: stream. ARGV: group, consumer, ids. */
+/**
+ * Acknowledges entries, and trims the entries that every group has acknowledged. KEYS: stream. ARGV: group, consumer,
+ * ids.
+ */
 export const SETTLE = `
 local stream = KEYS[1]
 for at = 3, #ARGV do redis.call('XACK', stream, ARGV[1], ARGV[at]) end

@@ -55,7 +55,7 @@ function sqsDriver(options: Settings): BrokerDriver {
     try {
       return await sqs.use(act);
     } catch (error) {
-      if (isQueueMissing(error)) urls.clear(); // the next call creates it again
+      if (isQueueMissing(error)) urls.clear(); // clear the cache, so that the next call recreates the queue
       throw error;
     }
   };
@@ -113,7 +113,9 @@ function sqsDriver(options: Settings): BrokerDriver {
   };
 }
 
-/** SQS allows letters, digits, `-` and `_`, and at most 80 characters including `.fifo`. */
+/**
+ * A valid queue name for a topic. SQS allows letters, digits, `-` and `_`, and at most 80 characters including `.fifo`.
+ */
 function queueName(prefix: string, topic: string): string {
   const name = `${prefix}-${topic}`.replace(/[^A-Za-z0-9_-]/g, "_");
   const isSame = name === `${prefix}-${topic}`;
@@ -121,7 +123,10 @@ function queueName(prefix: string, topic: string): string {
   return `${name.slice(0, QUEUE_NAME_MAX - 5 - mark.length)}${mark}.fifo`;
 }
 
-/** Hashed, because a message group id allows only some characters and a subject may contain any. */
+/**
+ * The message group id of a subject. It is hashed, because a group id allows only some characters and a subject may
+ * contain any.
+ */
 function groupOf(subject: string): string {
   return hash(subject);
 }

@@ -9,10 +9,14 @@ export interface SqsParts {
   readonly client: SQSClient;
 }
 
-/** A client that is loaded on first use. It throws the broker errors. */
+/** An SQS client that is loaded on first use. Methods throw the common broker errors. */
 export interface SqsConnection {
   use<Result>(act: (parts: SqsParts) => Promise<Result>): Promise<Result>;
-  /** The URL of a queue in the client's account and region. @throws {BrokerAddressMissingError} */
+  /**
+   * The URL of a queue in the client's account and region.
+   *
+   * @throws {BrokerAddressMissingError} if the queue does not exist
+   */
   urlOf(queue: string): Promise<string>;
   close(): Promise<void>;
 }
@@ -22,7 +26,7 @@ export function sqsConnection(settings: SQSClientConfig = {}, timeoutMs: number)
     broker: NAME,
     async open() {
       const sdk = await loadExtra("@aws-sdk/client-sqs", () => import("@aws-sdk/client-sqs"));
-      // Each long poll holds a socket, and must not make other calls wait for one.
+      // No socket limit: each long poll holds a socket, and must not make other calls wait for one.
       const agent = { maxSockets: Infinity };
       const requestHandler = { connectionTimeout: timeoutMs, httpAgent: agent, httpsAgent: agent };
       const defaults = { maxAttempts: 2, requestHandler };

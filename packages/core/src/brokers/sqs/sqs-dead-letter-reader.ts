@@ -7,9 +7,12 @@ import { sqsFailure } from "./sqs-failure.ts";
 import { LONG_POLL_S, receiveMessages } from "./sqs-receive.ts";
 import { detailsOf, headersOf } from "./sqs-source.ts";
 
-/** SQS's limit. */
+/** SQS's limit on the messages in one request. */
 const BATCH_MAX = 10;
-/** Short, so that an aborted poll hides messages only briefly. It is renewed while a batch waits to be stored. */
+/**
+ * The visibility timeout; short, so that an aborted poll hides messages only briefly. It is renewed while a batch waits
+ * to be stored.
+ */
 const VISIBILITY_S = 10;
 const RENEW_MS = 3_000;
 
@@ -18,11 +21,11 @@ export interface ReadQueue {
   readonly queue: string;
   readonly url: string;
   readonly timeoutMs: number;
-  /** See {@link sqsFailure}. */
+  /** The origin to assume if SQS recorded none; see {@link sqsFailure}. */
   readonly onlySource: string | undefined;
 }
 
-/** Reads by long polling, and deletes what is acknowledged. */
+/** Create a reader that long-polls the queue, and deletes messages when they are acknowledged. */
 export function createSqsReader(
   sqs: SqsConnection,
   { queue, url, timeoutMs, onlySource }: ReadQueue,
@@ -49,7 +52,7 @@ export function createSqsReader(
       const poll = { url, max: BATCH_MAX, waitS: LONG_POLL_S, visibleS: VISIBILITY_S };
       const messages = await receiveMessages(sqs.use, { ...poll, timeoutMs, interrupt });
       batch = messages.map(({ ReceiptHandle }, at) => ({ Id: String(at), ReceiptHandle }));
-      // If a renewal fails, the message is redelivered and recognised by its id.
+      // Ignore a failed renewal: the message is then redelivered, and recognised by its id.
       const renew = () => hide(batch, VISIBILITY_S).catch(() => undefined);
       if (batch.length > 0) renewal = setInterval(renew, RENEW_MS).unref();
       return messages.map((message) => failedMessageOf(message, queue, onlySource));

@@ -17,7 +17,7 @@ beforeAll(async () => {
 });
 afterAll(() => database?.drop());
 
-/** The dead-letter queue `dlq`, to which only `emails` redrives. */
+/** Set up the dead-letter queue `dlq`. Only the queue `emails` names it in a redrive policy. */
 async function setup(Attributes = {}) {
   const server = await startScriptedSqs();
   const { sqs, client, answers } = server;
@@ -52,7 +52,7 @@ it.each([
   [{}, "emails"],
   [{ Policy: '{"Statement":[{"Principal":{"Service":"sns.amazonaws.com"}}]}' }, undefined],
 ])(
-  "with the queue attributes %j, an unmarked message has the origin %s",
+  "with the queue attributes %j, a message without failure attributes has the origin %s",
   async (attributes, origin) => {
     const { queue, send } = await setup(attributes);
     await send();
@@ -62,7 +62,7 @@ it.each([
   },
 );
 
-it("does not replay a Lambda message to the queue that 0.2.0 stored as its origin", async (context) => {
+it("a Lambda message is not replayed to the queue that release 0.2.0 wrongly stored as its origin", async (context) => {
   const { adapter, send, receive, emails, images } = await setup();
   const guessing: DeadLetterAdapter = (consumer) => {
     const queue = adapter(consumer);
@@ -89,7 +89,7 @@ it("does not replay a Lambda message to the queue that 0.2.0 stored as its origi
   expect(Object.keys(replayed?.MessageAttributes ?? {})).toEqual(["sagascope-replay"]);
 });
 
-it("sends the body that it is given, and puts back the recorded error", async () => {
+it("a replay sends the body that it is given, and a put-back restores the recorded error attributes", async () => {
   const { queue, send, receive, dlq, images } = await setup();
   await send(LAMBDA);
   const reader = closedAfterTest(await queue.open());
@@ -101,7 +101,7 @@ it("sends the body that it is given, and puts back the recorded error", async ()
   expect(await receive(dlq)).toMatchObject([{ Body: "{}", MessageAttributes: LAMBDA }]);
 });
 
-it("polls for 20 seconds, stops at once, and renews the short visibility of a batch", async () => {
+it("a reader long-polls for 20 seconds, stops immediately when aborted, and renews a batch's short visibility timeout", async () => {
   const { queue, send, requests } = await setup();
   const reader = closedAfterTest(await queue.open());
   await send();
@@ -116,11 +116,11 @@ it("polls for 20 seconds, stops at once, and renews the short visibility of a ba
     VisibilityTimeout: 10,
   });
   stop.abort();
-  await send(); // a poll that was still open would return it
+  await send(); // a poll that was still open would return this message
   expect(await reading).toEqual([]);
 });
 
-it("names each denied action without sending or receiving a message", async () => {
+it("checkPermissions names each denied action without sending or receiving a message", async () => {
   const { queue, send, receive, answers, dlq, emails } = await setup();
   await send();
   expect(await queue.checkPermissions?.(["emails"])).toEqual([]);
@@ -136,7 +136,7 @@ it("names each denied action without sending or receiving a message", async () =
   expect(await receive(dlq)).toMatchObject([{ Attributes: { ApproximateReceiveCount: "1" } }]);
 });
 
-it("rejects, in the dry run, sending a message without a group to a FIFO queue", async () => {
+it("a dry run rejects sending a message without a message group to a FIFO queue", async () => {
   const { sqs, queue } = await setup();
   await sqs.createQueue({ QueueName: "orders.fifo", Attributes: { FifoQueue: "true" } });
   const message = { body: Buffer.from("{}"), headers: {}, rawHeaders: [], properties: {} };

@@ -29,7 +29,10 @@ export interface SqsDeadLetterOptions extends Pick<SqsOptions, "client" | "timeo
 /** SQS's limit on a message's attributes. */
 const ATTRIBUTES_MAX = 10;
 
-/** Imports by receiving and deleting. A replay is a new message in the source queue. */
+/**
+ * A dead-letter adapter for SQS. It imports by receiving and deleting messages. A replay sends a new message to the
+ * source queue.
+ */
 export function sqsDeadLetters(options: SqsDeadLetterOptions): DeadLetterAdapter {
   const { queue, timeoutMs = 5_000 } = options;
   const limit = () => ({ abortSignal: AbortSignal.timeout(timeoutMs) });
@@ -45,7 +48,10 @@ export function sqsDeadLetters(options: SqsDeadLetterOptions): DeadLetterAdapter
     };
     const isShared = async () => admitsServices(await attribute("Policy"));
 
-    /** The queue whose redrive policy names this one, if nothing else is known to send here. */
+    /**
+     * The only queue whose redrive policy names this dead-letter queue. Undefined if there is not exactly one, or if
+     * other services may send here too.
+     */
     const findOnlySource = async (QueueUrl: string): Promise<string | undefined> => {
       const { queueUrls = [] } = await sqs.use(({ sdk, client }) =>
         client.send(new sdk.ListDeadLetterSourceQueuesCommand({ QueueUrl }), limit()),
@@ -121,7 +127,7 @@ function requestOf(QueueUrl: string, message: RawMessage): SendMessageRequest {
       message.rawHeaders.map(([name, value]) => [name, attributeOf(value)]),
     ),
     MessageGroupId: textOf(message.properties.MessageGroupId),
-    // SQS accepts and drops a message whose deduplication id it saw in the last five minutes.
+    // Use a new deduplication id, because SQS silently drops a message whose id it saw in the last five minutes.
     MessageDeduplicationId: isFifo ? newId() : undefined,
     MessageSystemAttributes:
       trace === undefined

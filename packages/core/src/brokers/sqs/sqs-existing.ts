@@ -9,10 +9,10 @@ import type { SqsConnection } from "./sqs-connection.ts";
 import { NAME } from "./sqs-errors.ts";
 import { createSqsSource } from "./sqs-source.ts";
 
-/** What SQS accepts as a message group. */
+/** Matches a valid SQS message group id. */
 const GROUP = /^[!-~]{1,128}$/;
 
-/** Existing queues, standard or FIFO. Their attributes are never changed. */
+/** The driver for existing queues, standard or FIFO. Their attributes are never changed. */
 export function sqsExisting(
   sqs: SqsConnection,
   { leaseMs, timeoutMs }: { readonly leaseMs: number; readonly timeoutMs: number },
@@ -81,7 +81,10 @@ export function sqsExisting(
   };
 }
 
-/** The subject itself where possible, so that other producers of the queue share its group. */
+/**
+ * The message group id of a subject: the subject itself if it is valid, so that the queue's other producers use the
+ * same group; otherwise its hash.
+ */
 function groupOf(subject: string): string {
   return GROUP.test(subject) ? subject : createHash("sha256").update(subject).digest("hex");
 }

@@ -50,16 +50,16 @@ it.each([
     failure({}, SNS_BODY),
     { error: { name: "DeliveryFailed", message: "SNS could not deliver it from orders" } },
   ],
-])("a message from %s has its error and no origin", (_, found, expected) => {
+])("sqsFailure reads the error of a message from %s, and finds no origin", (_, found, expected) => {
   expect(found).toEqual(expected);
 });
 
-it("a notification that failed in a queue has that queue as its origin", () => {
+it("an SNS notification that failed in a queue has that queue as its origin", () => {
   const properties = { DeadLetterQueueSourceArn: "arn:aws:sqs:us-east-1:000000000000:billing" };
   expect(failure({}, SNS_BODY, properties).origin).toBe("billing");
 });
 
-it("any other message is assumed to come from the only source queue", () => {
+it("a message with no recorded source or service error is assumed to come from the only source queue", () => {
   expect(failure({ RequestID: "r-1" }).origin).toBe("emails");
 });
 
@@ -68,6 +68,9 @@ it.each([
   ['{"Principal":{"AWS":"arn:aws:iam::000000000000:root"}}', false],
   ['{"Principal":{"Service":"events.amazonaws.com"}}', true],
   ['{"Condition":{"ArnEquals":{"aws:SourceArn":"arn:aws-cn:sns:cn-north-1:0:orders"}}}', true],
-])("the policy %s admits SNS or EventBridge: %s", (policy, expected) => {
-  expect(admitsServices(policy)).toBe(expected);
-});
+])(
+  "admitsServices decides whether the policy %s admits SNS or EventBridge: %s",
+  (policy, expected) => {
+    expect(admitsServices(policy)).toBe(expected);
+  },
+);

@@ -4,7 +4,10 @@ import { type Failure, unrecordedError } from "../dead-letter-queue.ts";
 import { bodyJson } from "../message-field.ts";
 import { countOf, textOf } from "../raw-headers.ts";
 
-/** What Lambda, SNS, EventBridge and its Scheduler add to a message that they send to a dead-letter queue. */
+/**
+ * Matches the attributes that Lambda, SNS, EventBridge and EventBridge Scheduler add to a message that they send to a
+ * dead-letter queue.
+ */
 export const SERVICE_FAILURE_ATTRIBUTES =
   /^(RequestID|Error(Code|Message)|ERROR_(CODE|MESSAGE)|(RULE|TARGET|SCHEDULE)_ARN|RETRY_ATTEMPTS|EXHAUSTED_RETRY_CONDITION)$/;
 
@@ -28,10 +31,13 @@ export function sqsFailure(message: RawMessage, queue: string, onlySource?: stri
   };
 }
 
-/** The failure of a message that an AWS service sent to the dead-letter queue itself. It has no origin, as it was in no queue. */
+/**
+ * The failure of a message that an AWS service sent directly to the dead-letter queue. It has no origin, because the
+ * message was never in a source queue.
+ */
 export function serviceFailure(message: RawMessage): Failure | undefined {
   if (recordedSource(message) !== undefined) return undefined;
-  // From the typed attributes, since an edit of the headers leaves only those.
+  // Read the attributes from `rawHeaders`, since only those remain after an operator edits the headers.
   const headers = Object.fromEntries(
     message.rawHeaders.map(([name, attribute]) => [name, textOf(valueAt(attribute, "/value"))]),
   );
@@ -51,7 +57,8 @@ export function serviceFailure(message: RawMessage): Failure | undefined {
   }
   if (headers.RequestID !== undefined && (headers.ErrorCode ?? headers.ErrorMessage) !== undefined)
     return {
-      // Lambda's code is an HTTP status, 200 if the function itself failed.
+      // Do not use a numeric code as the error's name: Lambda's code is an HTTP status, and is 200 if the function
+      // itself failed.
       error: errorOf(
         headers.ErrorCode?.replace(/^\d+$/, "") || "InvocationFailed",
         headers.ErrorMessage,
@@ -80,7 +87,10 @@ export function serviceFailure(message: RawMessage): Failure | undefined {
       };
 }
 
-/** Whether a queue's access policy lets SNS or EventBridge send to it. A raw SNS message has no other sign of where it came from. */
+/**
+ * Whether a queue's access policy lets SNS or EventBridge send to it. The policy is the only evidence, because a raw
+ * SNS message does not show where it came from.
+ */
 export function admitsServices(policy = ""): boolean {
   return /"(sns|events)\.amazonaws\.com|"arn:[\w-]+:(sns|events):/.test(policy);
 }

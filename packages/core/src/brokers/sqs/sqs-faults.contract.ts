@@ -4,7 +4,7 @@ import { type FaultProxy, faultsOf, startFaultProxy } from "../../testing/fixtur
 import { brokerFaultsContract } from "../broker-faults.contract.ts";
 import { sqsBroker } from "./sqs-broker.ts";
 
-/** Unlike the real service, which persists its queues. */
+/** Why the restart tests are skipped. The real service does persist its queues. */
 const IN_MEMORY = "the test server keeps its queues in memory";
 
 export function sqsFaults(): void {

@@ -14,7 +14,7 @@ describe.skipIf(isMissing)(`Amazon SQS on moto${skipReason(isMissing, "moto_serv
   let moto: Awaited<ReturnType<typeof startMoto>>;
   beforeAll(async () => {
     moto = await startMoto();
-    // moto loads a service at its first request, which takes seconds.
+    // Warm up moto: it loads a service at its first request, which takes seconds.
     const { sqs, close } = connectSqs(moto.endpoint);
     await sqs.listQueues().finally(close);
   }, 120_000);

@@ -7,7 +7,10 @@ type Probe = (
   options: { readonly abortSignal: AbortSignal },
 ) => Promise<unknown>;
 
-/** SQS has no dry run. Each of these requests is invalid and touches no message: it is either denied or rejected. */
+/**
+ * Requests that test a permission. SQS has no dry run, so each is deliberately invalid and touches no message: SQS
+ * either denies it or rejects it as invalid.
+ */
 const PROBES = {
   ReceiveMessage: ({ sdk, client }, QueueUrl, options) =>
     client.send(

@@ -12,7 +12,10 @@ interface QueueSettings {
   readonly timeoutMs: number;
 }
 
-/** The URL of a queue. It is looked up first, because `CreateQueue` fails if an existing queue's attributes differ. */
+/**
+ * Get a queue's URL, creating the queue if necessary. It is looked up first, because `CreateQueue` fails if an existing
+ * queue's attributes differ.
+ */
 export async function ensureQueue(
   parts: SqsParts,
   QueueName: string,
@@ -24,7 +27,8 @@ export async function ensureQueue(
     .send(new sdk.GetQueueUrlCommand({ QueueName }), within(timeoutMs))
     .catch((error: unknown) => {
       const isMissing = isQueueMissing(error);
-      // An account may be allowed to create queues but not to look them up.
+      // Also try to create the queue if the lookup is denied: an account may be allowed to create queues but not to
+      // look them up.
       if (!createsTopics || !(isMissing || isDenied(error))) throw error;
       const Attributes = {
         FifoQueue: "true",
@@ -40,7 +44,10 @@ export async function ensureQueue(
   return QueueUrl;
 }
 
-/** Replace the default retention, if the account may. Any other value was chosen by an operator. */
+/**
+ * Raise the default retention to the maximum, if the account may. Any other retention was chosen by an operator, and is
+ * kept.
+ */
 async function raiseRetention(
   { sdk, client }: SqsParts,
   QueueUrl: string,

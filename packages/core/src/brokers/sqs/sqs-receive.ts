@@ -10,9 +10,12 @@ export interface Receive {
   readonly max: number;
   readonly waitS: number;
   readonly visibleS: number;
-  /** In addition to the wait. */
+  /** The time allowed for the call in addition to `waitS`. */
   readonly timeoutMs: number;
-  /** Ends the call at once, with no messages. SQS may still answer it, which hides those messages for `visibleS`. */
+  /**
+   * Aborting this signal ends the call at once, with no messages. SQS may still answer the request, which hides the
+   * returned messages for `visibleS`.
+   */
   readonly interrupt?: AbortSignal;
 }
 
@@ -23,7 +26,7 @@ export function receiveMessages(
 ): Promise<readonly Message[]> {
   return use(async ({ sdk, client }) => {
     if (interrupt?.aborted) return [];
-    // Not `AbortSignal.any`, which leaks on a long-lived signal in Node 20.
+    // Combine the signals manually, because `AbortSignal.any` leaks on a long-lived signal in Node 20.
     const call = new AbortController();
     const stop = () => call.abort();
     const limitMs = timeoutMs + waitS * 1_000;

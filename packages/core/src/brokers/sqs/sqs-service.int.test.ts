@@ -83,7 +83,7 @@ describe("Amazon SQS", () => {
     await broker.publish("t", envelopeOf("a", 1));
   });
 
-  it("reports a lease that a batch failed to renew, and redelivers its subject in order", async () => {
+  it("reports a lease renewal that failed within a batch, and redelivers the message's subject in order", async () => {
     const { answers, open } = await startSqs();
     const reported: unknown[] = [];
     const broker = open({ leaseMs: 1_000, onRefused: (error) => reported.push(error) });

@@ -16,9 +16,12 @@ export interface SqsSourceParts {
 
 /** SQS's limit on the messages in one receive or batch request. */
 const PER_REQUEST = 10;
-/** The wait of a poll while the queue is busy. Such a poll is never aborted; one that finds nothing is followed by long polls. */
+/**
+ * How long a poll waits while the queue is busy. Such a short poll is never aborted. After one that finds nothing, the
+ * source switches to long polls.
+ */
 const WAIT_S = 1;
-/** How long a long poll that was aborted can hide a message. */
+/** The visibility timeout of a long poll, which limits how long an aborted poll can hide a message. */
 const LONG_POLL_VISIBLE_S = 5;
 
 /**
@@ -77,7 +80,7 @@ export function createSqsSource(inflow: Inflow, parts: SqsSourceParts): BrokerSo
     return arrival;
   };
 
-  /** In reverse order, so that no message becomes visible before its successors are released too. */
+  /** Release messages in reverse order, so that no message becomes visible before its successors are released too. */
   const releaseAll = async (arrivals: readonly Arrival[]): Promise<void> => {
     for (const arrival of arrivals) receipts.delete(arrival);
     for (const arrival of [...arrivals].reverse()) await arrival.release(false);
@@ -88,7 +91,8 @@ export function createSqsSource(inflow: Inflow, parts: SqsSourceParts): BrokerSo
     const startedMs = performance.now();
     try {
       await renew(arrivals);
-      // Another consumer may have received them meanwhile.
+      // Fail if the short visibility timeout has already expired, because another consumer may have received the
+      // messages meanwhile.
       if (performance.now() - startedMs > longPollVisibleS * 1_000)
         throw new BrokerNotReadyError(NAME, "lease renewal came too late");
     } catch (error) {
@@ -118,7 +122,10 @@ export function createSqsSource(inflow: Inflow, parts: SqsSourceParts): BrokerSo
     return arrivals;
   };
 
-  /** SQS will redeliver this message, so the rest of its group must not be handled ahead of it. */
+  /**
+   * Mark all held messages of the failed message's group as lost. SQS will redeliver the failed message, so the rest of
+   * its group must not be handled ahead of it.
+   */
   const loseGroupOf = (failed: Arrival): void => {
     const lost = [...receipts.keys()].filter(
       (arrival) => groups.get(arrival) === groups.get(failed),
@@ -139,13 +146,13 @@ export function createSqsSource(inflow: Inflow, parts: SqsSourceParts): BrokerSo
     const codes = new Set<string | undefined>();
     for (let at = 0; at < entries.length; at += PER_REQUEST) {
       const Entries = entries.slice(at, at + PER_REQUEST);
-      // A batch answers 200 even when some of its entries fail.
+      // Check each entry, because a batch request returns 200 even when some of its entries fail.
       const { Failed = [] } = await use(({ sdk, client }) =>
         client.send(new sdk.ChangeMessageVisibilityBatchCommand({ QueueUrl, Entries }), limit()),
       );
       for (const { Id, Code, SenderFault } of Failed) {
         const arrival = arrivals[Number(Id)];
-        if (arrival === undefined || !receipts.has(arrival)) continue; // settled meanwhile
+        if (arrival === undefined || !receipts.has(arrival)) continue; // the message was settled meanwhile
         codes.add(Code);
         if (SenderFault) loseGroupOf(arrival);
       }
@@ -167,7 +174,8 @@ function bodyOf({ Body = "", MessageAttributes = {} }: Message): Uint8Array {
   const isBase64 = MessageAttributes.encoding?.StringValue === "base64";
   if (!isBase64) return Buffer.from(Body);
   const decoded = Buffer.from(Body, "base64");
-  // Decoding skips invalid characters, which would lose part of a mislabelled body.
+  // Use the decoded body only if it round-trips: decoding skips invalid characters, which would lose part of a body
+  // that is wrongly labelled as base64.
   return decoded.toString("base64") === Body.replace(/\s/g, "") ? decoded : Buffer.from(Body);
 }
 

@@ -10,7 +10,7 @@ interface CeleryTask {
   readonly expiresAt?: Date;
 }
 
-/** The task that a message carries, if it is Celery's. */
+/** The Celery task that a message carries; undefined if it is not a Celery message. */
 export function celeryTask({ headers }: RawMessage): CeleryTask | undefined {
   const { lang, task: name, id, retries, expires } = headers;
   if (lang === undefined || name === undefined || id === undefined) return undefined;

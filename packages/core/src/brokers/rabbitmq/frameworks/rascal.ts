@@ -24,8 +24,8 @@ export function rascalFailure(message: RawMessage): (Routing & Failure) | undefi
 
 /**
  * The `rascal` header without its error and recovery state. That state holds the attempt counts and the `immediateNack`
- * mark, which makes Rascal reject a message unprocessed unless `x-death` shows a later death. Without the mark, a
- * replay needs no `x-death`.
+ * mark. The mark makes Rascal reject a message unprocessed unless `x-death` shows that it was dead-lettered since;
+ * without the mark, a replay needs no `x-death`.
  */
 export function withoutRascalFailure(header: HeaderValue): HeaderValue {
   const isTable = typeof header === "object" && header !== null && !Array.isArray(header);

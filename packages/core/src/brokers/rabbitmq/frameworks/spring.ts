@@ -2,7 +2,9 @@ import type { RawMessage } from "../../../envelope/messages/raw-message.ts";
 import type { Failure } from "../../dead-letter-queue.ts";
 import { headerValue, type Routing, shortString } from "../rabbitmq-deaths.ts";
 
-/** What Spring AMQP's `RepublishMessageRecoverer` and Spring Cloud Stream add to a failed message. */
+/**
+ * Matches the headers that Spring AMQP's `RepublishMessageRecoverer` and Spring Cloud Stream add to a failed message.
+ */
 export const SPRING_FAILURE_HEADERS =
   /^x-exception-(message|stacktrace)$|^x-original-(exchange|routingKey)$|^retry-count$/;
 
@@ -10,7 +12,8 @@ export const SPRING_FAILURE_HEADERS =
 export function springFailure(message: RawMessage): (Routing & Pick<Failure, "error">) | undefined {
   const { "x-exception-message": text, "x-exception-stacktrace": stack } = message.headers;
   if (text === undefined && stack === undefined) return undefined;
-  // The message is that of the first cause, since the outer exception is the listener container's wrapper.
+  // Take the name from the first cause, as Spring does for the message, since the outer exception is only the listener
+  // container's wrapper.
   const name = /^Caused by: ([\w.$]+)/m.exec(stack ?? "") ?? /^([\w.$]+)(?::|$)/m.exec(stack ?? "");
   return {
     error: { name: name?.[1] ?? "Error", message: text ?? "no message recorded", stack },
@@ -20,8 +23,9 @@ export function springFailure(message: RawMessage): (Routing & Pick<Failure, "er
 }
 
 /**
- * The consumer's queue by Spring Cloud Stream's naming: `<exchange>.<group>` fails into `<exchange>.<group>.dlq`. The queues of a
- * partitioned group, `<exchange>.<group>-<n>`, share it, and each republishes with its own name as the routing key.
+ * Derive the consumer's queue from Spring Cloud Stream's naming: the dead-letter queue of `<exchange>.<group>` is
+ * `<exchange>.<group>.dlq`. The queues of a partitioned group, `<exchange>.<group>-<n>`, share that dead-letter queue,
+ * and each republishes with its own name as the routing key.
  */
 export function cloudStreamQueue(message: RawMessage, dlq: string): string | undefined {
   const exchange = springFailure(message)?.exchange;
