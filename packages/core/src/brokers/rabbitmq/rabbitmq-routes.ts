@@ -6,7 +6,7 @@ import type { RabbitInspector } from "./rabbitmq-inspector.ts";
 import { replayExchange } from "./rabbitmq-names.ts";
 
 export interface RabbitClient {
-  /** The connection for publishing. A resource alarm blocks it, so it is used for nothing else. */
+  /** The connection for publishing. A resource alarm blocks it, so importing and inspection use `consuming` instead. */
   readonly publishing: RabbitConnection;
   readonly consuming: RabbitConnection;
   readonly inspector: RabbitInspector;
