@@ -8,7 +8,7 @@ describe("effectPolicyOf", () => {
     expect(effectPolicyOf({}, false).attemptsMax).toBe(5);
   });
 
-  it("follows what the project declares", () => {
+  it("uses the timeout, attempts and backoff that the project declares", () => {
     const declared = { timeoutMs: 1_000, attemptsMax: 3, backoffMs: 10 };
     expect(effectPolicyOf({ declared }, true)).toEqual(declared);
   });

@@ -11,8 +11,9 @@ const DOUBLINGS_MAX = 20;
 const UNHANDLED_ATTEMPTS_MAX = 5;
 
 /**
- * Minimum attempts before a call that crashes its worker in isolation is failed, even if its policy allows fewer.
- * A chart that handles the first error says nothing about crashes, and some crashes may have had another cause.
+ * The minimum number of attempts before a call that crashes its worker in isolation is failed, even if its policy
+ * allows fewer. A low limit meant for errors that the chart handles should not apply to crashes, and some crashes may
+ * have had another cause.
  */
 export const ISOLATED_CRASHES_MIN = 5;
 
@@ -21,7 +22,7 @@ export interface EffectPolicy {
   readonly timeoutMs: number;
   readonly attemptsMax: number;
   readonly backoffMs: number;
-  /** Replaces the default exponential backoff. */
+  /** A retry policy that replaces the default exponential backoff. */
   readonly retry?: CallRetries;
 }
 
@@ -29,14 +30,14 @@ export interface EffectPolicy {
 export interface DeclaredPolicies {
   /** The project's setting, which takes precedence. */
   readonly declared?: ServicePolicy;
-  /** From the machine's logic: set for a saga's compensations. */
+  /** The retry policy from the machine's logic; set for a saga's compensations. */
   readonly retry?: CallRetries;
-  /** From the machine's logic: set for a saga's steps. */
+  /** The timeout from the machine's logic; set for a saga's steps. */
   readonly timeoutMs?: number;
 }
 
 /**
- * A call's effective policy. By default, a chart that handles the service's error receives the first failure, and
+ * A call's effective policy. By default, if the chart handles the service's error, the first failure goes to the chart;
  * otherwise the engine retries before dead-lettering. A declared policy overrides both defaults.
  */
 export function effectPolicyOf(
@@ -51,7 +52,7 @@ export function effectPolicyOf(
   return { timeoutMs, backoffMs, attemptsMax: declared.attemptsMax ?? byDefault };
 }
 
-/** Backoff reaches its cap long before this many retries. */
+/** The most retry delays that are summed individually. Backoff reaches its cap long before this many retries. */
 const WAITS_SUMMED_MAX = 100;
 
 /**
@@ -87,8 +88,9 @@ export function effectBackoffMs(
 }
 
 /**
- * With decorrelated jitter each delay depends on the previous one, which is not stored. The sequence is therefore drawn
- * again from the start, which gives the same distribution.
+ * The delay that a retry policy gives after `attempts` failures. With decorrelated jitter each delay depends on the
+ * previous delay, which is not stored. The whole sequence is therefore drawn again from the start, which gives the same
+ * distribution.
  */
 function retryWaitMs(retry: CallRetries, attempts: number, random: () => number): number {
   let previousMs: number | undefined;

@@ -43,7 +43,7 @@ export interface RecordedEvent {
   readonly id: string;
   readonly type: string;
   readonly subject: string;
-  /** The step that published it; absent for an external event. */
+  /** The revision of the step that published the event; absent for an external event. */
   readonly revision?: number;
   /** The envelope as it was sent. */
   readonly envelope: string;
@@ -62,7 +62,7 @@ export interface EffectState {
   readonly deaths: number;
   readonly errors: readonly ErrorRecord[];
   readonly output?: JsonValue;
-  /** A result that arrived after the state was exited. */
+  /** A result that arrived after the call's state was exited. */
   readonly late?: JsonObject;
   readonly commandId?: string;
 }
@@ -96,9 +96,9 @@ export interface LetterState {
   readonly attempts: number;
   readonly errors: readonly ErrorRecord[];
   readonly fingerprint: string;
-  /** Redacted. */
+  /** The envelope, redacted. */
   readonly envelope?: JsonValue;
-  /** Redacted. */
+  /** The instance's snapshot, redacted. */
   readonly snapshot?: JsonValue;
   readonly redactedPaths: readonly string[];
   readonly occurrences: number;

@@ -51,16 +51,17 @@ export interface DeliveryRequest {
   readonly shards: readonly ShardFence[];
   readonly exceptIds: readonly string[];
   readonly limit: number;
-  /** Defaults to all lanes. `machineId` is the consumer or relay. */
+  /** The lanes to read; defaults to all lanes. A lane's `machineId` is the name of its machine or relay. */
   readonly lanes?: LaneChoice;
   /**
-   * If set, the same round trip claims the deliveries read plus these ids, as {@link LaneStore.holdDeliveries} does,
-   * and returns their instances. Meant for a few deliveries that are handled immediately.
+   * If set, the same round trip also claims the deliveries that it reads, together with these ids, as {@link
+   * LaneStore.holdDeliveries} does, and returns the deliveries' instances. Meant for a few deliveries that are handled
+   * immediately.
    */
   readonly claimWith?: readonly string[];
 }
 
-/** Only these lanes, or all but these. */
+/** Selects either only the named lanes, or all lanes except those. */
 export interface LaneChoice {
   readonly kind: "only" | "except";
   readonly names: readonly InstanceKey[];
@@ -84,9 +85,9 @@ export interface LaneStore {
   load(instances: readonly InstanceKey[], receipts: readonly ReceiptKey[]): Promise<LoadedWork>;
 
   /**
-   * Write commits in one transaction and lease the effects they create to this worker. Several commits of one lane must
-   * be adjacent, consecutive steps of an existing instance that set no timers, cancel nothing and settle only their own
-   * delivery or call.
+   * Write commits in one transaction and lease the effects they create to this worker. If several commits belong to one
+   * lane, they must be adjacent in the list and be consecutive steps of an existing instance. Such commits must not set
+   * timers or cancel anything, and may settle only their own delivery or call.
    *
    * @throws {CommitConflictError} if any part conflicts with the stored state; nothing was written
    * @throws {StoreUnavailableError} if the store is unreachable. The commit may or may not have been written, and
@@ -107,21 +108,21 @@ export interface LaneStore {
   dueTimers(shards: readonly number[], limit: number, after?: TimerPlace): Promise<TimerPage>;
 
   /**
-   * Mark the start or end of firing a timer in isolation. The start counts an attempt and the end undoes it, so it
-   * stays counted only if the worker dies. Does nothing if the timer was deleted or reset.
+   * Mark the start or end of firing a timer in isolation. The start counts an attempt and the end takes that count
+   * back, so the attempt stays counted only if the worker dies. Does nothing if the timer was deleted or reset.
    */
   countTimerTry(timer: TimerRecord, change: "begins" | "is over"): Promise<void>;
 
   /**
    * The envelope with this id, as it was sent. Different events may share an id: `use` selects among them, and nothing
-   * is returned if it is ambiguous. Without `use`, the first is returned.
+   * is returned if several still match. Without `use`, the first envelope is returned.
    */
   findEnvelope(envelopeId: string, use?: EnvelopeUse): Promise<string | undefined>;
 }
 
 /**
- * Identifies an envelope by its use: an instance that had handled it by this revision, or the dead letter of its
- * delivery.
+ * Identifies an envelope by where it was used: either by an instance that had handled it by the given revision, or by
+ * the dead letter of its delivery.
  */
 export type EnvelopeUse =
   | { readonly machineId: string; readonly subject: string; readonly revision: number }
@@ -134,7 +135,7 @@ export type EnvelopeUse =
 
 /** An opaque cursor into the timers, in due order. Only the store that returned it interprets it. */
 export interface TimerPlace {
-  /** In the store's full precision. */
+  /** The timer's due time, as text in the store's full precision. */
   readonly dueAt: string;
   readonly machineId: string;
   readonly subject: string;
@@ -146,7 +147,7 @@ export interface TimerPage {
   readonly timers: readonly TimerRecord[];
   /** Where the read stopped, if it reached its limit and more may remain. */
   readonly cutAt: TimerPlace | undefined;
-  /** Due timers were left out because they wait for earlier work of their instances. */
+  /** Whether due timers were left out because they wait for earlier work of their instances. */
   readonly hasWaiting?: boolean;
 }
 
@@ -184,13 +185,17 @@ export interface EffectStore extends Partial<ItemStore> {
   queueCalls?(calls: readonly QueuedCall[]): Promise<void>;
   /** Renew or end the permits that `claimLimited` granted. A permit that is not renewed ends with its lease. */
   reportPermits?(permits: readonly PermitReport[]): Promise<void>;
-  /** @returns false, and stores nothing, if the attempt no longer holds the call's lease */
+  /**
+   * Store the progress of a running call.
+   *
+   * @returns false, and stores nothing, if the attempt no longer holds the call's lease
+   */
   saveProgress?(effect: EffectRecord, progress: JsonValue): Promise<boolean>;
   /** The latest progress saved by the `call.earlierAttempts` previous calls of the same saga step. */
   findEarlierProgress?(effect: EffectRecord): Promise<JsonValue | undefined>;
   /**
-   * The given calls whose subjects are outside these shards. Without this method, a callback actor stays with its
-   * worker when its shard moves.
+   * Return the ids of those given calls whose subjects are outside these shards. Without this method, a callback actor
+   * stays with its worker when its shard moves.
    */
   findOutside?(ids: readonly string[], shards: readonly number[]): Promise<readonly string[]>;
   /**
@@ -203,12 +208,16 @@ export interface EffectStore extends Partial<ItemStore> {
   }): Promise<readonly EffectRecord[]>;
   /**
    * Mark or unmark a call as running in isolation. If the worker dies while the call is marked, the crash counts as an
-   * attempt of this call, and against none of the worker's other calls.
+   * attempt of this call, and is not counted against the worker's other calls.
    *
    * @returns whether this worker still holds the call
    */
   markAlone(effectId: string, alone: boolean): Promise<boolean>;
-  /** @returns the ids that are still leased; the others were taken over or have ended */
+  /**
+   * Extend the leases of these calls.
+   *
+   * @returns the ids that are still leased; the others were taken over or have ended
+   */
   renewEffects(ids: readonly string[]): Promise<readonly string[]>;
   /** Release a call, to be retried after a delay. */
   rescheduleEffect(
@@ -220,8 +229,8 @@ export interface EffectStore extends Partial<ItemStore> {
   recordLateResult(effectId: string, result: JsonObject): Promise<void>;
   /**
    * Record a result that arrived after its attempt's timeout, whatever the call's status. This does not settle the
-   * call: the next attempt may be in flight, and its result is the one that counts. The first late result is stored as
-   * is, and later ones under its `more`.
+   * call: the next attempt may be in flight, and that attempt's result is the one that counts. The first late result is
+   * stored as it is, and later results are appended to its `more` field.
    */
   recordLateAnswer(effectId: string, answer: JsonObject): Promise<void>;
   /**
@@ -259,7 +268,7 @@ export interface CommandStore {
     refs: readonly string[],
     upToRevision: number,
   ): Promise<readonly EarlierCall[]>;
-  /** What a restart must know about an instance's earlier runs. Without it, restarts are refused. */
+  /** The facts about a saga's earlier executions that a restart needs. Without this method, restarts are refused. */
   findPast?(key: InstanceKey): Promise<SagaPast>;
   finishCommand(
     commandId: string,
@@ -283,7 +292,7 @@ export interface WorkerStore {
     /** The store's time, if it has its own clock. */
     readonly nowMs?: number;
   }>;
-  /** Replace what is stored about this worker's dead-letter sources and intakes. */
+  /** Replace the stored status of this worker's dead-letter sources and intakes. */
   reportInputs?(reports: readonly InputReport[]): Promise<void>;
   /** Deregister, which releases everything that this worker holds immediately. */
   leave(): Promise<void>;
@@ -295,7 +304,7 @@ export interface WorkerRegistration {
   readonly version: string;
   readonly machines: readonly { readonly machineId: string; readonly version: string }[];
   readonly backendPid?: number;
-  /** By chart id, why this worker cannot run a version that has work. */
+  /** For each chart version that has work but that this worker cannot run, the reason, keyed by chart id. */
   readonly missingVersions?: Readonly<Record<number, string>>;
 }
 

@@ -26,7 +26,10 @@ export interface EngineStores {
   readonly intake: IntakeStore;
   readonly upkeep: UpkeepStore;
   readonly wakeUps: WakeUps;
-  /** Compare the registered worker's keys with the stored originals and with the keys of the other workers. */
+  /**
+   * Compare the registered worker's seal keys with the keys of the stored dead-letter originals and of the other
+   * workers.
+   */
   checkSealKeys?(ring: SealKeyRing): Promise<KeyMismatch | undefined>;
 }
 
@@ -51,7 +54,7 @@ export interface UpkeepStore {
   rollUpTallies(): Promise<void>;
   /** Update the index of searchable fields. @returns whether more work is ready */
   indexFields?(): Promise<boolean>;
-  /** Put failed sagas into their groups. @returns whether more are ready */
+  /** Assign failed sagas to their failure groups. @returns whether more failed sagas are ready */
   groupFailures?(): Promise<boolean>;
   /** Delete dead letters past their retention period, and audit the deletion. @returns the number deleted */
   purgeLetters(retention: LetterRetention): Promise<number>;

@@ -24,7 +24,10 @@ export class LeasesNotHandedBackError extends SagascopeError {
   }
 }
 
-/** A step's snapshot is stored as a patch, and it or an earlier row of the history was edited in the database. */
+/**
+ * A step's snapshot cannot be restored. It is stored as a patch, and that patch or an earlier history row was edited in
+ * the database.
+ */
 export class HistoryCorruptError extends SagascopeError {
   readonly code = "HISTORY_CORRUPT";
   readonly fault = "caller";

@@ -13,7 +13,10 @@ export interface LetterPage {
   readonly limit: number;
 }
 
-/** A source's dead letters that have one of the message keys or work keys, and list one of the delivery ids in `anyOf`. */
+/**
+ * Selects a source's dead letters that have one of the message keys or work keys, and that also list one of the
+ * delivery ids in `anyOf`.
+ */
 export interface DeliveryIdSearch {
   readonly source: string;
   readonly messageKeys: readonly string[];
@@ -38,18 +41,22 @@ export interface ImportedLetterStore {
   listWithoutMessageKey(page: LetterPage): Promise<readonly ImportedLetter[]>;
   /** The delivery ids of each matching dead letter, keyed by its id, oldest first. */
   listDeliveryIds(search: DeliveryIdSearch): Promise<Map<string, readonly string[]>>;
-  /** @returns false, and changes nothing, unless the dead letter's delivery ids are still `before` */
+  /**
+   * Replace a dead letter's delivery ids (compare-and-swap).
+   *
+   * @returns false, and changes nothing, unless the dead letter's delivery ids are still `before`
+   */
   replaceDeliveryIds(
     letterId: string,
     before: readonly string[],
     after: readonly string[],
   ): Promise<boolean>;
-  /** A key that is already set is not overwritten. */
+  /** Set the message keys of dead letters. A key that is already set is not overwritten. */
   setMessageKeys(keys: readonly (readonly [letterId: string, messageKey: string])[]): Promise<void>;
   /**
    * Reserve a message for a command until the command finishes.
    *
-   * @returns false if another unfinished command has it, or if this one has finished
+   * @returns false if another unfinished command has reserved the message, or if this command has finished
    */
   reserveMessage(commandId: string, messageKey: string): Promise<boolean>;
   /** Resolve and audit each dead letter that is still open, has not failed again, and is not the target of an unfinished command. */

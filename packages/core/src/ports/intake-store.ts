@@ -8,7 +8,7 @@ export interface ReceivedEvent {
   readonly text?: string;
 }
 
-/** The rows that were stored. An envelope without subscribers is an event without deliveries. */
+/** The numbers of rows that were stored. An envelope without subscribers is stored as an event without deliveries. */
 export interface ReceivedCounts {
   readonly events: number;
   readonly deliveries: number;

@@ -2,10 +2,10 @@ import type { ErrorRecord } from "../dead-letters/letter.ts";
 import type { JsonObject, JsonValue } from "../kernel/json.ts";
 
 /*
- * A group is the single call that a chart makes for a `forEach` step, or for its compensation. It runs twice. First it
- * stores a call for each item and is parked until `PAUSED_DUE_AT`. When the last item has ended, it is due again and
- * collects their outcomes. In between, an item's commit updates only counters on the group's row, so its cost does not
- * depend on the size of the snapshot.
+ * A group is the single call that a chart makes for a `forEach` step, or for its compensation. The group runs twice.
+ * The first time, it stores a call for each item and is parked until `PAUSED_DUE_AT`. When the last item has ended, the
+ * group becomes due again and collects the items' outcomes. In between, an item's commit updates only counters on the
+ * group's row, so the cost of that commit does not depend on the size of the snapshot.
  */
 
 /** Marks the call of one item. The call's `input` is the item, and its context is stored once, with the group. */
@@ -14,20 +14,26 @@ export interface ItemOfGroup {
   readonly index: number;
   /** For a compensation: what the item's call returned. */
   readonly result?: JsonValue;
-  /** Not stored: the group had stopped when this attempt began. */
+  /** Whether the group had stopped when this attempt began. Not stored. */
   readonly isStopped?: boolean;
-  /** Not stored. A function, so that masking an error does not search all of it. */
+  /**
+   * Returns the group's context. Not stored. It is a function so that masking an error does not search the whole
+   * context for secrets.
+   */
   readonly context?: () => JsonObject;
 }
 
-/** A group's counters. They are absent until it has started, although it can be stopped earlier. */
+/** A group's counters. The counts are absent until the group has started, but `isStopped` can be set earlier. */
 export interface GroupProgress {
   readonly total?: number;
   readonly succeeded?: number;
   readonly failed?: number;
-  /** Items that are admitted and have not ended. */
+  /** The number of items that have been admitted to run and have not ended. */
   readonly open?: number;
-  /** An item failed or the saga was cancelled: no further item or attempt starts. */
+  /**
+   * Whether the group has stopped, because an item failed or the saga was cancelled. No further item or attempt then
+   * starts.
+   */
   readonly isStopped?: boolean;
 }
 
@@ -49,7 +55,9 @@ export type ItemSettlement =
       readonly waiting: readonly string[];
     })
   | (GroupKey & {
-      /** Admits the next item. If none is left open, the group is due and its waiting items are deleted. */
+      /**
+       * Admits the next waiting item. If no item is left open, the group becomes due and its waiting items are deleted.
+       */
       readonly kind: "item-ended";
       readonly outcome: "succeeded" | "failed" | "unstarted";
     })
@@ -67,7 +75,7 @@ export type ItemSettlement =
       readonly output: JsonValue;
     };
 
-/** An item's call that was admitted. */
+/** The call of an item that was admitted to run. */
 export interface ItemRecord {
   readonly revision: number;
   readonly idempotencyKey: string;
@@ -104,7 +112,7 @@ export function groupRefOf(ref: string): string {
   return ref.replace(/\[\d+\]$/, "");
 }
 
-/** `3 of 1,000 items`. */
+/** Format an item count, such as `3 of 1,000 items`. */
 export function countOfItems(count: number, total: number): string {
   const [some, all] = [count, total].map((one) => one.toLocaleString("en-US"));
   return `${some} of ${all} ${total === 1 ? "item" : "items"}`;
@@ -117,7 +125,8 @@ export function progressText({ total = 0, succeeded = 0, failed = 0 }: GroupProg
 }
 
 /**
- * Select the item settlements. They are applied in this order, so a stop must precede the admission that it prevents.
+ * Select the item settlements from a commit's settlements. They are applied in the given order, so a stop must precede
+ * the admission that it prevents.
  */
 export function itemSettlementsOf(
   settlements: readonly { readonly kind: string }[],

@@ -34,11 +34,16 @@ export interface DeliveryRecord {
   readonly deliveries: number;
   readonly attempts: number;
   readonly errors: readonly ErrorRecord[];
-  /** Time until it may be attempted, by the database's clock at the time of the read; 0 if it is due. */
+  /** The time until the delivery may be attempted, by the database's clock at the time of the read; 0 if it is due. */
   readonly dueInMs: number;
-  /** A timer of its instance was due when it was stored, and must fire first. Read the delivery again afterwards. */
+  /**
+   * Whether a timer of the instance was already due when the delivery was stored, and so must fire first. Read the
+   * delivery again afterwards.
+   */
   readonly waitsForTimer?: boolean;
-  /** Its instance at the time of the read, or `none` if there was none. Set only by a read with `claimWith`. */
+  /**
+   * The delivery's instance at the time of the read, or `none` if there was none. Set only by a read with `claimWith`.
+   */
   readonly instance?: InstanceRecord | "none";
 }
 
@@ -48,7 +53,7 @@ export interface EffectRecord {
   readonly token: string;
   readonly machineId: string;
   readonly subject: string;
-  /** The chart version of its instance. Absent if the instance was deleted. */
+  /** The chart version of the call's instance. Absent if the instance was deleted. */
   readonly chartId?: number;
   readonly revision: number;
   readonly ref: string;
@@ -58,17 +63,20 @@ export interface EffectRecord {
   readonly idempotencyKey: string;
   readonly causeEventId: string;
   readonly causeDepth: number;
-  /** The current attempt, plus earlier ones that ended in a result, a failure or a crash in isolation. */
+  /**
+   * The number of attempts: the current one, plus earlier ones that ended in a result, a failure or a crash in
+   * isolation.
+   */
   readonly attempts: number;
-  /** How often a worker died or lost its lease while running this call, which was not necessarily the cause. */
+  /** How often a worker died or lost its lease while running this call. The call was not necessarily the cause. */
   readonly deaths: number;
   readonly errors: readonly ErrorRecord[];
   readonly commandId?: string;
   /** The operator who requested the retry, and the reason. */
   readonly replay?: ReplayOrigin;
-  /** The queue in which it waited for its service's limits. */
+  /** The queue in which the call waited for its service's limits. */
   readonly queue?: string;
-  /** Set if those limits admitted this attempt. */
+  /** The id of the permit, if the service's limits admitted this attempt. */
   readonly permitId?: string;
 }
 
@@ -81,11 +89,11 @@ export interface TimerRecord {
   readonly label: string;
   readonly causeEventId: string;
   readonly causeDepth: number;
-  /** Its trace, as a W3C `traceparent`. */
+  /** The timer's trace, as a W3C `traceparent`. */
   readonly traceparent?: string;
   /**
-   * How many workers have read it since it became due, including this one. More than one means that it may have crashed
-   * a worker.
+   * How many workers have read the timer since it became due, including this worker. More than one means that the timer
+   * may have crashed a worker.
    */
   readonly deliveries: number;
   /** How often a worker died while firing this timer in isolation. */
@@ -105,8 +113,8 @@ export interface ChartRecord {
    */
   readonly fingerprints?: Fingerprints;
   /**
-   * For a chart that was already outdated when Sagascope was upgraded to 0.3: the chart that was current then, whose
-   * code ran its instances.
+   * Set for a chart that was already outdated when Sagascope was upgraded to 0.3. Holds the chart that was current at
+   * that time, whose code was running the outdated chart's instances.
    */
   readonly chartAtUpgrade?: JsonValue;
 }
@@ -136,7 +144,7 @@ export interface LetterRecord {
   readonly occurrences: number;
   readonly resolvedAt?: Date;
   readonly resolution?: string;
-  /** Shared by the imported dead letters of one message; empty if the message has no identity. */
+  /** The key shared by the imported dead letters of one message; empty if the message has no identity. */
   readonly messageKey?: string;
 }
 
@@ -151,7 +159,7 @@ export interface CommandRecord {
   readonly force: boolean;
   readonly reason?: string;
   readonly actor: string;
-  /** The lane of its dead letter, if the store has already read it. */
+  /** The lane of the command's dead letter, if the store has already read it. */
   readonly lane?: { readonly machineId: string; readonly subject: string };
 }
 
@@ -169,22 +177,25 @@ export interface OpenCall extends EffectRecord {
 
 /** A service call as it was at an earlier revision. */
 export interface EarlierCall extends EffectRecord {
-  /** It had returned or failed by then, so its state, although still active, no longer waited for it. */
+  /**
+   * Whether the call had returned or failed by that revision, so that its state, although still active, no longer
+   * waited for it.
+   */
   readonly wasOver: boolean;
-  /** What a call with its idempotency key returned after the instance had stopped waiting for it. */
+  /** The result that a call with the same idempotency key returned after the instance had stopped waiting for it. */
   readonly lateOutput?: JsonValue;
-  /** Whether such a call returned, even if its result could not be stored. */
+  /** Whether a call with the same idempotency key returned late, even if its result could not be stored. */
   readonly hasSucceededLate?: true;
 }
 
 /** An instance's open calls, timers and dead letters. */
 export interface InstanceWork {
-  /** In creation order. */
+  /** The instance's open calls, in creation order. */
   readonly calls: readonly OpenCall[];
   readonly timers: readonly TimerRecord[];
-  /** Its unresolved dead letters, oldest first. */
+  /** The instance's unresolved dead letters, oldest first. */
   readonly letters: readonly LetterRecord[];
-  /** The last envelope that it handled. Absent if none is retained. */
+  /** The id of the last envelope that the instance handled. Absent if none is retained. */
   readonly causeEventId?: string;
 }
 
@@ -203,13 +214,13 @@ export interface PastCall
   readonly status: string;
   /** For a compensation: the idempotency key of the call that it undoes. */
   readonly stepIdempotencyKey: string | undefined;
-  /** It returned after the instance had stopped waiting for it. */
+  /** Whether the call returned after the instance had stopped waiting for it. */
   readonly hasSucceededLate: boolean;
 }
 
-/** The history of a saga's runs that its snapshot does not contain. */
+/** The parts of a saga's history that its snapshot does not contain. */
 export interface SagaPast {
-  /** Oldest first. */
+  /** All of the saga's calls, oldest first. */
   readonly calls: readonly PastCall[];
   /** Whether the stored events include a cancellation for this subject, to any machine. */
   readonly isCancelRequested: boolean;

@@ -2,7 +2,7 @@ import type { CommandRecord } from "./records.ts";
 
 /** A filter on open dead letters; omitted fields match everything. */
 export interface LetterFilter {
-  /** The machine, relay or feed that dead-lettered it. */
+  /** The machine, relay or feed that created the dead letter. */
   readonly consumer?: string;
   readonly reason?: string;
   /** Fingerprint of the cause. */
@@ -12,11 +12,11 @@ export interface LetterFilter {
   readonly subject?: string;
   readonly capturedFrom?: Date;
   readonly capturedBefore?: Date;
-  /** Only these ids. */
+  /** Match only the dead letters with these ids. */
   readonly ids?: readonly string[];
-  /** Excluded, even if they match everything else. */
+  /** The ids of dead letters to exclude, even if they match all other fields. */
   readonly exceptIds?: readonly string[];
-  /** The id of a bulk dry run: only the dead letters that it predicts to succeed. */
+  /** The id of a bulk dry run. Matches only the dead letters whose replay that dry run predicted to succeed. */
   readonly succeededIn?: string;
 }
 
@@ -41,7 +41,10 @@ export type BulkActionKind = (typeof BULK_ACTIONS)[number];
 /** What a job does to its dead letters or instances. */
 export type JobKind = Extract<SelectionPurpose, "replay" | "resolve"> | BulkActionKind;
 
-/** Whether a job or selection is of instances. Its `letters` then count instances. */
+/**
+ * Whether a job or selection applies to instances rather than dead letters. If so, its `letters` field counts
+ * instances.
+ */
 export function isBulkAction(kind: string): kind is BulkActionKind {
   return BULK_ACTIONS.some((action) => action === kind);
 }
@@ -53,13 +56,13 @@ export interface LetterSelection {
   readonly purpose: SelectionPurpose;
   readonly letters: number;
   readonly subjects: number;
-  /** Dead letters captured later are excluded. */
+  /** The time of the freeze; dead letters captured later are excluded. */
   readonly cutOffAt: Date;
   /** Hex SHA-256 of the ids, one per line, in capture order. */
   readonly hash: string;
   /** Counts, by source, of matching dead letters that cannot be replayed in bulk. */
   readonly leftOut: Readonly<Record<string, number>>;
-  /** Counts of its dead letters by reason; absent if the selection was too large to scan. */
+  /** Counts of the selected dead letters by reason; absent if the selection was too large to scan. */
   readonly reasons?: Readonly<Record<string, number>>;
 }
 
@@ -73,7 +76,8 @@ export interface JobSettings {
   /** Replay this many dead letters first, and the rest only if none of them fails. 0 disables the canary. */
   readonly canary: number;
   /**
-   * How long a canary with imported messages waits to see whether they fail again. 0 disables the wait. Default 30 s.
+   * If the canary sent imported messages, how long the job waits to see whether they fail again. 0 disables the wait.
+   * Default 30 s.
    */
   readonly canaryWaitMs?: number;
   /** Dead letters per second. Unlimited if absent. */
@@ -90,7 +94,7 @@ export type JobState = "running" | "paused" | "cancelled" | "done";
 export interface JobCounts {
   /** Dispatched to workers and not finished yet. */
   readonly open: number;
-  /** Processed now or earlier. In a dry run, predicted to be. */
+  /** Processed by this job or earlier. In a dry run, predicted to be processed. */
   readonly succeeded: number;
   readonly failed: number;
   /** Not replayed, because an earlier dead letter of the same subject failed. */
@@ -106,7 +110,7 @@ export interface ReplayJobRecord extends JobSettings {
   readonly selectionId: string;
   readonly project: string;
   readonly state: JobState;
-  /** Why it is paused. */
+  /** Why the job is paused. */
   readonly why?: string;
   readonly letters: number;
   /** The number of dead letters dispatched so far. */
@@ -116,15 +120,18 @@ export interface ReplayJobRecord extends JobSettings {
   readonly canaryPassed: boolean;
   /** Counts since the job was started or last resumed. */
   readonly lately: { readonly ended: number; readonly failed: number };
-  /** The unused rate allowance, as elapsed time. */
+  /** The unused rate-limit allowance, expressed as elapsed time. */
   readonly unusedRateMs: number;
-  /** Covers the imported messages among `counts.succeeded`. Absent if the store does not track them. */
+  /** Counts for the imported messages among `counts.succeeded`. Absent if the store does not track them. */
   readonly sends?: {
     readonly sent: number;
     readonly failedAgain: number;
-    /** Sent while their destination had no consumer. */
+    /** The number of messages sent while their destination had no consumer. */
     readonly withoutConsumer?: number;
-    /** How long after the last send their sources are known to have been read to the end. */
+    /**
+     * How long the job has watched for repeated failures: the time from the last send until the messages' dead-letter
+     * sources were last known to be read to the end.
+     */
     readonly watchedMs: number;
   };
 }
@@ -136,7 +143,10 @@ export interface JobDecision {
   readonly state: JobState;
   readonly why?: string;
   readonly canaryPassed: boolean;
-  /** The canary is waiting to see whether its messages fail again, so frequent polling gains nothing. */
+  /**
+   * Whether the job is waiting to see if its canary's messages fail again, in which case frequent polling gains
+   * nothing.
+   */
   readonly isWaiting?: boolean;
 }
 

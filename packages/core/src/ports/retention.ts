@@ -54,7 +54,7 @@ export interface Purged {
   readonly kept: number;
   /** A partition's size on disk. Undefined for rows, whose deletion frees no space immediately. */
   readonly bytes: number | undefined;
-  /** Why it is kept although it has expired. Undefined if it is deleted. */
+  /** Why the data is kept although it has expired. Undefined if it is deleted. */
   readonly heldBy: string | undefined;
 }
 

@@ -14,7 +14,8 @@ export type ScheduledEvent = ScheduleTime & {
   readonly topic: string;
   readonly envelope: Envelope;
   /**
-   * Identifies it within the topic: scheduling the same key again replaces the pending event. Defaults to a unique key.
+   * Identifies the scheduled event within its topic: scheduling the same key again replaces the pending event. Defaults
+   * to a unique key.
    */
   readonly key?: string;
 };
@@ -24,8 +25,8 @@ export interface Promotion {
   /** The number of events published. */
   readonly promoted: number;
   /**
-   * Due events that were skipped because another transaction is replacing or cancelling them, or an earlier event of
-   * the same subject.
+   * The number of due events that were skipped because another transaction is replacing or cancelling either them or an
+   * earlier event of the same subject.
    */
   readonly held: number;
   /**
@@ -58,11 +59,12 @@ export interface DueSchedules {
 export type PlannedSchedule = ScheduledEvent & { readonly key: string };
 
 const KEY_CHARACTERS_MAX = 255;
-/** Ten years. A longer delay is almost certainly a mistake. */
+/** The longest allowed delay: ten years. A longer delay is almost certainly a mistake. */
 const DELAY_MAX_MS = 10 * 366 * 86_400_000;
 
 /**
- * Validate events to schedule, generate missing keys, and keep only the last of those that share a topic and key.
+ * Validate events to schedule and generate missing keys. If several events share a topic and key, only the last is
+ * kept.
  *
  * @throws {InvalidConfigError} naming the first invalid setting
  */
@@ -73,7 +75,7 @@ export function planSchedule(events: readonly ScheduledEvent[]): readonly Planne
     const planned = { ...event, key: event.key ?? newId() };
     checkScheduleKey("key", planned.key);
     const name = `${event.topic}\0${planned.key}`;
-    byKey.delete(name); // so that the event takes the position of its last occurrence
+    byKey.delete(name); // delete first, so that the event takes the position of its last occurrence
     byKey.set(name, planned);
   }
   return [...byKey.values()];

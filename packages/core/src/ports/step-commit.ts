@@ -23,8 +23,8 @@ export interface ShardFence {
 }
 
 /**
- * How a commit settles the work that caused it. Each settlement expects its row to be unchanged. Otherwise another
- * writer settled it first, and the whole commit is rolled back.
+ * How a commit settles the work that caused it. Each settlement expects its row to be unchanged. If the row has
+ * changed, another writer settled it first, and the whole commit is rolled back.
  */
 export type Settlement =
   | ItemSettlement
@@ -32,7 +32,7 @@ export type Settlement =
       readonly kind: "delivery-done";
       readonly deliveryId: string;
       readonly fence: ShardFence;
-      /** It repeats an erased event, so its event is deleted too. */
+      /** Whether the delivery repeats an erased event, in which case the delivery's event is deleted too. */
       readonly isErased?: boolean;
     }
   | {
@@ -57,8 +57,8 @@ export type Settlement =
     }
   | {
       /**
-       * An operator ends a call, which must still have this status. A later result does not step the instance. A
-       * group's waiting items are deleted.
+       * An operator ends a call, which must still have the given `status`. A result that arrives later does not step
+       * the instance. If the call is a `forEach` group, its waiting items are deleted.
        */
       readonly kind: "effect-cut";
       readonly effectId: string;
@@ -108,7 +108,7 @@ export type Settlement =
 export interface ReplayOrigin {
   /** The call's dead letter, which is resolved when the call succeeds. */
   readonly letterId?: string;
-  /** Defaults to a replay of that dead letter. */
+  /** The action recorded in the audit entry; defaults to a replay of the dead letter `letterId`. */
   readonly action?: string;
   readonly target?: string;
   readonly actor: string;
@@ -133,9 +133,12 @@ export interface HistoryWrite {
   readonly chartId: number;
   readonly causeKind: "event" | "effect" | "timer" | "command";
   readonly causeId: string;
-  /** The `eventSeq` of the delivery that caused it. */
+  /** The `eventSeq` of the delivery that caused the step. */
   readonly causeSeq?: string;
-  /** What `engineNow()` returned during the step; absent if an earlier release wrote it, or it ran no machine code. */
+  /**
+   * The time that `engineNow()` returned during the step; absent if an earlier release wrote the step, or if the step
+   * ran no machine code.
+   */
   readonly timeMs?: number;
   readonly event: string;
   readonly transitions: readonly TakenTransition[];
@@ -152,7 +155,10 @@ export interface EffectWrite {
   readonly kind: "invoke" | "action";
   readonly src: string;
   readonly call: EffectCall;
-  /** Its service has a limit: it is written into `queue` without a lease, and runs when a claim admits it. */
+  /**
+   * Set if the call's service has a limit. The call is then written into `queue` without a lease, and runs when a claim
+   * admits it.
+   */
   readonly isQueued?: true;
   readonly queue?: string;
   readonly idempotencyKey: string;
@@ -160,7 +166,7 @@ export interface EffectWrite {
    * The envelope that caused the call. It is also the cause of follow-up work, and is shown in the call's dead letter.
    */
   readonly causeEventId: string;
-  /** The length of the causation chain up to that envelope. */
+  /** The length of the causation chain up to `causeEventId`. */
   readonly causeDepth: number;
   /** The operator command that ends with this call. */
   readonly commandId?: string;
@@ -173,13 +179,15 @@ export interface EffectCall {
   readonly params?: JsonValue;
   readonly event: MachineEvent;
   readonly context: JsonObject;
-  /** Only for XState machines. */
+  /** Details of the actor call. Set only for XState machines. */
   readonly actor?: ActorCall;
-  /** Only for an item of a `forEach`. */
+  /** Identifies the call's item and group. Set only for an item of a `forEach`. */
   readonly forEach?: ItemOfGroup;
   /** Failed attempts of a saga step before this call; the service's `attempt` continues from them. */
   readonly earlierAttempts?: number;
-  /** What an earlier attempt saved. It is stored beside the call, and added when the call is read. */
+  /**
+   * The progress that an earlier attempt saved. It is stored separately from the call, and added when the call is read.
+   */
   readonly progress?: JsonValue;
   /** For a saga's compensation: the idempotency key of the step's call. */
   readonly stepIdempotencyKey?: string;
@@ -191,7 +199,8 @@ export interface EffectCall {
 
 export interface TimerWrite {
   /**
-   * Set if the timer is this call's timeout. It then pauses while the call is queued, and restarts with each attempt.
+   * The ref of the call whose timeout this timer is, if any. Such a timer pauses while the call is queued, and restarts
+   * with each attempt.
    */
   readonly callRef?: string;
   readonly revision: number;
@@ -210,7 +219,7 @@ export interface TimerWrite {
 /** An envelope a step publishes. */
 export interface EventWrite {
   readonly topic: string;
-  /** The step that publishes it, if any. */
+  /** The revision of the step that publishes the envelope, if any. */
   readonly revision?: number;
   readonly envelope: Envelope;
 }
@@ -245,7 +254,7 @@ export interface StepCommit {
   readonly audit: readonly AuditEntry[];
 }
 
-/** Whether `next` is the step of the same instance that follows `commit`'s. */
+/** Whether `next` holds the step that directly follows the step in `commit`, for the same instance. */
 export function isNextStep(commit: StepCommit | undefined, next: StepCommit | undefined): boolean {
   return (
     commit?.instance !== undefined &&
@@ -255,7 +264,7 @@ export function isNextStep(commit: StepCommit | undefined, next: StepCommit | un
   );
 }
 
-/** A commit that only settles its cause. */
+/** Build a commit that only settles the work that caused it, without stepping an instance. */
 export function settleOnly(
   lane: { readonly machineId: string; readonly subject: string },
   settlements: readonly Settlement[],

@@ -5,7 +5,7 @@ import { readGolden } from "../testing/fixtures/golden.ts";
 import { declareSaga, type SagaGolden } from "../testing/fixtures/saga-golden.ts";
 import { timeBudgetOf } from "./time-budget-of.ts";
 
-const CALL_MS = 30_000; // the default timeout; a call whose errors the chart handles gets one attempt
+const CALL_MS = 30_000; // the default timeout; a call gets a single attempt if the chart handles its errors
 
 /** The expected sum of each golden saga's timeouts and retries. Jitter never lengthens a delay. */
 const GOLDEN_MS: Readonly<Record<string, number>> = {

@@ -31,7 +31,7 @@ describe("countWork", () => {
     },
   );
 
-  it("counts no end for an active instance, whatever its phase", () => {
+  it("does not count an active instance as ended, whatever its phase", () => {
     const commit = commitOf("o-1", [], { instance: instanceWrite(1, 2, { phase: "failed" }) });
     expect(countWork([commit]).size).toBe(0);
   });

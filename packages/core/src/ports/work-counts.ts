@@ -62,7 +62,7 @@ function addCommit(counts: Record<WorkCounted, number>, commit: StepCommit): voi
   if (commit.history !== undefined) counts.steps += 1;
   counts.published += commit.events.length;
   counts.calls += commit.effects.length;
-  // The store counts a possible redelivery if it turns out to be new.
+  // A dead letter that may be a redelivered import is not counted here; the store counts it if it turns out to be new.
   for (const { delivery } of commit.deadLetters)
     if (delivery?.isFirst !== false) counts.deadLettered += 1;
   for (const { kind } of commit.settlements) {
@@ -85,7 +85,10 @@ function addEnd(counts: Record<WorkCounted, number>, instance: StepCommit["insta
   if (end === "completed" && wasRetried(instance.snapshot)) counts.retriedRuns += 1;
 }
 
-/** A saga counts the failures of each step that may be retried in its context, as `attempt_<step>`. */
+/**
+ * Whether any step of a saga was retried. For each step that may be retried, a saga counts the failures in its context
+ * as `attempt_<step>`.
+ */
 function wasRetried(snapshot: unknown): boolean {
   const { context } = snapshot as { readonly context?: unknown };
   if (typeof context !== "object" || context === null) return false;

@@ -12,8 +12,8 @@ import { inputOf, intakeTopic, isBrokerPublish } from "./intake.ts";
 type Used = BrokerEndpoint & { readonly broker: Broker };
 
 /**
- * The broker endpoints of a project's intakes and relays, and their servers: the declared ones, plus one for each
- * broker whose protocol no declared server has.
+ * The broker endpoints of a project's intakes and relays, and their AsyncAPI servers. The servers are the declared
+ * ones, plus one for each broker whose protocol matches no declared server.
  */
 export function brokerEndpointsOf(
   project: Project,
@@ -67,8 +67,8 @@ function sent({ relays = [] }: Project): Used[] {
 }
 
 /**
- * Drivers report the layout of the queues, topics and streams that they use. Exchanges and NATS subjects have to be
- * read from the address.
+ * The layout of an existing broker address. Drivers report the layout of the queues, topics and streams that they use;
+ * for exchanges and NATS subjects it is derived from the address.
  */
 function existingLayout(
   { server }: Broker,

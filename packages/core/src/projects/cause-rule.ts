@@ -1,14 +1,14 @@
 /** The fields of a dead letter that a cause rule can use. Secrets in the error text are masked. */
 export interface CauseFacts {
   readonly reason: string;
-  /** The machine, relay or feed that dead-lettered it. */
+  /** The machine, relay or feed that created the dead letter. */
   readonly consumer: string;
   readonly eventType: string;
   /** The last error, if any. */
   readonly error?: {
     readonly name: string;
     readonly message: string;
-    /** Its `error.cause` chain, outermost first. */
+    /** The error's `cause` chain, outermost first. */
     readonly causes?: readonly { readonly name: string; readonly message: string }[];
   };
 }

@@ -32,7 +32,10 @@ export function checkPublishable(envelope: Envelope, routing?: TopicRouting): vo
   }
 }
 
-/** An unrouted event that would only become a dead letter needs a key too, or it could never be replayed. */
+/**
+ * The subscriptions for which an event of this type needs an instance key. An unrouted event that would only become a
+ * dead letter needs a key too, or it could never be replayed.
+ */
 function keyedConsumers(type: string, { subscriptions }: TopicRouting) {
   const matching = subscriptions.filter((one) => one.type === type || one.type === ANY_TYPE);
   const routes = matching.filter((one) => one.kind === "queue" && one.type === type);

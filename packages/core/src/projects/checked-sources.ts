@@ -65,7 +65,8 @@ function isText(value: unknown): boolean {
 }
 
 function problemOfSettings(source: Source): Problem {
-  // A misspelt `paused`, `copy` or `allowedDestinations` would otherwise switch a safeguard off.
+  // Reject unknown settings, because a misspelt `paused`, `copy` or `allowedDestinations` would otherwise switch a
+  // safeguard off.
   const unknown = Object.keys(source).find((name) => !SETTINGS.includes(name));
   if (unknown !== undefined) return [unknown, `is not a setting; use ${SETTINGS.join(", ")}`];
   const wrong = (names: readonly (keyof Source)[], fits: (value: unknown) => boolean) =>
@@ -122,7 +123,7 @@ function problemOfAdapter(project: string, source: Source): Problem {
   try {
     if (source.url !== undefined) deadLetterAdapterOfUrl(source.url, source.queue ?? "");
     if (!source.copy) return undefined;
-    // Opening does not connect, so there is nothing to close.
+    // Opening the queue does not connect to the broker, so there is nothing to close.
     const { kind, leavesMessages, importEffect } = openDeadLetterQueue(project, source);
     return leavesMessages
       ? undefined

@@ -113,7 +113,10 @@ function relayChecks({ relays = [] }: Checked): ConnectionCheck[] {
   });
 }
 
-/** A topic's name selects Sagascope's own queues, even if the server has a queue of exactly that name. */
+/**
+ * An advisory check that warns if the broker has an existing queue with the topic's exact name. A plain topic name
+ * always selects Sagascope's own queues, not that existing queue.
+ */
 function namesakeCheck(what: string, broker: Broker, topic: string): ConnectionCheck {
   return {
     what,

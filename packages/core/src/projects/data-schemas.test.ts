@@ -60,7 +60,7 @@ describe("schemas of a project", () => {
       "machines[0].document.title must be a non-empty string",
       { machines: [{ chart, logic: {}, document: { title: " " } }] },
     ],
-  ])("are rejected: %s", (problem, change) => {
+  ])("are rejected with the message: %s", (problem, change) => {
     expect(() => defineProject({ ...base, ...change })).toThrow(`project: ${problem}`);
   });
 });

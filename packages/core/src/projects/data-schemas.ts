@@ -76,7 +76,10 @@ export function dataChecksOf(project: CheckedProject): DataCheckOf {
     checks.size === 0 ? undefined : checks.get(keyOf(machine, topic, type));
 }
 
-/** The event names under which a client sends a route's event directly, so that it is validated on that path too. */
+/**
+ * The event names under which a client can send a route's event directly to the machine, so that the event is validated
+ * on that path too.
+ */
 function directEventsOf(route: Route, machines: readonly MachineDefinition[]): readonly string[] {
   const { machine, type, event = defaultEventName(type) } = route;
   const definition = machines.find(({ chart }) => (chart as { id?: unknown }).id === machine);

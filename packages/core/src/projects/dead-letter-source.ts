@@ -8,7 +8,10 @@ import type { MessageField } from "../brokers/message-field.ts";
 
 /** Another service's dead-letter queue, whose messages are imported as dead letters. Give `url` and `queue`, or `adapter`. */
 export interface DeadLetterSourceDefinition {
-  /** Shown as the consumer of its dead letters, and needed to replay them: do not rename it while any are open. */
+  /**
+   * The source's name. It is shown as the consumer of the source's dead letters, and is needed to replay them: do not
+   * rename the source while any are open.
+   */
   readonly name: string;
   /** `amqp://`, `sqs://<region>`, `kafka://`, `nats://`, or `redis://` for BullMQ. */
   readonly url?: string | undefined;
@@ -16,7 +19,7 @@ export interface DeadLetterSourceDefinition {
   readonly queue?: string;
   /** An alternative to `queue`: creates one source per queue, named `<name>.<queue>`, with the same settings. */
   readonly queues?: readonly string[];
-  /** For an outbox table, or for client settings that a URL cannot hold. */
+  /** A custom adapter, for an outbox table or for client settings that a URL cannot hold. */
   readonly adapter?: DeadLetterAdapter;
   /**
    * The field that holds the business key; default a CloudEvent's subject, or the key of a Kafka record, SQS group or
@@ -25,17 +28,26 @@ export interface DeadLetterSourceDefinition {
   readonly subjectFrom?: MessageField;
   /** A prefix for the subject: `order-` turns the id 42 into `order-42`. */
   readonly subjectPrefix?: string;
-  /** Default: the broker's or framework's own. */
+  /** The field that holds the correlation id. Default: the broker's or framework's own field. */
   readonly correlationIdFrom?: MessageField;
-  /** Default: the broker's or framework's own. */
+  /** The field that holds the message type. Default: the broker's or framework's own field. */
   readonly typeFrom?: MessageField;
-  /** The error's text or stack trace. A header that this names is removed from replays. Default: the broker's or framework's own. */
+  /**
+   * The field that holds the error's text or stack trace. If it is a header, that header is removed from replays.
+   * Default: the broker's or framework's own field.
+   */
   readonly errorFrom?: MessageField;
-  /** A unique message id, used to recognise redeliveries. Default: the broker's or framework's own. */
+  /**
+   * The field that holds a unique message id, used to recognise redeliveries. Default: the broker's or framework's own
+   * field.
+   */
   readonly idFrom?: MessageField;
-  /** The queue, topic or subject where the message failed. Default: the broker's or framework's own. */
+  /**
+   * The field that names the queue, topic or subject where the message failed. Default: the broker's or framework's own
+   * field.
+   */
   readonly destinationFrom?: MessageField;
-  /** Replay every message to this queue, topic or subject, even if it names another. */
+  /** Replay every message to this queue, topic or subject, even if the message names another destination. */
   readonly replayTo?: string;
   /** Replay a message that names no destination to this queue, topic or subject. */
   readonly replayFallback?: string;
@@ -65,7 +77,10 @@ export function allowsDestination(source: DeadLetterSourceDefinition, name: stri
   return source.allowedDestinations?.some((pattern) => matches(pattern, name)) ?? true;
 }
 
-/** Whether a source's replays omit a header. An old error would otherwise be read as the cause of the next failure. */
+/**
+ * Whether a source's replays omit a header. The `errorFrom` header is always omitted, because an old error would
+ * otherwise be read as the cause of the next failure.
+ */
 export function dropsHeader(source: DeadLetterSourceDefinition, name: string): boolean {
   const { dropHeaders = [], errorFrom } = source;
   const error = typeof errorFrom === "object" && "header" in errorFrom ? [errorFrom.header] : [];

@@ -10,7 +10,7 @@ import type { MachineDefinition } from "./project.ts";
 
 const types = {} as { context: { dogs: number }; events: { type: "ADMIT"; count: number } };
 
-it("runs a typed chart, whose mistakes the compiler reports", async () => {
+it("defineMachine runs a typed chart, and the compiler reports mistakes in the chart", async () => {
   const kennel = defineMachine({
     types,
     chart: {
@@ -106,7 +106,7 @@ describe("a JSON chart", () => {
     expect(water.mock.calls[0]?.at(0)).toMatchObject({ input: [] });
   });
 
-  it("does not pass a forbidden event to the parent state", async () => {
+  it("does not pass an event to the parent state if the child state forbids it", async () => {
     expect(
       (await run({ on: { SELL: undefined } }, {}, ["GO", "SELL"], { on: { SELL: ".over" } }))
         .states,
@@ -130,7 +130,7 @@ describe("a JSON chart", () => {
     expect([status, letters]).toEqual([undefined, ["no_instance"]]);
   });
 
-  it("may be an editor's export with types and context code, whose value the logic supplies", async () => {
+  it("may be exported from an editor with `types` and context code, if the logic supplies the context's value", async () => {
     const root = { types: {}, context: "{{fresh()}}" };
     expect((await run({}, { context: () => ({ n: 1 }) }, ["GO"], root)).context).toEqual({ n: 1 });
     await expect(run({}, {}, ["GO"], root)).rejects.toThrow("give its value in logic.context");

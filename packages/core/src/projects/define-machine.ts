@@ -94,7 +94,7 @@ interface Definition<
       Guard,
       (args: NoInfer<Args<Context, Event>>, params: Untyped) => boolean
     >;
-    /** `assign` and the like see XState's arguments; a plain function sees a service call. */
+    /** `assign` and similar XState actions receive XState's arguments; a plain function receives a service call. */
     readonly actions?: Record<
       Action,
       (

@@ -45,7 +45,7 @@ describe("consumer names", () => {
       { relays: [relay], feeds: [{ ...feed, name: "mailer" }] },
     ],
     ["feeds[1].name 'copy' is taken by feeds[0]", { feeds: [feed, feed] }],
-  ])("cannot be shared: %s", (problem, fields) => {
+  ])("must be unique, or the project is rejected with: %s", (problem, fields) => {
     expect(define(fields)).toThrow(problem);
   });
 
@@ -55,7 +55,7 @@ describe("consumer names", () => {
     ).not.toThrow();
   });
 
-  it("are rejected when a relay lists a type twice", () => {
+  it("defineProject rejects a relay that lists a type twice", () => {
     expect(define({ relays: [{ ...relay, types: ["t", "t"] }] })).toThrow(
       "relays[0].types 't' appears twice",
     );

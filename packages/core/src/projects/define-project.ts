@@ -35,7 +35,7 @@ export interface Project extends ProjectDefinition {
   /** Includes the topics named by observers. */
   readonly topics: readonly Topic[];
   readonly observers: readonly ObserverDefinition[];
-  /** As JSON Schema. */
+  /** The project's data schemas, as JSON Schema. */
   readonly schemas: Readonly<Record<string, JsonObject>>;
 }
 

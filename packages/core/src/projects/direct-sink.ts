@@ -17,7 +17,7 @@ export interface DirectSinkDefinition {
   readonly name: string;
   /** Called in order per subject. If it throws, the event is dropped and the error is logged. */
   readonly publish: (event: DirectEvent) => Promise<unknown> | unknown;
-  /** Default all. */
+  /** The topics whose events the sink receives; default all. */
   readonly topics?: readonly string[];
   /** Maximum number of events queued or in flight. Further events are dropped and logged. Default 1,000. */
   readonly waitingMax?: number;

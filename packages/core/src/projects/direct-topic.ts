@@ -1,4 +1,7 @@
-/** No declared topic can start with this prefix. It is duplicated in the SQL that stores events. */
+/**
+ * The prefix of direct topics. No declared topic can start with it. The SQL that stores events has a copy of this
+ * prefix.
+ */
 const PREFIX = "@";
 
 /**
@@ -8,7 +11,7 @@ export function directTopicOf(machineId: string): string {
   return PREFIX + machineId;
 }
 
-/** The machine of a {@link directTopicOf}; undefined for any other topic. */
+/** The machine that a direct topic (see {@link directTopicOf}) belongs to; undefined for any other topic. */
 export function machineOfTopic(topic: string): string | undefined {
   return topic.startsWith(PREFIX) ? topic.slice(PREFIX.length) : undefined;
 }

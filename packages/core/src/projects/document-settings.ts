@@ -33,7 +33,7 @@ function requireText(field: string, value: unknown): void {
   throw new InvalidProjectError(field, "must be a non-empty string");
 }
 
-/** Documents may be public, so a password in an address would leak. */
+/** Reject a host that contains credentials, because AsyncAPI documents may be public. */
 function requireNoSecret(field: string, host: string): void {
   if (!host.includes("@")) return;
   throw new InvalidProjectError(field, "must be a host and port without user or password");

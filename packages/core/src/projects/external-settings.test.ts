@@ -27,12 +27,12 @@ it.each([
   [{ queue: undefined, queues: ["a", "a"] }, /'a' is already imported by 'billing.a'/],
   [{ queue: undefined, queues: ["a:b", "a/b"] }, /'billing.a-b' is taken/],
   [{ queue: undefined, queues: ["a", "b"], copy: { exchange: "dlx" } }, /copy.*same messages/],
-])("rejects a dead-letter source with %j", (wrong, message) => {
+])("defineProject rejects a dead-letter source with %j", (wrong, message) => {
   const deadLetterSources = [{ name: "billing", url, queue: "dlq", ...(wrong as object) }];
   expect(() => defineProject({ name: "ops", deadLetterSources })).toThrow(message);
 });
 
-it("expands a list of queues into sources, and accepts an already defined project", () => {
+it("defineProject expands a list of queues into sources, and accepts an already defined project", () => {
   const deadLetterSources = [{ name: "eu", url, queues: ["mail.dlq", "jobs:dead"], paused: true }];
   const project = defineProject({ name: "ops", deadLetterSources });
   expect(defineProject(project).deadLetterSources).toEqual([
@@ -41,7 +41,7 @@ it("expands a list of queues into sources, and accepts an already defined projec
   ]);
 });
 
-it("accepts copy mode only for an adapter that declares that it leaves messages in place", () => {
+it("a dead-letter source accepts copy mode only if its adapter declares that it leaves messages in place", () => {
   const define = (source: object) => () =>
     defineProject({ name: "ops", deadLetterSources: [{ name: "a", copy: true, ...source }] });
   expect(define({ url: "nats://127.0.0.1:1", queue: "FAILED" })).not.toThrow();
@@ -50,7 +50,7 @@ it("accepts copy mode only for an adapter that declares that it leaves messages 
   );
 });
 
-it("rejects an address that its broker does not support", () => {
+it("toBroker and intakes reject an address that is incomplete or that the broker does not support", () => {
   expect(() => toBroker(broker, { stream: "s" })).toThrow(
     "must be { queue } or { exchange, routingKey, mandatory? }",
   );
@@ -62,7 +62,7 @@ it("rejects an address that its broker does not support", () => {
   ).toThrow(/topic.*is required/);
 });
 
-it("rejects observing a queue that other consumers need, and consuming a relay's output", () => {
+it("defineProject rejects observing a queue that other consumers need, and consuming a relay's own output", () => {
   const observing = (dedicated?: boolean) =>
     defineProject({
       name: "shop",
@@ -81,7 +81,7 @@ it("rejects observing a queue that other consumers need, and consuming a relay's
   ).toThrow("would loop forever");
 });
 
-it("decodeJson keeps an id across redeliveries, separates equal messages, and names a missing field", () => {
+it("decodeJson keeps a message's id across redeliveries, gives equal messages distinct ids, and names a missing field", () => {
   const decode = decodeJson({ typeFrom: { header: "kind" }, subjectFrom: "/id" });
   const read = (body: string, properties = {}) =>
     decode({ body: Buffer.from(body), headers: { kind: "placed" }, rawHeaders: [], properties });

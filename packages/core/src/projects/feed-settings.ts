@@ -2,7 +2,10 @@ import { isDate } from "../kernel/realm.ts";
 import { InvalidProjectError } from "./errors.ts";
 import type { FeedDefinition, FeedPoisonPolicy, FeedStart } from "./feed.ts";
 
-/** Subjects are hashed into this many buckets, and each partition owns a subset of them. */
+/**
+ * The maximum number of partitions. Subjects are hashed into this many buckets, and each partition owns a subset of the
+ * buckets.
+ */
 const PARTITIONS_MAX = 64;
 const POSITION = /^\d{1,19}$/;
 
@@ -21,7 +24,10 @@ export interface FeedSettings {
   readonly onPoison: FeedPoisonPolicy;
 }
 
-/** `renewMs` and `timeoutMs` are derived from the lease, and the retry delays are reduced for a short lease. */
+/**
+ * Default feed settings. `renewMs` and `timeoutMs` are absent because they are derived from the lease, and the retry
+ * delays are reduced for a short lease.
+ */
 export const FEED_DEFAULTS = {
   batchSize: 100,
   leaseMs: 30_000,

@@ -1,6 +1,6 @@
 /** Delivers a topic's events to a sink in order, from a durable cursor. */
 export interface FeedDefinition {
-  /** Unique among the project's feeds, relays and machines. */
+  /** The feed's name, which must be unique among the project's feeds, relays and machines. */
   readonly name: string;
   readonly topic: string;
   readonly sink: FeedSink | FeedFunction;
@@ -15,7 +15,7 @@ export interface FeedDefinition {
   readonly partitions?: number;
   /** Events per batch; default 100. */
   readonly batchSize?: number;
-  /** The leader's lease, and so the failover delay after a crash; default 30,000. */
+  /** The duration of the partition leader's lease, which is also the failover delay after a crash; default 30,000. */
   readonly leaseMs?: number;
   /** Time from the last successful renewal to the next; default a third of `leaseMs`. 0 renews before each batch. */
   readonly renewMs?: number;
@@ -71,7 +71,7 @@ export interface FeedRecord {
   readonly type: string;
   readonly subject: string;
   readonly recordedAt: Date;
-  /** The revision of the instance step that published it; absent for an external event. */
+  /** The revision of the instance step that published the event; absent for an external event. */
   readonly revision?: number;
   /** The envelope as it was sent: CloudEvents JSON. */
   readonly envelope: string;
@@ -111,10 +111,14 @@ export interface FeedSinkContext {
 
 /** The destination of a feed. The worker that runs the feed opens it once for each partition, and closes what it opened. */
 export interface FeedSink {
-  /** Kind and address, for display; must not contain secrets. */
+  /** The sink's kind. Both `kind` and `target` (the address) are displayed, so they must not contain secrets. */
   readonly kind: string;
   readonly target?: string;
-  /** @throws {MissingExtraError} if a package it needs is not installed */
+  /**
+   * Open the sink for one partition.
+   *
+   * @throws {MissingExtraError} if a package that the sink needs is not installed
+   */
   open(context: FeedSinkContext): Promise<OpenFeedSink>;
 }
 

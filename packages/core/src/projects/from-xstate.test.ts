@@ -136,7 +136,7 @@ describe("a construct that cannot be durable", () => {
     expect(() => fromXState(machine as never)).toThrow(message);
   });
 
-  it("warns about an XState 5.0 machine without delayed actions", () => {
+  it("causes only a warning for an XState 5.0 machine without delayed actions", () => {
     const warn = vi.spyOn(console, "warn").mockImplementation(() => undefined);
     const old = one({ entry: raise({ type: "GO" }) });
     Reflect.deleteProperty(old, "getPersistedSnapshot");
@@ -145,39 +145,39 @@ describe("a construct that cannot be durable", () => {
     warn.mockRestore();
   });
 
-  it("rejects an XState 5.0 machine with a delayed action, even as a child", () => {
+  it("is rejected for an XState 5.0 machine with a delayed action, even as a child", () => {
     const old = one({ entry: raise({ type: "GO" }, { delay: 5 }) });
-    Reflect.deleteProperty(old, "getPersistedSnapshot"); // 5.0 leaves this method unbound
+    Reflect.deleteProperty(old, "getPersistedSnapshot"); // imitates XState 5.0, which does not bind this method to the machine
     for (const machine of [old, one({ invoke: { src: old } })]) {
       expect(() => fromXState(machine)).toThrow("the oldest supported version is 5.1.0");
     }
   });
 
-  it("rejects a reducer that has a start()", () => {
+  it("is rejected if it is a reducer that has a start()", () => {
     const src = { ...fromTransition((n: number) => n + 1, 0), start: () => undefined };
     expect(() => fromXState(one({ invoke: { src } }))).toThrow("custom actor logic with start()");
   });
 
-  it("warns that the methods wrapped around a machine are not called", () => {
+  it("causes a warning if it is a machine wrapped with methods that are never called", () => {
     const warn = vi.spyOn(console, "warn").mockImplementation(() => undefined);
     const kid = one({});
     fromXState(one({ invoke: { src: { ...kid, start: () => undefined } } }));
     expect(warn.mock.calls).toEqual([[expect.stringContaining("are not called")]]);
   });
 
-  it("rejects a bigint in an instance's input, which would arrive as a string", async () => {
+  it("is rejected if it is a bigint in an instance's input, which would arrive as a string", async () => {
     await expect(started(one({}), {}, { cents: 5n })).rejects.toThrow(
       "input.cents is of type bigint, which is not JSON; send it as a string",
     );
   });
 
-  it("rejects a classes option that contains non-classes", () => {
+  it("fromXState rejects a classes option that contains non-classes", () => {
     expect(() => fromXState(one({}), { classes: [new Error()] } as never)).toThrow(
       "classes must be an array of classes",
     );
   });
 
-  it("rejects a misspelt option", () => {
+  it("fromXState rejects a misspelt option", () => {
     expect(() => fromXState(one({}), { previus: [] } as never)).toThrow("previus is not an option");
   });
 
@@ -209,21 +209,21 @@ describe("a construct that cannot be durable", () => {
     expect(await run.errors()).toEqual([expect.stringContaining("context.seen of actor")]);
   });
 
-  it("does not run a promise again, or compensate, because its result cannot be stored", async () => {
+  it("does not cause a retry or compensation if it is a promise result that cannot be stored", async () => {
     const work = vi.fn(async () => new Map());
     const run = await started(one({ invoke: { src: fromPromise(work), onError: "b" } }));
     expect(await run.errors()).toEqual([expect.stringContaining("is a Map")]);
     expect([work.mock.calls.length, (await run.get())?.value]).toEqual([1, "a"]);
   });
 
-  it("reports an action that changes the context in place", async () => {
+  it("is reported if it is an action that changes the context in place", async () => {
     const entry = ({ context }: { context: { n: number } }) => context.n++;
     const run = await started(one({ entry }, { context: { n: 0 } }));
     expect(await run.errors()).toEqual([expect.stringContaining("read only")]);
   });
 });
 
-describe("values", () => {
+describe("values in an XState machine", () => {
   it("round-trip through storage", async () => {
     const values = {
       at: new Date(5),
@@ -282,7 +282,7 @@ describe("values", () => {
     expect([error instanceof Error, error.message, error.code]).toEqual([true, "no", 51]);
   });
 
-  it("keep an event's own type field under payload", async () => {
+  it("keep a `type` field of an event's data under `payload`", async () => {
     const run = await started(
       one({ on: { "error.card": { actions: assign({ event: ({ event }) => event }) } } }),
     );
@@ -298,7 +298,7 @@ describe("values", () => {
   });
 });
 
-describe("promises", () => {
+describe("promise actors", () => {
   it("are retried with one idempotency key until dead-lettered, and a replay resumes the child", async () => {
     const calls: unknown[] = [];
     let isUp = false;
@@ -365,7 +365,7 @@ describe("promises", () => {
   });
 });
 
-describe("other actors", () => {
+describe("machine, callback and reducer actors", () => {
   it("are spawned and sent events by actions of XState 5.18, which have other type names", async () => {
     const kid = createMachine({
       id: "kid",
@@ -381,7 +381,7 @@ describe("other actors", () => {
     expect([await run.errors(), (await run.get())?.status]).toEqual([[], "done"]);
   });
 
-  it("are replaced when XState enters their state a second time through its history", async () => {
+  it("are replaced when XState enters their state a second time through a history state", async () => {
     const cleanup = vi.fn();
     const inner = { invoke: { src: fromCallback(() => () => cleanup()) }, on: { GO: "back" } };
     const run = await started(
@@ -435,7 +435,7 @@ describe("other actors", () => {
     expect((await run.get())?.context).toEqual({ pongs: 2, count: 2 });
   });
 
-  it("a callback receives and sends events, and is cleaned up and ignored once its state is exited", async () => {
+  it("as callbacks, receive and send events, and are cleaned up and ignored once their state is exited", async () => {
     const cleanup = vi.fn();
     let sendLate = () => {};
     const echo = fromCallback<{ type: "X"; n: number }>(({ receive, sendBack }) => {
@@ -469,7 +469,7 @@ describe("other actors", () => {
   });
 });
 
-describe("operators", () => {
+describe("operator actions on an XState machine", () => {
   const make = (effects: string[]) =>
     createMachine({
       id: "m",
@@ -489,7 +489,7 @@ describe("operators", () => {
       },
     });
 
-  it("dry-run an event without running, logging or publishing anything", async () => {
+  it("a dry run of an event runs, logs and publishes nothing", async () => {
     const effects: string[] = [];
     const { engine, get } = await started(make(effects), {
       logger: (line) => effects.push(`log ${line}`),
@@ -508,7 +508,7 @@ describe("operators", () => {
     expect([effects, (await get())?.value]).toEqual([[], "a"]);
   });
 
-  it("rewind to a step whose call is made again with its input", async () => {
+  it("a rewind makes the step's call again with its original input", async () => {
     const effects: string[] = [];
     const run = await started(make(effects), { logger: (line) => effects.push(`log ${line}`) });
     await run.send({ type: "GO", n: 3 });
@@ -519,7 +519,7 @@ describe("operators", () => {
     ]);
   });
 
-  it("rewind to a step whose call belongs to a child machine", async () => {
+  it("a rewind also makes a child machine's call again", async () => {
     const inputs: unknown[] = [];
     const src = fromPromise(async ({ input }) => inputs.push(input));
     const kid = one({ invoke: { src, input: 7, onDone: "b" } });

@@ -11,8 +11,8 @@ import type { MachineDefinition } from "./project.ts";
 /** The usual machine settings, plus those that cannot be read from a machine object. */
 export interface XStateOptions extends Omit<MachineDefinition, "chart" | "logic" | "previous"> {
   /**
-   * Default: the machine's own id. If set, clients must refer to the machine by this id or by the result of
-   * `fromXState`.
+   * The machine's id in Sagascope; defaults to the machine's own id. If set, clients must refer to the machine by this
+   * id or by the result of `fromXState`.
    */
   readonly id?: string;
   /** Types of events that `emit` computes with a function, so that AsyncAPI and the choreography can list them. */

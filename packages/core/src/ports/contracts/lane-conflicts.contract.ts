@@ -21,7 +21,7 @@ const STALE = { shard: 0, token: "999999" };
 
 /** The contract that any conflict rolls back the whole commit. */
 export function laneConflictsContract(options: EngineContractOptions): void {
-  describe("conflicts", () => {
+  describe("a commit with a conflict", () => {
     const bench = contractBench(options);
 
     /**
@@ -41,14 +41,14 @@ export function laneConflictsContract(options: EngineContractOptions): void {
       expect(await everythingIn(bench())).toEqual(before);
     };
 
-    it("rejects a delivery that is already settled, and writes nothing [OBX-13] [OBX-14] [OBX-16]", async () => {
+    it("is rejected if its delivery is already settled, and writes nothing [OBX-13] [OBX-14] [OBX-16]", async () => {
       const { stores, deliver } = bench();
       const delivery = await deliver("o-1");
       await stores.lanes.commit([commitOf("o-1", [doneWith(delivery)])]);
       await expectConflict([doneWith(delivery)]);
     });
 
-    it("rejects a delivery whose shard another worker has taken over [LEA-04] [LEA-08]", async () => {
+    it("is rejected if another worker has taken over its delivery's shard [LEA-04] [LEA-08]", async () => {
       const { under, deliver } = bench();
       const delivery = await deliver("o-1");
       await under.passTime(CONTRACT_LEASE_MS + 1);
@@ -56,7 +56,7 @@ export function laneConflictsContract(options: EngineContractOptions): void {
       await expectConflict([doneWith(delivery)]);
     });
 
-    it("rejects a delivery retry under a stale token", async () => {
+    it("is rejected if it retries a delivery under a stale token", async () => {
       const { id } = await bench().deliver("o-1");
       await expectConflict([
         {
@@ -70,20 +70,20 @@ export function laneConflictsContract(options: EngineContractOptions): void {
       ]);
     });
 
-    it("rejects a stale revision, and a second start of one instance", async () => {
+    it("is rejected if its revision is stale, or if it starts an instance a second time", async () => {
       const { stores, chartId } = bench();
       await stores.lanes.commit([commitOf("o-1", [], { instance: instanceWrite(chartId, 1) })]);
       await expectConflict([], { instance: instanceWrite(chartId, 1) });
       await expectConflict([], { instance: instanceWrite(chartId, 3) });
     });
 
-    it("rejects a receipt whose key already exists [INB-09]", async () => {
+    it("is rejected if its receipt's key already exists [INB-09]", async () => {
       const { stores } = bench();
       await stores.lanes.commit([commitOf("o-1", [], { receipt: receiptOf("e-1") })]);
       await expectConflict([], { receipt: receiptOf("e-1", { fingerprint: "other" }) });
     });
 
-    it("lets exactly one of many racing commits win [INB-09]", async () => {
+    it("is rejected for all but exactly one of many racing commits [INB-09]", async () => {
       const { stores, chartId } = bench();
       const race = Array.from({ length: 20 }, () =>
         stores.lanes.commit([
@@ -94,7 +94,7 @@ export function laneConflictsContract(options: EngineContractOptions): void {
       expect(outcomes.filter(({ status }) => status === "fulfilled")).toHaveLength(1);
     });
 
-    it("rejects a call that is no longer pending, or is leased under another token [LEA-08]", async () => {
+    it("is rejected if its call is no longer pending, or is leased under another token [LEA-08]", async () => {
       const { stores } = bench();
       const {
         effects: [effect],
@@ -118,7 +118,7 @@ export function laneConflictsContract(options: EngineContractOptions): void {
       ]);
     });
 
-    it("rejects a timer that was reset or no longer exists", async () => {
+    it("is rejected if its timer was reset or no longer exists", async () => {
       const { stores } = bench();
       const set = (revision: number) =>
         stores.lanes.commit([commitOf("o-1", [], { timers: [timerWrite("r", { revision })] })]);
@@ -128,7 +128,7 @@ export function laneConflictsContract(options: EngineContractOptions): void {
       await expectConflict([{ kind: "timer-fired", ref: "other", revision: 1 }]);
     });
 
-    it("rejects finishing a command that is not running", async () => {
+    it("is rejected if it finishes a command that is not running", async () => {
       await expectConflict([
         { kind: "command-finished", commandId: "none", status: "done", result: {} },
       ]);

@@ -73,7 +73,7 @@ export function laneLettersContract(options: EngineContractOptions): void {
       expect(await letters()).toMatchObject([{ occurrences: 3 }]);
     });
 
-    it("are deleted after their retention period, with an audit entry, and open ones only if that is configured", async () => {
+    it("are deleted after their retention period with an audit entry; open dead letters only if that is configured", async () => {
       const { stores, under } = bench();
       await write(letterOf("l-1"), letterOf("l-2"), letterOf("l-3", { project: "another" }));
       await stores.lanes.commit([
@@ -130,7 +130,7 @@ export function laneLettersContract(options: EngineContractOptions): void {
       ["error.platform.undo", []],
       ["after.500", ["the last one"]],
     ])(
-      "of a chart state entered on %s carry the errors of the instance's failed calls, oldest first, then %j [SAG-24]",
+      "carry the errors of the instance's failed calls, oldest first, when a chart state was entered on %s, followed by %j [SAG-24]",
       async (eventType, own) => {
         const {
           effects: [first, second],
@@ -164,12 +164,12 @@ export function laneLettersContract(options: EngineContractOptions): void {
       },
     );
 
-    it("of a chart state without failed calls carry their own errors", async () => {
+    it("carry their own errors when they come from a chart state and the instance has no failed calls", async () => {
       await write(letterOf("l-1", { source: "state", errors: [error("own")] }));
       expect((await letters())[0]?.errors).toMatchObject([{ message: "own" }]);
     });
 
-    it("of a call that eventually ends are resolved, with the given resolution", async () => {
+    it("are resolved with the given resolution when their call eventually ends", async () => {
       await write(letterOf("l-1", { workKey: "effect:7", source: "effect" }), letterOf("l-2"));
       await bench().stores.lanes.commit([
         commitOf("o-1", [

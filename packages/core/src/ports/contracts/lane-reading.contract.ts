@@ -68,7 +68,7 @@ export function laneReadingContract(options: EngineContractOptions): void {
       ]);
     });
 
-    it("reads only some lanes, or all but some", async () => {
+    it("can include or exclude specific lanes", async () => {
       await publishAll(bench());
       const names = ["o-2", "o-4", "o-9"].map((subject) => ({ machineId: "order", subject }));
       const subjectsOf = async (kind: "only" | "except") =>
@@ -109,7 +109,7 @@ export function laneReadingContract(options: EngineContractOptions): void {
       expect(stale).toEqual([]);
     });
 
-    it("returns each claimed delivery's instance, or 'none'", async () => {
+    it("returns each claimed delivery's instance, or 'none' if there is no instance", async () => {
       const { stores, chartId, deliver } = bench();
       const { id, fence } = await deliver("o-1");
       await stores.lanes.commit([

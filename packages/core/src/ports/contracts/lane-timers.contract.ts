@@ -71,7 +71,7 @@ export function laneTimersContract(options: EngineContractOptions): void {
       expect(await countIn(under.storesOf("third"))).toEqual([1]);
     });
 
-    it("count an attempt that began and never ended, unless the timer was reset or deleted", async () => {
+    it("count a firing attempt that began and never ended, unless the timer was reset or deleted", async () => {
       const { stores, shards, under } = bench();
       await set("r", 0);
       const [timer] = (await stores.lanes.dueTimers(shards, 10)).timers;
@@ -117,14 +117,14 @@ export function laneTimersContract(options: EngineContractOptions): void {
       expect((await stores.lanes.dueTimers(shards, 10)).timers).toMatchObject([{ deliveries: 1 }]);
     });
 
-    it("precede a later event of their own instance only", async () => {
+    it("fire before a later event, but hold back only events of their own instance", async () => {
       await set("r", 0);
       await bench().under.publish("events", [placed(), placed("order.placed", "o-2")]);
       expect(await due()).toEqual(["r"]);
       expect(await waitingSinks()).toEqual(["order"]);
     });
 
-    it("wait for their instance's scheduled event before it is published, unless it was backdated", async () => {
+    it("wait for an earlier scheduled event of their instance that is not yet published, unless the event was backdated", async () => {
       const { under, stores } = bench();
       await set("before", 10_000);
       await set("after", 30_000);
@@ -139,7 +139,7 @@ export function laneTimersContract(options: EngineContractOptions): void {
       expect(await due()).toEqual(["before"]);
     });
 
-    it("wait for their instance's scheduled event behind a large unpublished backlog", async () => {
+    it("wait for their instance's scheduled event even behind a large backlog of unpublished events", async () => {
       const { under } = bench();
       await set("r", 30_000);
       const other = { topic: "events", envelope: placed("order.placed", "o-2"), delayMs: 0 };

@@ -15,7 +15,7 @@ export function publishingContract(options: EngineContractOptions): void {
     const consumers = async () =>
       (await bench().under.inspect.deliveries()).map(({ kind, sink }) => `${kind} ${sink}`).sort();
 
-    it("delivers a type to every routed machine, and to relays for that type or for all types", async () => {
+    it("delivers an event to every machine that routes its type, and to relays for that type or for all types", async () => {
       const counts = await bench().under.publish("events", [envelope("order.placed")]);
 
       expect(counts).toEqual({ events: 1, deliveries: 4 });
@@ -27,7 +27,7 @@ export function publishingContract(options: EngineContractOptions): void {
       ]);
     });
 
-    it("routes received events in the same way, and returns what it wrote", async () => {
+    it("routes events received by an intake like published events, and returns the counts of rows written", async () => {
       const { stores, under } = bench();
       const counts = await stores.intake.receive([
         { topic: "events", envelope: envelope("order.placed", { id: "a" }) },

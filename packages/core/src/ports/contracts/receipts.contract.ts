@@ -27,7 +27,7 @@ export function receiptsContract(options: EngineContractOptions): void {
       expect(await find()).toBeUndefined();
     });
 
-    it("without a time to live never expire, and upkeep keeps them [INB-10]", async () => {
+    it("never expire if they have no time to live, and upkeep keeps them [INB-10]", async () => {
       await write("first", null);
       await bench().under.passTime(1_000 * TTL_MS);
       expect(await bench().stores.upkeep.forgetExpiredReceipts()).toBe(0);
@@ -60,7 +60,7 @@ export function receiptsContract(options: EngineContractOptions): void {
       expect(await bench().stores.upkeep.forgetExpiredReceipts()).toBe(0);
     });
 
-    it("have partitions that can be ensured repeatedly", async () => {
+    it("ensurePartitions can be called repeatedly", async () => {
       await bench().stores.upkeep.ensurePartitions();
       await expect(bench().stores.upkeep.ensurePartitions()).resolves.toBeUndefined();
     });

@@ -55,7 +55,7 @@ export function replayJobStoreContract(options: EngineContractOptions): void {
       return { performed, state: "running" };
     };
 
-    it("freeze the open, replayable dead letters that match a filter, in capture order", async () => {
+    it("freeze the open, replayable dead letters that match a filter into a selection, in capture order", async () => {
       await writeAll("o-1", "o-2", "o-1");
       await write("l-4", "o-4", { source: "state" });
       await write("l-5", "O-5X", { reason: "corrupt", eventType: "order.paid" });
@@ -158,7 +158,7 @@ export function replayJobStoreContract(options: EngineContractOptions): void {
       expect(await run()).toEqual({ performed: ["l-2"], state: "done" });
     });
 
-    it("run the canary first, and pause if any of it fails", async () => {
+    it("replay the canary first, and pause if any of its dead letters fails", async () => {
       await writeAll("o-1", "o-2", "o-3", "o-4");
       const id = await start({ canary: 2 });
       const outcomeOf = (letter: string) => (letter === "l-2" ? "refused" : "processed");

@@ -75,20 +75,20 @@ export function scheduleStoreContract(options: EngineContractOptions): void {
       expect(await events()).toEqual(["b"]);
     });
 
-    it("with the same key in one call collapse to the last", async () => {
+    it("are reduced to the last event when one call schedules several with the same key", async () => {
       await bench().under.schedule([of("a", 0, { key: "t" }), of("b", 0, { key: "t" })]);
       await promote();
       expect(await events()).toEqual(["b"]);
     });
 
-    it("with the same key on different topics are separate", async () => {
+    it("stay separate when they have the same key on different topics", async () => {
       const other = { ...of("b", 0, { key: "t" }), topic: "events" };
       const { replaced } = await bench().under.schedule([of("a", 0, { key: "t" }), other]);
       expect(replaced).toBe(0);
       expect(await promote()).toMatchObject({ promoted: 2 });
     });
 
-    it("without keys get distinct generated keys, which are returned", async () => {
+    it("get distinct generated keys if they have none, and the keys are returned", async () => {
       const { keys } = await bench().under.schedule([of("a", 0), of("b", 0)]);
       expect(new Set(keys).size).toBe(2);
       expect(await promote()).toMatchObject({ promoted: 2 });
@@ -117,7 +117,7 @@ export function scheduleStoreContract(options: EngineContractOptions): void {
       );
     });
 
-    it("are promoted up to the limit, which reports that more are due", async () => {
+    it("are promoted up to the limit, and the result reports that more are due", async () => {
       const { under, stores } = bench();
       await under.schedule([of("a", 0), of("b", 0), of("c", 0)]);
       await under.passTime(1);

@@ -92,7 +92,8 @@ export function selectionsContract(options: EngineContractOptions, seeds: readon
         const executed = await execute();
         expect(executed).toHaveLength(letters);
         expect(createHash("sha256").update(executed.join("\n")).digest("hex")).toBe(hash);
-        // All dead letters from before the freeze are included. One that arrived concurrently may be.
+        // All dead letters from before the freeze are included. The dead letter that arrived during the freeze may or
+        // may not be.
         expect(executed.slice(0, before.length)).toEqual(before);
         expect(executed.length).toBeLessThanOrEqual(before.length + 1);
       }

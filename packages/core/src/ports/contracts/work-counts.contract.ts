@@ -16,10 +16,10 @@ import { CommitConflictError } from "../errors.ts";
 
 /** The contract that work is counted atomically with its commit. */
 export function workCountsContract(options: EngineContractOptions): void {
-  describe("counting", () => {
+  describe("the work counters", () => {
     const bench = contractBench(options);
 
-    it("counts committed work by machine", async () => {
+    it("count committed work by machine", async () => {
       const { stores, under, chartId, deliver } = bench();
       const delivery = await deliver("o-1");
       await stores.lanes.commit([
@@ -43,7 +43,7 @@ export function workCountsContract(options: EngineContractOptions): void {
       expect(counts.get("audit")).toMatchObject({ started: 1, steps: 0, deadLettered: 1 });
     });
 
-    it("counts an imported failure once, however often it is redelivered", async () => {
+    it("count an imported failure once, however often it is redelivered", async () => {
       const { stores, under } = bench();
       const counted = [];
       for (const [id, isFirst] of [
@@ -59,7 +59,7 @@ export function workCountsContract(options: EngineContractOptions): void {
       expect(counted).toEqual([1, 1, 2, 3]);
     });
 
-    it("counts nothing for a commit that was rolled back", async () => {
+    it("count nothing for a commit that was rolled back", async () => {
       const { stores, under, chartId } = bench();
       const first = { instance: instanceWrite(chartId, 1), receipt: receiptOf("e-1") };
       await stores.lanes.commit([commitOf("o-1", [], first)]);
@@ -73,7 +73,7 @@ export function workCountsContract(options: EngineContractOptions): void {
       expect((await under.inspect.counts()).get("order")).toMatchObject({ started: 1 });
     });
 
-    it("counts a rescheduled call as retried, unless its token is stale", async () => {
+    it("count a rescheduled call as retried, unless its token is stale", async () => {
       const { stores, under } = bench();
       const {
         effects: [effect],
@@ -85,7 +85,7 @@ export function workCountsContract(options: EngineContractOptions): void {
       expect((await under.inspect.counts()).get("order")).toMatchObject({ callsRetried: 1 });
     });
 
-    it("returns the same counts before and after aggregation", async () => {
+    it("have the same values before and after aggregation", async () => {
       const { stores, under, chartId } = bench();
       const start = (subject: string) =>
         stores.lanes.commit([commitOf(subject, [], { instance: instanceWrite(chartId, 1) })]);

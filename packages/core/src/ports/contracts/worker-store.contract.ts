@@ -26,7 +26,7 @@ export function workerStoreContract(options: EngineContractOptions): void {
       expect([...renewed].sort(byShard)).toEqual([...fences].sort(byShard));
     });
 
-    it("report shards beyond their fair share, which others take once they are released", async () => {
+    it("report the shards beyond their fair share, and other workers take those shards once they are released", async () => {
       const second = await joinAs(bench().under, "second");
       expect(second.fences).toEqual([]);
 
@@ -63,7 +63,7 @@ export function workerStoreContract(options: EngineContractOptions): void {
       expect(held).toHaveLength(SHARDS);
     });
 
-    it("that let their lease expire lose all shards to others, under new tokens [LEA-06]", async () => {
+    it("lose all their shards to other workers, under new tokens, when their lease expires [LEA-06]", async () => {
       const { under, fences } = bench();
       await under.passTime(CONTRACT_LEASE_MS + 1);
 
@@ -75,7 +75,7 @@ export function workerStoreContract(options: EngineContractOptions): void {
       expect((await balance("first")).shards).toEqual([]);
     });
 
-    it("that die have their claimed deliveries counted as dispatched, not as attempted", async () => {
+    it("have their claimed deliveries counted as dispatched, not as attempted, when they die", async () => {
       const { stores, under, deliver } = bench();
       const held = await deliver("o-1");
       await deliver("o-2");
@@ -95,7 +95,7 @@ export function workerStoreContract(options: EngineContractOptions): void {
       ]);
     });
 
-    it("that die have both the deliveries that a read claimed and those already in flight counted", async () => {
+    it("have both newly claimed and in-flight deliveries counted as dispatched when they die", async () => {
       const { stores, under, deliver, fences } = bench();
       const held = await deliver("o-1");
       await deliver("o-2");
@@ -120,7 +120,7 @@ export function workerStoreContract(options: EngineContractOptions): void {
       ]);
     });
 
-    it("that die during an isolated delivery have it counted as an attempt, with an error", async () => {
+    it("have a delivery counted as an attempt, with an error, when they die while handling it in isolation", async () => {
       const { stores, under, deliver } = bench();
       const held = await deliver("o-1");
       await stores.lanes.holdDeliveries([held.id], true);
@@ -132,7 +132,7 @@ export function workerStoreContract(options: EngineContractOptions): void {
       ]);
     });
 
-    it("have only their last claim counted, and only once", async () => {
+    it("have only the deliveries of their last claim counted when they die, and only once", async () => {
       const { stores, under, deliver } = bench();
       const [first, second] = [await deliver("o-1"), await deliver("o-2")];
       await stores.lanes.holdDeliveries([first.id], true);
@@ -146,7 +146,7 @@ export function workerStoreContract(options: EngineContractOptions): void {
       ]);
     });
 
-    it("that die release their service calls immediately", async () => {
+    it("lose their service calls to other workers immediately when they die", async () => {
       const { stores, under, shards } = bench();
       await stores.lanes.commit([commitOf("o-1", [], { effects: [effectWrite("a")] })]);
       await under.passTime(CONTRACT_LEASE_MS + 1);
@@ -154,7 +154,7 @@ export function workerStoreContract(options: EngineContractOptions): void {
       expect(await second.stores.effects.claimEffects(shards, 10)).toHaveLength(1);
     });
 
-    it("that die have their running calls counted as crashes, not as attempts [LEA-11]", async () => {
+    it("have their running calls counted as crashes, not as attempts, when they die [LEA-11]", async () => {
       const { stores, under, shards } = bench();
       await stores.lanes.commit([
         commitOf("o-1", [], { effects: [effectWrite("a"), effectWrite("b")] }),
@@ -172,7 +172,7 @@ export function workerStoreContract(options: EngineContractOptions): void {
       ]);
     });
 
-    it("that die during an isolated call have it counted as an attempt, with an error, and other calls not at all", async () => {
+    it("have only the isolated call counted, as an attempt with an error, when they die while running it", async () => {
       const { stores, under } = bench();
       const {
         effects: [alone],
@@ -189,7 +189,7 @@ export function workerStoreContract(options: EngineContractOptions): void {
       ]);
     });
 
-    it("that leave release everything immediately, and nothing that they held is counted [LEA-18]", async () => {
+    it("release everything immediately when they leave, and none of their claimed deliveries is counted as dispatched [LEA-18]", async () => {
       const { stores, under, deliver } = bench();
       const held = await deliver("o-1");
       await stores.lanes.holdDeliveries([held.id], false);
