@@ -20,7 +20,7 @@ type User = Prisma.UserGetPayload<object>;
 
 /** The decision whether to admit one single sign-on attempt. */
 export interface Admission {
-  /** The issuer's `sub` claim. The field below holds its `email` claim. */
+  /** The issuer's `sub` claim. */
   readonly identity: string;
   readonly email: string;
   readonly isVerified: boolean;

@@ -157,7 +157,7 @@ describe("a change without a notification", () => {
     expect(await changed()).toEqual(["m/new"]);
   });
 
-  it("refreshes a page when a worker starts, leases the instance's shard or dies, but not on a heartbeat", async () => {
+  it("refreshes a page when a worker starts, reports the instance as held or dies, but not on a heartbeat", async () => {
     const { key, name, subject } = await newInstance();
     const { changed } = await watching([name]);
     await seedWorker(database.prisma);

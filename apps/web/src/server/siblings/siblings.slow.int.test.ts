@@ -176,15 +176,11 @@ describe("searching a sibling console", () => {
       JSON.stringify({ result: { data: { json: { groups } } } }),
       "could not be read",
     ],
-  ])(
-    "reports a failure, not an empty result, when the sibling responds with %s",
-    async (_what, status, body, reason) => {
-      respond = (_request, response) =>
-        response.writeHead(status, { location: "/moved" }).end(body);
-      expect(await searchAs({})).toEqual({ failed: expect.stringContaining(reason) });
-      expect(requests).toHaveLength(1);
-    },
-  );
+  ])("reports a failure, not an empty result, for %s", async (_what, status, body, reason) => {
+    respond = (_request, response) => response.writeHead(status, { location: "/moved" }).end(body);
+    expect(await searchAs({})).toEqual({ failed: expect.stringContaining(reason) });
+    expect(requests).toHaveLength(1);
+  });
 
   it("reports a sibling that times out or is down", async () => {
     respond = () => undefined;
