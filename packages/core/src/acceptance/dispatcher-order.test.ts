@@ -359,6 +359,6 @@ describe("a store outage", () => {
       expect(await engine.inspect.letters()).toEqual([]);
       if (writes < failing) return; // every write has failed once
     }
-    throw new Error("more writes than looked at");
+    throw new Error("more writes than expected");
   });
 });

@@ -223,7 +223,7 @@ describe("the inbox", () => {
       expect(await engine.findInstance("counter", "k")).toMatchObject({ revision: 1 });
       if (writes < crashesAt) return; // a crash has been simulated at every write
     }
-    throw new Error("more writes than looked at");
+    throw new Error("more writes than expected");
   });
 
   it("writes the receipt even if receipts were purged while the event was being handled [INB-14]", async () => {

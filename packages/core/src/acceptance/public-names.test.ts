@@ -134,6 +134,6 @@ describe("the public names of xstate-statemachine", () => {
     expect(["one", "Two", "three", "four", "ne"].map((name) => isExportedBy(source, name))).toEqual(
       [true, true, true, false, false],
     );
-    expect(() => sourceOf("@sagascope/core/nowhere")).toThrow("no door");
+    expect(() => sourceOf("@sagascope/core/nowhere")).toThrow("is not an entry point");
   });
 });

@@ -13,11 +13,11 @@ import { type Publication, type Published, publishAndWake } from "./publish-and-
  * Returns the projects and feed topics for the caller to notify, and the number of deliveries per topic and type. One
  * event of each is counted, because an envelope's consumers depend only on its topic and type.
  */
-const REPORT = `, takers AS (
+const REPORT = `, consumers AS (
     SELECT e.topic, e.type, (SELECT count(*) FROM waiting w WHERE w.event_seq = e.seq) AS n
     FROM (SELECT topic, type, min(seq) AS seq FROM arrived GROUP BY topic, type) e
   )
-  SELECT (SELECT json_agg(t) FROM takers t) AS takers,
+  SELECT (SELECT json_agg(t) FROM consumers t) AS consumers,
          (SELECT array_agg(DISTINCT project) FROM waiting) AS projects,
          (SELECT array_agg(topic) FROM fed) AS topics`;
 const publish = storingEvents("publish events", REPORT);
@@ -27,7 +27,11 @@ const publishStarts = storingEvents(
 );
 
 interface GroupRow {
-  readonly takers: readonly { readonly topic: string; readonly type: string; readonly n: number }[];
+  readonly consumers: readonly {
+    readonly topic: string;
+    readonly type: string;
+    readonly n: number;
+  }[];
   readonly projects: readonly string[] | null;
   readonly topics: readonly string[] | null;
   readonly known?: readonly string[];
@@ -91,16 +95,16 @@ async function publishAndNotify(
     direction,
   );
   if (notification !== null) notify(CHANGE_CHANNEL, notification);
-  return resultsOf(group, published?.takers ?? [], published?.known ?? []);
+  return resultsOf(group, published?.consumers ?? [], published?.known ?? []);
 }
 
 function resultsOf(
   group: readonly Publication[],
-  takers: GroupRow["takers"],
+  consumers: GroupRow["consumers"],
   known: readonly string[],
 ): readonly Published[] {
   const nameOf = (topic: string, type: string) => `${topic}\0${type}`;
-  const byName = new Map(takers.map(({ topic, type, n }) => [nameOf(topic, type), n]));
+  const byName = new Map(consumers.map(({ topic, type, n }) => [nameOf(topic, type), n]));
   const countConsumers = ({ topic, envelope }: OutgoingEvent) =>
     byName.get(nameOf(topic, envelope.type)) ?? 0;
   const answers = known.values();
