@@ -115,7 +115,7 @@ module.exports = {
       to: { path: "^(node:)?process$" },
     },
     {
-      name: "packages-have-doors",
+      name: "packages-use-entry-points",
       severity: "error",
       comment: "another package is imported by its name, not by a path into it",
       // Exempt packages/sagascope: it belongs to the root package, so its imports of workspace packages count as local.

@@ -111,7 +111,7 @@ describe("checkSchema", () => {
     ],
     ["a table nobody knows", "CREATE TABLE sagascope.notes (id integer)", "extra", "table notes"],
     [
-      "a column nobody knows",
+      "an unknown column",
       "ALTER TABLE sagascope.topic ADD notes text",
       "extra",
       "column topic.notes",

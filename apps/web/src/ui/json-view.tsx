@@ -46,7 +46,7 @@ export function JsonView(props: {
   const shown = whole ? lines : lines.slice(0, LINES_MAX);
   return (
     <div className={props.className}>
-      {/* keyboard users must be able to scroll long lines sideways */}
+      {/* biome-ignore lint/a11y/noNoninteractiveTabindex: keyboard users must be able to scroll long lines sideways */}
       <pre tabIndex={0} className={cx(MONO, "overflow-x-auto")}>
         {shown.map((line, index) => (
           // biome-ignore lint/suspicious/noArrayIndexKey: a line is identified by its index

@@ -136,8 +136,8 @@ describe("sagascope outbox purge", () => {
   });
 
   it.each([
-    ["nothing to go", [], "--events"],
-    ["an age that is none", ["--events", "old"], "--events"],
+    ["no data selected", [], "--events"],
+    ["an invalid age", ["--events", "old"], "--events"],
     ["less than a day", ["--history", "1h"], "history"],
   ])("exits with 2 for invalid options: %s", async (_case, args, expected) => {
     const refused = await sagascope("outbox", "purge", ...args);

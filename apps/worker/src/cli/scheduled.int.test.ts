@@ -100,8 +100,8 @@ describe("sagascope publish with --delay or --at", () => {
     ["both times", ["one.jsonl", "--delay", "5m", "--at", "2099-01-01T10:00:00Z"], "--at"],
     ["a delay that is none", ["one.jsonl", "--delay", "soon"], "--delay"],
     ["a time without its zone", ["one.jsonl", "--at", "2099-01-01T10:00:00"], "--at"],
-    ["a key for now", ["one.jsonl", "--key", "k"], "--key"],
-    ["a key for several", ["two.jsonl", "--delay", "5m", "--key", "k"], "--key"],
+    ["a key without a delay", ["one.jsonl", "--key", "k"], "--key"],
+    ["one key for several events", ["two.jsonl", "--delay", "5m", "--key", "k"], "--key"],
   ])(
     "schedules nothing and exits with 2 for invalid options: %s",
     async (_case, args, expected) => {

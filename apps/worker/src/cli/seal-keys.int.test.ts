@@ -113,7 +113,7 @@ describe("sagascope seal-keys", () => {
       "'k1' has the wrong secret",
       "wrong secret",
     ],
-    ["no key of its id", NEW, "problem", "'k1' is missing", "no: its payloads"],
+    ["a missing key", NEW, "problem", "'k1' is missing", "no: its payloads"],
   ])(
     "list and doctor report whether a stored original can be decrypted, given %s",
     async (_what, keys, state, found, listed) => {

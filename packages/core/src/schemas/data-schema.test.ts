@@ -39,7 +39,7 @@ describe("toJsonSchema", () => {
       z.bigint(),
       "schema cannot be expressed as JSON Schema",
     ],
-    ["a circle", cyclicSchema(), "schema is not JSON"],
+    ["a cycle", cyclicSchema(), "schema is not JSON"],
   ])("rejects %s", (_name, source, problem) => {
     expect(() => toJsonSchema(source)).toThrow(InvalidSchemaError);
     expect(() => toJsonSchema(source)).toThrow(problem);

@@ -36,8 +36,8 @@ describe("RolesPage", () => {
   testForAdmins(read, "roles");
 
   it.each([
-    ["says where the list of machines stops before the end", 1_234, 1],
-    ["says nothing of the kind where all machines are listed", 1, 0],
+    ["notes that the list of machines is truncated", 1_234, 1],
+    ["shows no truncation note if all machines are listed", 1, 0],
   ])("%s", async (_what, count, notes) => {
     renderWithMockServer(read.page, {
       "session.me": () => ({ role: "admin", permissions: ["view", "administer"] }),

@@ -14,13 +14,13 @@ describe("chartedInstance", () => {
     ["the user's choice", [{ machineId: "order", subject }], "warehouse", "warehouse"],
     ["the root cause if the choice is unknown", [{ machineId: "order", subject }], "x", "order"],
     [
-      "the active one that moved last without a machine at the root",
+      "the most recently active instance if the root cause names no machine",
       [{ subject }],
       undefined,
       "payment",
     ],
     [
-      "no machine for another subject's cause",
+      "its own instance if the root cause belongs to another subject",
       [{ machineId: "order", subject: "b" }],
       undefined,
       "payment",

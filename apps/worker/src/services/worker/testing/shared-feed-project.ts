@@ -24,7 +24,7 @@ export default defineProject({
           `${env.TEST_SERVICES_URL}/far-${pid}/${encodeURIComponent(ids)}`,
           { method: "POST", signal },
         );
-        if (!response.ok) throw new Error(`the far side answered ${response.status}`);
+        if (!response.ok) throw new Error(`the destination responded with ${response.status}`);
       },
     },
   ],
