@@ -20,7 +20,7 @@ interface FingerprintCase {
 }
 
 describe("inboxScope", () => {
-  it("joins principal, machine and instance without collisions [INB-03] [SEC-03]", () => {
+  it("joins the sender, machine and instance into the scope that the golden file records [INB-03] [SEC-03]", () => {
     for (const { principal, machine, key, scope } of readGolden<ScopeCase[]>("inbox_scope")) {
       expect(inboxScope(principal, machine, key)).toBe(scope);
     }
@@ -28,7 +28,7 @@ describe("inboxScope", () => {
 });
 
 describe("inboxScope for arbitrary input", () => {
-  it("gives two different triples two different scopes [INB-03]", () => {
+  it("gives different combinations of sender, machine and instance different scopes [INB-03]", () => {
     const part = fc.stringMatching(/^[a/%2F5]{0,6}$/);
     const triple = fc.tuple(part, part, part);
     fc.assert(
@@ -43,9 +43,9 @@ describe("inboxScope for arbitrary input", () => {
 describe("fingerprintOf", () => {
   const { cases } = readGolden<{ cases: FingerprintCase[] }>("idempotency_fingerprint");
 
-  // JavaScript has one number type, so 1.0 cannot be distinguished from 1.
+  // Skip the cases that contain 1.0, which JavaScript cannot distinguish from 1.
   it.each(cases.filter(({ canonical }) => !canonical.includes("1.0")))(
-    "hashes $canonical [INB-07]",
+    "hashes the canonical text $canonical as in the golden file [INB-07]",
     ({ type, payload, canonical, sha256 }) => {
       expect(fingerprintText({ type, payload })).toBe(canonical);
       expect(fingerprintOf({ type, payload })).toBe(sha256);

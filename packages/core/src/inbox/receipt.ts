@@ -2,25 +2,25 @@
 export interface Receipt {
   /** See {@link inboxScope}. */
   readonly scope: string;
-  /** What makes the message unique in its scope: the envelope's id. */
+  /** The deduplication key, which is unique within the scope; by default the envelope's id. */
   readonly key: string;
   readonly fingerprint: string;
   readonly result: ReceiptResult;
-  /** How long it deduplicates its envelope; null means forever. */
+  /** How long the receipt deduplicates its envelope; null means forever. */
   readonly ttlMs: number | null;
 }
 
 /** The instance's state after handling the envelope. */
 export interface ReceiptResult {
   readonly revision: number;
-  /** Active state paths afterwards. */
+  /** The paths of the states that were active after the step. */
   readonly states: readonly string[];
 }
 
-/** The deduplication window of a machine that sets none: 7 days. */
+/** The default deduplication window, for machines that do not set their own: 7 days. */
 export const DEFAULT_RECEIPT_TTL_MS = 7 * 24 * 60 * 60 * 1000;
 
-/** Replaces the fingerprint of a receipt that was erased within its deduplication window. */
+/** The value that replaces a receipt's fingerprint when its data is erased within the deduplication window. */
 export const ERASED_FINGERPRINT = "erased";
 
 export type ReceiptMatch = "new" | "duplicate" | "mismatch";

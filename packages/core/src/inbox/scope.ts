@@ -1,6 +1,7 @@
 /**
  * The inbox scope of one sender, machine and instance: `principal/machine/instance`, with each part escaped so that
- * different triples never collide. Always build scopes here, because two spellings would let a duplicate through.
+ * different triples never collide. Always build scopes with this function, because formatting the same scope in two
+ * ways would let a duplicate through.
  */
 export function inboxScope(principal: string, machineId: string, instanceKey: string): string {
   return [principal, machineId, instanceKey].map(escapePart).join("/");

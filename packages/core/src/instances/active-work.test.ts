@@ -77,7 +77,7 @@ describe("a snapshot's calls and timers", () => {
     });
   });
 
-  it("are read without mutating the snapshot, and a throwing delay is reported", () => {
+  it("are read without mutating the snapshot, and a delay function that throws causes a StepFailedError", () => {
     const machine = machineOf(
       { context: { n: 1 }, states: { a: { after: { bad: "b" } }, b: {} } },
       {

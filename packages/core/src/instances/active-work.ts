@@ -65,7 +65,8 @@ export function activeWorkOf(machine: CompiledMachine, snapshot: JsonValue): Act
     if (tree !== undefined) {
       const actors = snapshot as unknown as TreeSnapshot;
       const timers = activeTreeTimers(tree, actors, resolved._nodes, NO_EVENT);
-      // The chart does not contain an actor's input, so a call can only be repeated from an earlier one.
+      // Leave `declared` empty for an XState machine: its chart does not contain an actor's input, so a call can only
+      // be repeated from an earlier call's record.
       return { ...position, calls: activeTreeCalls(tree, actors), declared: [], timers };
     }
     return {
@@ -100,7 +101,7 @@ function timersOf(machine: CompiledMachine, state: ActiveState, context: object)
     });
 }
 
-/** A non-numeric key is the name of a delay. */
+/** Resolve a key of `after` to its delay. A non-numeric key is the name of a delay in the machine's logic. */
 function delayOf({ logic }: CompiledMachine, key: string, context: object): unknown {
   if (!Number.isNaN(Number(key))) return Number(key);
   const delay = logic.delays?.[key];

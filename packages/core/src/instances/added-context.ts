@@ -30,7 +30,7 @@ function fillActor(
 
 function fillField(actor: StoredActor, { path, json, revive }: AddedField): StoredActor {
   const { revive: before = [] } = actor;
-  // A field that holds `undefined` is only in `revive`.
+  // Check `revive` too, because a field that holds `undefined` appears only there and not in the JSON context.
   const isSet = before.some(([at]) => at.join() === ["context", ...path].join());
   const context = isSet ? undefined : withField(actor.context, path, json);
   if (context === undefined) return actor;
@@ -42,7 +42,10 @@ function fillField(actor: StoredActor, { path, json, revive }: AddedField): Stor
   return { ...actor, context, ...(added.length === 0 ? {} : { revive: [...before, ...added] }) };
 }
 
-/** Undefined if the field exists, or the object that would hold it does not. */
+/**
+ * A copy of `holder` with the field at this path added from `source`. Undefined if the field already exists, or if its
+ * parent object does not.
+ */
 function withField(
   holder: JsonValue | undefined,
   [key = "", ...rest]: readonly string[],

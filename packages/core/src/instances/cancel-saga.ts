@@ -40,7 +40,8 @@ export function stepCancelling(
   const request = isRequest ? cancellationOf(snapshot, event) : event;
   if (saga === undefined || request === undefined) return undefined;
   const result = step(cancellingMachineOf(machine, saga), snapshot, request);
-  // Suffix the ids of redirected transitions: in the stored chart, the same ids have different targets.
+  // Add a suffix to the ids of transitions that the cancellation redirected, because in the stored chart the same ids
+  // have different targets.
   const transitions = result.transitions.map((taken) =>
     taken.from.startsWith("steps.") && !taken.to[0]?.startsWith("steps.")
       ? { ...taken, id: `${taken.id}|cancel` }
@@ -49,7 +50,9 @@ export function stepCancelling(
   return { ...result, transitions };
 }
 
-/** The cancel event with the current stage's name added; undefined if the saga is past its steps. */
+/**
+ * The cancel event, with the name of the saga's current step added; undefined if the saga has already left its steps.
+ */
 function cancellationOf(snapshot: JsonValue, { payload }: MachineEvent): MachineEvent | undefined {
   const { value } = snapshot as JsonObject;
   const stage = isJsonObject(value) ? value.steps : value === "idle" ? value : undefined;

@@ -23,7 +23,10 @@ export function contextsOf(snapshot: JsonValue, machine: string): readonly JsonV
   return visit(snapshot as unknown as StoredActor, "");
 }
 
-/** The paths that exist in every fresh context but in no known one. Pass two fresh contexts to exclude random keys. */
+/**
+ * The field paths that exist in every `fresh` (newly created) context but in none of the `known` contexts. Pass two
+ * fresh contexts to exclude randomly generated keys.
+ */
 export function fieldsAddedIn(
   fresh: readonly JsonValue[],
   known: readonly JsonValue[],

@@ -7,8 +7,8 @@ import type { Configuration, ConfigurationParts, StepPlan } from "./step-plan-ty
 const CONFIGURATIONS_MAX = 1_000;
 
 /**
- * One machine's cache of configurations and step plans. Not a `WeakMap` keyed by snapshot, which would cost too much
- * garbage collection.
+ * One machine's cache of configurations and step plans. It avoids a `WeakMap` keyed by snapshot, which would cost too
+ * much garbage collection.
  */
 export interface StepCache {
   /** Look up the configuration of any snapshot, cached or loaded. Undefined on a cache miss. */
@@ -73,7 +73,10 @@ function frozenParts(parts: ConfigurationParts): ConfigurationParts {
   return frozen as unknown as ConfigurationParts;
 }
 
-/** Matching `children` is not enough: the snapshot may be a copy with another part replaced. */
+/**
+ * Whether the parts other than `children` are identical too. Matching `children` is not enough, because the snapshot
+ * may be a copy with another part replaced.
+ */
 function isSame(one: ConfigurationParts, other: ConfigurationParts): boolean {
   return (
     one.value === other.value &&

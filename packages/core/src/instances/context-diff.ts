@@ -4,16 +4,22 @@ import { isJsonObject } from "../kernel/json.ts";
 
 /** One difference between two contexts. */
 export interface ContextChange {
-  /** Dotted, with indices in brackets: `results.reserve`, `items[2].sku`; empty when the whole value differs. */
+  /**
+   * The path of the difference, dotted and with indices in brackets: `results.reserve`, `items[2].sku`. Empty when the
+   * whole value differs.
+   */
   readonly path: string;
   readonly kind: "added" | "removed" | "changed";
-  /** Absent when added. */
+  /** The old value; absent if the value was added. */
   readonly before?: JsonValue;
-  /** Absent when removed. */
+  /** The new value; absent if the value was removed. */
   readonly after?: JsonValue;
 }
 
-/** Below this depth a difference is reported as a single change, since longer paths are unreadable. */
+/**
+ * The maximum depth of a reported path. Deeper differences are reported as a single change, since longer paths are
+ * unreadable.
+ */
 const DEPTH_MAX = 32;
 
 /**

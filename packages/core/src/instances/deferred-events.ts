@@ -6,7 +6,7 @@ import { joinSteps } from "./join-steps.ts";
 import type { MachineEvent } from "./machine-events.ts";
 import type { StepResult } from "./step-result.ts";
 
-/** Deferred events are stored in every snapshot, so their number is bounded. */
+/** The maximum number of deferred events per instance. It is bounded because they are stored in every snapshot. */
 export const DEFERRED_MAX = 100;
 
 type Step = (machine: CompiledMachine, snapshot: JsonValue, event: MachineEvent) => StepResult;

@@ -156,8 +156,8 @@ function planOf(record: StepRecord, next: Configuration, result: StepResult): St
 }
 
 /**
- * Exactly the fields that XState's `restoreSnapshot` reads. Built here because XState's `getPersistedSnapshot` includes
- * undefined values, which JSON lacks.
+ * Extract exactly the fields that XState's `restoreSnapshot` reads. XState's `getPersistedSnapshot` is not used,
+ * because its result includes undefined values, which JSON cannot hold.
  */
 function partsOf(next: AnyMachineSnapshot): ConfigurationParts {
   const actors = Object.entries(next.children as Record<string, { readonly src: string }>);

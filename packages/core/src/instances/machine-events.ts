@@ -5,15 +5,20 @@ import type { Revival } from "../kernel/stored-value.ts";
 export interface MachineEvent {
   readonly type: string;
   readonly payload?: JsonValue;
-  /** Only for XState machines: the event goes to an actor of the tree instead of the root. */
+  /** The actor that receives the event instead of the root. Only for XState machines. */
   readonly address?: ActorAddress;
-  /** Only for charts that defer events: the envelope that carried it. The chart does not see it. */
+  /**
+   * The id of the envelope that carried the event. Set only for charts that defer events, and not visible to the chart.
+   */
   readonly envelopeId?: string;
-  /** Only with an address: the parts of the payload that are not JSON. */
+  /** How to restore the payload's non-JSON values. Set only together with `address`. */
   readonly revive?: readonly Revival[];
-  /** Only with an address: why its data could not be stored. It fails the step. */
+  /** Why the event's data could not be stored, which fails the step. Set only together with `address`. */
   readonly problem?: string;
-  /** Only with an address: the promise or callback that sent it before its result, and the id of its envelope. */
+  /**
+   * The promise or callback that sent the event before its result, and the id of the event's envelope. Set only
+   * together with `address`.
+   */
   readonly origin?: { readonly serial: number; readonly id: string };
 }
 

@@ -28,7 +28,7 @@ const movedValue = (states: readonly string[], mapping?: Readonly<Record<string,
 };
 
 describe("moving a snapshot to another chart", () => {
-  it("keeps the paths of its states and its context", () => {
+  it("keeps the context and the paths of the active states", () => {
     expect(move(["deep.y"])).toEqual({
       kind: "moved",
       states: [{ from: "deep.y", to: "deep.y" }],

@@ -115,7 +115,10 @@ function problemOf(index: StateIndex, from: string, to: string): readonly string
   return isEnd ? [`state '${to}' is final: send the event that leads there, or cancel`] : [];
 }
 
-/** Two states can be active together only if their least common ancestor is parallel. */
+/**
+ * Why these states cannot all be active at once; undefined if they can. Two states can be active together only if their
+ * least common ancestor is parallel.
+ */
 function clashOf(states: readonly IndexedState[]): string | undefined {
   for (const [at, one] of states.entries()) {
     for (const other of states.slice(at + 1)) {
@@ -133,7 +136,7 @@ function canBothBeActive(one: IndexedState, other: IndexedState): boolean {
     state.parent === undefined ? [state] : [...lineage(state.parent), state];
   const [first, second] = [lineage(one), lineage(other)];
   const parting = first.findIndex((state, at) => second[at]?.path !== state.path);
-  // One is an ancestor of the other, so both can be active.
+  // One state is an ancestor of the other, so both can be active.
   if (parting < 0 || second[parting] === undefined) return true;
   return first[parting - 1]?.kind === "parallel";
 }

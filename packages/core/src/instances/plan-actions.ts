@@ -26,7 +26,7 @@ interface SpawnParams {
   readonly systemId: unknown;
 }
 
-/** 100 years: far beyond any real timer, and within the range of `Date`. */
+/** The maximum timer delay, 100 years: far beyond any real timer, and within the range of `Date`. */
 const DELAY_MAX_MS = 100 * 365 * 24 * 60 * 60 * 1_000;
 
 /** The service call behind an `invoke`, or behind a `spawnChild` that names a service. */

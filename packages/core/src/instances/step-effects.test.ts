@@ -5,7 +5,7 @@ import { countOne, machineOf, runEvents } from "../testing/fixtures/step-makers.
 import { serviceDone, serviceFailed } from "./machine-events.ts";
 import { startInstance, stepInstance } from "./step.ts";
 
-describe("effects", () => {
+describe("effect planning in a step", () => {
   const services = { work: async () => null, other: async () => null };
 
   it("plans a state's service, and takes onDone with its result", () => {

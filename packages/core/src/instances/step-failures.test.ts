@@ -79,7 +79,7 @@ describe("a failed step", () => {
       { actions: { act: enqueueActions(({ enqueue }) => enqueue.emit({ type: "E" })) } },
       "'xstate.emit' is not in logic.actions",
     ],
-  ])("rejects %s", (_what, part, expected) => {
+  ])("results from %s", (_what, part, expected) => {
     const machine = machineOf(
       {
         states: { a: { on: { GO: { guard: "may", actions: "act" } } } },

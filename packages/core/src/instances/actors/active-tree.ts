@@ -12,7 +12,7 @@ import {
   valuesOf,
 } from "./tree-snapshot.ts";
 
-/** An active non-root actor, and its logic in a given version. */
+/** An active non-root actor, with its logic in a given version of the machine. */
 export interface ActiveTreeActor {
   readonly ref: string;
   readonly child: StoredChild;

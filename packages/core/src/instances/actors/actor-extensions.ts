@@ -1,9 +1,12 @@
 import type { Envelope } from "../../envelope/envelope.ts";
 import type { MachineEvent } from "../machine-events.ts";
 
-/** Addresses an event to an actor inside an instance: `<to>` or `<to> <from>`, as serial numbers. */
+/**
+ * The envelope extension that addresses an event to an actor inside an instance. Its value is `<to>` or `<to> <from>`,
+ * as actor serial numbers.
+ */
 const ADDRESS = "sagascopeactor";
-/** JSON text of {@link Details}. */
+/** The envelope extension that holds an event's {@link Details} as JSON text. */
 const DETAILS = "sagascopeevent";
 
 type Details = Pick<MachineEvent, "revive" | "problem"> & { readonly origin?: number };

@@ -25,7 +25,10 @@ import { watchWrites } from "./watch-writes.ts";
 type Scope = CallScope & { readonly guard: CallGuard };
 type Task = (scope: Scope) => Promise<JsonValue | undefined>;
 
-/** After a failover a callback restarts within seconds. Events sent to it are retried until then. */
+/**
+ * The retry policy for sending an event to a callback. After a failover a callback restarts within seconds, and the
+ * send is retried until then.
+ */
 const RECEIVE_RETRIES = { maxAttempts: 30, delayMs: () => 1_000 };
 
 /** The services and side-effect actions of a machine and its children. */
@@ -83,8 +86,8 @@ function runWrappedPromise(
       Promise.resolve().then(started.dispose).catch(reject);
     });
     if (started.hasDelegated || host.sent().length === 0) return;
-    // The wrapper may never start the promise, and the call's timeout would then reach `onError` as if the work had
-    // failed.
+    // Fail the call now. Otherwise the wrapper might never start the promise, and the call's timeout would reach
+    // `onError` as if the work had failed.
     const problem = `start() of '${name}' sent an event instead of starting its promise; decide with a guard before the invoke, or use fromCallback()`;
     queueMicrotask(() => reject(new NotDurableError(problem)));
   });
@@ -117,14 +120,15 @@ function callbackTask({ logic }: ActorSource): Task {
 }
 
 /**
- * In plain XState, a mutation of the context would persist. Here the action runs to completion on a copy, and the lost
- * mutation causes a dead letter.
+ * The task that runs a side-effect action. The action gets a copy of the context, so a mutation that would persist in
+ * plain XState is lost. In that case the action still runs to completion, and then causes a dead letter.
  */
 function actionTask(name: string, { run, inline }: PlainAction): Task {
   return async (scope) => {
     const { call, guard } = scope;
     const { context, event, params } = valuesOf(scope);
-    // Inline functions are named by their position in a list, which may have been reordered since the call was stored.
+    // Look up an inline function by its hash, because its name is only its position in a list, which may have been
+    // reordered since the call was stored.
     const found = inline?.list.get(call.actor.hash ?? "");
     const meant = call.actor.hash === inline?.hash ? run : (found ?? run);
     let findContextWrite: (() => string | undefined) | undefined;
@@ -151,15 +155,15 @@ function actionTask(name: string, { run, inline }: PlainAction): Task {
 }
 
 /**
- * Only a warning: in plain XState the value might be part of the context, but it might also be a copy that is never
- * read again.
+ * Warn that user code mutated a copied value. This is only a warning: in plain XState the value might be part of the
+ * context, but it might also be a copy that is never read again.
  */
 function warnOfWrite({ host }: Scope, path: string | undefined): void {
   if (path === undefined) return;
   host.warn(`${path} was changed in a copy, so the machine does not see the change; use assign()`);
 }
 
-/** Work that the action did not await may still write. */
+/** Warn about context mutations made after the action has returned, by asynchronous work that it did not await. */
 function warnOfLateWrites(
   scope: Scope,
   context: Record<string, unknown>,

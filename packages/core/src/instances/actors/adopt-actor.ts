@@ -20,7 +20,10 @@ import { childRef, type StoredActor } from "./tree-snapshot.ts";
 
 /** The event with which a promise or callback fails. */
 export const ACTOR_REJECT = "xstate.promise.reject";
-/** Guards against actors that send each other events endlessly. */
+/**
+ * The maximum number of events that actors may send within one step, which stops actors that send each other events
+ * endlessly.
+ */
 const RELAYS_MAX = 100_000;
 
 /**
@@ -70,7 +73,10 @@ function identify({ instanceId }: TreeRun, actor: LiveActor, serial: number): vo
   if (sessionId !== undefined) actor.sessionId = scope.sessionId = sessionId;
 }
 
-/** `spawn` and `spawnChild` of XState 5.18 and earlier create actors of their own version, which have no action executor. */
+/**
+ * A substitute action executor for actors that have none. `spawn` and `spawnChild` from XState 5.18 and earlier create
+ * such actors, because they use their own version of XState.
+ */
 function olderExecutor(actor: LiveActor): LiveActor["_actorScope"]["actionExecutor"] {
   return ({ exec, info, params }) => {
     const execute = () => exec?.(info, params);
@@ -128,7 +134,10 @@ function logicOf(run: TreeRun, node: TreeNode): AnyActorLogic {
   return { ...source.logic, transition, restoreSnapshot };
 }
 
-/** Values are filled in once the whole tree is restored, because they may refer to any actor of it. */
+/**
+ * Restore only an actor's status. Its values are filled in once the whole tree is restored, because they may refer to
+ * any actor in the tree.
+ */
 function restoreSnapshot(stored: unknown): never {
   return { status: (stored as StoredActor).status } as never;
 }

@@ -2,7 +2,9 @@ import type { LossReporter } from "../../kernel/stored-class.ts";
 import { NotDurableError } from "../../kernel/stored-value.ts";
 import type { CallHost } from "./call-host.ts";
 
-/** Reports where one call behaves differently from XState, even if the call's own code catches errors. */
+/**
+ * Reports the ways in which one call behaves differently from plain XState, even if the call's own code catches errors.
+ */
 export interface CallGuard {
   readonly report: LossReporter;
   /** Fail the call once its code has finished. */
@@ -11,7 +13,10 @@ export interface CallGuard {
   run<Result>(task: () => Result | Promise<Result>): Promise<Result>;
 }
 
-/** A missing field is only logged: calls mostly read the details of an error in order to log them. */
+/**
+ * Create a guard that fails a call when a value has lost its class. A missing field is only logged, because calls
+ * mostly read an error's details just to log them.
+ */
 export function createCallGuard(host: CallHost): CallGuard {
   let failure: NotDurableError | undefined;
   let hasEnded = false;
@@ -21,8 +26,8 @@ export function createCallGuard(host: CallHost): CallGuard {
   return {
     fail,
     report(loss, problem) {
-      // After its call has returned, a callback runs in timers and listeners, where an exception would crash the
-      // worker.
+      // Once the call has returned, only warn: a callback then runs in timers and listeners, where an exception would
+      // crash the worker.
       if (loss !== "class" || hasEnded) return host.warn(problem);
       fail(problem);
       throw failure;

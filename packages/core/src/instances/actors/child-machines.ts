@@ -8,7 +8,7 @@ export interface ChildMachine {
   readonly name: string;
   readonly status: StoredActor["status"];
   readonly states: readonly string[];
-  /** As stored: redact it before it is shown. */
+  /** The child's context as stored, without masking. Redact it before it is shown. */
   readonly context: JsonValue;
 }
 

@@ -8,7 +8,7 @@ import type { StepResult } from "../step-result.ts";
  */
 type ErrorMask = readonly [text: string, masked: string];
 
-/** Record the masked form of each text that the step of a failed call added to the snapshot. */
+/** Record the masked form of each string that was added to the snapshot by the step that handled a failed call. */
 export function withErrorMasks(
   step: StepResult,
   before: JsonValue,
@@ -43,7 +43,9 @@ export function maskKeptErrors<Value>(value: Value, snapshot: unknown = value): 
   );
 }
 
-/** Also applies the masks to state publications, whose data is the context. */
+/**
+ * Store the masks in the step's snapshot. Also apply them to the step's state publications, whose data is the context.
+ */
 function withMasks(step: StepResult, errorMasks: readonly ErrorMask[]): StepResult {
   const snapshot = { ...(step.snapshot as JsonObject), errorMasks };
   const publications = step.publications.map((publication) =>

@@ -152,7 +152,7 @@ describe("the cached actors of a large tree", () => {
     expect(childOf(other, "item-2")?.snapshot.status).toBe("active");
   });
 
-  it("stop running calls when the machine is done, and keep finished ones", () => {
+  it("stop running calls when the machine is done, and keep the status of finished calls", () => {
     const answered = IDS.slice(2).reduce(answer, startInstance(machine).snapshot);
     const step = stepInstance(machine, answered, { type: "FINISH" });
     expect([...step.stoppedEffects].sort()).toEqual(["7", "first"]);

@@ -4,9 +4,11 @@ import { isCall, type TreeNode, type TreeRun } from "./tree-run.ts";
 import type { TreeSnapshot } from "./tree-snapshot.ts";
 import type { ChildList } from "./tree-text.ts";
 
-/** Smaller trees are cheap to restore. */
+/** The minimum number of child actors for a tree to be cached. Smaller trees are cheap to restore. */
 const ACTORS_MIN = 32;
-/** Live actors take about ten times the memory of stored ones. */
+/**
+ * The maximum number of cached trees. It is small because live actors take about ten times the memory of stored ones.
+ */
 const TREES_MAX = 8;
 
 /** A step's live actors, and the snapshot that it stored. */
@@ -19,7 +21,7 @@ export interface LiveTree {
   readonly ended: TreeNode | undefined;
 }
 
-/** Keyed by the stored snapshot's `children` object, which is unique to one step. Oldest first. */
+/** The cached trees, oldest first. Keyed by the stored snapshot's `children` object, which is unique to one step. */
 const trees = new Map<object, LiveTree>();
 
 /**
@@ -44,7 +46,7 @@ export function keptItsShape(
   );
 }
 
-/** Whether the root lists each of its children. XState loses one whose id is `__proto__`. */
+/** Whether the actor's snapshot lists all of its children. XState omits a child whose id is `__proto__`. */
 export function listsAll({ actor, children }: TreeNode): boolean {
   return Object.keys(actor.getSnapshot().children).length === children.length;
 }

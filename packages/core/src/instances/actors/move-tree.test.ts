@@ -20,7 +20,10 @@ function around(src: unknown, config: object = {}) {
   } as never);
 }
 
-/** The root invokes a child, which invokes the machine that waits. */
+/**
+ * A three-level machine: the root invokes a child, which invokes a machine whose initial state has the config
+ * `waiting`.
+ */
 function order(version: string, waiting: object, work: unknown = NEVER, initial = "waiting") {
   const reminder = setup({ actors: { work: work as never } }).createMachine({
     id: "reminder",
@@ -42,17 +45,20 @@ describe("migrating the timers of a child machine", () => {
     ["starts an added one", {}, days(2), 2],
     ["keeps an unchanged one", days(1), days(1), 0.5],
     ["keeps a delayed event", delayed, delayed, 0.5],
-  ])("%s", async (_title, before, after, daysLeft) => {
-    const first = await started(order("1", before));
-    await first.advance(DAY_MS / 2);
-    const next = deploy(order("2", after), first);
-    expect(await migrate(next)).toMatchObject({ outcome: "processed" });
-    expect(await next.inspect.timers()).toHaveLength(1);
-    await next.advance(daysLeft * DAY_MS - 1);
-    expect(await stateOf(next)).toBe("open");
-    await next.advance(1);
-    expect(await stateOf(next)).toBe("closed");
-  });
+  ])(
+    "%s, so that the instance finishes at the expected time",
+    async (_title, before, after, daysLeft) => {
+      const first = await started(order("1", before));
+      await first.advance(DAY_MS / 2);
+      const next = deploy(order("2", after), first);
+      expect(await migrate(next)).toMatchObject({ outcome: "processed" });
+      expect(await next.inspect.timers()).toHaveLength(1);
+      await next.advance(daysLeft * DAY_MS - 1);
+      expect(await stateOf(next)).toBe("open");
+      await next.advance(1);
+      expect(await stateOf(next)).toBe("closed");
+    },
+  );
 
   it("cancels a removed timer, and reports it", async () => {
     const next = deploy(order("2", {}), await started(order("1", days(1))));
@@ -86,7 +92,7 @@ describe("migrating the calls and states of a child machine", () => {
     ["has no such logic 'work'", calling, order("2", calling, fromTransition(Number, 0))],
     ["final in that version", days(1), order("2", { type: "final" })],
     ["'kid/kid' does not fit that version", days(1), order("2", days(1), NEVER, "renamed")],
-  ])("is refused: %s", async (why, before, after) => {
+  ])("is refused with the message: %s", async (why, before, after) => {
     const next = deploy(after, await started(order("1", before)));
     expect((await migrate(next)).refusals).toEqual([expect.stringContaining(why)]);
   });
@@ -99,7 +105,7 @@ describe("migrating the calls and states of a child machine", () => {
     expect(await stateOf(next)).toBe("closed");
   });
 
-  it("moves a child without states", async () => {
+  it("migrates a child machine that has no states", async () => {
     const flat = (version: string) => fromXState(around(createMachine({}), { version }));
     const next = deploy(flat("2"), await started(flat("1")));
     expect(await migrate(next)).toMatchObject({ outcome: "processed" });

@@ -24,7 +24,7 @@ export interface TreeMove {
   readonly target: LoadedMachine;
   /** The result of `moveSnapshot`: the states and history in the target version. */
   readonly moved: JsonObject;
-  /** The kinds of its open calls, by ref. */
+  /** The kinds of the instance's open calls, by ref. */
   readonly calls: ReadonlyMap<string, string | undefined>;
 }
 
@@ -41,7 +41,7 @@ interface MovedMachine {
   readonly actor: StoredActor;
   readonly loaded: LoadedMachine;
   readonly nodes: readonly AnyStateNode[];
-  /** The calls and timers that its states declared in the old version. */
+  /** The calls and timers that the machine's active states declared in the old version. */
   readonly before: ReturnType<typeof declaredIn>;
 }
 
@@ -139,7 +139,10 @@ function moveActor(
   };
 }
 
-/** A snapshot does not store the kind of an actor, but only a machine has a value, and only a reducer has just a context. */
+/**
+ * Whether a stored actor is of the same kind as the target version's logic. A snapshot does not store the kind, so it
+ * is inferred: only a machine has a `value`, and only a reducer has a `context` without a `value`.
+ */
 function isOfKind(
   actor: StoredActor,
   callKind: string | undefined,

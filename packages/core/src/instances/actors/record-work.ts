@@ -124,7 +124,10 @@ export function plannedCall(run: TreeRun, node: TreeNode): PlannedEffect {
   };
 }
 
-/** An error that a machine does not handle fails that machine, which its own parent may handle. */
+/**
+ * Whether any ancestor machine handles this actor's failure. All ancestors count, because an unhandled error fails the
+ * parent machine, and its own parent may handle that.
+ */
 function isErrorHandled({ actor, parent }: TreeNode): boolean {
   if (parent === undefined) return false;
   const type = `xstate.error.actor.${actor.id}`;

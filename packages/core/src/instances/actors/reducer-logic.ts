@@ -7,8 +7,9 @@ import { nameOf, type TreeNode, type TreeRun } from "./tree-run.ts";
 const ASYNC_WORK = new Set(["PROMISE", "Timeout", "Immediate", "Microtask"]);
 
 /**
- * Wrap a reducer's `transition`. A reducer that uses `self`, starts asynchronous work and sends nothing presumably
- * means to reply later, when the step is over and its actors are gone, so the step fails.
+ * Wrap a reducer's `transition` to detect late replies. If a reducer uses `self`, starts asynchronous work and sends
+ * nothing, it presumably means to reply later. By then the step is over and its actors are gone, so the step is failed
+ * instead.
  */
 export function reducerTransition(
   run: TreeRun,

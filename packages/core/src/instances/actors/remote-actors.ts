@@ -92,7 +92,10 @@ export function remoteSerialOf(value: object): number | undefined {
   return (value as { readonly [SERIAL]?: number })[SERIAL];
 }
 
-/** Never throws: an event that cannot be stored is sent without its data, and becomes a dead letter. */
+/**
+ * Send an event from a call to an actor of its instance. Never throws: an event that cannot be stored is sent without
+ * its data, and becomes a dead letter.
+ */
 export function sendEvent(
   { host, classes }: CallScope,
   event: FlatEvent,

@@ -44,7 +44,7 @@ export function startWrapped(
     if (snapshot.status === "done") end.resolve(snapshot.output);
     if (snapshot.status === "error") end.reject(snapshot.error);
   };
-  // XState queues what an actor sends to itself, and fails the actor if its transition throws.
+  // As in XState, queue the events that an actor sends to itself, and fail the actor if its transition throws.
   const send = (event: FlatEvent): void => {
     Promise.resolve(event).then(receive).catch(end.reject);
   };
@@ -58,7 +58,7 @@ export function startWrapped(
     sessionId: self.sessionId,
     logger: console.log,
     defer: queueMicrotask,
-    // XState's own `start` always reads `system`, which is how delegation is detected.
+    // Reading `system` shows that the wrapper has called XState's own `start`, which always reads it.
     get system() {
       hasDelegated = true;
       return system;

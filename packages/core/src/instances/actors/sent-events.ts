@@ -8,7 +8,7 @@ import { asTreeSnapshot, type StoredActor, type TreeSnapshot } from "./tree-snap
 type Step = (machine: CompiledMachine, snapshot: JsonValue, event: MachineEvent) => StepResult;
 type Progress = Pick<TreeSnapshot, "lastSent" | "handledEarly">;
 
-/** No actor has this address, so the step changes nothing. */
+/** An event that no actor receives, used to take a step that changes nothing. */
 const NO_EVENT: MachineEvent = { type: "xstate.handled", address: { to: -1 } };
 
 /**
@@ -36,7 +36,8 @@ export function stepInSendOrder(
   let result: StepResult | undefined;
   for (const next of [...pending, event]) {
     const current = result?.snapshot ?? snapshot;
-    // An event may have stopped the call, and another call may have started under its id.
+    // Drop the result if one of the preceding events stopped the call, because another call may have started under the
+    // same id.
     if (next === event && result !== undefined && !isActive(current, serial)) break;
     const taken = step(machine, current, next);
     result = result === undefined ? taken : joinSteps(result, taken);

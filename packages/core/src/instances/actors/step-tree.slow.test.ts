@@ -118,7 +118,7 @@ const moves = fc.array(
   },
 );
 
-it("runs random machines as createActor does", async () => {
+it("stepping a random machine gives the same results as XState's createActor", async () => {
   vi.spyOn(console, "warn").mockImplementation(() => undefined); // silences warnings about events sent to stopped actors
   const seen = { calls: 0, children: 0, timers: 0, done: 0, failed: 0 };
   const property = fc.asyncProperty(fc.nat(), moves, async (seed, chosen) => {

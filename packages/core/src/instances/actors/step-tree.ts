@@ -84,9 +84,9 @@ function start(
     inspect: onEvent,
     ...(stored === undefined ? { input: event.input } : { snapshot: stored as never }),
   });
-  // XState would copy each inspection event, which costs more than handling it.
+  // Receive inspection events directly. Otherwise XState would copy each one, which costs more than handling it.
   (actor.system as unknown as { _sendInspectionEvent: unknown })._sendInspectionEvent = onEvent;
-  actor.subscribe({ error: () => undefined }); // otherwise XState rethrows on a timer
+  actor.subscribe({ error: () => undefined }); // without an error listener, XState rethrows errors from a timer
   if (stored !== undefined) restoreValues(run);
   if (stored === undefined || stored.status === "active") actor.start();
   return run.nodes.get(actor) as TreeNode;
@@ -151,7 +151,7 @@ function restoreValues(run: TreeRun): void {
     if (stored === undefined) continue;
     const snapshot = actor.getSnapshot();
     if (snapshot.status !== stored.status) throw snapshot.error;
-    // XState skips a child whose logic it cannot find.
+    // Throw if a stored child was not restored, because XState silently skips a child whose logic it cannot find.
     const ids = new Set(children.map((child) => child.actor.id));
     const lost = Object.entries(stored.children ?? {}).find(([id]) => !ids.has(id));
     if (lost !== undefined) {
@@ -161,7 +161,11 @@ function restoreValues(run: TreeRun): void {
   }
 }
 
-/** @returns the promise or callback that the event ends */
+/**
+ * Deliver an event to its actor.
+ *
+ * @returns the promise or callback that the event ends, if any
+ */
 function deliver(
   run: TreeRun,
   root: TreeNode,
@@ -198,8 +202,8 @@ function deliverDelayed(run: TreeRun, ref: string): void {
 }
 
 /**
- * XState events have their fields next to `type`. Data that has its own `type` field is also passed whole, as
- * `payload`.
+ * Convert an event to XState's form, with the data's fields next to `type`. Data that has its own `type` field is also
+ * passed whole, as `payload`.
  */
 function flatEvent(run: TreeRun, { type, payload, revive, problem }: EngineEvent): AnyEventObject {
   if (problem !== undefined) throw new NotDurableError(problem);
@@ -270,7 +274,10 @@ function resultOf(
   };
 }
 
-/** Callbacks start before the events that are sent to them. */
+/**
+ * The step's effects. New promises and callbacks come before actions, so that a callback starts before any event is
+ * sent to it.
+ */
 function effectsOf(run: TreeRun): readonly PlannedEffect[] {
   const started = [...run.nodes.values()].filter(
     (node) => node.stored === undefined && isCall(node) && isLive(node),

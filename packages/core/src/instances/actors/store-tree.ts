@@ -49,7 +49,10 @@ function storeActor(run: TreeRun, node: TreeNode, children?: Children): StoredAc
   };
 }
 
-/** XState lists a child under one id only, so one that was spawned without an id may be running and not listed. */
+/**
+ * Serialize an actor's children. They are taken from the tree rather than from XState's list, which holds only one
+ * child per id and so may omit a running child that was spawned without an id.
+ */
 function storeChildren(run: TreeRun, parent: TreeNode): Children {
   const listed = new Set<unknown>(Object.values(parent.actor.getSnapshot().children));
   const kept = new Map<string, TreeNode>();

@@ -19,7 +19,7 @@ export type LiveActor = AnyActorRef & {
   readonly options: { readonly snapshot?: unknown; readonly systemId?: string };
   readonly _parent?: LiveActor;
   readonly _syncSnapshot?: boolean;
-  /** 1 while it runs. */
+  /** XState's processing status, which is 1 while the actor is running. */
   readonly _processingStatus: number;
   readonly _actorScope: AnyActorScope & { id: string; sessionId: string };
   _send(event: object): void;
@@ -33,14 +33,17 @@ export interface TreeNode {
   /** See `childRef`; empty for the root. */
   readonly ref: string;
   readonly parent: TreeNode | undefined;
-  /** Undefined for the root. */
+  /** The actor's logic and name; undefined for the root. */
   readonly source: ActorSource | undefined;
-  /** Undefined unless it is a machine. */
+  /** The actor's loaded machine; undefined if the actor is not a machine. */
   readonly loaded: LoadedMachine | undefined;
   readonly children: TreeNode[];
-  /** The stored actor that it was restored from; undefined if this step created it. */
+  /** The stored actor that this node was restored from; undefined if this step created the actor. */
   stored: StoredActor | undefined;
-  /** A machine's own record, which shares the lists of transitions and publications with the root's. */
+  /**
+   * The step record of this actor's machine. It shares its lists of transitions and publications with the root's
+   * record.
+   */
   record: StepRecord;
 }
 
@@ -51,7 +54,7 @@ export interface TreeNode {
 export interface TreeRun {
   readonly root: LoadedMachine;
   readonly record: StepRecord;
-  /** The root first. */
+  /** The tree's nodes, keyed by XState actor, with the root first. */
   readonly nodes: Map<object, TreeNode>;
   readonly delayed: Map<string, StoredDelayed>;
   /** Side effects in order; an event for a callback is dropped if the callback stops in this step. */
@@ -61,13 +64,16 @@ export interface TreeRun {
   /** See `TreeSnapshot.id`. */
   readonly instanceId: string | undefined;
   nextSerial: number;
-  /** How many events its actors have sent. */
+  /** How many events the tree's actors have sent in this step. */
   relays: number;
   /** Set once the step has returned; anything that its actors do afterwards is not stored. */
   isOver: boolean;
-  /** Restored actors emit notifications as they start, which must be ignored. */
+  /** Whether actors are being restored. They emit notifications as they start, which must be ignored. */
   isRestoring: boolean;
-  /** Fails the step. It is not thrown, because XState would pass it to a parent's `onError`. */
+  /**
+   * The error that fails the step. It is stored rather than thrown, because XState would pass a thrown error to a
+   * parent's `onError`.
+   */
   failure?: { readonly error: unknown };
 }
 
@@ -130,7 +136,7 @@ export function nameOf(run: TreeRun, { source }: TreeNode): string {
   return source === undefined ? `machine '${run.root.chart.id}'` : `actor '${source.name}'`;
 }
 
-/** Whether it is a promise or a callback. */
+/** Whether an actor is a promise or a callback. */
 export function isCall({ source }: TreeNode): boolean {
   return source?.kind === "promise" || source?.kind === "callback";
 }

@@ -48,7 +48,7 @@ function schedule(
   const after = node.loaded?.timers.get(event.type);
   const label = after ? `${node.ref}/${after.label}` : `delayed.${event.type}`;
   const declared = after !== undefined && node.serial === 0 ? after : { label, state: "" };
-  // A past deadline gives a negative delay, which XState fires immediately.
+  // Clamp the delay to 0: a past deadline gives a negative delay, which XState fires immediately.
   const timer = planTimer(
     { event: { type: event.type }, id: event.type, delay: Math.max(0, delay) },
     declared,

@@ -4,22 +4,25 @@ import { type Revival, type ReviveOptions, reviveValue } from "../../kernel/stor
 /** A stored actor: XState's persisted snapshot, plus the information needed to restore non-JSON values. */
 export interface StoredActor {
   readonly status: "active" | "done" | "error" | "stopped";
-  /** Numbers the actors of an instance in the order in which they were created. Absent in the root, which is 0. */
+  /**
+   * The actor's serial number, assigned in order of creation within its instance. Absent for the root, whose number is
+   * 0.
+   */
   readonly serial?: number;
-  /** Only machines have a value, children and history. */
+  /** The state value. Only machines have `value`, `children` and `historyValue`. */
   readonly value?: JsonValue;
   readonly context?: JsonValue;
   readonly children?: Readonly<Record<string, StoredChild>>;
   readonly historyValue?: JsonObject;
   readonly output?: JsonValue;
   readonly error?: JsonValue;
-  /** Paths start at `context`, `output` or `error`. */
+  /** How to restore the actor's non-JSON values. Each path starts at `context`, `output` or `error`. */
   readonly revive?: readonly Revival[];
 }
 
 /** A stored child actor. */
 export interface StoredChild {
-  /** The key under which its parent's machine resolves its logic. */
+  /** The key under which the parent machine resolves the child's logic. */
   readonly src: string;
   /** For a machine: the name of its chart among the children of the root chart. */
   readonly machine?: string;
@@ -43,15 +46,21 @@ export interface StoredDelayed {
 
 /** The snapshot of an instance of an XState machine: its whole actor tree, so that one commit covers all of it. */
 export interface TreeSnapshot extends StoredActor {
-  /** See `instanceIdOf`. An instance that was started without one keeps the machine's id. */
+  /** The root actor's id; see `instanceIdOf`. If absent, the root actor uses the machine's id. */
   readonly id?: string;
-  /** By the serial number of a running call: the envelope id of its last event that was handled. */
+  /**
+   * For each running call, by serial number: the envelope id of the latest event that the call sent and the instance
+   * has handled.
+   */
   readonly lastSent?: Readonly<Record<number, string>>;
-  /** Ids of pending envelopes whose events were handled with a call's result. */
+  /**
+   * The ids of pending envelopes whose events were already handled together with a call's result. They are skipped when
+   * they arrive.
+   */
   readonly handledEarly?: readonly string[];
-  /** The next serial number. */
+  /** The serial number to give the next actor that is created. */
   readonly actors: number;
-  /** By the ref of their timer. */
+  /** Pending delayed events, keyed by the ref of their timer. */
   readonly delayed?: Readonly<Record<string, StoredDelayed>>;
 }
 
@@ -65,7 +74,7 @@ export interface ActorValues {
 /** The prefix of a timer's event type when the real event is stored in {@link TreeSnapshot.delayed}. */
 export const DELAYED_EVENT = "xstate.delayed.";
 
-/** Undefined for the snapshot of a JSON chart. */
+/** Narrow a snapshot to an XState machine's actor tree; undefined for the snapshot of a JSON chart. */
 export function asTreeSnapshot(snapshot: JsonValue): TreeSnapshot | undefined {
   const isTree = typeof (snapshot as JsonObject | null)?.actors === "number";
   return isTree ? (snapshot as unknown as TreeSnapshot) : undefined;

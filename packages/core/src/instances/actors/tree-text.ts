@@ -3,7 +3,10 @@ import type { StoredChild } from "./tree-snapshot.ts";
 /** The children of a stored actor, by id. */
 export type Children = Readonly<Record<string, StoredChild>>;
 
-/** The JSON text of the objects that {@link createChildList} made. Stored children are never changed. */
+/**
+ * The cached JSON text of the objects that {@link createChildList} made. Caching is safe because stored children are
+ * never mutated.
+ */
 const texts = new WeakMap<object, string>();
 
 /** A set of children that caches each child's JSON text, since a step replaces only a few of them. */
@@ -27,7 +30,8 @@ export function createChildList(initial: Children): ChildList {
       members[at] = memberText(id, JSON.stringify(child));
     },
     toObject() {
-      // Without a prototype it is a hash table from the start, and `__proto__` is an ordinary key. A spread takes five times as long.
+      // Start without a prototype, so that the object is a hash table from the start and `__proto__` is an ordinary
+      // key. Using a spread takes five times as long.
       const object = Object.create(null);
       for (let at = 0; at < ids.length; at += 1) object[ids[at] as string] = children[at];
       texts.set(object, `{${members.join(",")}}`);

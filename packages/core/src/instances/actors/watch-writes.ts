@@ -39,7 +39,9 @@ export function watchWrites(values: Content): () => string | undefined {
   };
 }
 
-/** Dates and bytes have one entry, under the empty key. */
+/**
+ * An object's content as entries that can be compared. A date or byte array has a single entry, under the empty key.
+ */
 function contentOf(value: object): Content {
   if (Array.isArray(value) || value.constructor === Object) return value as Content;
   if (types.isDate(value)) return { "": value.getTime() };
