@@ -435,7 +435,7 @@ describe("machine, callback and reducer actors", () => {
     expect((await run.get())?.context).toEqual({ pongs: 2, count: 2 });
   });
 
-  it("as callbacks, receive and send events, and are cleaned up and ignored once their state is exited", async () => {
+  it("a callback actor receives and sends events, and is cleaned up and ignored once its state is exited", async () => {
     const cleanup = vi.fn();
     let sendLate = () => {};
     const echo = fromCallback<{ type: "X"; n: number }>(({ receive, sendBack }) => {

@@ -83,7 +83,7 @@ export function laneConflictsContract(options: EngineContractOptions): void {
       await expectConflict([], { receipt: receiptOf("e-1", { fingerprint: "other" }) });
     });
 
-    it("is rejected for all but exactly one of many racing commits [INB-09]", async () => {
+    it("is rejected when commits race, so that exactly one of them succeeds [INB-09]", async () => {
       const { stores, chartId } = bench();
       const race = Array.from({ length: 20 }, () =>
         stores.lanes.commit([
