@@ -31,7 +31,7 @@ describe("readRedaction", () => {
     expect(await mask(prisma)).toEqual({ lot: "L-1" });
   });
 
-  it("fails if the rules cannot be read instead of masking less, and retries on the next call", async () => {
+  it("fails if the redaction rules cannot be read, rather than using fewer rules, and retries on the next call", async () => {
     const { prisma } = databaseWith([new Error("gone"), LOTS]);
     await expect(mask(prisma)).rejects.toThrow("gone");
     expect(await mask(prisma)).toEqual({ lot: "***" });

@@ -96,11 +96,11 @@ const machinesIn = (answer: SiblingAnswer): string[] =>
   MACHINES.filter((machine) => JSON.stringify(answer).includes(machine));
 
 describe("searching a sibling console", () => {
-  it("lists the siblings by name, without this console", async () => {
+  it("lists the names of the other configured consoles, excluding this one", async () => {
     expect(await callerAs("viewer").search.siblings()).toEqual(["eu", "limited", "old"]);
   });
 
-  it("links to the sibling's pages, with one request that does not recurse or expose the token", async () => {
+  it("returns links to the sibling's pages from a single request, without exposing the token", async () => {
     const answer = await searchAs({});
     expect(answer).toMatchObject({
       groups: [{ hits: [{ href: `${origin}/subjects/order-42` }] }, { kind: "instance" }],
@@ -133,7 +133,7 @@ describe("searching a sibling console", () => {
     expect(await askSibling({ name: "eu", origin, token }, stranger)).toEqual(denied);
   });
 
-  it("sends no request for an unverified address, an API token or an unlisted name", async () => {
+  it("sends no request if the user's email is unverified, the caller uses an API token, or the sibling is not configured", async () => {
     expect(await searchAs({ tokenId: "t" })).toEqual({
       failed: expect.stringContaining("API tokens"),
     });
@@ -176,11 +176,15 @@ describe("searching a sibling console", () => {
       JSON.stringify({ result: { data: { json: { groups } } } }),
       "could not be read",
     ],
-  ])("reports a failure, not an empty result, for %s", async (_what, status, body, reason) => {
-    respond = (_request, response) => response.writeHead(status, { location: "/moved" }).end(body);
-    expect(await searchAs({})).toEqual({ failed: expect.stringContaining(reason) });
-    expect(requests).toHaveLength(1);
-  });
+  ])(
+    "reports a failure, not an empty result, when the sibling's response indicates %s",
+    async (_what, status, body, reason) => {
+      respond = (_request, response) =>
+        response.writeHead(status, { location: "/moved" }).end(body);
+      expect(await searchAs({})).toEqual({ failed: expect.stringContaining(reason) });
+      expect(requests).toHaveLength(1);
+    },
+  );
 
   it("reports a sibling that times out or is down", async () => {
     respond = () => undefined;

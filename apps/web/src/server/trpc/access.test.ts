@@ -196,7 +196,7 @@ interface Declared {
 }
 
 describe("access to procedures", () => {
-  it("is declared for every procedure as listed in ACCESS", () => {
+  it("is declared by every procedure and matches this test's table of required permissions", () => {
     const procedures = appRouter._def.procedures as unknown as Record<string, Declared>;
     const declared = Object.entries(procedures).map(([path, { _def }]) => [
       path,

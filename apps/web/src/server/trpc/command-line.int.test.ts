@@ -78,7 +78,7 @@ const REAL = ["--no-dry-run", "--yes", "--reason", "mended"];
 
 describe("the command line with a token", () => {
   it.each(["console", "database"])(
-    "erases a subject in two steps, connected to the %s",
+    "erases a subject with a dry run followed by a real run, when connected to the %s",
     async (where) => {
       const token = await tokenFor("administer");
       const run = (...argv: string[]) =>
@@ -101,7 +101,7 @@ describe("the command line with a token", () => {
     },
   );
 
-  it("lists, shows, dry-runs, replays and resolves through the console, under the token's name", async () => {
+  it("lists, shows, dry-runs, replays and resolves dead letters through the console, with the token's name as the actor", async () => {
     const token = await tokenFor("operate");
     const id = await letterOf("api-1");
     const list = JSON.parse((await cli(token, "dlq", "list", "--json")).stdout);
@@ -159,7 +159,7 @@ describe("the command line with a token", () => {
     expect(JSON.parse(run.stdout)).toMatchObject({ kind: "cancel", dryRun: true, succeeded: 1 });
   });
 
-  it("replays a selection in bulk", async () => {
+  it("replays a previewed selection of dead letters in bulk", async () => {
     const token = await tokenFor("operate");
     for (const n of [1, 2, 3]) await letterOf(`bulk-${n}`);
     const seen = await cli(token, "replay-job", "preview", "--subject", "bulk-", "--json");
@@ -181,7 +181,7 @@ describe("the command line with a token", () => {
     expect(JSON.parse(run.stdout)).toMatchObject({ state: "done", succeeded: 3 });
   });
 
-  it("archives dead letters and assigns causes, as a dry run by default", async () => {
+  it("archives dead letters and assigns a cause to a user, as a dry run by default", async () => {
     const token = await tokenFor("operate");
     const id = await letterOf("care-1");
     const resolved = await letterOf("care-2");

@@ -13,14 +13,14 @@ const thrown = (cause: unknown) =>
   toTRPCError(new TRPCError({ code: "INTERNAL_SERVER_ERROR", cause }));
 
 describe("toTRPCError", () => {
-  it("shows the message of an expected core error", () => {
+  it("passes on the message of a SagascopeError that the caller caused", () => {
     expect(thrown(new RefusedError("a reason is required"))).toMatchObject({
       code: "PRECONDITION_FAILED",
       message: "a reason is required",
     });
   });
 
-  it("reports an unavailable store", () => {
+  it("maps an unreachable database to SERVICE_UNAVAILABLE", () => {
     expect(thrown(new StoreUnavailableError("list"))).toMatchObject({
       code: "SERVICE_UNAVAILABLE",
     });

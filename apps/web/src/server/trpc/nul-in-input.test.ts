@@ -3,24 +3,24 @@ import { describe, expect, it } from "vitest";
 import { findNul } from "./nul-in-input.ts";
 import { callerAs } from "./testing/caller-as.ts";
 
-describe("a NUL character in an input", () => {
+describe("findNul", () => {
   it.each([
     ["a\u0000b", "input"],
     [{ q: "\u0000" }, "q"],
     [{ ids: ["a", "b\u0000"] }, "ids.1"],
     [{ where: { "b\u0000d": 1 } }, "where.b\\u0000d"],
-  ])("in %j is found at %s", (input, path) => {
+  ])("finds the NUL character in %j at the path %s", (input, path) => {
     expect(findNul(input)).toBe(path);
   });
 
   it.each([undefined, null, 1, "", { q: "order 42", at: new Date(0), ids: [] }])(
-    "is not found in %j",
+    "finds no NUL character in %j",
     (input) => {
       expect(findNul(input)).toBeUndefined();
     },
   );
 
-  it("is found in deeply nested input", () => {
+  it("finds a NUL character in deeply nested input", () => {
     const deep = `${"[".repeat(20_000)}"\\u0000"${"]".repeat(20_000)}`;
     expect(findNul(JSON.parse(deep))).toMatch(/^0(\.0)+$/);
   });

@@ -23,7 +23,7 @@ describe("readProcedure", () => {
     expect(findMany).toHaveBeenCalledTimes(1);
   });
 
-  it("queries the database again after a change", async () => {
+  it("queries the database again after the read cache is cleared", async () => {
     const { findMany, reads, caller } = counting();
     await caller("viewer").instances.machines();
     reads.clear();

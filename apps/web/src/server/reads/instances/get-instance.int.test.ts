@@ -164,7 +164,7 @@ describe("getInstance", () => {
     });
   });
 
-  it("reports an unknown instance", async () => {
+  it("fails with INSTANCE_NOT_FOUND for an unknown instance", async () => {
     await expect(getInstance(database.prisma, "fulfil", "order-43")).rejects.toMatchObject({
       code: "INSTANCE_NOT_FOUND",
     });
@@ -190,7 +190,7 @@ describe("listCalls", () => {
     expect(JSON.stringify(rows)).not.toMatch(/hunter2|sk_live/);
   });
 
-  it("shows a call that is waiting for a service limit as not late, with its masked progress and its timeout paused", async () => {
+  it("shows a rate-limited call as limited rather than overdue, with its progress masked and its timeout paused", async () => {
     const { prisma } = database;
     const own = { machineId: "fulfil", subject: "order-limited" };
     await seedInstance(prisma, { ...own, chartId, states: ["charge"] });
@@ -280,7 +280,7 @@ describe("pagination of an instance's history, calls and dead letters", () => {
     expect(older.steps[1]?.changes).toMatchObject([{ path: "count", before: 1, after: 2 }]);
   });
 
-  it("summarizes unlisted steps as state visits and transitions taken", async () => {
+  it("summarizes the steps older than the current page as counts of state visits and a list of transitions taken", async () => {
     const newest = await listHistory(database.prisma, LONG.machineId, LONG.subject);
     expect(newest.earlier).toEqual({
       from: 1,
@@ -298,7 +298,7 @@ describe("pagination of an instance's history, calls and dead letters", () => {
     expect(older.earlier).toBeUndefined();
   });
 
-  it("does not count the steps before a restart", async () => {
+  it("leaves steps from before an operator restart out of the summary of older steps", async () => {
     const { prisma } = database;
     const where = { machineId: LONG.machineId, subject: LONG.subject, revision: 4 };
     const { event } = await prisma.history.findFirstOrThrow({ where });
@@ -321,7 +321,7 @@ describe("pagination of an instance's history, calls and dead letters", () => {
     ]);
   });
 
-  it("reports that there are more dead letters, and returns the rest", async () => {
+  it("returns the first 50 dead letters with a flag that there are more, and the rest on the next page", async () => {
     const { prisma } = database;
     const instance = await getInstance(prisma, LONG.machineId, LONG.subject);
     expect([instance.letters.length, instance.moreLetters]).toEqual([50, true]);
@@ -350,7 +350,7 @@ describe("an instance's pending deliveries", () => {
     await seedWaiting("elsewhere", "order.paid", "mail", { ...own, subject: "order-else" });
   });
 
-  it("include its undelivered publications and the events waiting for it", async () => {
+  it("include the undelivered events that it published and the incoming events queued for it", async () => {
     const { waiting, moreWaiting } = await getInstance(
       database.prisma,
       KEY_OUT.machineId,
@@ -381,7 +381,7 @@ describe("an instance's pending deliveries", () => {
 });
 
 describe("getStep", () => {
-  it("returns the masked context at that step", async () => {
+  it("returns the instance's context, masked, as it was at the requested step", async () => {
     const step = await getStep(database.prisma, { ...KEY, revision: 1 });
     expect(step).toMatchObject({
       states: ["idle"],
@@ -389,7 +389,7 @@ describe("getStep", () => {
     });
   });
 
-  it("reports an unrecorded step", async () => {
+  it("fails with STEP_NOT_FOUND for a step that is not in the history", async () => {
     await expect(getStep(database.prisma, { ...KEY, revision: 9 })).rejects.toMatchObject({
       code: "STEP_NOT_FOUND",
     });

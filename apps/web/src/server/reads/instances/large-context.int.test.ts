@@ -82,7 +82,7 @@ afterAll(async () => {
 });
 
 describe("an instance with a large context", () => {
-  it("stores the full context only once in its history, and also with a call that failed", async () => {
+  it("stores the full context only with its first history step and with a failed service call", async () => {
     const whole = (table: string, column: string) =>
       `ARRAY(SELECT revision FROM sagascope.${table} WHERE length(${column}) > ${TEXT.length})`;
     const { rows } = await database.pool.query(
@@ -96,7 +96,7 @@ describe("an instance with a large context", () => {
     expect(context.value).toEqual({ count: 3, password: "***", text: TEXT });
   });
 
-  it("compares two steps", async () => {
+  it("returns only the changed field when the contexts of two steps are compared", async () => {
     const [first, second] = [2, 4].map((revision) => ({ ...KEY, revision }));
     const { changes } = await compareContexts(database.prisma, first ?? KEY, second ?? KEY);
     expect(changes).toMatchObject([{ path: "count", before: 2, after: 4 }]);

@@ -211,7 +211,7 @@ describe("listInstances", () => {
     await other.drop();
   });
 
-  it("returns each row's next due time, attention and open dead letters", async () => {
+  it("returns each instance's next due time, reason for needing attention and number of open dead letters", async () => {
     const { rows } = await listInstances(
       database.prisma,
       { q: "order-42" },
@@ -232,7 +232,7 @@ describe("listFacets", () => {
   const counts = (facets: readonly { value: string; count: number }[]) =>
     Object.fromEntries(facets.map(({ value, count }) => [value, count]));
 
-  it("counts each value under all filters except its own", async () => {
+  it("counts the instances for each facet value, applying every filter except that facet's own", async () => {
     const facets = await listFacets(database.prisma, { machine: "fulfil", phase: "running" });
     expect(counts(facets.machines)).toEqual({ fulfil: 5, order: 1 });
     expect(counts(facets.phases)).toEqual({ running: 5, completed: 1 });
@@ -243,7 +243,7 @@ describe("listFacets", () => {
     expect(facets.machines.every(({ atLeast }) => !atLeast)).toBe(true);
   });
 
-  it("applies the text and attention filters", async () => {
+  it("counts only the instances that match the search text or the attention filter", async () => {
     expect(counts((await listFacets(database.prisma, { q: "order-42" })).machines)).toEqual({
       fulfil: 2,
       order: 1,
@@ -253,7 +253,7 @@ describe("listFacets", () => {
     expect(counts(stuck.attention)).toEqual({ stuck: 1, overdue: 1, letters: 1 });
   });
 
-  it("returns the same counts as the lists", async () => {
+  it("returns counts that equal the number of instances listed under the same filter", async () => {
     const { attention, phases } = await listFacets(database.prisma, {});
     for (const { value, count } of [...attention, ...phases]) {
       const name = attention.some((each) => each.value === value) ? "attention" : "phase";

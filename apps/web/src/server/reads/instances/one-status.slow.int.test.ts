@@ -214,7 +214,7 @@ const cli = async (...argv: string[]) =>
   (await runHere({ DATABASE_URL: database.url }, argv)).stdout;
 
 describe("the display status of an instance", () => {
-  it("has a test situation for each possible value", () => {
+  it("is covered by at least one fixture in this suite for each possible status", () => {
     expect(new Set(Object.values(EXPECTED))).toEqual(new Set(DISPLAY_STATUSES));
   });
 
@@ -238,7 +238,7 @@ describe("the display status of an instance", () => {
     expect(bySubject(await api().conversations.list())).toEqual(EXPECTED);
   });
 
-  it("is the same in both exports", async () => {
+  it("is the same in the CSV and JSON exports", async () => {
     const read = async (format: "csv" | "json") => {
       let text = "";
       for await (const piece of exportInstances(database.prisma, {
@@ -278,7 +278,7 @@ describe("the display status of an instance", () => {
     expect(await cli("diagnose", "event-came-late")).toMatch(/^completed: .*open dead letter/);
   });
 
-  it("is the same for the runs of a schedule", async () => {
+  it("is the same in a schedule's list of the instances that it started", async () => {
     const runs = ALL.map(({ key }) => ({
       kind: "manual",
       machine: key.machineId,
@@ -314,7 +314,7 @@ describe("the display status of an instance", () => {
 
 describe("status counts match the instance list", () => {
   it.each(DISPLAY_STATUSES)(
-    "in the filter, facet, CLI and metric for the status %s",
+    "in the list's total, the CLI and the metrics for the status %s",
     async (is) => {
       const subjects = subjectsThatAre(is);
       const { rows, count } = await list({ is });
@@ -381,7 +381,7 @@ describe("status counts match the instance list", () => {
     });
   });
 
-  it("in the Overview's compensated count, which excludes unknown outcomes even when there are too many instances to read", async () => {
+  it("in the Overview's compensated count, which excludes unknown outcomes even when a million instances have ended", async () => {
     await database.prisma.workCount.updateMany({ data: { completed: 1_000_000 } });
     const { completed, compensated } = await getOverview(database.prisma, "1h", new Date());
     expect([completed.count, compensated.count]).toEqual([
@@ -402,7 +402,7 @@ it("the machine page shows the longest wait among the instances that are current
   expect(waitOf("end")).toBeUndefined();
 });
 
-it("a subject and its conversation get the most urgent status of their instances", async () => {
+it("a subject and its conversation show the most urgent display status among their instances", async () => {
   const subject = "step-failed";
   const row = { machineId: "plain", chartId: chartIds.plain ?? 0, subject };
   await seedInstance(database.prisma, { ...row, ...ended("done", "completed", "end") });

@@ -99,7 +99,7 @@ it("the console shows a terminated saga as not compensated", async () => {
   ]);
 });
 
-it("the console shows a saga as compensated only after its unknown outcome is compensated, and lists each attempt with its error code", async () => {
+it("the console shows a saga with an unknown call outcome as compensated only after that call is compensated", async () => {
   await client.start("order", "reset", "reset");
   await reached("reset", "failed");
   expect(await shown("reset")).toEqual([

@@ -150,7 +150,7 @@ describe("getOverview", () => {
     expect(sum(overview.completed.trend)).toBe(3);
   });
 
-  it("charts the engine's counts, including entries not yet rolled up", () => {
+  it("charts steps, retries and failures from the engine's counters, including counts not yet aggregated", () => {
     const { charts } = overview;
     expect([charts.steps, charts.triedAgain, charts.failed].map(sum)).toEqual([42, 5, 0]);
     expect(charts.steps).toHaveLength(24);
@@ -178,7 +178,7 @@ describe("getOverview", () => {
   });
 
   it.each(["1h", "24h", "7d"] as const)(
-    "charts the dead letters of all causes over %s, including unlisted ones",
+    "includes dead letters of every cause in the %s trend, even causes that do not fit in the list",
     async (range) => {
       const { prisma } = database;
       for (const no of Array.from({ length: 8 }, (_cause, at) => at)) {
@@ -199,7 +199,7 @@ describe("getOverview", () => {
     },
   );
 
-  it("splits a machine's in-flight instances into parts that add up to the total", () => {
+  it("breaks down a machine's in-flight instances by activity, counting each instance once", () => {
     const [line] = overview.machines;
     expect(line).toMatchObject({ machineId: "fulfil", version: "3", inFlight: 6, letters: 2 });
     expect(line?.where).toEqual({ attention: 3, compensating: 1, calling: 1, waiting: 1 });

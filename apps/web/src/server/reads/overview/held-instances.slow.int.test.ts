@@ -64,8 +64,8 @@ async function deploy(): Promise<Deployment> {
 
 const read = ({ prisma }: Deployment): Promise<Overview> => getOverview(prisma, "24h", new Date());
 
-describe("held instances in the overview", () => {
-  it("are counted by version, and their work is not reported as stalled", async () => {
+describe("the overview of instances that are held because their chart version is missing", () => {
+  it("counts them by version, and does not report their work as stalled", async () => {
     const deployment = await deploy();
     const { chartId } = deployment;
     expect(await read(deployment)).toMatchObject({
@@ -83,7 +83,7 @@ describe("held instances in the overview", () => {
     });
   });
 
-  it("do not hide other stalled work, even of the same subject", async () => {
+  it("still reports other stalled work, even for the same subject", async () => {
     const deployment = await deploy();
     const { prisma } = deployment;
     await seedEffect(prisma, {
@@ -97,14 +97,14 @@ describe("held instances in the overview", () => {
     expect((await read(deployment)).stalled).toMatchObject([{ project: "shop", subjects: 2 }]);
   });
 
-  it("are no longer held once the reporting worker loses their shards", async () => {
+  it("stops listing them as held once the worker that lacks the version loses their shards", async () => {
     const deployment = await deploy();
     await seedWorker(deployment.prisma, { id: "worker-2", startedAt: LONG_AGO });
     await deployment.prisma.$executeRaw`UPDATE sagascope.lane_shard SET owner = 'worker-2'`;
     expect(await read(deployment)).toMatchObject({ held: [], stalled: [{ subjects: 2 }] });
   });
 
-  it("are counted up to a limit", async () => {
+  it("counts at most 10,000 of them, and marks that count as a lower bound", async () => {
     const deployment = await deploy();
     await deployment.prisma.$executeRaw`
       INSERT INTO sagascope.instance (project, machine_id, subject, chart_id, revision, status, phase, states, snapshot, correlation_id)
@@ -116,12 +116,15 @@ describe("held instances in the overview", () => {
   it.each([
     ["rental", [{ machineId: "rental", count: 2 }]],
     ["repair", []],
-  ])("are filtered for a role that is limited to the machine %s", async (machine, held) => {
-    const actor = { ...actorAs("responder"), role: "clerk", machines: [machine] };
-    const caller = createCallerFactory(appRouter)({
-      ...contextAs(undefined, await deploy()),
-      actor,
-    });
-    expect(await caller.overview.get({ range: "24h" })).toMatchObject({ held, stalled: [] });
-  });
+  ])(
+    "shows a role limited to the machine %s only that machine's held instances",
+    async (machine, held) => {
+      const actor = { ...actorAs("responder"), role: "clerk", machines: [machine] };
+      const caller = createCallerFactory(appRouter)({
+        ...contextAs(undefined, await deploy()),
+        actor,
+      });
+      expect(await caller.overview.get({ range: "24h" })).toMatchObject({ held, stalled: [] });
+    },
+  );
 });

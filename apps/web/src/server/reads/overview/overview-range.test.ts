@@ -7,7 +7,7 @@ describe("letterBucketsOf", () => {
     ["24h", 24, "2026-08-20T13:00:00Z"],
     ["7d", 7, "2026-08-15T00:00:00Z"],
   ] as const)(
-    "covers %s with %i buckets of whole hours or days, matching the tallies",
+    "covers the range %s with %i buckets of whole hours or days, as dead-letter counts are stored",
     (range, count, since) => {
       const spans = letterBucketsOf(range, new Date("2026-08-21T12:00:30Z"));
       expect([spans.count, new Date(spans.sinceMs)]).toEqual([count, new Date(since)]);
@@ -20,16 +20,19 @@ describe("bucketsOf", () => {
     ["1h", 60],
     ["24h", 24],
     ["7d", 42],
-  ] as const)("splits %s into %i buckets, the last of which contains now", (range, count) => {
-    const now = new Date("2026-08-21T12:00:30Z");
-    const buckets = bucketsOf(range, now);
-    const endsMs = buckets.sinceMs + buckets.count * buckets.bucketMs;
-    expect(buckets.count).toBe(count);
-    expect(endsMs).toBeGreaterThan(now.getTime());
-    expect(endsMs - buckets.bucketMs).toBeLessThanOrEqual(now.getTime());
-  });
+  ] as const)(
+    "splits the range %s into %i buckets, the last of which contains the current time",
+    (range, count) => {
+      const now = new Date("2026-08-21T12:00:30Z");
+      const buckets = bucketsOf(range, now);
+      const endsMs = buckets.sinceMs + buckets.count * buckets.bucketMs;
+      expect(buckets.count).toBe(count);
+      expect(endsMs).toBeGreaterThan(now.getTime());
+      expect(endsMs - buckets.bucketMs).toBeLessThanOrEqual(now.getTime());
+    },
+  );
 
-  it("aligns buckets to whole minutes and hours, like the engine's counts", () => {
+  it("aligns buckets to whole minutes and hours, as the engine's counters are stored", () => {
     const now = new Date("2026-08-21T12:34:56.789Z");
     expect(bucketsOf("1h", now).sinceMs % 60_000).toBe(0);
     expect(bucketsOf("7d", now).sinceMs % 3_600_000).toBe(0);

@@ -94,7 +94,7 @@ describe("getPipes", () => {
     expect(pipes.holders.filter((holder) => holder.database === own)).toEqual([]);
   });
 
-  it("covers a day or a week from hourly samples, with as many queries as for an hour", async () => {
+  it("returns the backlog trend for a day or a week from hourly samples, with no more queries than for an hour", async () => {
     await database.pool.query(
       `INSERT INTO sagascope.pipe_sample (grain, at, kind, project, name, waiting, age_ms)
        SELECT 'hour', date_trunc('hour', clock_timestamp() - make_interval(hours => h), 'UTC'), kind, project, name, h, 1

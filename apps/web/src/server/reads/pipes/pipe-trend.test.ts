@@ -40,7 +40,7 @@ describe("the backlog trend", () => {
     expect(trend.now).toEqual({ waiting: 1, ageMs: 250 });
   });
 
-  it("reports null for minutes without a sample, and counts them", () => {
+  it("reports null for minutes without a sample, and counts those minutes as missing", () => {
     const all = Array.from({ length: 59 }, (_minute, at) => recorded(at));
 
     expect(pipeTrend(HOUR, all, [], NOW).missing).toBe(0);
@@ -52,7 +52,7 @@ describe("the backlog trend", () => {
     expect(waiting.at(-1)).toBe(0); // the current bucket always has a sample
   });
 
-  it("reports 0 for a consumer that is absent from a sampled bucket", () => {
+  it("reports 0 for a consumer that has no row in a minute that was sampled", () => {
     const trend = pipeTrend(
       HOUR,
       [recorded(56), recorded(56, { ...FEED, waiting: 5, ageMs: 900 }), recorded(58)],
@@ -65,7 +65,7 @@ describe("the backlog trend", () => {
     expect(trend.lines[0]?.ageMs.slice(-4)).toEqual([900, null, 0, 0]);
   });
 
-  it("keeps the maximum for the bucket in progress", () => {
+  it("shows the larger of the stored sample and the current backlog in the last bucket", () => {
     const day = bucketsOf("24h", NOW);
     const sample = recorded(23, { waiting: 9, ageMs: 5 });
 

@@ -146,7 +146,7 @@ describe("search with free-form input", () => {
     });
   });
 
-  it("matches whole words only, in the instance list too", async () => {
+  it("matches only whole words of a subject, both in global search and in the instance list's filter", async () => {
     expect(await found("order 42")).toEqual(["order-42"]);
     expect(await found("rder 42")).toEqual([]);
     expect((await listed({ q: "Order 42" })).rows.map(({ subject }) => subject)).toEqual([
@@ -176,7 +176,7 @@ describe("search with free-form input", () => {
     },
   );
 
-  it("does not find a dead letter by text that the current rules mask, or outside a limited role's machines", async () => {
+  it("does not find a dead letter by masked text, or for a role that is limited to other machines", async () => {
     expect(await found("rejected", "letter")).toEqual(["l-2"]);
     expect(await found("8642", "letter")).toEqual([]);
     expect(
@@ -184,7 +184,7 @@ describe("search with free-form input", () => {
     ).toEqual([]);
   });
 
-  it("finds an outage's dead letters among the newest, and older ones through the index", async () => {
+  it("returns the newest dead letters when many match, and still finds an older one by its own words", async () => {
     const ids = Array.from({ length: 40 }, (_, n) => `outage-${n}`);
     for (const [n, id] of ids.entries()) {
       const errors = failure(n === 0 ? "depot flooded early" : "depot flooded");
@@ -278,7 +278,7 @@ describe("searchable fields", () => {
     ]).toEqual([0, 0]);
   });
 
-  it("passed the preceding tests even though each of the indexer's writes failed once", () => {
+  it("test setup: each of the indexer's write statements was made to fail once during the preceding tests", () => {
     expect([...failedStatements]).toEqual(
       expect.arrayContaining([
         "lock field index",

@@ -56,7 +56,7 @@ async function found(text: string) {
 }
 
 describe("search", () => {
-  it("ranks the instances of the order with the exact number first, then orders whose number begins with it", async () => {
+  it("ranks the subject order-42 and its instances before order-420 when searching for 42", async () => {
     const { groups } = await search(database.prisma, "42");
     expect(groups[0]?.hits.map(({ href }) => href)).toEqual([
       "/subjects/order-42",

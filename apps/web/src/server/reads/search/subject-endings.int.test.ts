@@ -97,7 +97,7 @@ describe("search among subjects of thousands of tenants", () => {
     expect(await subjectsOf(UNKNOWN_NUMBER)).toEqual([]);
   });
 
-  it("returns some subjects and reports more when thousands share a suffix", async () => {
+  it("caps the results and reports that there are more when thousands of subjects share a suffix", async () => {
     const ranges = endingRanges("77");
     expect(await findSubjectsByEnding(database.prisma, ranges)).toHaveLength(ENDINGS_MAX);
     const { groups } = await search(database.prisma, "return-77");
@@ -111,7 +111,7 @@ describe("search among subjects of thousands of tenants", () => {
     },
   );
 
-  it("lists all instances with a suffix", async () => {
+  it("counts every instance whose subject ends with the search text when filtering the instance list", async () => {
     const page = { cursor: undefined, limit: 5 };
     const { rows, count } = await listInstances(database.prisma, { q: "27654" }, page);
     expect(rows.map(({ subject }) => subject)).toEqual(["t654:order-27654"]);

@@ -29,7 +29,7 @@ describe("endingRanges", () => {
     ["acme:größe-7", "größe-7"],
     ["acme:order-42", "-42"],
     ["order-42%", "%"],
-  ])("matches %s by the suffix %s", (subject, text) => {
+  ])("matches the subject %s when searching for the suffix %s", (subject, text) => {
     expect(matchesSuffix(subject, text)).toBe(true);
   });
 
@@ -41,7 +41,7 @@ describe("endingRanges", () => {
     ["Xorder-42", "order-42"],
     ["éorder-42", "order-42"],
     ["order-42", "%"],
-  ])("does not match %s by the suffix %s", (subject, text) => {
+  ])("does not match the subject %s when searching for the suffix %s", (subject, text) => {
     expect(matchesSuffix(subject, text)).toBe(false);
   });
 

@@ -18,7 +18,7 @@ const preview = async (payload: string, rules: PreviewRedactionRules = TYPED) =>
   previewRedaction(payload, await createPreviewRedactors(prisma, rules));
 
 describe("previewRedaction", () => {
-  it("distinguishes masking by key name from masking by value pattern", async () => {
+  it("reports whether each field was masked because of its key name or its value", async () => {
     const payload = JSON.stringify({
       password: "x",
       note: "card 4111 1111 1111 1111",
@@ -34,14 +34,14 @@ describe("previewRedaction", () => {
     expect(text).not.toMatch(/4111|"x"/);
   });
 
-  it("applies user-entered key lists", async () => {
+  it("applies the extra keys and allowed keys that the user entered", async () => {
     const payload = JSON.stringify({ nickname: "m", tokenCount: 7, mail: "a@b.org" });
     const rules = { extraKeys: ["nickname"], allowedKeys: ["tokenCount"], emails: true };
     const { masked } = await preview(payload, { kind: "typed", ...rules });
     expect(masked.map(({ path }) => path)).toEqual(["/nickname", "/mail"]);
   });
 
-  it("applies a machine's or the shared registered rules", async () => {
+  it("applies the stored redaction rules of one machine, or those shared by all machines", async () => {
     const payload = JSON.stringify({ lot: "L-1", mail: "a@b.org" });
     expect((await preview(payload, { kind: "machine", machineId: "order" })).masked).toEqual([
       { path: "/lot", by: "key" },

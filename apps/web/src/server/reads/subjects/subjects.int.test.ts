@@ -92,7 +92,7 @@ describe("a subject that is stuck in a running engine", () => {
     });
   });
 
-  it("is counted in its machines' states, and each count matches the filtered instance list", async () => {
+  it("is included in the instance count of its current states, and each count matches the filtered instance list", async () => {
     const order = await viewer().machines.get({ machineId: "order" });
     const longestWaitMs = expect.any(Number);
     expect(order?.states.toSorted((a, b) => a.path.localeCompare(b.path))).toEqual([
