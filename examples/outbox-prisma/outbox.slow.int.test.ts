@@ -76,7 +76,7 @@ describe("placeOrder", () => {
     ]);
   });
 
-  it("publishes all of an order's messages with one statement in the order's transaction [OBX-29] [OBX-30]", async () => {
+  it("inserts all of an order's outbox messages with a single SQL statement [OBX-29] [OBX-30]", async () => {
     const statements: string[] = [];
     const noting = new PrismaClient({
       adapter: new PrismaPg({ connectionString: database.url }),

@@ -64,46 +64,49 @@ const asking =
   };
 const inAMinute = (now: Date) => new Date(now.getTime() + 60_000);
 
-describe.each(Object.keys(PLACES) as (keyof typeof PLACES)[])("attempts of %s", (place) => {
-  it("wait for the delay that a failed attempt requests, and follow the retry policy after other failures", async () => {
-    const { bench, times } = await run(
-      place,
-      asking(() => ({ retryAfter: "120" })),
-      refuse,
-    );
-    expect(times).toEqual([0, 120_000, 120_200]);
-    await assertReplayConsistent(bench, "order", "o-1");
-  });
+describe.each(Object.keys(PLACES) as (keyof typeof PLACES)[])(
+  "when %s is attempted more than once",
+  (place) => {
+    it("the next attempt waits for the delay given in a RetryAfterError, and follows the retry policy after any other error", async () => {
+      const { bench, times } = await run(
+        place,
+        asking(() => ({ retryAfter: "120" })),
+        refuse,
+      );
+      expect(times).toEqual([0, 120_000, 120_200]);
+      await assertReplayConsistent(bench, "order", "o-1");
+    });
 
-  it("receive the last saved progress, even after attempts that saved none", async () => {
-    const save: Attempt = async (call) => {
-      void saveProgress(call, { page: 1 });
-      void saveProgress({ ...call }, { page: 2 });
-      await refuse();
-    };
-    expect((await run(place, save, refuse)).progress).toEqual([
-      undefined,
-      { page: 2 },
-      { page: 2 },
-    ]);
-  });
+    it("each attempt receives the most recently saved progress, even if the previous attempt saved none", async () => {
+      const save: Attempt = async (call) => {
+        void saveProgress(call, { page: 1 });
+        void saveProgress({ ...call }, { page: 2 });
+        await refuse();
+      };
+      expect((await run(place, save, refuse)).progress).toEqual([
+        undefined,
+        { page: 2 },
+        { page: 2 },
+      ]);
+    });
 
-  it("keep the saved progress after a timeout, and an attempt that timed out can no longer save", async () => {
-    let refusal: unknown;
-    const slow: Attempt = async (call, clock) => {
-      await saveProgress(call, "first");
-      await clock.sleep(7_000);
-      refusal = await saveProgress(call, "stale").catch((error: unknown) => error);
-    };
-    const second: Attempt = async (call, clock) => {
-      await saveProgress(call, "second");
-      await clock.sleep(4_000);
-      await refuse();
-    };
-    expect((await run(place, slow, second)).progress).toEqual([undefined, "first", "second"]);
-    expect(refusal).toMatchObject({ code: "PROGRESS_NOT_SAVED" });
-  });
-});
+    it("progress saved before a timeout is kept, and the timed-out attempt cannot save any more", async () => {
+      let refusal: unknown;
+      const slow: Attempt = async (call, clock) => {
+        await saveProgress(call, "first");
+        await clock.sleep(7_000);
+        refusal = await saveProgress(call, "stale").catch((error: unknown) => error);
+      };
+      const second: Attempt = async (call, clock) => {
+        await saveProgress(call, "second");
+        await clock.sleep(4_000);
+        await refuse();
+      };
+      expect((await run(place, slow, second)).progress).toEqual([undefined, "first", "second"]);
+      expect(refusal).toMatchObject({ code: "PROGRESS_NOT_SAVED" });
+    });
+  },
+);
 
 describe("Retry-After", () => {
   it.each<[string, number, Parameters<typeof asking>[0]]>([
@@ -131,7 +134,7 @@ describe("Retry-After", () => {
   });
 });
 
-describe("saved progress", () => {
+describe("the progress that a service call saves with saveProgress", () => {
   it("is rejected with an explanation if it is cyclic or too large", async () => {
     const refusals: string[] = [];
     const cycle: Record<string, unknown> = {};
@@ -146,7 +149,7 @@ describe("saved progress", () => {
     ]);
   });
 
-  it("has its secrets masked when an error quotes them", async () => {
+  it("has its secret values masked if they appear in the call's error message", async () => {
     const { bench } = await run("a call that the engine retries", async (call) => {
       await saveProgress(call, { password: "opensesame" });
       throw new Error("opensesame was rejected");
@@ -155,7 +158,7 @@ describe("saved progress", () => {
     expect(error?.message).toMatch(/^(?!.*opensesame).* was rejected$/);
   });
 
-  it("of a promise actor is saved through durableCall, and is ignored under plain XState", async () => {
+  it("reaches the next attempt of an XState promise actor through durableCall, and is ignored when the machine runs without Sagascope", async () => {
     const seen: unknown[] = [];
     const copy = fromPromise(async ({ self }) => {
       const call = durableCall(self);

@@ -74,7 +74,7 @@ describe("a rate limit", () => {
     expect(await outcomes(engine)).toEqual(["completed"]);
   });
 
-  it("counts a slow call as if it had finished one second after it started", async () => {
+  it("starts its time window at most one second after a call begins, even if the call is still running", async () => {
     const { deploy, requests } = billing(() => 20_000);
     const engine = deploy({ rate: { limit: 1, perMs: 5_000 } });
     await start(engine, "a1", "a2");
@@ -84,7 +84,7 @@ describe("a rate limit", () => {
 });
 
 describe("a step's timeout", () => {
-  it("does not run while the call waits for a rate limit", async () => {
+  it("does not count the time that the call waits for a rate limit", async () => {
     const { deploy } = billing(() => 500, { timeoutMs: 1_000 });
     const engine = deploy({ rate: { limit: 1, perMs: 60_000 } });
     await start(engine, "a1", "a2", "a3");
@@ -92,7 +92,7 @@ describe("a step's timeout", () => {
     expect(await outcomes(engine)).toEqual(["completed"]);
   });
 
-  it("starts when the call starts, and a call that times out holds its concurrency slot until it returns", async () => {
+  it("is measured from the start of the call, and a timed-out call keeps its concurrency slot until it returns", async () => {
     const { deploy, requests, seen } = billing(() => 5_000, { timeoutMs: 1_000 });
     const engine = deploy({ concurrency: 1 });
     await start(engine, "a1", "a2");
@@ -123,8 +123,8 @@ it("a call that waits for a rate limit never starts once its saga is cancelled",
   expect([requests, await outcomes(engine)]).toEqual([["a1 at 0"], ["completed", "cancelled"]]);
 });
 
-describe("limits per key", () => {
-  it("let one tenant overtake another's backlog", async () => {
+describe("per-key limits on service calls", () => {
+  it("let one tenant's call start while another tenant's earlier calls are still queued", async () => {
     const { deploy, requests } = billing(() => 1_000);
     const engine = deploy({ perKey: { key, concurrency: 1 } });
     await start(engine, "a1", "a2", "a3");
@@ -133,7 +133,7 @@ describe("limits per key", () => {
     expect(requests).toEqual(["a1 at 0", "b1 at 0", "a2 at 1000", "a3 at 2000"]);
   });
 
-  it("apply to calls stored before the limits were declared, and stop applying when the limits are removed", async () => {
+  it("apply to calls that were queued before the limits were deployed, and stop applying once the limits are removed", async () => {
     const { deploy, requests } = billing(
       (_subject, attempt) => {
         if (attempt === 1) throw new Error("declined");
@@ -152,7 +152,7 @@ describe("limits per key", () => {
     expect([requests.length, await outcomes(engine)]).toEqual([5, ["completed"]]);
   });
 
-  it("apply to the stored items of a forEach, with a key taken from the context", async () => {
+  it("apply to forEach items that were queued before the limits were deployed, using a key from the saga's context", async () => {
     const clock = simulatedClock();
     const paid: string[] = [];
     const saga = sagaBuilder("bill")

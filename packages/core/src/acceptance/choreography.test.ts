@@ -68,7 +68,7 @@ const place = (subject = "o-42") =>
   createEnvelope({ type: "xsm.order.PLACE", source: "/shop", subject, data: { total: 99 } });
 
 describe("machines that react to each other", () => {
-  it("receive routed events under the route's event name or the name in the type [CHO-01] [CHO-02]", async () => {
+  it("receive a routed event under the name set by the route or, by default, the name derived from the envelope type [CHO-01] [CHO-02]", async () => {
     const engine = createMemoryEngine(shop);
     const unrouted = createEnvelope({ type: "parcel.lost", source: "/x", subject: "o-42" });
     await engine.publish("commands", place());
@@ -92,7 +92,7 @@ describe("machines that react to each other", () => {
     expect(keys.sort()).toEqual(["order:a", "order:b", "payment:a", "payment:b"]);
   });
 
-  it("advance one hop per engine round across all topics, until a round finds no work [CHO-04]", async () => {
+  it("pass an event on to one more machine with each runOnce call, until no work is left [CHO-04]", async () => {
     const engine = createMemoryEngine(shop);
     await engine.publish("commands", place());
     expect(await engine.runOnce()).toMatchObject({ processed: 1, steps: 0 });
@@ -102,7 +102,7 @@ describe("machines that react to each other", () => {
     expect(await engine.runUntilQuiet({ maxRounds: 1 })).toMatchObject({ processed: 0 });
   });
 
-  it("link their events by causation id, with one correlation id and the same subject [CHO-06] [EXA-05] [DSP-22] [OBX-11]", async () => {
+  it("publish events that each name the previous event as their cause, and share one correlation id and subject [CHO-06] [EXA-05] [DSP-22] [OBX-11]", async () => {
     const engine = createMemoryEngine(shop);
     const command = place();
     await engine.publish("commands", command);
@@ -155,7 +155,7 @@ describe("machines that trigger each other in a cycle", () => {
     });
   const first = () => createEnvelope({ type: "ping.said", source: "/x", subject: "c-1" });
 
-  it("never become idle, and the error reports the number of rounds [CHO-05] [TRB-29]", async () => {
+  it("make runUntilQuiet fail with NOT_QUIET once it reaches maxRounds [CHO-05] [TRB-29]", async () => {
     const engine = createMemoryEngine(cyclicProject("on"));
     await engine.publish("events", first());
     await expect(engine.runUntilQuiet({ maxRounds: 20 })).rejects.toMatchObject({
@@ -187,7 +187,7 @@ describe("machines that trigger each other in a cycle", () => {
   });
 
   it.each([0, -1, 1.5, Number.NaN, true, "5"])(
-    "runUntilQuiet rejects %s as maxRounds [CHO-05] [TRB-30]",
+    "make runUntilQuiet reject the invalid maxRounds value %s [CHO-05] [TRB-30]",
     async (maxRounds) => {
       const engine = createMemoryEngine(shop);
       await expect(engine.runUntilQuiet({ maxRounds: maxRounds as number })).rejects.toMatchObject({

@@ -59,7 +59,7 @@ describe("a compensation with its own retry policy", () => {
     },
   );
 
-  it("compensates its step when a later attempt succeeds, without exposing the earlier failures to the saga [LIM-08]", async () => {
+  it("undoes its step if a retry succeeds, and the failed attempts leave no error in the saga's context [LIM-08]", async () => {
     const policy = new RetryPolicy({ maxAttempts: MAX, baseMs: 1_000 });
     const { engine } = undoing(policy, (call, n) =>
       n < 2 ? failing("warehouse down")(call, n) : "released",

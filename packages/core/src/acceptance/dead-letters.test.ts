@@ -116,7 +116,7 @@ async function requestReplay(
 }
 
 describe("a dead letter", () => {
-  it("has the same shape whether it comes from a failed envelope or from a chart's dead-letter state [DLQ-01] [DLQ-04]", async () => {
+  it("has the same fields whether an envelope failed or an instance entered a state tagged dead-letter [DLQ-01] [DLQ-04]", async () => {
     const engine = office();
     await createDeadLetter(engine);
     await engine.publish("in", paper("sign", { pin: "7788" }, { subject: "p-2" }));
@@ -209,7 +209,7 @@ describe("a dead letter", () => {
     ]);
   });
 
-  it("is identified by consumer and envelope, so failing again adds an occurrence [DLQ-03]", async () => {
+  it("counts another occurrence, instead of being duplicated, when the same envelope fails again for the same consumer [DLQ-03]", async () => {
     const engine = office();
     const id = await createDeadLetter(engine);
     desk.stampIsLost = true;
@@ -220,7 +220,7 @@ describe("a dead letter", () => {
     expect(letters).toMatchObject([{ id, envelopeId: "e-1", occurrences: 2 }]);
   });
 
-  it("is written atomically with the removal of its delivery, whichever write fails [DLQ-16]", async () => {
+  it("is written in the same transaction that removes the failed delivery, so a write failure neither loses nor duplicates the event [DLQ-16]", async () => {
     // Make the first database write fail, then the second, and so on, until a run finishes without reaching the failing
     // write.
     for (let failing = 1, hasFailed = true; hasFailed; failing += 1) {
@@ -270,7 +270,7 @@ describe("a dead letter", () => {
   });
 });
 
-describe("a replay", () => {
+describe("replaying a dead letter", () => {
   it("reports the outcome in a dry run, without changing the dead letter or the audit log [RPL-01] [RPL-02] [AUD-04]", async () => {
     const engine = office();
     const id = await createDeadLetter(engine);
@@ -286,7 +286,7 @@ describe("a replay", () => {
     expect((await engine.openLetters()).map((letter) => letter.id)).toContain(id);
   });
 
-  it("uses the production pipeline, so the step's events are published and relayed [RPL-09]", async () => {
+  it("publishes and relays the resulting events just as normal processing does [RPL-09]", async () => {
     const engine = office();
     const id = await createDeadLetter(engine);
     desk.courierIsAway = false;
@@ -310,7 +310,7 @@ describe("a replay", () => {
     expect((await engine.findInstance("desk", "p-1"))?.context.stamps).toBe(1);
   });
 
-  it("is refused without a reason, and is refused and audited for an unknown dead letter [RPL-04] [AUD-04]", async () => {
+  it("is refused if no reason is given or the dead letter does not exist, and the latter refusal is audited [RPL-04] [AUD-04]", async () => {
     const engine = office();
     const id = await createDeadLetter(engine);
     expect(() =>

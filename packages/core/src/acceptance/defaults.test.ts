@@ -136,18 +136,21 @@ const CODE: Readonly<Record<string, readonly [string, Readonly<Record<string, nu
     ],
   };
 
-describe("the defaults page", () => {
-  it.each(Object.entries(CODE))("matches the code [%s]", (_id, [section, values]) => {
-    const code = Object.entries(values).map(([setting, value]) => [setting, written(value)]);
-    expect(Object.fromEntries(sections.get(section) ?? [])).toEqual(Object.fromEntries(code));
-  });
+describe("docs/reference/defaults.md", () => {
+  it.each(Object.entries(CODE))(
+    "lists the same default values as the code [%s]",
+    (_id, [section, values]) => {
+      const code = Object.entries(values).map(([setting, value]) => [setting, written(value)]);
+      expect(Object.fromEntries(sections.get(section) ?? [])).toEqual(Object.fromEntries(code));
+    },
+  );
 
-  it("has no section that this test does not compare with the code", () => {
+  it("contains only sections whose values are checked against the code", () => {
     expect([...sections.keys()]).toEqual(Object.values(CODE).map(([section]) => section));
   });
 });
 
-it("the settings page matches the code's worker limits [CFG-01]", () => {
+it("docs/reference/settings.md lists the same default worker limits as the code [CFG-01]", () => {
   const page = readFileSync(new URL("settings.md", PAGE), "utf8");
   const documented = (name: string) =>
     page.match(new RegExp(`^\\| \`${name}\` \\| \`(\\d+)\` `, "m"))?.[1];

@@ -64,7 +64,7 @@ function bench(
 }
 
 describe("a direct sink (no outbox)", () => {
-  it("is called after the commit, in order per subject, and only for its topics [OBX-15]", async () => {
+  it("receives events only after they are committed, in order per subject, and only from its configured topics [OBX-15]", async () => {
     let stored = 0;
     const storedWhenReceived: number[] = [];
     const received: unknown[] = [];
@@ -180,7 +180,7 @@ describe("a direct sink declared in a project", () => {
     return createMemoryEngine(defineProject({ ...project, directSinks: sinks }), options);
   };
 
-  it("receives its machines' events on any engine, alongside an onResult hook [OBX-15]", async () => {
+  it("receives published events without extra engine setup, and the engine's onResult hook is still called [OBX-15]", async () => {
     const received: unknown[] = [];
     let hooked = 0;
     const publish = ({ envelope }: { readonly envelope: { readonly data?: unknown } }) =>

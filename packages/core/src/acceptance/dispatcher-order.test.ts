@@ -11,7 +11,7 @@ import { go, jobProject } from "./jobs.ts";
 const upTo = (count: number) => Array.from({ length: count }, (_n, index) => index);
 
 describe("dispatcher ordering and load", () => {
-  it("blocks only the subject that is being retried, and keeps its order [DSP-08]", async () => {
+  it("holds back later envelopes of a subject while one is being retried, but keeps processing other subjects [DSP-08]", async () => {
     let broken = true;
     const engine = counterEngine({
       logic: {
@@ -198,11 +198,11 @@ describe("dispatcher ordering and load", () => {
   });
 });
 
-describe("the attempt count", () => {
+describe("an envelope's attempt count", () => {
   const attempt = (envelope: ReturnType<typeof command>, xsmattempt: number) =>
     ({ ...envelope, extensions: { xsmattempt } }) as typeof envelope;
 
-  it("is kept by the store for each delivery, ignoring the sender's value [DSP-10]", async () => {
+  it("is tracked by the store for each delivery, and an attempt count supplied by the sender is ignored [DSP-10]", async () => {
     let isBroken = true;
     const engine = counterEngine({
       logic: {
@@ -264,7 +264,7 @@ describe("the attempt count", () => {
   });
 });
 
-describe("out-of-range settings", () => {
+describe("out-of-range engine or project settings", () => {
   it("are rejected when an engine is created [DSP-24]", () => {
     expect(() => counterEngine({}, { concurrency: 0 })).toThrow("concurrency must be an integer");
     expect(() => counterEngine({}, { deliveriesMax: 1.5 })).toThrow("deliveriesMax must be an");
@@ -278,7 +278,7 @@ describe("out-of-range settings", () => {
 describe("a store outage", () => {
   const outage = () => new StoreUnavailableError("commit steps");
 
-  it("uses no attempts, and the envelope is processed after recovery [DSP-19] [TRB-07] [INB-08]", async () => {
+  it("does not use up an envelope's attempts, and the envelope is processed once the store recovers [DSP-19] [TRB-07] [INB-08]", async () => {
     let isDown = true;
     const engine = counterEngine(
       {},
@@ -304,7 +304,7 @@ describe("a store outage", () => {
     expect(await engine.advance(ANY_WAIT_MS)).toMatchObject({ processed: 1 });
   });
 
-  it("keeps the delivery when its dead letter cannot be written, even on the last attempt [DSP-20]", async () => {
+  it("leaves an envelope queued if its dead letter cannot be written, even after its last attempt [DSP-20]", async () => {
     let isDown = true;
     const engine = counterEngine(
       {},
@@ -331,7 +331,7 @@ describe("a store outage", () => {
     expect(await engine.inspect.deliveries()).toEqual([]);
   });
 
-  it("that hits a single write rolls back the whole commit, and the work is still done exactly once [INB-11] [OBX-13] [LIM-06]", async () => {
+  it("rolls back the whole commit if any one write fails, and the envelope is still processed exactly once [INB-11] [OBX-13] [LIM-06]", async () => {
     for (let failing = 1; failing < 200; failing += 1) {
       let writes = 0;
       let isArmed = false;

@@ -9,7 +9,7 @@ import { createMemoryEngine } from "../testing/kit/memory-engine.ts";
 import { ANY_WAIT_MS, command, counter, counterEngine, counterProject, seenBy } from "./counter.ts";
 
 describe("an envelope", () => {
-  it("is identified by its id, and is queued in its subject's lane for that subject's instance [ENV-41]", async () => {
+  it("is deduplicated by its id, and is processed in order with the other envelopes of its subject [ENV-41]", async () => {
     const engine = counterEngine();
     const envelope = command("ADD", 1, "order-42", { id: "e-1" });
     const other = command("ADD", 2, "order-42", { id: "e-2" });
@@ -49,14 +49,14 @@ describe("an envelope", () => {
   });
 });
 
-describe("the outcome of an envelope", () => {
-  it("is processed for a known event, and the instance advances [DSP-01]", async () => {
+describe("handling an envelope", () => {
+  it("reports 'processed' and updates the instance if the event is known [DSP-01]", async () => {
     const engine = counterEngine();
     expect(await engine.handle(command("ADD", 7))).toBe("processed");
     expect(await seenBy(engine)).toEqual([7]);
   });
 
-  it("is duplicate for a repeated id, regardless of its attempt attribute [INB-01]", async () => {
+  it("reports 'duplicate' for a repeated id, even if the xsmattempt attribute differs [INB-01]", async () => {
     const engine = counterEngine();
     const first = command("ADD", 1);
     await engine.handle(first);
@@ -66,7 +66,7 @@ describe("the outcome of an envelope", () => {
     expect(await seenBy(engine)).toEqual([1]);
   });
 
-  it("is duplicate for the event that finished the instance, and a dead letter for a new event [DSP-15] [TRB-09]", async () => {
+  it("dead-letters a new event for a finished instance, but reports 'duplicate' if the final event is redelivered [DSP-15] [TRB-09]", async () => {
     const engine = counterEngine();
     const close = command("CLOSE");
     await engine.handle(close);
@@ -75,7 +75,7 @@ describe("the outcome of an envelope", () => {
     expect(await engine.openLetters()).toMatchObject([{ reason: "instance_done", attempts: 1 }]);
   });
 
-  it("is an immediate dead letter if the subject is missing or the data is not an object [DSP-14]", async () => {
+  it("dead-letters it without retrying if its subject is missing or its data is not an object [DSP-14]", async () => {
     const engine = counterEngine();
     const listData = createEnvelope({
       type: "xsm.counter.ADD",
@@ -88,7 +88,7 @@ describe("the outcome of an envelope", () => {
     expect((await engine.openLetters()).map(({ attempts }) => attempts)).toEqual([1, 1]);
   });
 
-  it("is decided separately for each source when two sources use the same id [SEC-03]", async () => {
+  it("does not treat the same id from two different sources as a duplicate [SEC-03]", async () => {
     const engine = counterEngine();
     const from = (source: string) => command("ADD", 1, "k", { id: "same-id", source });
     expect(await engine.handle(from("/tenant-a"))).toBe("processed");
@@ -97,7 +97,7 @@ describe("the outcome of an envelope", () => {
     expect(await engine.handle(from("/tenant-b"))).toBe("duplicate");
   });
 
-  it("is a dead letter for an event type addressed to another service, unless the topic is shared [SEC-08]", async () => {
+  it("dead-letters an event type addressed to another service, or ignores it if the topic sets onUnknown to ignore [SEC-08]", async () => {
     const type = "xsm.somebody-else.ADD";
     const theirs = createEnvelope({ type, source: "/a", subject: "k", data: { n: 1 } });
     const strict = counterEngine();
@@ -108,7 +108,7 @@ describe("the outcome of an envelope", () => {
     expect(await shared.handle(command("ADD"))).toBe("processed"); // the same event, prefixed with our service's name
   });
 
-  it("is an immediate dead letter for a type without a route, or ignored on a shared topic [DSP-13] [TRB-02]", async () => {
+  it("dead-letters an event type that has no route, or ignores it if the topic sets onUnknown to ignore [DSP-13] [TRB-02]", async () => {
     const unknown = createEnvelope({ type: "never.heard.of", source: "/a", subject: "k" });
     const strict = counterEngine();
     expect(await strict.handle(unknown)).toBe("dead_lettered:unknown_event");
@@ -120,7 +120,7 @@ describe("the outcome of an envelope", () => {
     expect(await shared.inspect.deliveries()).toEqual([]);
   });
 
-  it("is two retries and then a dead letter with every error, for a step that throws [DSP-11] [TRB-06]", async () => {
+  it("retries a step that throws twice, then writes a dead letter that lists all three errors [DSP-11] [TRB-06]", async () => {
     const engine = counterEngine();
     const poison = command("POISON");
     const outcomes = [await engine.handle(poison, "in")];
@@ -141,7 +141,7 @@ describe("the outcome of an envelope", () => {
     expect(letter?.structureHash).not.toBe("");
   });
 
-  it("is a dead letter for an id that was already handled with different content [DSP-16] [TRB-10] [INB-08]", async () => {
+  it("dead-letters it if its id was already handled with different content [DSP-16] [TRB-10] [INB-08]", async () => {
     const engine = counterEngine();
     await engine.handle(command("ADD", 1, "k", { id: "e-1" }));
     const other = command("ADD", 2, "k", { id: "e-1" });
@@ -149,7 +149,7 @@ describe("the outcome of an envelope", () => {
     expect(await seenBy(engine)).toEqual([1]);
   });
 
-  it("is reported by runOnce, as five counts and one entry per envelope, in order [DSP-03]", async () => {
+  it("adds its outcome to the result of runOnce, which counts each kind of outcome and lists the envelopes in order [DSP-03]", async () => {
     const engine = createMemoryEngine(counterProject({}, "ignore"));
     const first = command("ADD", 1);
     const unknown = createEnvelope({ type: "never.heard.of", source: "/a", subject: "k" });
@@ -197,7 +197,7 @@ describe("the outcome of an envelope", () => {
   };
 
   it.each(malformed)(
-    "is a corrupt dead letter that shows the redacted input, never an exception, for the malformed input $name [DSP-04] [TRB-03]",
+    "dead-letters malformed input as corrupt instead of throwing: $name [DSP-04] [TRB-03]",
     async ({ text }) => {
       const engine = counterEngine();
       expect(await engine.handle(text ?? "", "in")).toBe("dead_lettered:corrupt");
@@ -218,7 +218,7 @@ describe("the outcome of an envelope", () => {
       (deep: string) => `${encodeEnvelope(command("ADD")).split('"data"')[0]}"data":${deep}}`,
     ],
   ])(
-    "is a corrupt dead letter when %s is nested 200,000 deep [ENV-19] [TRB-08]",
+    "dead-letters it as corrupt when %s is nested 200,000 levels deep [ENV-19] [TRB-08]",
     async (_what, wrap) => {
       const engine = counterEngine();
       const deep = `${"[".repeat(200_000)}${"]".repeat(200_000)}`;
@@ -231,7 +231,7 @@ describe("the outcome of an envelope", () => {
     },
   );
 
-  it("is processed for a payload with a __proto__ key, which is treated as an ordinary key", async () => {
+  it("treats a __proto__ key in the payload as an ordinary key", async () => {
     const engine = counterEngine();
     const text = encodeEnvelope(command("ADD", 7)).replace('"n":7', '"n":7,"__proto__":{"n":8}');
     expect(await engine.handle(text, "in")).toBe("processed");
@@ -239,7 +239,7 @@ describe("the outcome of an envelope", () => {
     expect(({} as { n?: unknown }).n).toBeUndefined();
   });
 
-  it("is a dead letter that hides the credential, for a corrupt envelope that contains one [TRB-03] [TRB-04]", async () => {
+  it("dead-letters it as corrupt if an attribute holds a credential, and redacts the credential in the dead letter [TRB-03] [TRB-04]", async () => {
     const engine = counterEngine();
     const text = JSON.stringify({
       ...JSON.parse(encodeEnvelope(command("ADD"))),
@@ -252,7 +252,7 @@ describe("the outcome of an envelope", () => {
     expect(JSON.stringify(letter)).not.toContain("hunter2");
   });
 
-  it("is a corrupt dead letter for text over the size limit, which is checked before parsing [TRB-05]", async () => {
+  it("dead-letters oversized text as corrupt before parsing it [TRB-05]", async () => {
     const engine = counterEngine();
     const big = encodeEnvelope(command("ADD", "x".repeat(1_000)));
     const padded = `${big.slice(0, -1)}${" ".repeat(1_048_576)}`;
@@ -262,7 +262,7 @@ describe("the outcome of an envelope", () => {
     ]);
   });
 
-  it("is a corrupt dead letter, with its data marked as unrecorded, for data too deep to traverse [DSP-21] [TRB-08]", async () => {
+  it("dead-letters it as corrupt if its data is nested too deeply, and stores a placeholder instead of the data [DSP-21] [TRB-08]", async () => {
     const engine = counterEngine();
     const deep = `${"[".repeat(5_000)}${"]".repeat(5_000)}`;
     const text = `{"specversion":"1.0","id":"e-1","type":"xsm.counter.ADD","source":"/a","subject":"k","data":${deep}}`;

@@ -246,8 +246,8 @@ const RUNS: Readonly<Record<string, (row: DispatcherCase) => Promise<unknown>>> 
   },
 };
 
-describe("the golden table of dispatcher outcomes", () => {
-  it("has exactly one runner per row", () => {
+describe("the golden file of expected dispatcher outcomes", () => {
+  it("has exactly one test scenario for each of its cases", () => {
     expect(Object.keys(RUNS).sort()).toEqual(cases.map(({ name }) => name).sort());
   });
 

@@ -29,8 +29,8 @@ const logic = {
 describe.each<[string, () => MachineDefinition]>([
   ["a JSON chart", () => ({ chart, logic })],
   ["an XState machine", () => fromXState(createMachine(chart, logic as never))],
-])("engineNow in %s", (_kind, declare) => {
-  it("follows the simulated clock in guards, assigns and delays, and is recorded in the history", async () => {
+])("engineNow() called from %s", (_kind, declare) => {
+  it("returns the simulated clock's time in guards, assign actions and delays, and the history records the same times", async () => {
     const bench = sagaBench(declare);
     const startMs = bench.clock.now().getTime();
     await bench.client.start("order", "o-1");
@@ -51,7 +51,7 @@ describe.each<[string, () => MachineDefinition]>([
     await assertReplayConsistent(bench, "order", "o-1");
   });
 
-  it("is the engine's time in an operator's dry run", async () => {
+  it("returns the engine's current time during an operator's dry run", async () => {
     const bench = sagaBench(declare);
     const accept = () => bench.act({ kind: "send", event: "ACCEPT" }, { dryRun: true });
     await bench.client.start("order", "o-1");

@@ -82,7 +82,7 @@ describe("the documentation's examples", () => {
     });
   });
 
-  it("bus-driven saga: the subject identifies the instance, and a failed compensation creates one dead letter [EXA-04]", async () => {
+  it("saga started by an event: runs as one instance per subject, and a failed compensation creates one dead letter [EXA-04]", async () => {
     const bench = sagaBench(fulfil(), {
       charge: failing("card declined"),
       release: failing("warehouse API down"),
@@ -120,7 +120,7 @@ describe("the documentation's examples", () => {
     expect(await engine.inspect.letters()).toEqual([]);
   });
 
-  it("sample app: two charts, duplicates, and a poison message that is listed and replayed after a fix [EXA-07]", async () => {
+  it("sample app: a poison message is dead-lettered, then replayed successfully after the bug is fixed [EXA-07]", async () => {
     let isFixed = false;
     const orders = [...quickStart.machines];
     const ledger = {
@@ -177,13 +177,13 @@ describe("the documentation's examples", () => {
 describe("a command without a route", () => {
   const saga = sagaBench(fulfil());
 
-  it("is recorded and counted as ignored on a shared topic [TRB-31]", async () => {
+  it("is counted as ignored if its topic sets onUnknown to ignore [TRB-31]", async () => {
     const engine = createMemoryEngine(saga.project);
     await engine.publish("events", startOf("fulfil"), startOf("fulfil"));
     expect(await engine.runOnce()).toMatchObject({ processed: 0, ignored: 2 });
   });
 
-  it("is dead-lettered on a topic that is not shared, and is processed once a route matches it [TRB-02] [TRB-31]", async () => {
+  it("is dead-lettered by default, whereas the same command is processed in a project that has a route for it [TRB-02] [TRB-31]", async () => {
     const unrouted = createMemoryEngine({ ...saga.project, routes: [] });
     expect(await unrouted.handle(startOf("fulfil"), "commands")).toBe(
       "dead_lettered:unknown_event",

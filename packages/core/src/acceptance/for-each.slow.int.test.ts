@@ -46,7 +46,7 @@ const outcomeOf = (subject: string) =>
   );
 
 it(
-  "forEach exchanges the same number of bytes per item with the database, however long the list is",
+  "a forEach step's database traffic per item does not grow with the length of the list",
   async () => {
     const bank = createBank();
     bank.beforeReport = () => Promise.reject(new Error("no printer"));
@@ -79,7 +79,7 @@ it(
   PATIENCE_MS,
 );
 
-it("forEach shows its progress, and continues after a worker restart without paying anyone twice", async () => {
+it("a forEach step reports its progress, and continues after a worker restart without repeating finished items", async () => {
   const bank = createBank();
   const names = namesOf(30);
   bank.afterPay = (name) => (names.indexOf(name) < 12 ? Promise.resolve() : new Promise(() => {}));
@@ -102,7 +102,7 @@ it("forEach shows its progress, and continues after a worker restart without pay
   expect(bank.requests).toHaveLength(33);
 });
 
-it("forEach shares a service's concurrency limit among workers, and compensates each item once", async () => {
+it("a forEach step respects a service's concurrency limit across several workers, and compensates each item once", async () => {
   const bank = createBank();
   bank.beforePay = failFor(["payee-80"]);
   const { machine, project } = payroll(bank, {

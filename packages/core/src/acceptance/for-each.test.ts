@@ -36,8 +36,8 @@ async function operate(engine: MemoryEngine, action: InstanceAction, dryRun = fa
   return engine.inspect.findCommand(id);
 }
 
-describe("forEach", () => {
-  it("keeps `concurrency` items in flight, and gives later steps the results in item order", async () => {
+describe("a forEach step", () => {
+  it("runs up to `concurrency` items at a time, and passes the results to later steps in item order", async () => {
     const { bank, engine, after } = await startPayroll("abcde");
     bank.beforePay = (name) => after(name === "a" ? 9_000 : 1_000);
 
@@ -99,7 +99,7 @@ describe("forEach", () => {
     expect(await engine.openLetters()).toEqual([]);
   });
 
-  it("starts no item or retry after a cancellation, and does not wait for a backoff", async () => {
+  it("starts no further item or retry once the saga is cancelled, and does not wait for pending retry delays", async () => {
     const options = { retry: hourly, concurrency: 3 };
     const { bank, engine, machine, after } = await startPayroll("abcdef", options);
     bank.beforePay = (name) => after(5_000).then(() => failFor(["a", "e"])(name));
@@ -125,7 +125,7 @@ describe("forEach", () => {
     expect(bank.requests.join()).toBe("pay a,pay b,pay c,reverse b,reverse a");
   });
 
-  it("applies a limit per key, which may come from the item and the context", async () => {
+  it("applies a per-key concurrency limit whose key is computed from the item and the context", async () => {
     const perKey = {
       key: ({ input, context }: { input: { name: string }; context: { input: { payees: [] } } }) =>
         `${input.name[0]} of ${context.input.payees.length}`,
@@ -140,7 +140,7 @@ describe("forEach", () => {
     expect(bank.inFlightMax).toBe(2);
   });
 
-  it("reports which item's compensation failed, compensates the other items, and repeats only the failed compensation on resume", async () => {
+  it("reports the item whose compensation failed, and retries only that compensation when the saga is resumed", async () => {
     const { bank, engine } = await startPayroll("abcd", { concurrency: 1 });
     bank.beforeReport = () => Promise.reject(new Error("no printer"));
     bank.beforeReverse = failFor(["c"], new Error("account closed"));
@@ -158,7 +158,7 @@ describe("forEach", () => {
     expect([bank.requests, bank.paid()]).toEqual([["reverse c"], []]);
   });
 
-  it("dead-letters an item with an unknown outcome, and compensates it on replay", async () => {
+  it("dead-letters an item whose call may or may not have taken effect, and compensates the item when the dead letter is replayed", async () => {
     const { bank, engine } = await startPayroll("abc", { concurrency: 1 });
     bank.afterPay = failFor(["b"], lostAnswer);
 
@@ -190,7 +190,7 @@ describe("forEach", () => {
     expect(await engine.openLetters()).toMatchObject([{ errors: [{ name: "LateSuccess" }] }]);
   });
 
-  it("waits for an operator to supply an item's result that cannot be stored, and refuses to skip the whole step", async () => {
+  it("waits for an operator to supply a replacement when an item's result cannot be stored", async () => {
     const { bank, engine } = await startPayroll("abc");
     bank.afterPay = async (name) => (name === "a" ? new Map() : undefined);
     expect(await stateOf(engine)).toMatchObject({ state: "steps.pay" });
@@ -217,7 +217,7 @@ describe("forEach", () => {
     expect([bank.paid(), await engine.openLetters()]).toEqual([[..."abc"], []]);
   });
 
-  it("does not interrupt the items in flight when the instance is resumed from its current position", async () => {
+  it("does not interrupt running items when an operator resumes the instance at the step that it is already in", async () => {
     const { bank, engine, after } = await startPayroll("abcd");
     bank.beforePay = () => after(5_000);
     await engine.advance(1_000);
@@ -240,7 +240,7 @@ describe("forEach", () => {
     expect(bank.requests).toEqual(["pay a", "pay b"]);
   });
 
-  it("continues its list after a migration, and refuses a migration that would interrupt the list", async () => {
+  it("continues with the remaining items after a migration to a new machine version, and refuses a migration that would interrupt them", async () => {
     const { bank, engine, machine } = await startPayroll("abcd", { concurrency: 1, retry: hourly });
     bank.beforePay = failFor(["b"]);
     await engine.advance(1_000);
@@ -278,7 +278,7 @@ describe("forEach", () => {
     expect(calls).toEqual([]);
   });
 
-  it("masks the secrets of the item and the context in an item's error", async () => {
+  it("masks secrets from the item and the context in the item's error message", async () => {
     const saga = sagaBuilder<{ apiKey: string }>("payroll")
       .forEach("pay", {
         items: () => [{ password: "hunter-22" }],
@@ -296,7 +296,7 @@ describe("forEach", () => {
   });
 
   it.each([true, false])(
-    "compensates every item, at whichever store call the worker crashes (that call takes effect: %s)",
+    "compensates every item no matter during which store call the worker crashes (interrupted call takes effect: %s)",
     async (isCarriedOut) => {
       let isAlive = false;
       for (let atCall = 1; !isAlive; atCall += 1) {
@@ -316,7 +316,7 @@ describe("forEach", () => {
     },
   );
 
-  it("is explored by verify, which reports a compensation without a retry policy", () => {
+  it("is checked by verifyProject, which reports a compensation that has no retry policy", () => {
     const findingsOf = (options: PayrollOptions) => {
       const [report] = verifyProject(payroll(createBank(), options).project);
       return report?.findings

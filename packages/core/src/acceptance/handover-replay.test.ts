@@ -139,7 +139,7 @@ describe.each([
     expect(await ask(REAL)).toMatchObject({ outcome: "processed" });
   });
 
-  it("gains no occurrence when a replay meets an outage of the destination", async () => {
+  it("keeps its occurrence count unchanged when a replay finds the destination unreachable", async () => {
     const { ask, far, engine } = await deadLettered(makeProject);
     far.problem = new StoreUnavailableError("publish");
 

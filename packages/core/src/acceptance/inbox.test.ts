@@ -37,7 +37,7 @@ describe("the inbox", () => {
     expect(written).toMatchObject([{ key: first.id, result: '{"revision":1,"states":["open"]}' }]);
   });
 
-  it("recognises any earlier message by its id, not only the latest [INB-22]", async () => {
+  it("detects a duplicate of any earlier message, not only of the most recent one [INB-22]", async () => {
     const engine = counterEngine();
     const old = command("ADD", 0);
     await engine.publish("in", old, ...[1, 2, 3].map((n) => command("ADD", n)));
@@ -46,7 +46,7 @@ describe("the inbox", () => {
     expect(await seenBy(engine)).toEqual([0, 1, 2, 3]);
   });
 
-  it("keeps receipts for the machine's receiptTtlMs, or forever [INB-10]", async () => {
+  it("keeps deduplication receipts for the machine's receiptTtlMs, or forever if that is null [INB-10]", async () => {
     const hour = counterEngine({ receiptTtlMs: DAY_MS / 24 });
     const forEver = counterEngine({ receiptTtlMs: null });
     const envelope = command("ADD", 1);
@@ -91,7 +91,7 @@ describe("the inbox", () => {
     expect(await engine.handle(envelope)).toBe("duplicate");
   });
 
-  it("keeps the receipts of good envelopes in a batch that contains a bad one [INB-16] [OBX-16]", async () => {
+  it("still detects duplicates of successful envelopes when another envelope in their batch failed [INB-16] [OBX-16]", async () => {
     const engine = counterEngine();
     const good = ["a", "b", "c"].map((subject) => command("ADD", 1, subject));
     await engine.publish("in", ...good, command("POISON", 1, "bad"));
@@ -126,7 +126,7 @@ describe("the inbox", () => {
     expect(await engine.handle(command("ADD", 1, "k"))).toBe("processed");
   });
 
-  it("treats an empty causation id as absent [INB-17]", async () => {
+  it("does not treat two events with empty causation ids as duplicates when deduplicating by causation id [INB-17]", async () => {
     const engine = counterEngine({ dedupKey: "causationid" });
     await engine.handle(command("ADD", 1, "k", { causationid: "" }));
     expect(await engine.handle(command("ADD", 2, "k", { causationid: "" }))).toBe("processed");
@@ -195,7 +195,7 @@ describe("the inbox", () => {
     expect(await engine.inspect.deliveries()).toEqual([]);
   });
 
-  it("stays consistent with the snapshot, whichever write a crash interrupts [INB-12] [INB-18]", async () => {
+  it("commits the receipt and the instance's snapshot together, no matter which write a crash interrupts [INB-12] [INB-18]", async () => {
     for (let crashesAt = 1; crashesAt < 100; crashesAt += 1) {
       let writes = 0;
       let isArmed = false;
@@ -254,7 +254,7 @@ describe("the inbox", () => {
     expect(await engine.handle(again)).toBe("duplicate");
   });
 
-  it("stores the attempt count, so that a new engine continues from it", async () => {
+  it("stores an envelope's attempt count, so that the count survives an engine restart", async () => {
     const project = counterProject();
     const first = createMemoryEngine(project);
     await first.handle(command("POISON"));
@@ -268,7 +268,7 @@ describe("the inbox", () => {
 });
 
 describe("a timer", () => {
-  it("is set once per state entry: a repeated event leaves it unchanged, and it can be set again after firing [INB-21]", async () => {
+  it("is not reset by an event that leaves the state unchanged, and is set again when its state is re-entered [INB-21]", async () => {
     const engine = createMemoryEngine(
       defineProject({
         name: "reminders",

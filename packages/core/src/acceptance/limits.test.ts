@@ -121,14 +121,14 @@ describe("services that share a topic", () => {
   const startOfService = (service: string) =>
     createEnvelope({ type: `xsm.${service}.START`, source: "/x", subject: "o-1", data: {} });
 
-  it("each receive only the commands with their own prefix [SEC-08]", async () => {
+  it("each receive only the commands whose type contains their own name [SEC-08]", async () => {
     const engine = createMemoryEngine(project);
     expect(await engine.handle(startOfService("billing"), "events")).toBe("processed");
     expect((await engine.findInstance("billing", "o-1"))?.states).toEqual(["started"]);
     expect(await engine.findInstance("shipping", "o-1")).toBeUndefined();
   });
 
-  it("ignore other services' events only if the topic allows it, and dead-letter them otherwise [SEC-08]", async () => {
+  it("ignore other services' events if the topic sets onUnknown to ignore, and dead-letter them otherwise [SEC-08]", async () => {
     const engine = createMemoryEngine(project);
     await engine.publish("events", startOfService("warehouse"));
     expect(await engine.runOnce()).toMatchObject({ ignored: 1, deadLettered: 0 });
@@ -146,7 +146,7 @@ describe("an outbox table", () => {
     ...(key === undefined ? {} : { key }),
   });
 
-  it("keeps dead letters, preserves order and relays to any broker, unlike faststream-outbox 0.1 [LIM-14]", async () => {
+  it("dead-letters a message that the broker rejects, and relays the remaining messages in order [LIM-14]", async () => {
     const clock = manualClock();
     const outbox = createMemoryOutbox({ clock });
     outbox.add([row("bad", "k"), row("next", "k"), row("other", "l")]);

@@ -9,7 +9,7 @@ import { createMemoryEngine } from "../testing/kit/memory-engine.ts";
 import { ANY_WAIT_MS, command, counter, counterProject, seenBy } from "./counter.ts";
 
 describe("observing an engine", () => {
-  it("through an in-process observer can lose events, whereas an outbox consumer misses none [EXA-16]", async () => {
+  it("with an in-process observer can miss events, whereas an outbox consumer receives them all [EXA-16]", async () => {
     const taken: string[] = [];
     const { topics, machines, routes, name } = counterProject();
     const project = defineProject({
@@ -62,7 +62,7 @@ describe("observing an engine", () => {
 });
 
 describe("a dead letter", () => {
-  it("can be published, redacted, to its own topic once it is written [PUB-05] [DLQ-10]", async () => {
+  it("can be published in redacted form to a dedicated dead-letter topic after it is written [PUB-05] [DLQ-10]", async () => {
     const announcements: Promise<unknown>[] = [];
     const { topics, machines, routes, name } = counterProject();
     const project = defineProject({

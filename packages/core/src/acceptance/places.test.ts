@@ -8,8 +8,8 @@ import { createMemoryOutbox } from "../stores/memory/outbox/memory-outbox.ts";
 
 const { storage } = createMemoryOutbox();
 
-describe("an event destination", () => {
-  it("gets its role from the setting that it is passed to: a store that also has a publish method is still used as a store [OBX-12]", async () => {
+describe("event destination configuration", () => {
+  it("does not mistake the storage for the broker when the storage object also has a publish method [OBX-12]", async () => {
     const outbox = createMemoryOutbox();
     outbox.add([{ topic: "t", payload: new TextEncoder().encode("x"), headers: {} }]);
     const calls: string[] = [];
@@ -47,7 +47,7 @@ describe("a custom outbox store", () => {
     ["relay", () => createOutboxRelay({ storage: unclaimed as typeof storage, publish: () => {} })],
     ["queue", () => createOutboxQueue({ storage: unclaimed as typeof storage })],
   ])(
-    "is rejected for a %s if it lacks claim and renew, because concurrent consumers would deliver duplicates [LIM-03]",
+    "is rejected by an outbox %s if it lacks the claim and renew methods, which prevent duplicate deliveries [LIM-03]",
     (_what, make) => {
       expect(make).toThrow("storage lacks claim, renew");
     },

@@ -77,9 +77,9 @@ function isExportedBy(source: string, name: string): boolean {
 const namesIn = (here: string) =>
   [...here.matchAll(/`([A-Za-z_]+)`/g)].map(([, name = ""]) => name);
 
-describe("the public names of xstate-statemachine", () => {
+describe("the migration table for xstate-statemachine's API", () => {
   it.each(Object.entries(PUBLIC_NAMES))(
-    "each have a documented equivalent, or are documented as not needed [%s]",
+    "gives each public name a Sagascope equivalent or marks it as not needed [%s]",
     (_id, names) => {
       for (const name of names.split(" ")) {
         const row = rows.find(({ there }) => there === name);
@@ -92,7 +92,7 @@ describe("the public names of xstate-statemachine", () => {
   );
 
   it.each(rows.filter(({ here }) => !here.startsWith(NOT_NEEDED)))(
-    "map $there to $here, which $door exports",
+    "maps $there to $here, which is exported by $door",
     ({ here, door }) => {
       const sources = [sourceOf(door), sourceOf("@sagascope/core")];
       for (const name of namesIn(here)) {
@@ -105,7 +105,7 @@ describe("the public names of xstate-statemachine", () => {
     },
   );
 
-  it("include errors with a stable code and a fault category [ERR-01]", () => {
+  it("maps errors to Sagascope error classes that have a stable code and a fault category [ERR-01]", () => {
     const errors = [
       new EnvelopeCorruptError("id", "is missing"),
       new EnvelopeTooLargeError(2, 1),
@@ -128,7 +128,7 @@ describe("the public names of xstate-statemachine", () => {
     expect(errors[1]).toBeInstanceOf(EnvelopeCorruptError);
   });
 
-  it("are checked with a lookup that detects missing exports", () => {
+  it("is verified by a test helper that detects missing exports and entry points", () => {
     const source = 'export { one, type Two } from "./x.ts";\nexport function three() {}\n';
 
     expect(["one", "Two", "three", "four", "ne"].map((name) => isExportedBy(source, name))).toEqual(

@@ -68,7 +68,7 @@ describe("a commit conflict", () => {
   };
 
   it.each([1, 2, 3, 5, 20])(
-    "causes a new plan from the stored state, without using an attempt or repeating a service call (%i conflicts) [RTY-05]",
+    "recomputes the step from the stored state, without using up an attempt or repeating a service call (%i conflicts) [RTY-05]",
     async (conflicts) => {
       const { engine, calls, left } = contested(conflicts);
       await engine.publish("in", go("s-1"));

@@ -49,14 +49,14 @@ async function run(bank: ReturnType<typeof fakeBank>, options: object, forMs = 2
   return bench;
 }
 
-describe("a result that cannot be stored", () => {
+describe("a step result that cannot be stored", () => {
   const response = () => {
     const request: Record<string, unknown> = { method: "POST" };
     request.response = { status: 200, request };
     return request.response;
   };
 
-  it("is neither retried nor timed out, but waits for an operator to supply the result", async () => {
+  it("makes the saga wait for an operator to supply a result, without retrying the step or timing it out", async () => {
     let calls = 0;
     const invoke = async () => ++calls && response();
     const bench = await run(fakeBank(), { invoke, retry, timeoutMs: 1_000 });
@@ -82,7 +82,7 @@ describe("a result that cannot be stored", () => {
     expect(await bench.reported()).toEqual([expect.stringContaining(path)]);
   });
 
-  it("is reduced to its status if it is a fetch Response, and is a dead letter if the Response is not ok", async () => {
+  it("is stored as just the HTTP status if it is a successful fetch Response, and is dead-lettered if it is an unsuccessful one", async () => {
     const returning = (status: number) => async () => new Response("{}", { status });
     const created = await run(fakeBank(), { invoke: returning(201) });
     expect(await created.client.result("order", "o-1")).toEqual({
@@ -127,7 +127,7 @@ describe("the retries of a step", () => {
     await assertReplayConsistent(bench, "order", "o-1");
   });
 
-  it("dead-letter an abandoned attempt with keyPerAttempt, and the replay compensates only that attempt", async () => {
+  it("use separate idempotency keys with keyPerAttempt, so a timed-out attempt is dead-lettered and a replay compensates only that attempt", async () => {
     const bank = fakeBank("late", "ok");
     const bench = await run(bank, { retry, timeoutMs: 1_000, keyPerAttempt: true });
     const { charge } = (await bench.client.result("order", "o-1")) as { charge: { id: string } };
@@ -138,7 +138,7 @@ describe("the retries of a step", () => {
     expect([[...bank.charges], await bench.reported()]).toEqual([[charge.id], []]);
   });
 
-  it("get a new idempotency key after a rewind, even a rewind to the backoff between attempts", async () => {
+  it("use a new idempotency key after an operator rewinds the saga, even to a point between two attempts", async () => {
     const bank = fakeBank("refuse", "ok");
     const bench = await run(bank, { retry });
     await bench.act({ kind: "rewind", revision: 2 });
@@ -147,7 +147,7 @@ describe("the retries of a step", () => {
   });
 });
 
-describe("a compensable step that the saga stops retrying", () => {
+describe("a saga step that fails permanently", () => {
   it.each([
     ["succeeds after its timeout", ["late"], { timeoutMs: 1_000 }],
     ["never answers", ["silent"], { timeoutMs: 1_000 }],
@@ -155,7 +155,7 @@ describe("a compensable step that the saga stops retrying", () => {
     ["loses its connection", ["reset"], {}],
     ["lost an answer before its retries were refused", ["reset", "refuse"], { retry }],
   ] as const)(
-    "is dead-lettered when it %s, and the replay compensates it",
+    "is dead-lettered when it %s, and replaying the dead letter runs its compensation",
     async (_, answers, options) => {
       const bank = fakeBank(...answers);
       const bench = await run(bank, options);
@@ -190,7 +190,7 @@ describe("a compensable step that the saga stops retrying", () => {
     expect(await bench.reported()).toEqual([]);
   });
 
-  it("passes a late result to the compensation, and the dry run warns while no result has arrived", async () => {
+  it("passes a result that arrives after the timeout to its compensation, and a dry-run replay warns if no result has arrived yet", async () => {
     const seen: unknown[] = [];
     const compensate = async ({ context }: ServiceCall) => void seen.push(context.results);
     const bench = await run(fakeBank("late"), { timeoutMs: 1_000, compensate }, 2_000);
@@ -203,7 +203,7 @@ describe("a compensable step that the saga stops retrying", () => {
     expect(seen).toEqual([{ charge: { id: "order/o-1/charge/1" } }]);
   });
 
-  it("is dead-lettered again when it takes effect after a replay has compensated it", async () => {
+  it("is dead-lettered again if its timed-out call succeeds after a replay has already compensated it", async () => {
     const bank = fakeBank("late");
     const bench = await run(bank, { timeoutMs: 1_000 }, 2_000);
     await bench.replay();
@@ -215,7 +215,7 @@ describe("a compensable step that the saga stops retrying", () => {
     expect([bank.charges.size, await bench.reported()]).toEqual([0, []]);
   });
 
-  it("is compensated with a new idempotency key after a late success whose result cannot be stored", async () => {
+  it("is compensated again, with a new idempotency key, if its timed-out call later succeeds with a result that cannot be stored", async () => {
     const keys: string[] = [];
     const compensate = async (call: { idempotencyKey: string }) =>
       void keys.push(call.idempotencyKey);
@@ -236,7 +236,7 @@ describe("a compensable step that the saga stops retrying", () => {
     expect([new Set(keys).size, await bench.reported()]).toEqual([2, []]);
   });
 
-  it("keeps an open dead letter when it takes effect while a replay is compensating it", async () => {
+  it("still has an open dead letter if its timed-out call succeeds while a replay is compensating it", async () => {
     const bank = fakeBank("late");
     const compensate = (call: ServiceCall) =>
       bank.refund(call).then(() => bench.clock.sleep(5_000));
@@ -246,7 +246,7 @@ describe("a compensable step that the saga stops retrying", () => {
     expect([bank.charges.size, (await bench.reported()).length]).toEqual([1, 1]);
   });
 
-  it("has its compensation attempted once per replay, the same number of attempts as inside the saga", async () => {
+  it("gets only one compensation attempt per replay if the compensation has no retry policy", async () => {
     let attempts = 0;
     const compensate = () => Promise.reject(new Error(`attempt ${++attempts}`));
     const bench = await run(fakeBank("reset"), { compensate });
@@ -255,7 +255,7 @@ describe("a compensable step that the saga stops retrying", () => {
     expect(await bench.reported()).toEqual(["unknown_outcome: attempt 1"]);
   });
 
-  it("keeps its one dead letter open while the compensation fails", async () => {
+  it("keeps a single open dead letter until a replay compensates it successfully", async () => {
     const bank = fakeBank("reset");
     let isDown = true;
     const compensate = (call: ServiceCall) =>
@@ -273,7 +273,7 @@ describe("a compensable step that the saga stops retrying", () => {
     expect([bank.charges.size, await bench.reported()]).toEqual([0, []]);
   });
 
-  it("is compensated at once with compensateOnFailure, and dead-lettered only if it succeeds later", async () => {
+  it("is compensated immediately with compensateOnFailure, and is dead-lettered only if its timed-out call later succeeds", async () => {
     const silent = fakeBank("silent");
     const options = { timeoutMs: 1_000, compensateOnFailure: true };
     expect([await (await run(silent, options)).reported(), silent.charges.size]).toEqual([[], 0]);
@@ -284,7 +284,7 @@ describe("a compensable step that the saga stops retrying", () => {
     ]);
   });
 
-  it("is also dead-lettered or compensated when it is a branch of a parallel step", async () => {
+  it("is dead-lettered, or compensated with compensateOnFailure, also when it is a branch of a parallel step", async () => {
     const [card, voucher] = [fakeBank("reset"), fakeBank("reset")];
     const bench = sagaBench((clock) =>
       sagaBuilder("order")
@@ -352,16 +352,19 @@ describe("a failed call", () => {
     [new Response(null, { status: 402 }), { message: "HTTP 402" }],
     [Object.create(null), { message: "{}" }],
     [undefined, { message: "undefined" }],
-  ])("keeps the details of a thrown %o", async (thrown, error) => {
-    const bench = await run(fakeBank(), { invoke: () => Promise.reject(thrown) });
-    expect((await bench.client.get("order", "o-1"))?.context).toMatchObject({ error });
-  });
+  ])(
+    "records the error details in the saga's context when the service throws %o",
+    async (thrown, error) => {
+      const bench = await run(fakeBank(), { invoke: () => Promise.reject(thrown) });
+      expect((await bench.client.get("order", "o-1"))?.context).toMatchObject({ error });
+    },
+  );
 });
 
 describe("step options", () => {
   const invoke = async () => 1;
 
-  it("that are unknown are a type error, and are logged at run time for untyped callers", () => {
+  it("cause a type error if they are unknown, and are also logged at run time", () => {
     const lines: string[] = [];
     const saga = sagaBuilder("order")
       // @ts-expect-error misspelling of `timeoutMs`
@@ -382,7 +385,7 @@ describe("step options", () => {
     ]);
   });
 
-  it("for a compensation are rejected if the step has no compensation", () => {
+  it("are rejected if they configure a compensation that the step does not have", () => {
     const step = (options: object) => () => sagaBuilder("s").step("a", { invoke, ...options });
     expect(step({ compensateTimeoutMs: 5 })).toThrow(
       "has a compensateTimeoutMs, but no compensate",
@@ -395,7 +398,7 @@ describe("step options", () => {
     );
   });
 
-  it("set a timeout for a compensation", async () => {
+  it("can limit the duration of a compensation with compensateTimeoutMs", async () => {
     const bench = sagaBench((clock) =>
       sagaBuilder("order")
         .step("a", { invoke, compensate: () => clock.sleep(5_000), compensateTimeoutMs: 1_000 })

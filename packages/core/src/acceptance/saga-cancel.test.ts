@@ -90,7 +90,7 @@ describe("cancelling a saga", () => {
     },
   );
 
-  it("prevents shipping even if the payment arrived early, and dead-letters the unused payment event", async () => {
+  it("skips the remaining steps even if an awaited event has already arrived, and dead-letters that unused event", async () => {
     const order = await startOrder();
     await order.pay();
     await order.client.cancel("order", "o-1");
@@ -100,7 +100,7 @@ describe("cancelling a saga", () => {
     expect(await order.reported()).toEqual([expect.stringMatching(/^unused_event: event 'PAID'/)]);
   });
 
-  it("can be requested by an event whose route names sagascope.cancel", async () => {
+  it("can be triggered by an event that is routed to sagascope.cancel", async () => {
     const saga = sagaBuilder("order").waitFor("payment", { event: "PAID" }).machine();
     const route = {
       topic: "shop",
@@ -134,7 +134,7 @@ describe("cancelling a saga", () => {
     expect([order.log, await order.reported()]).toEqual([["reserve", "release"], []]);
   });
 
-  it("is a dead letter if the saga has completed, was terminated or does not exist", async () => {
+  it("dead-letters the cancel request if the saga has completed, was terminated or does not exist", async () => {
     const [completed, terminated] = [await startOrder(), await startOrder()];
     await completed.pay();
     await completed.advance(HOUR_MS);
@@ -154,7 +154,7 @@ describe("cancelling a saga", () => {
     ]);
   });
 
-  it("does not end as cancelled while a compensation has failed, but does after a resume", async () => {
+  it("leaves it in compensationFailed if a compensation fails, and marks it cancelled only after a successful resume", async () => {
     const order = await startOrder({ failing: ["release"] });
     await order.client.cancel("order", "o-1");
     await order.advance(HOUR_MS);
@@ -169,7 +169,7 @@ describe("cancelling a saga", () => {
     ]);
   });
 
-  it("as an operator offers a dry run that lists which steps will and will not be compensated", async () => {
+  it("can be previewed by an operator with a dry run that lists which steps will and will not be compensated", async () => {
     const order = await startOrder();
     await order.pay();
     await order.advance(2_500);
@@ -250,7 +250,7 @@ describe("a deferred event that is never used", () => {
     expect(await order.openLetters()).toHaveLength(1);
   });
 
-  it("becomes a dead letter if it repeats an event that the completed saga has used", async () => {
+  it("becomes a dead letter when the saga completes, if the saga already used an earlier event of the same type", async () => {
     const order = await startOrder();
     await order.pay("p1");
     await order.pay("p2");
@@ -278,7 +278,7 @@ describe("a deferred event that is never used", () => {
     expect([order.log, await order.reported()]).toEqual([["reserve"], [UNUSED]]);
   });
 
-  it("becomes a dead letter when a rewind drops it, and a replay delivers it again", async () => {
+  it("becomes a dead letter when an operator's rewind discards it, and replaying the dead letter delivers it again", async () => {
     const order = await startOrder({ failing: ["reserve"] });
     await order.pay();
     await order.advance(1_500);
