@@ -68,7 +68,7 @@ function startService(context: TestContext, before: (job: Job) => Promise<void> 
 
 describe.skipIf(await isServerMissing(url))("a BullMQ source", () => {
   it.for(["notify ship charge", "charge ship notify", "ship charge notify", "in bulk"])(
-    "runs a failed flow's children before their parents, given the replay order: %s",
+    "runs a failed flow's child jobs before their parents, whatever the replay order (%s)",
     async (order, context) => {
       const { ops, source, state, failFlow } = startService(context);
       await failFlow();
@@ -116,7 +116,7 @@ describe.skipIf(await isServerMissing(url))("a BullMQ source", () => {
     expect((await ops.act(ship.id)).refusals).toEqual([expect.stringContaining("were removed")]);
   });
 
-  it("resolves only the dead letters of jobs that another tool retried or removed while no worker ran, and each only once", async (context) => {
+  it("resolves a dead letter, once, only if another tool retried or removed its job while no worker was running", async (context) => {
     const { ops, source, queue, state, fail } = startService(context);
     const retried = [await fail("kept"), await fail("deleted", { removeOnComplete: true })];
     const removed = [await fail("removed"), await fail("replaced", { jobId: "order-1" })];
@@ -192,7 +192,7 @@ describe.skipIf(await isServerMissing(url))("a BullMQ source", () => {
     expect(await ops.rows()).toMatchObject([{ resolution: "replayed" }]);
   });
 
-  it("keeps a single dead letter with the job's current data after updateData, even if release 0.2.0 imported it", async (context) => {
+  it("keeps one dead letter, with the latest data, for a job that calls updateData, even if Sagascope 0.2.0 imported the job", async (context) => {
     const { ops, source, state, fail } = startService(context, (job) =>
       job.updateData({ ...job.data, page: job.data.page + 1 }),
     );
@@ -213,7 +213,7 @@ describe.skipIf(await isServerMissing(url))("a BullMQ source", () => {
     expect((await ops.act(id, true)).warnings.join()).not.toContain("has changed");
   });
 
-  it("replaces the data of an edited job only when the replay is sent", async (context) => {
+  it("does not write edited data to the job until the replay is sent", async (context) => {
     const { source, queue, state, fail } = startService(context);
     const { id = "" } = await fail("export");
     const failedSet = bullMqDeadLetters(source)("test");

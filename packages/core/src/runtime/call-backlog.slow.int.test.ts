@@ -52,7 +52,7 @@ afterAll(() => database.drop());
 const count = async (rows: string): Promise<number> =>
   (await database.pool.query(`SELECT count(*)::int AS n FROM sagascope.${rows}`)).rows[0].n;
 
-it("a worker leaves excess service calls in the store, and runs each once as slots become free", async () => {
+it("a worker leaves service calls in the store when its in-memory queue is full, and runs each call once as capacity frees up", async () => {
   const subjects = Array.from({ length: CALLS }, (_, n) => `o-${n}`);
   const envelopes = subjects.map((subject) => createEnvelope({ type: "go", subject }));
   // `claimMs` is longer than the test, so polling alone would never claim the backlog.

@@ -37,7 +37,7 @@ const waitsFor = (subject: string, limit: string) =>
     );
   });
 
-it("service call limits hold across workers, retries and a restart, and the diagnosis names the limit that a call is waiting for", async () => {
+it("limits on service calls apply across workers, retries and restarts, and a waiting instance's diagnosis names the limit that blocks it", async () => {
   const requests: string[] = [];
   let answer = (): void => undefined;
   const answered = new Promise<void>((resolve) => {

@@ -120,7 +120,7 @@ async function latenessMs(delayMs: number): Promise<readonly number[]> {
 }
 
 describe("workers whose clocks are an hour fast and an hour slow", () => {
-  it("share work normally: no lease expires early, no call is repeated, and no delay is shortened or extended", async () => {
+  it("process sagas without expiring leases early, repeating service calls or changing delays", async () => {
     const fast = await startSkewed(HOUR_MS);
     const slow = await startSkewed(-HOUR_MS);
     await eventually("the shards to be shared", async () =>

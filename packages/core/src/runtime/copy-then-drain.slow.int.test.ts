@@ -67,79 +67,80 @@ async function scene(context: TestContext, dlqType = "classic") {
   };
 }
 
-describe.skipIf(await isServerMissing(url))("a RabbitMQ source that changes its mode", () => {
-  it.for(["classic", "quorum"])(
-    "delivers each failed message once when it switches from copying to draining a %s queue",
-    async (type, context) => {
-      const { expect } = context;
-      const { ops, fail, park, reject, originals, copy, drain, replayOpen, imported } = await scene(
-        context,
-        type,
-      );
-      await fail("before");
-      await originals(1);
+describe.skipIf(await isServerMissing(url))(
+  "a RabbitMQ dead-letter source that switches between copy mode and drain mode",
+  () => {
+    it.for(["classic", "quorum"])(
+      "replays each failed message only once after the switch to drain mode (%s queue)",
+      async (type, context) => {
+        const { expect } = context;
+        const { ops, fail, park, reject, originals, copy, drain, replayOpen, imported } =
+          await scene(context, type);
+        await fail("before");
+        await originals(1);
+        const copying = await copy();
+        await fail("with id", { messageId: "m-1" });
+        await fail("again");
+        // Fix the failure time, so that the messages are byte-identical regardless of when they are published.
+        const time = { "!": "timestamp", value: 1_700_000_000 };
+        const headers = { "x-death": [{ queue: "gone", reason: "expired", count: 1, time }] };
+        for (let count = 0; count < 3; count += 1) await park("equal", { headers });
+        const again = (await ops.letters(5)).find((row) => row.subject === "again");
+        for (const occurrences of [6, 7]) {
+          await ops.act(again.id);
+          await reject();
+          await ops.letters(5, occurrences);
+        }
+        expect(await replayOpen()).toEqual(["again", "equal", "equal", "equal", "with id"]);
+        await fail("open");
+        await fail("open with id", { messageId: "m-2" });
+        const copied = await ops.letters(7, 9);
+        await copying.stop();
+        await park("equal", { headers });
+        await fail("last");
+        await originals(12);
+
+        await drain();
+        await imported("last");
+        const rows = await ops.rows();
+        const unchanged = copied.map(({ delivery_ids: _ids, ...row }) => row);
+        expect(rows.slice(0, 7)).toMatchObject(unchanged);
+        const open = rows.find((row) => row.subject === "open");
+        expect((await ops.act(open.id, true)).warnings.join()).not.toContain("already");
+        expect(await replayOpen()).toEqual(["before", "equal", "last", "open", "open with id"]);
+      },
+    );
+
+    it("warns of a possible duplicate replay when a drained message has no id or failure time to match it with its earlier copy", async (context) => {
+      const { ops, park, copy, drain, replayOpen } = await scene(context);
       const copying = await copy();
-      await fail("with id", { messageId: "m-1" });
-      await fail("again");
-      // Fix the failure time, so that the messages are byte-identical regardless of when they are published.
-      const time = { "!": "timestamp", value: 1_700_000_000 };
-      const headers = { "x-death": [{ queue: "gone", reason: "expired", count: 1, time }] };
-      for (let count = 0; count < 3; count += 1) await park("equal", { headers });
-      const again = (await ops.letters(5)).find((row) => row.subject === "again");
-      for (const occurrences of [6, 7]) {
-        await ops.act(again.id);
-        await reject();
-        await ops.letters(5, occurrences);
-      }
-      expect(await replayOpen()).toEqual(["again", "equal", "equal", "equal", "with id"]);
-      await fail("open");
-      await fail("open with id", { messageId: "m-2" });
-      const copied = await ops.letters(7, 9);
+      await park("bare");
+      const [{ id }] = await ops.letters(1);
+      context.expect(await replayOpen()).toEqual(["bare"]);
       await copying.stop();
-      await park("equal", { headers });
-      await fail("last");
-      await originals(12);
 
       await drain();
+      const [, original] = await ops.letters(2);
+      context
+        .expect((await ops.act(original.id, true)).warnings)
+        .toContainEqual(
+          context.expect.stringMatching(`^it may already have been replayed.* dead letter ${id}$`),
+        );
+    });
+
+    it("does not import already drained messages again after switching back to copy mode", async (context) => {
+      const { ops, fail, copy, drain, replayOpen, imported } = await scene(context);
+      await (await copy()).stop();
+      const draining = await drain();
+      await fail("drained");
+      await ops.letters(1);
+      context.expect(await replayOpen()).toEqual(["drained"]);
+      await draining.stop();
+
+      await copy();
+      await fail("last");
       await imported("last");
-      const rows = await ops.rows();
-      const unchanged = copied.map(({ delivery_ids: _ids, ...row }) => row);
-      expect(rows.slice(0, 7)).toMatchObject(unchanged);
-      const open = rows.find((row) => row.subject === "open");
-      expect((await ops.act(open.id, true)).warnings.join()).not.toContain("already");
-      expect(await replayOpen()).toEqual(["before", "equal", "last", "open", "open with id"]);
-    },
-  );
-
-  it("imports a drained original separately from its copy if it has no id or failure time, and warns before replaying it", async (context) => {
-    const { ops, park, copy, drain, replayOpen } = await scene(context);
-    const copying = await copy();
-    await park("bare");
-    const [{ id }] = await ops.letters(1);
-    context.expect(await replayOpen()).toEqual(["bare"]);
-    await copying.stop();
-
-    await drain();
-    const [, original] = await ops.letters(2);
-    context
-      .expect((await ops.act(original.id, true)).warnings)
-      .toContainEqual(
-        context.expect.stringMatching(`^it may already have been replayed.* dead letter ${id}$`),
-      );
-  });
-
-  it("does not import the copies of drained messages after a return to copy mode", async (context) => {
-    const { ops, fail, copy, drain, replayOpen, imported } = await scene(context);
-    await (await copy()).stop();
-    const draining = await drain();
-    await fail("drained");
-    await ops.letters(1);
-    context.expect(await replayOpen()).toEqual(["drained"]);
-    await draining.stop();
-
-    await copy();
-    await fail("last");
-    await imported("last");
-    context.expect(await replayOpen()).toEqual(["last"]);
-  });
-});
+      context.expect(await replayOpen()).toEqual(["last"]);
+    });
+  },
+);

@@ -26,7 +26,7 @@ const sha256 = (bytes: Buffer) => createHash("sha256").update(bytes).digest("hex
 // The services are tested one at a time, because each engine opens its own connection pools.
 for (const [name, isMissing, start] of await failingServices(() => database)) {
   it.skipIf(isMissing)(
-    `${name}: failed messages are imported, grouped, masked, dry-run and replayed, and a second failure is added to the same dead letter`,
+    `${name}: failed messages become masked, replayable dead letters, and a second failure updates the same dead letter`,
     async (context) => {
       const { expect } = context;
       const service = await closing(context, start());
@@ -81,7 +81,7 @@ it.for([
   ["an outbox", () => startOutboxService(database, "uuid", true)],
   ...(isRabbitMissing ? [] : [["RabbitMQ", startRabbitService] as const]),
 ] as const)(
-  "%s: a paused source puts a message back on its dead-letter queue with an audit entry, and importing the message again reopens its dead letter",
+  "%s: a paused source can put a message back on its dead-letter queue, and the next import reopens the dead letter",
   async ([, start], context) => {
     const { expect } = context;
     const service = await closing(context, start());
@@ -141,7 +141,7 @@ describe.skipIf(isRabbitMissing)("a dead-letter source on RabbitMQ", () => {
     expect((await ops.act(letter.id)).refusals).toEqual([expect.stringContaining(loop)]);
   });
 
-  it("raises the alert signals for an import, and for a source without a worker", async (context) => {
+  it("raises a new-letter alert signal after an import, and a no-worker signal after its worker stops", async (context) => {
     const { expect } = context;
     const service = await closing(context, startRabbitService());
     const ops = opsProject(database, context);
@@ -187,7 +187,7 @@ describe.skipIf(isRabbitMissing)("a dead-letter source on RabbitMQ", () => {
     context.expect((await service.channel.checkQueue(service.origin)).messageCount).toBe(3);
   });
 
-  it("keeps header types and properties, and sends only to the queue where the message failed", async (context) => {
+  it("replays a message with its original header types and properties, and only to the queue where it failed", async (context) => {
     const { expect } = context;
     const service = await closing(context, startRabbitService());
     const { channel, origin, dlq } = service;
@@ -261,7 +261,7 @@ describe.skipIf(isRabbitMissing)("a dead-letter source on RabbitMQ", () => {
     expect((await channel.checkQueue(forbidden)).messageCount).toBe(0);
   });
 
-  it("ignores a redelivery, and keeps the dead letter open if the message fails again before its replay commits", async (context) => {
+  it("ignores a redelivery from the broker, but keeps the dead letter open if the replayed message fails again before the replay is recorded", async (context) => {
     const { expect } = context;
     const service = await closing(context, startRabbitService());
     const ops = opsProject(database, context);

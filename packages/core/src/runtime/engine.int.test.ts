@@ -217,7 +217,7 @@ describe("the engine over Postgres", () => {
     );
   });
 
-  it("delivers a published event to the routed machine, with its causation", async () => {
+  it("delivers an event that one machine publishes to another machine, and records which message caused it", async () => {
     const command = await publish(database.pool, "commands", "pay", "o-5", { total: 7 });
     const ledger = await eventually("the ledger of o-5", async () =>
       findInstance(fromPg(database.pool), "ledger", "o-5"),
@@ -230,7 +230,7 @@ describe("the engine over Postgres", () => {
     expect(rows).toMatchObject([{ causation_id: command.id, envelope: { data: { total: 7 } } }]);
   });
 
-  it("retries a throwing step, then writes one dead letter, whose replay fails again [DSP-11] [RPL-05]", async () => {
+  it("dead-letters an event whose step keeps throwing, and updates the same dead letter when the replay also fails [DSP-11] [RPL-05]", async () => {
     await publish(database.pool, "commands", "spoil", "o-6");
 
     const letter = await letterOf("o-6");

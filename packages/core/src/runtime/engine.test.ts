@@ -115,7 +115,7 @@ describe("the worker's loop over in-memory stores", () => {
     expect(db.shards.rows().filter(({ owner }) => owner !== undefined)).toEqual([]);
   });
 
-  it("does not poll for deliveries again after a step whose published events have no consumer", async () => {
+  it("does not poll for deliveries again after a step that publishes only events with no consumer", async () => {
     const db = createMemoryDatabase();
     const charts = registerProject(db, project);
     const worker = { project: "shop", workerId: "w", leaseMs: 10_000, effectLeaseMs: 15_000 };
@@ -158,7 +158,7 @@ describe("the worker's loop over in-memory stores", () => {
     await engine.stop();
   });
 
-  it("is woken by publications, runs sagas to completion, and leaves no pending work or leases", async () => {
+  it("runs sagas to completion when notified of published events, and leaves no pending work or leases", async () => {
     const db = createMemoryDatabase();
     const charts = registerProject(db, project);
     const worker = { project: "shop", workerId: "w", leaseMs: 10_000, effectLeaseMs: 15_000 };

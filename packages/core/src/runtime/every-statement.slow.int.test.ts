@@ -45,45 +45,48 @@ const withoutSecondArrivals = ({ events, ...story }: SubjectStory) => {
 const withoutOffers = ({ calls }: FaultStoryResult) => calls.filter((call) => call !== "copy");
 const offersOf = ({ calls }: FaultStoryResult) => calls.filter((call) => call === "copy").length;
 
-describe.each(Object.entries(FAULT_STORIES))("fault story: %s", (name, story) => {
-  it(
-    "has the same outcome and service calls whichever of its statements fails [DSP-09] [OBX-13]",
-    async () => {
-      const subjectPrefix = name.replaceAll(/[^a-z]+/g, "-");
-      const undisturbed = await scene.tell(subjectPrefix, story);
-      expect(undisturbed.stored.deliveries).toEqual([]);
-      const points = pointsOf(undisturbed.sent);
-      expect(points).not.toEqual([]);
-      const sample = new Set([...points.filter(isNew), ...points.slice(-1)]);
-      // Whether every write of this story has been failed at least once. The sample alone can miss a write, because the
-      // n-th statement is not the same in every run.
-      const isCovered = () =>
-        undisturbed.sent.every(
-          ({ operation }) => failedWrites.has(operation) || !WRITES.includes(operation),
-        );
-      for (const point of new Set([...sample, ...points])) {
-        if (!IS_SOAK && !sample.has(point) && isCovered()) break;
-        const { n, fault, text } = point;
-        const what = `${fault}: ${n}. ${text}`;
-        const told = await scene.tell(`${subjectPrefix}.${fault.slice(0, 1)}.${n}`, story, {
-          n,
-          fault,
-        });
-        expect(told.failed, what).toBeDefined();
-        failedWrites.add(told.failed?.operation ?? "");
-        expect(withoutSecondArrivals(told.stored), what).toEqual(
-          withoutSecondArrivals(undisturbed.stored),
-        );
-        expect(withoutOffers(told), what).toEqual(withoutOffers(undisturbed));
-        // A relay guarantees only at-least-once delivery, so it may send an event again.
-        expect(offersOf(told), what).toBeGreaterThanOrEqual(offersOf(undisturbed));
-      }
-    },
-    STORY_TIMEOUT_MS,
-  );
-});
+describe.each(Object.entries(FAULT_STORIES))(
+  "SQL fault injection in the scenario '%s'",
+  (name, story) => {
+    it(
+      "does not change the outcome or the service calls, whichever statement fails [DSP-09] [OBX-13]",
+      async () => {
+        const subjectPrefix = name.replaceAll(/[^a-z]+/g, "-");
+        const undisturbed = await scene.tell(subjectPrefix, story);
+        expect(undisturbed.stored.deliveries).toEqual([]);
+        const points = pointsOf(undisturbed.sent);
+        expect(points).not.toEqual([]);
+        const sample = new Set([...points.filter(isNew), ...points.slice(-1)]);
+        // Whether every write of this story has been failed at least once. The sample alone can miss a write, because the
+        // n-th statement is not the same in every run.
+        const isCovered = () =>
+          undisturbed.sent.every(
+            ({ operation }) => failedWrites.has(operation) || !WRITES.includes(operation),
+          );
+        for (const point of new Set([...sample, ...points])) {
+          if (!IS_SOAK && !sample.has(point) && isCovered()) break;
+          const { n, fault, text } = point;
+          const what = `${fault}: ${n}. ${text}`;
+          const told = await scene.tell(`${subjectPrefix}.${fault.slice(0, 1)}.${n}`, story, {
+            n,
+            fault,
+          });
+          expect(told.failed, what).toBeDefined();
+          failedWrites.add(told.failed?.operation ?? "");
+          expect(withoutSecondArrivals(told.stored), what).toEqual(
+            withoutSecondArrivals(undisturbed.stored),
+          );
+          expect(withoutOffers(told), what).toEqual(withoutOffers(undisturbed));
+          // A relay guarantees only at-least-once delivery, so it may send an event again.
+          expect(offersOf(told), what).toBeGreaterThanOrEqual(offersOf(undisturbed));
+        }
+      },
+      STORY_TIMEOUT_MS,
+    );
+  },
+);
 
-it("the fault stories have injected a failure into every write of the engine's stores, except the documented exemptions [DSP-09] [OBX-13]", () => {
+it("the fault-injection scenarios cover every write of the engine's stores, except the documented exemptions [DSP-09] [OBX-13]", () => {
   const unfailed = WRITES.filter((name) => !failedWrites.has(name));
   expect(unfailed).toEqual(Object.keys(NEVER_FAILED).sort());
 });

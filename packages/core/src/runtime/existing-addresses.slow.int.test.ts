@@ -133,7 +133,7 @@ it.skipIf(noRabbit)(
 );
 
 it.skipIf(noRabbit)(
-  "RabbitMQ: shares a queue with xstate-statemachine, and warns about a topic that has the same name as the queue",
+  "RabbitMQ: reads and writes queue messages in xstate-statemachine's format, and warns if a topic has the same name as an existing queue",
   async () => {
     const { channel, broker, origin: queue, next } = await rabbit();
     const properties = {
@@ -176,7 +176,7 @@ async function nats(retention: "limits" | "workqueue" = "limits") {
 }
 
 it.skipIf(noNats)(
-  "NATS: reads a stream without emptying it, and publishes to a subject per event",
+  "NATS: reads a stream without deleting its messages, and publishes each event to a subject built from a template",
   async () => {
     const { stream, streams, broker, client } = await nats();
     for (const text of PLAIN) await client.publish(`${stream}.in`, text);
@@ -197,7 +197,7 @@ it.skipIf(noNats)(
 );
 
 it.skipIf(noNats)(
-  "NATS: uses the subjects of xstate-statemachine, and reads a work queue only if it is dedicated",
+  "NATS: names subjects as xstate-statemachine does, and refuses to read a work-queue stream unless it is marked as dedicated",
   async () => {
     const { stream, streams, broker } = await nats("workqueue");
     await broker.output?.({ subject: `${stream}.{subject}` }).publish(EVENT);
@@ -208,7 +208,7 @@ it.skipIf(noNats)(
 );
 
 it.skipIf(noNats)(
-  "NATS: a managed topic also delivers messages whose last subject token is not a shard number",
+  "NATS: a topic created by Sagascope delivers messages even if the last token of their subject is not a shard number",
   async () => {
     const { stream, broker, client } = await nats();
     await broker.createTopics(["t"]);
@@ -247,7 +247,7 @@ async function redis() {
 }
 
 it.skipIf(noRedis)(
-  "Redis: reads bodies and plain fields from a stream, and deletes nothing",
+  "Redis: reads stream entries that hold either a JSON body or plain fields, and does not delete them",
   async () => {
     const { client, from, to, entries, broker } = await redis();
     await client.xGroupDestroy(from, "real");
@@ -264,7 +264,7 @@ it.skipIf(noRedis)(
 );
 
 it.skipIf(noRedis)(
-  "Redis: uses the body field of xstate-statemachine, and lists an entry's fields in the error if it has no body",
+  "Redis: supports xstate-statemachine's 'ce' body field, and lists an entry's field names in the error if it has no body",
   async () => {
     const { client, from, to, entries, broker } = await redis();
     await broker.output?.({ stream: to, field: "ce" }).publish(EVENT);

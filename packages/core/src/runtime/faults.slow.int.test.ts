@@ -100,9 +100,9 @@ async function sendParcel(subject: string) {
 }
 
 describe.each<StatementFault>(["refused", "answer lost"])(
-  "a statement with the fault '%s'",
+  "an SQL statement that fails (%s)",
   (fault) => {
-    it("leaves the same state as an undisturbed run, whichever statement of a commit it is [DSP-09] [OBX-13]", async () => {
+    it("does not change the saga's final state, wherever in a step's transaction the failure happens [DSP-09] [OBX-13]", async () => {
       faulty.begin();
       const undisturbed = await sendParcel(`undisturbed, ${fault}`);
       const statements = faulty.sent().map(({ text }) => text);
@@ -125,8 +125,8 @@ describe.each<StatementFault>(["refused", "answer lost"])(
   },
 );
 
-describe("a call that returns after its state was exited", () => {
-  it("has its result recorded on its effect row, and does not step the instance [SAG-19] [LIM-07]", async () => {
+describe("a service call that returns after the instance has left the invoking state", () => {
+  it("has its result recorded as late, and does not change the instance [SAG-19] [LIM-07]", async () => {
     await publish(database.pool, "commands", "wait", "o-1");
     await eventually("the wait to time out", async () => {
       const { rows } = await database.pool.query(

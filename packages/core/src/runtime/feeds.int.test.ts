@@ -62,7 +62,7 @@ const project = (feed: Partial<FeedDefinition> = {}) =>
   });
 
 describe("an engine with feeds", () => {
-  it("delivers its machines' events on the commit's notification, without polling [EXA-15] [RLY-28]", async () => {
+  it("delivers published events to the sink when notified of the commit, without polling [EXA-15] [RLY-28]", async () => {
     engine = await startTestEngine(database, project());
     await publish(database.pool, "commands", "place", "o-1");
     await publish(database.pool, "commands", "place", "o-2");
@@ -78,14 +78,14 @@ describe("an engine with feeds", () => {
       ]);
   });
 
-  it("releases its feeds for the next worker when it stops", async () => {
+  it("releases its feed leases when it stops, so that another worker can take over", async () => {
     engine = await startTestEngine(database, project());
     await engine.stop();
     const [feed] = await listFeeds(fromPgPool(database.pool));
     expect(feed?.leader).toBeNull();
   });
 
-  it("redelivers history after its feed is moved back, without a restart [RPL-10]", async () => {
+  it("redelivers past events after a feed's cursor is moved back, without a restart [RPL-10]", async () => {
     engine = await startTestEngine(database, project());
     await eventually("the engine to lead", async () => {
       const [feed] = await listFeeds(fromPgPool(database.pool));
@@ -100,7 +100,7 @@ describe("an engine with feeds", () => {
     expect([...seen].sort()).toEqual(["o-1", "o-2"]);
   });
 
-  it("writes dead letters attributed to the feed, each of which can be replayed separately", async () => {
+  it("dead-letters events that a feed's sink keeps rejecting, and can replay each one separately", async () => {
     let isRefusing = true;
     const delivered: string[] = [];
     const refusing = {

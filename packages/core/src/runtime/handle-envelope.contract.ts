@@ -104,7 +104,7 @@ export function handleContract({ makeStores }: EngineContractOptions): void {
     (await inspect.letters()).map(({ reason }) => reason);
 
   describe("handling one envelope", () => {
-    it("returns the outcome once its work is done [DSP-04]", async () => {
+    it("returns the outcome only after the resulting steps and service calls have finished [DSP-04]", async () => {
       const { under, calls, join } = await open();
       const { runner } = await join("a");
       const first = note(1);
@@ -152,7 +152,7 @@ export function handleContract({ makeStores }: EngineContractOptions): void {
       await under.close();
     });
 
-    it("returns waiting, and does not overtake an earlier event that is being retried", async () => {
+    it("returns 'waiting' instead of overtaking an earlier event that is being retried", async () => {
       const { under, broken, join } = await open();
       const { runner, leave } = await join("a");
       expect(await runner.handle(note(13))).toBe("retry");
@@ -169,7 +169,7 @@ export function handleContract({ makeStores }: EngineContractOptions): void {
       await under.close();
     });
 
-    it("returns waiting for a lane that another worker holds, and leaves the work to that worker", async () => {
+    it("returns 'waiting' and leaves the envelope queued if another worker holds its lane", async () => {
       const { under, join } = await open();
       const holder = await join("holder");
       await holder.runner.runOnce(); // the holder leases all shards
@@ -206,7 +206,7 @@ export function handleContract({ makeStores }: EngineContractOptions): void {
       await under.close();
     });
 
-    it("throws if the envelope cannot be stored, and returns waiting if the stores fail afterwards", async () => {
+    it("throws if the envelope cannot be stored, but returns 'waiting' if a store fails after the envelope is stored", async () => {
       const { under, join } = await open();
       let failing: "receive" | "balance" | undefined = "receive";
       const unless =

@@ -3,7 +3,7 @@ import type { StoresRequest } from "../testing/fixtures/contract-stores.ts";
 import { openPostgresContracts } from "../testing/fixtures/postgres-contract-stores.ts";
 import { handleContract } from "./handle-envelope.contract.ts";
 
-describe("a single run over Postgres stores", () => {
+describe("the one-shot runner with Postgres stores", () => {
   let contracts: Awaited<ReturnType<typeof openPostgresContracts>>;
   beforeAll(async () => {
     contracts = await openPostgresContracts();

@@ -2,6 +2,6 @@ import { describe } from "vitest";
 import { makeMemoryStores } from "../testing/fixtures/memory-contract-stores.ts";
 import { handleContract } from "./handle-envelope.contract.ts";
 
-describe("a single run over memory stores", () => {
+describe("the one-shot runner with in-memory stores", () => {
   handleContract({ makeStores: makeMemoryStores });
 });

@@ -85,7 +85,7 @@ const untilStepped = (db: MemoryDatabase, subject: string, revision: number) =>
     db.instances.rows().some((row) => row.subject === subject && row.revision === revision),
   );
 
-it("a worker holds events for a relay that only a newer revision has, logs the hold once, and does not fill its buffer with them", async () => {
+it("a worker leaves events for a relay that it does not have to a newer worker, warns once, and keeps them out of its buffer", async () => {
   const db = createMemoryDatabase();
   const relayed: string[] = [];
   const warnings: unknown[] = [];
@@ -115,7 +115,7 @@ it("a worker holds events for a relay that only a newer revision has, logs the h
   expect(db.letters.rows()).toEqual([]);
 });
 
-it("a worker does not fill its buffer with events for instances whose version only another worker can run", async () => {
+it("a worker does not fill its buffer with events for instances of a machine version that it cannot run", async () => {
   const db = createMemoryDatabase();
   const before = await start(db, deployment("before"), "before");
   send(db, "in", "go", HELD);

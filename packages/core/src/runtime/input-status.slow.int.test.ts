@@ -44,7 +44,7 @@ async function scene(context: TestContext) {
 describe.skipIf(await isServerMissing(TEST_RABBITMQ_URL))(
   "the stored status of a RabbitMQ source or intake",
   () => {
-    it("is 'reading' while one worker is cut off, 'failing' when all are, and 'no-worker' after they stop", async (context) => {
+    it("is 'reading' while any worker can reach the broker, 'failing' when none can, and 'no-worker' after all workers stop", async (context) => {
       const { expect } = context;
       const { service, faults, url, ops, status, becomes, times } = await scene(context);
       const cutOff = await ops.start({ url, queue: service.dlq }, QUICK);
@@ -72,7 +72,7 @@ describe.skipIf(await isServerMissing(TEST_RABBITMQ_URL))(
       expect((await becomes("no-worker")).lastSuccessAt).toEqual((await times()).read_at);
     });
 
-    it("detects a silently hanging connection, and its recovery", async (context) => {
+    it("is 'failing' while the connection hangs silently, and 'reading' after it recovers", async (context) => {
       const { service, faults, proxy, url, ops, becomes } = await scene(context);
       const adapter = rabbitMqDeadLetters({ url, queue: service.dlq, timeoutMs: 2_000 });
       await ops.start({ adapter }, QUICK);
@@ -84,7 +84,7 @@ describe.skipIf(await isServerMissing(TEST_RABBITMQ_URL))(
       context.expect((await becomes("reading")).lastError).not.toBeNull();
     });
 
-    it("reports a rejected password without showing it", async (context) => {
+    it("reports an authentication failure without revealing the password", async (context) => {
       const { service, url, ops, becomes, times } = await scene(context);
       const wrong = Object.assign(new URL(url), { username: "guest", password: "rotated-secret" });
       await ops.start({ url: wrong.href, queue: service.dlq }, QUICK);
@@ -94,7 +94,7 @@ describe.skipIf(await isServerMissing(TEST_RABBITMQ_URL))(
       context.expect(await times()).toMatchObject({ read_at: null, caught_up_at: null });
     });
 
-    it("shows a paused source's depth, but not as a backlog", async (context) => {
+    it("includes the queue depth of a paused source, but does not count it as a backlog", async (context) => {
       const { service, ops, status } = await scene(context);
       await service.publish(Buffer.from("{}"));
       await service.consume("fail");
@@ -104,7 +104,7 @@ describe.skipIf(await isServerMissing(TEST_RABBITMQ_URL))(
         .toMatchObject({ state: "paused", backlog: null, lastSuccessAt: null });
     });
 
-    it("lets a worker start without an optional queue, and import from the queue once it exists", async (context) => {
+    it("is 'missing' until an optional queue is created, and then 'reading'", async (context) => {
       const { service, ops, becomes } = await scene(context);
       const source = { url: TEST_RABBITMQ_URL, queue: `${service.origin}.later`, optional: true };
       await ops.start(source, QUICK);
@@ -114,7 +114,7 @@ describe.skipIf(await isServerMissing(TEST_RABBITMQ_URL))(
       await becomes("reading");
     });
 
-    it("names every missing queue at startup, with a remedy", async (context) => {
+    it("is checked at startup, which fails with an error that lists every missing queue and suggests a fix", async (context) => {
       const { service, ops } = await scene(context);
       const [url, typo, pattern] = [TEST_RABBITMQ_URL, `${service.dlq}x`, `${service.origin}.*`];
       const deadLetterSources = [
@@ -129,7 +129,7 @@ describe.skipIf(await isServerMissing(TEST_RABBITMQ_URL))(
         );
     });
 
-    it("tracks an intake's state through an outage and the deletion of its queue", async (context) => {
+    it("is 'failing' while an intake's broker is down, and 'missing' after its queue is deleted", async (context) => {
       const { service, faults, url, ops, becomes } = await scene(context);
       const broker = rabbitMqBroker({ url });
       context.onTestFinished(() => broker.close({ drainMs: 0 }));
@@ -151,7 +151,7 @@ describe.skipIf(await isServerMissing(TEST_RABBITMQ_URL))(
       context.expect((await becomes("no-worker")).lastSuccessAt).not.toBeNull();
     });
 
-    it("does not block imports while the status reports cannot be stored", async (context) => {
+    it("is 'unknown' while status reports cannot be stored, and imports continue", async (context) => {
       const { service, ops, becomes } = await scene(context);
       await database.pool.query(
         `ALTER TABLE sagascope.worker ADD CONSTRAINT no_reports CHECK (inputs IS NULL OR project <> '${ops.project}')`,

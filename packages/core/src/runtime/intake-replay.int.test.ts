@@ -19,7 +19,7 @@ const decode: DecodeMessage = ({ body, headers }) => {
   });
 };
 
-it("an undecodable message is sealed, can be unsealed, and is replayed once the intake can read it [BRK-29]", async () => {
+it("an undecodable broker message is dead-lettered with its original encrypted, and can be replayed once the intake can decode it [BRK-29]", async () => {
   const database = await createTestDatabase();
   onTestFinished(() => database.drop());
   const sql = fromPgPool(database.pool);

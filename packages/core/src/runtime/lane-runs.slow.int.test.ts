@@ -120,8 +120,8 @@ const prefixesOf = (entries: readonly number[]) => entries.map((_, at) => entrie
 const entries = upTo(ENTRIES).map((n) => ({ n }));
 const without20 = upTo(ENTRIES).filter((n) => n !== 20);
 
-describe("consecutive steps of a large instance", () => {
-  it("share commits, and each keeps its history row and receipt", async () => {
+describe("a worker that commits several steps of a large instance in one transaction", () => {
+  it("still writes a history row and a receipt for each step", async () => {
     await drain("plain", entries);
     expect(await entriesByStep("ledger", "plain")).toEqual(prefixesOf(upTo(ENTRIES)));
     expect(await count("history WHERE true", "plain", "DISTINCT xmin::text")).toBeLessThan(ENTRIES);
@@ -129,14 +129,14 @@ describe("consecutive steps of a large instance", () => {
     expect(rows).toHaveLength(ENTRIES);
   });
 
-  it("dead-letter only the event whose step fails", async () => {
+  it("dead-letters only the event whose step fails", async () => {
     await drain("throws", entries.with(19, { n: 20, fails: true } as Sent));
     expect(await entriesByStep("ledger", "throws")).toEqual(prefixesOf(without20));
     expect(await count("dead_letter WHERE envelope_id = 'throws-20'", "throws")).toBe(1);
     expect(await count("dead_letter WHERE true", "throws")).toBe(1);
   });
 
-  it("dead-letter only the event whose step the database refuses", async () => {
+  it("dead-letters only the event whose step the database rejects", async () => {
     await database.pool.query("ALTER TABLE sagascope.history ADD CHECK (cause_id <> 'refused-20')");
     await drain("refused", entries);
     expect(await entriesByStep("ledger", "refused")).toEqual(prefixesOf(without20));
@@ -144,13 +144,13 @@ describe("consecutive steps of a large instance", () => {
     expect(await count("dead_letter WHERE true", "refused")).toBe(1);
   });
 
-  it("handle a redelivery once, whether its original is in the same commit or an earlier one", async () => {
+  it("ignores a redelivered event, whether the original is in the same transaction or an earlier one", async () => {
     await drain("twice", [...entries.slice(0, 10), { n: 10 }, { n: 1 }, ...entries.slice(10)]);
     expect(await entriesByStep("ledger", "twice")).toEqual(prefixesOf(upTo(ENTRIES)));
     expect(await count("dead_letter WHERE true", "twice")).toBe(0);
   });
 
-  it("leave no call or timer behind for a state that the next step exits", async () => {
+  it("cancels the service calls and timers of a state that a later step exits", async () => {
     const types = ["ENTRY", "ENTRY", "ASK", "DROP", "ENTRY", "ASK", "ENTRY", "DROP"];
     await drain(
       "left",
@@ -161,7 +161,7 @@ describe("consecutive steps of a large instance", () => {
     expect(await count("timer WHERE true", "left")).toBe(0);
   });
 
-  it("handle each result of a fan-out once, and dead-letter only the result whose step fails", async () => {
+  it("handles the result of each spawned child once, and dead-letters only the result whose step fails", async () => {
     await drain("fan", [{ type: "batch", n: 1 }]);
     await eventually(
       "the results",
@@ -176,7 +176,7 @@ describe("consecutive steps of a large instance", () => {
     expect(await count("history WHERE true", "fan", "DISTINCT xmin::text")).toBeLessThan(CHILDREN);
   });
 
-  it("apply each event once if the connection dies in the middle of a shared commit", async () => {
+  it("applies each event once if the connection dies in the middle of the transaction", async () => {
     await database.pool.query(`
       CREATE SEQUENCE writes;
       CREATE FUNCTION die_once() RETURNS trigger LANGUAGE plpgsql AS $$ BEGIN
@@ -193,7 +193,7 @@ describe("consecutive steps of a large instance", () => {
     expect(await count("dead_letter WHERE true", "killed")).toBe(0);
   });
 
-  it("apply each event once if the response to a shared commit is lost", async () => {
+  it("applies each event once if the response to the COMMIT is lost", async () => {
     const proxy = await startCuttingProxy(database.url);
     onTestFinished(() => proxy.close());
     await drain("lost", entries.slice(0, 1), proxy.url);

@@ -73,8 +73,8 @@ async function runSaga(subject: string) {
   return storyOf(database.pool, "fulfil", subject);
 }
 
-describe("a connection that breaks during a COMMIT that the server completes", () => {
-  it("has its service calls found and run once each by the worker, without waiting for a lease to expire", async () => {
+describe("a worker that loses the response to a successful COMMIT", () => {
+  it("still runs each of the step's service calls once, without waiting for a lease to expire", async () => {
     const undisturbed = await runSaga("undisturbed");
     expect(undisturbed).toMatchObject({ instance: [{ phase: "compensated", revision: 6 }] });
 

@@ -174,82 +174,87 @@ const SETUPS: readonly (readonly [string, Setup])[] = [
   ["Spring Cloud Stream's headers", cloudStream],
 ];
 
-describe.skipIf(await isServerMissing(url))("a RabbitMQ message's round trip", () => {
-  it.for(SETUPS)(
-    "%s: a failed replay is added to the same dead letter, and after the fix the message is handled once",
-    async ([, { start, attempts = 1, cause = "rejected by a consumer" }], context) => {
+describe.skipIf(await isServerMissing(url))(
+  "dead-lettering and replaying a RabbitMQ message",
+  () => {
+    it.for(SETUPS)(
+      "%s: a replay that fails updates the same dead letter, and a replay after the consumer is fixed is handled once",
+      async ([, { start, attempts = 1, cause = "rejected by a consumer" }], context) => {
+        const { expect } = context;
+        const rabbit = await closing(context, rabbitTopology());
+        const work = rabbit.name("work");
+        // Spring Cloud Stream names a queue `<exchange>.<group>`.
+        const events = work.replace(/\.work$/, "");
+        await rabbit.channel.assertExchange(events, "topic", { autoDelete: true });
+        const key = await rabbit.queue("order.placed");
+        const subscriber = await rabbit.queue("subscriber", {}, [events, "#"]);
+        const dlq = await rabbit.queue("work.dlq");
+        const keys: string[] = [];
+        let [isFixed, handled] = [false, 0];
+        const handle = (routingKey: string): boolean => {
+          keys.push(routingKey);
+          if (isFixed) handled += 1;
+          return isFixed;
+        };
+        await start({ rabbit, context, events, key, work, dlq, handle });
+        rabbit.channel.publish(events, key, Buffer.from('{"orderId":42}'));
+
+        const ops = opsProject(database, context);
+        await ops.start({ url, queue: dlq });
+        const [{ id, cause_title, envelope }] = await ops.letters(1);
+        expect(cause_title).toContain(cause);
+        expect(envelope.failedIn).toBe(work);
+        expect(await ops.act(id)).toMatchObject({ outcome: "processed", warnings: [] });
+        expect(await ops.letters(1, 2)).toMatchObject([{ id, resolved_at: null }]);
+        expect(keys).toHaveLength(2 * attempts);
+
+        isFixed = true;
+        expect(await ops.act(id)).toMatchObject({ outcome: "processed", warnings: [] });
+        await eventually("the handler", async () => handled > 0);
+        const depths = await Promise.all([work, dlq, key, subscriber].map(rabbit.depth));
+        expect(depths).toEqual([0, 0, 0, 1]);
+        expect(await ops.rows()).toMatchObject([{ occurrences: 2, resolution: "replayed" }]);
+        expect(handled).toBe(1);
+        expect(keys).toEqual(Array.from({ length: 2 * attempts + 1 }, () => key));
+      },
+    );
+
+    it("refuses to replay a message whose only recorded origin is a delay queue, unless replayFallback names the consumer's queue", async (context) => {
       const { expect } = context;
       const rabbit = await closing(context, rabbitTopology());
-      const work = rabbit.name("work");
-      // Spring Cloud Stream names a queue `<exchange>.<group>`.
-      const events = work.replace(/\.work$/, "");
-      await rabbit.channel.assertExchange(events, "topic", { autoDelete: true });
-      const key = await rabbit.queue("order.placed");
-      const subscriber = await rabbit.queue("subscriber", {}, [events, "#"]);
-      const dlq = await rabbit.queue("work.dlq");
-      const keys: string[] = [];
-      let [isFixed, handled] = [false, 0];
-      const handle = (routingKey: string): boolean => {
-        keys.push(routingKey);
-        if (isFixed) handled += 1;
-        return isFixed;
-      };
-      await start({ rabbit, context, events, key, work, dlq, handle });
-      rabbit.channel.publish(events, key, Buffer.from('{"orderId":42}'));
+      const [work, parked] = [await rabbit.queue("work"), await rabbit.queue("parked")];
+      const returning = { "x-dead-letter-exchange": "", "x-dead-letter-routing-key": work };
+      const delay = await rabbit.queue("delay", returning);
+      rabbit.channel.sendToQueue(delay, Buffer.from("{}"), { expiration: 1 });
+      const { content, properties } = await rabbit.next(work);
+      rabbit.channel.sendToQueue(parked, content, properties);
+      const ops = opsProject(database, context);
+      const engine = await ops.start({ url, queue: parked });
+      const [{ id, envelope }] = await ops.letters(1);
+      expect(envelope.failedIn).toBeNull();
+      expect((await ops.act(id)).refusals).toEqual([
+        expect.stringContaining("names no destination"),
+      ]);
+      await engine.stop();
+      await ops.start({ url, queue: parked, replayFallback: work });
+      expect((await ops.act(id)).outcome).toBe("processed");
+      expect([await rabbit.depth(work), await rabbit.depth(delay)]).toEqual([1, 0]);
+    });
 
+    it("replays a message that expired while its service was down, once the service is back", async (context) => {
+      const { expect } = context;
+      const rabbit = await closing(context, rabbitTopology());
+      const dlq = await rabbit.queue("dlq");
+      const expiring = { "x-dead-letter-exchange": "", "x-dead-letter-routing-key": dlq };
+      const work = await rabbit.queue("work", expiring);
+      rabbit.channel.sendToQueue(work, Buffer.from("{}"), { expiration: 1 });
       const ops = opsProject(database, context);
       await ops.start({ url, queue: dlq });
-      const [{ id, cause_title, envelope }] = await ops.letters(1);
-      expect(cause_title).toContain(cause);
-      expect(envelope.failedIn).toBe(work);
-      expect(await ops.act(id)).toMatchObject({ outcome: "processed", warnings: [] });
+      const [{ id }] = await ops.letters(1);
+      expect((await ops.act(id)).outcome).toBe("refused");
+      await rabbit.consume(work, (message) => rabbit.channel.reject(message, false));
+      expect((await ops.act(id)).outcome).toBe("processed");
       expect(await ops.letters(1, 2)).toMatchObject([{ id, resolved_at: null }]);
-      expect(keys).toHaveLength(2 * attempts);
-
-      isFixed = true;
-      expect(await ops.act(id)).toMatchObject({ outcome: "processed", warnings: [] });
-      await eventually("the handler", async () => handled > 0);
-      const depths = await Promise.all([work, dlq, key, subscriber].map(rabbit.depth));
-      expect(depths).toEqual([0, 0, 0, 1]);
-      expect(await ops.rows()).toMatchObject([{ occurrences: 2, resolution: "replayed" }]);
-      expect(handled).toBe(1);
-      expect(keys).toEqual(Array.from({ length: 2 * attempts + 1 }, () => key));
-    },
-  );
-
-  it("refuses to replay a message that was parked after a delay queue, until replayFallback names the consumer's queue", async (context) => {
-    const { expect } = context;
-    const rabbit = await closing(context, rabbitTopology());
-    const [work, parked] = [await rabbit.queue("work"), await rabbit.queue("parked")];
-    const returning = { "x-dead-letter-exchange": "", "x-dead-letter-routing-key": work };
-    const delay = await rabbit.queue("delay", returning);
-    rabbit.channel.sendToQueue(delay, Buffer.from("{}"), { expiration: 1 });
-    const { content, properties } = await rabbit.next(work);
-    rabbit.channel.sendToQueue(parked, content, properties);
-    const ops = opsProject(database, context);
-    const engine = await ops.start({ url, queue: parked });
-    const [{ id, envelope }] = await ops.letters(1);
-    expect(envelope.failedIn).toBeNull();
-    expect((await ops.act(id)).refusals).toEqual([expect.stringContaining("names no destination")]);
-    await engine.stop();
-    await ops.start({ url, queue: parked, replayFallback: work });
-    expect((await ops.act(id)).outcome).toBe("processed");
-    expect([await rabbit.depth(work), await rabbit.depth(delay)]).toEqual([1, 0]);
-  });
-
-  it("replays a message that expired while its service was down, once the service is back", async (context) => {
-    const { expect } = context;
-    const rabbit = await closing(context, rabbitTopology());
-    const dlq = await rabbit.queue("dlq");
-    const expiring = { "x-dead-letter-exchange": "", "x-dead-letter-routing-key": dlq };
-    const work = await rabbit.queue("work", expiring);
-    rabbit.channel.sendToQueue(work, Buffer.from("{}"), { expiration: 1 });
-    const ops = opsProject(database, context);
-    await ops.start({ url, queue: dlq });
-    const [{ id }] = await ops.letters(1);
-    expect((await ops.act(id)).outcome).toBe("refused");
-    await rabbit.consume(work, (message) => rabbit.channel.reject(message, false));
-    expect((await ops.act(id)).outcome).toBe("processed");
-    expect(await ops.letters(1, 2)).toMatchObject([{ id, resolved_at: null }]);
-  });
-});
+    });
+  },
+);

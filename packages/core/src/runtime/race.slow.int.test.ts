@@ -141,7 +141,7 @@ const names = Array.from({ length: WORKERS }, (_worker, at) => `w-${at}`);
 
 describe("many workers competing for one subject", () => {
   it(
-    "handle each event once and in order while its shard is reassigned without their knowledge [ORD-01] [DSP-07]",
+    "handle each event once and in order while the subject's shard is repeatedly reassigned without notice [ORD-01] [DSP-07]",
     async () => {
       await startAll(names.map(storesOf));
       await publishEntries();
@@ -163,7 +163,7 @@ describe("many workers competing for one subject", () => {
   );
 
   it(
-    "handle each event once and in order although all of them believe that they own its shard [ORD-01] [DSP-07]",
+    "handle each event once and in order even if every worker believes that it owns the subject's shard [ORD-01] [DSP-07]",
     async () => {
       const stores = names.map(storesOf);
       const [first] = stores as [EngineStores];

@@ -8,7 +8,7 @@ import { eventually, publish, startTestEngine } from "../testing/fixtures/test-e
 const DAY_MS = 86_400_000;
 const WINDOWS = Object.entries({ plain: undefined, long: 90 * DAY_MS, endless: null });
 
-it("the retention setting is the deduplication window unless a machine overrides it [INB-10]", async () => {
+it("deduplication receipts expire after the configured retention period, unless a machine sets its own receiptTtlMs [INB-10]", async () => {
   const database = await createTestDatabase();
   onTestFinished(() => database.drop());
   const project = defineProject({

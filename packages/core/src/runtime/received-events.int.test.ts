@@ -54,7 +54,7 @@ afterAll(async () => {
   await database.drop();
 });
 
-it("relays and feeds deliver the data of events without a subject exactly as sent, whether published immediately or scheduled", async () => {
+it("relays and feeds deliver event data exactly as sent, for both immediate and scheduled events that have no subject", async () => {
   const texts = fc
     .sample(jsonSamples, { seed: 64, numRuns: sized(40, 400) })
     .map(({ text }) => text);
@@ -125,14 +125,17 @@ it.each([
     '"\\ud83f\\udffe"',
     `"${"x".repeat(1_025)}"`,
   ].map((json) => [json, undefined]),
-])("sagascope.event_key and instanceKeyOf select the same key (case %#)", async (json, key) => {
-  const text = eventWithData(`{"noise":"\\u0000\\ud800","a/b":[0, ${json} ]}`);
-  const { rows } = await database.pool.query(
-    "SELECT sagascope.event_key($1, '/data/a~1b/1') AS key",
-    [text],
-  );
-  expect([rows[0].key ?? undefined, instanceKeyOf(text, "/data/a~1b/1")]).toEqual([key, key]);
-});
+])(
+  "the SQL function sagascope.event_key extracts the same instance key as instanceKeyOf (case %#)",
+  async (json, key) => {
+    const text = eventWithData(`{"noise":"\\u0000\\ud800","a/b":[0, ${json} ]}`);
+    const { rows } = await database.pool.query(
+      "SELECT sagascope.event_key($1, '/data/a~1b/1') AS key",
+      [text],
+    );
+    expect([rows[0].key ?? undefined, instanceKeyOf(text, "/data/a~1b/1")]).toEqual([key, key]);
+  },
+);
 
 it("only the project that owns a topic may set its keyFrom", async () => {
   const other = defineProject({

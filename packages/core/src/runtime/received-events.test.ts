@@ -29,8 +29,8 @@ async function replay(engine: MemoryEngine, edit: readonly EditStep[]) {
   return (await engine.inspect.findCommand(id))?.result;
 }
 
-describe("a 64-bit id", () => {
-  it("passes an integer schema, reaches the chart exactly, and is not confused with an id that differs by one", async () => {
+describe("an event whose data contains a 64-bit id", () => {
+  it("passes an integer schema and reaches the chart without losing precision", async () => {
     const schemas = { pay: { type: "object", properties: { n: { type: "integer" } } } };
     const engine = createMemoryEngine(
       projectWith({ schemas, routes: [{ ...ROUTE, validate: true }] }),
@@ -43,7 +43,7 @@ describe("a 64-bit id", () => {
     );
   });
 
-  it("is recognized as a duplicate of an earlier copy in which the number was rounded", async () => {
+  it("is recognized as a duplicate of an earlier copy in which the id was rounded", async () => {
     const sent = eventWithData(`{"n":${ID}}`);
     // The exponent form is read as a double, so its fingerprint is the one that earlier versions stored.
     for (const rounded of [
@@ -56,7 +56,7 @@ describe("a 64-bit id", () => {
     }
   });
 
-  it("stays a number in a dead letter and through an edit", async () => {
+  it("keeps the id as an exact number when it is dead-lettered, edited and replayed", async () => {
     const engine = createMemoryEngine(projectWith());
     await engine.handle(eventWithData(`{"n":${ID},"password":${ID},"counterfeit":true}`));
     expect(stringifyTagged((await engine.openLetters())[0]?.envelope)).toContain(
@@ -70,8 +70,8 @@ describe("a 64-bit id", () => {
   });
 });
 
-describe("keyFrom", () => {
-  it("selects the instance, and is mentioned in the error when the key is missing", async () => {
+describe("a route's keyFrom option", () => {
+  it("selects the instance by a field of the event, and is named in the error when that field is missing", async () => {
     const engine = createMemoryEngine(projectWith(KEYED));
     await engine.handle(eventWithData(`{"n":${ID}}`, { subject: undefined }));
     expect((await engine.findInstance("till", ID))?.revision).toBe(1);
@@ -79,7 +79,7 @@ describe("keyFrom", () => {
     expect((await engine.openLetters())[0]?.errors[0]?.message).toContain("keyFrom");
   });
 
-  it("keeps a replay from reaching the wrong instance", async () => {
+  it("causes a replay to be refused if an edit changes the instance key", async () => {
     const engine = createMemoryEngine(projectWith(KEYED));
     await engine.handle(eventWithData('{"n":1,"counterfeit":true}'));
     expect(await replay(engine, [{ op: "replace", path: "/data", value: { n: 2 } }])).toMatchObject(
@@ -90,7 +90,7 @@ describe("keyFrom", () => {
     );
   });
 
-  it("is validated and is part of the project revision", () => {
+  it("is rejected if its path is invalid, and changes the project's revision hash when set", () => {
     expect(() => projectWith({ routes: [{ ...ROUTE, keyFrom: "/n" }] })).toThrow(
       "routes[0].keyFrom",
     );
@@ -99,7 +99,7 @@ describe("keyFrom", () => {
   });
 });
 
-it("services get a header-safe idempotency key for any subject", async () => {
+it("services get an idempotency key that is valid in an HTTP header, whatever characters the subject contains", async () => {
   const keys: unknown[] = [];
   const chart = {
     id: "till",

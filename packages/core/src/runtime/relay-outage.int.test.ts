@@ -10,7 +10,7 @@ import { eventually, publish, startTestEngine } from "../testing/fixtures/test-e
 
 const SUBJECTS = 12;
 
-it("a broker that exceeds the relay's timeout costs no attempt, blocks no other work, and is logged once", async () => {
+it("a relay treats a broker timeout as an outage: it uses up no attempts, blocks no other work, and logs one warning", async () => {
   const database = await createTestDatabase();
   onTestFinished(() => database.drop());
   let isDown = true;

@@ -61,7 +61,7 @@ function withLostAcks(publish: RelayPublish): RelayPublish {
 const until = (condition: () => Promise<boolean>) => eventually("the relay", condition);
 
 describe("a relay onto another Postgres queue", () => {
-  it("delivers everything in order per subject, and the inbox deduplicates redeliveries by id [RLY-07] [BRK-37] [INB-19] [LIM-01] [LIM-21]", async () => {
+  it("delivers all events in order per subject, and the receiving inbox discards duplicates by id [RLY-07] [BRK-37] [INB-19] [LIM-01] [LIM-21]", async () => {
     const relay = defineProject({
       name: "app",
       topics: [{ name: "events", onUnknown: "ignore" }],

@@ -49,11 +49,11 @@ async function askedFor(given: LetterRecord): Promise<unknown> {
   return asked;
 }
 
-it("the event of a feed's dead letter is found by id and source, since another source may use the same id", async () => {
+it("replaying a feed's dead letter looks up the event by id and source, since another source may use the same id", async () => {
   expect(await askedFor(letter)).toEqual({ id: "1", source: "/payments" });
 });
 
-it("the event of a feed's dead letter is found by id alone if its source is masked or unknown", async () => {
+it("replaying a feed's dead letter looks up the event by id alone if its source is masked or unknown", async () => {
   const byId = { id: "1", source: undefined };
   expect(await askedFor({ ...letter, redactedPaths: ["/source"] })).toEqual(byId);
   expect(await askedFor({ ...letter, redactedEnvelope: "no JSON" })).toEqual(byId);
