@@ -44,7 +44,7 @@ const ALLOWED_OUTCOMES =
   /^(processed|duplicate|dead_lettered:(corrupt|max_attempts|unknown_event|idempotency_mismatch))$/;
 
 describe("thousands of hostile requests", () => {
-  it("each is either refused with a status, a message and the invalid field, or processed and shown as plain text [SEC-01]", {
+  it("are each either refused with a status, a message and the invalid field, or processed and rendered as plain text [SEC-01]", {
     timeout: 7_200_000,
   }, async () => {
     const statuses = new Map<HostileKind, Set<number>>();

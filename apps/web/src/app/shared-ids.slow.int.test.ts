@@ -100,12 +100,12 @@ describe("events from three sources that share an id and a subject", () => {
     expect(timeline).not.toMatch(/credit|label/);
   });
 
-  it("a failed call's dead letter holds the event from the right source", async () => {
+  it("the dead letter of a failed service call holds the event that led to the call, not another event with that id", async () => {
     const { envelope } = await database.prisma.deadLetter.findFirstOrThrow();
     expect(envelope).toMatchObject({ source: "/printer" });
   });
 
-  it("each event has its own box, steps and dead letters in the conversation", async () => {
+  it("the conversation view shows them as separate events, each with its own steps and dead letters", async () => {
     const { prisma } = database;
     const correlationId = "1042";
     const marks = await getConversation(prisma, correlationId);
@@ -134,7 +134,7 @@ describe("events from three sources that share an id and a subject", () => {
     expect(steps[0]).toMatchObject({ causeType: "parcel.packed", causeRef: boxes[1]?.id });
   });
 
-  it("a limited role sees none of them if the history, written by an earlier release, records only the id", async () => {
+  it("a role limited to one machine sees none of the events if an older Sagascope version wrote the history with only the event id", async () => {
     await database.pool.query(
       "UPDATE sagascope.history SET cause_seq = NULL, at = clock_timestamp()",
     );

@@ -59,7 +59,7 @@ describe("formatNoticeStatus", () => {
 });
 
 describe("alertSubjectPath", () => {
-  it("links to the page that lists the alert's subject", () => {
+  it("links to the page that lists the affected instances or workers", () => {
     expect(alertSubjectPath({ signal: "overdue", subject: "fulfil" })).toBe(
       "/instances?machine=fulfil&attention=overdue",
     );

@@ -32,15 +32,18 @@ describe("AlertsPage", () => {
       { ...ALERTS, watch: {} },
       "Alert status is unknown until the rules are evaluated again.",
     ],
-  ])("does not report all clear while nothing is evaluated (%#)", async (rules, alerts, words) => {
-    renderWithMockServer(<AlertsPage />, {
-      "session.me": () => ({ permissions: [], role: "viewer" }),
-      "alerts.list": () => alerts,
-      "alerts.rules": () => rules,
-    });
-    await screen.findByText(words);
-    expect(screen.queryByText("No active alerts.")).toBeNull();
-  });
+  ])(
+    "does not show 'No active alerts' when no alert rule is being evaluated (case %#)",
+    async (rules, alerts, words) => {
+      renderWithMockServer(<AlertsPage />, {
+        "session.me": () => ({ permissions: [], role: "viewer" }),
+        "alerts.list": () => alerts,
+        "alerts.rules": () => rules,
+      });
+      await screen.findByText(words);
+      expect(screen.queryByText("No active alerts.")).toBeNull();
+    },
+  );
 
   it("warns of a channel whose secrets cannot be decrypted", async () => {
     const channels = [{ id: "c-1", name: "pager", problem: "its secrets cannot be decrypted" }];
@@ -52,7 +55,7 @@ describe("AlertsPage", () => {
     expect(await screen.findByText(/pager: its secrets cannot be decrypted/)).toBeDefined();
   });
 
-  it("offers an admin the basic rules that are missing", async () => {
+  it("lets an admin add a basic alert rule that does not exist yet", async () => {
     const { callsOf } = renderWithMockServer(<AlertsPage />, {
       "session.me": () => ({ permissions: ["administer"], role: "admin" }),
       "alerts.list": () => ALERTS,

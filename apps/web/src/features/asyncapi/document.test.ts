@@ -63,7 +63,7 @@ const trafficFrom = (types: Traffic["types"]): Traffic => ({
 });
 
 describe("trafficOf", () => {
-  it("matches the message's type, topic and direction", () => {
+  it("returns the traffic entry whose type, topic and direction match the message", () => {
     const others = [type({ direction: "receives" }), type({ topic: "money" }), type({ type: "x" })];
     expect(trafficOf(MESSAGE, trafficFrom(others))).toBeUndefined();
     expect(trafficOf(MESSAGE, trafficFrom([...others, type({ count: 7 })]))).toMatchObject({
@@ -106,13 +106,13 @@ describe("changesOf", () => {
     ],
   };
 
-  it("filters by the message's type and direction, and by field if one is given", () => {
+  it("returns the schema changes for the message's type and direction, limited to one field if given", () => {
     expect(changesOf(MESSAGE, changes)).toHaveLength(2);
     expect(changesOf(MESSAGE, changes, "data.note")).toHaveLength(1);
     expect(changesOf(MESSAGE, undefined)).toEqual([]);
   });
 
-  it("mostSevereChangeClass picks the most severe class among the returned changes", () => {
+  it("mostSevereChangeClass returns the most severe class of the changes, such as breaking over compatible", () => {
     expect(mostSevereChangeClass(changesOf(MESSAGE, changes))).toBe("breaking");
     expect(mostSevereChangeClass(changesOf(MESSAGE, changes, "data.note"))).toBe("compatible");
     expect(mostSevereChangeClass([])).toBeUndefined();
@@ -145,7 +145,7 @@ describe("describePublication", () => {
     ["after.5000", "after 5 s in paying"],
     ["", "automatically in paying"],
     ["PAY", "on PAY in paying"],
-  ])("describes %j as %j", (event, words) => {
+  ])("describes a publication triggered by the event %j as %j", (event, words) => {
     expect(describePublication({ from: "paying", event })).toBe(words);
   });
 });

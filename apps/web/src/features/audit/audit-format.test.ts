@@ -22,7 +22,7 @@ describe("auditActionLabel", () => {
 });
 
 describe("describeAuditTarget", () => {
-  it("links to the row's dead letter and names its subject", () => {
+  it("links a dead-letter target to its page and names the dead letter's subject", () => {
     const detail = { value: { subject: "order-42" }, masked: 0 };
     expect(describeAuditTarget({ target: "dead letter l/1", detail })).toEqual({
       kind: "dead letter of order-42",
@@ -31,7 +31,7 @@ describe("describeAuditTarget", () => {
     });
   });
 
-  it("links to the row's replay job", () => {
+  it("links a replay-job target to its page", () => {
     const detail = { value: null, masked: 0 };
     expect(describeAuditTarget({ target: "replay job j-1", detail })).toEqual({
       kind: "replay job",
@@ -40,7 +40,7 @@ describe("describeAuditTarget", () => {
     });
   });
 
-  it("splits a kind:name target, and shows other targets unchanged", () => {
+  it("splits a target such as user:64 into kind and name, and leaves other formats whole", () => {
     expect(
       describeAuditTarget({ target: "user:64", detail: { value: null, masked: 0 } }),
     ).toMatchObject({
@@ -80,7 +80,7 @@ describe("describeManualCheck", () => {
     [{ ...CHECKED, checked: 1 }, "1 record, intact"],
     [{ ...CHECKED, checked: 200_000, isPartial: true }, "the newest 200,000 records, intact"],
     [{ ...CHECKED, brokenSeq: "3" }, "5 records, row 3 fails verification"],
-  ])("describes the result %j", (check, words) => {
+  ])("formats the manual audit log verification result %j as text", (check, words) => {
     expect(describeManualCheck(check)).toBe(words);
   });
 });
@@ -95,7 +95,7 @@ describe("describeChainVerification", () => {
       true,
       "The newest 20,000 rows verified; older rows were not checked",
     ],
-  ])("reports how many rows were checked: %j", (verification, isSound, words) => {
+  ])("reports how many audit rows were verified, given %j", (verification, isSound, words) => {
     expect(describeChainVerification(verification)).toEqual({ isSound, words });
   });
 

@@ -18,13 +18,13 @@ const answers = {
 afterEach(cleanup);
 
 describe("AuditPage", () => {
-  it("shows that there are no entries yet on an empty first page", async () => {
+  it("shows 'No audit entries yet' when the first page is empty", async () => {
     address.search = "";
     renderWithMockServer(<AuditPage />, answers);
     expect(await screen.findByText("No audit entries yet.")).toBeDefined();
   });
 
-  it("offers to return to the first page from an empty later page", async () => {
+  it("offers a button back to the first page when a later page is empty", async () => {
     address.search = "after=1";
     renderWithMockServer(<AuditPage />, answers);
     expect(await screen.findByText(/^No older results/)).toBeDefined();

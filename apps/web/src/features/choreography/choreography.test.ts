@@ -12,7 +12,7 @@ describe("formatEventRate", () => {
 });
 
 describe("hoursCounted", () => {
-  it("returns the period that the counts cover, and at least a minute", () => {
+  it("returns the hours since event counting began, with a minimum of one minute", () => {
     const since = new Date(0);
     expect(formatEventRate(59, hoursCounted({ since }, 180_000))).toBe("20 per min");
     expect(formatEventRate(1, hoursCounted({ since }, 5))).toBe("1 per min");

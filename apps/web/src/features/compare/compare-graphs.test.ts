@@ -72,7 +72,7 @@ describe("compareGraphs", () => {
     ]);
   });
 
-  it("pairs each transition once when several have the same trigger", () => {
+  it("pairs old and new transitions one to one when several have the same event", () => {
     const guarded = (...targets: string[]) =>
       graph({
         a: { on: { GO: targets.map((target) => ({ target, guard: `to_${target}` })) } },

@@ -7,7 +7,7 @@ const read = (query: string) => {
 };
 
 describe("readComparison", () => {
-  it("parses two instances whose subjects may contain slashes", () => {
+  it("parses the two instances to compare from the URL, even if a subject contains a slash", () => {
     const name = { machineId: "order", subject: "shop/42" };
     expect(read(`a=${formatInstanceName(name)}&b=order/43`)).toEqual({
       kind: "instances",
@@ -16,7 +16,7 @@ describe("readComparison", () => {
     });
   });
 
-  it("parses two versions, and leaves invalid ids undefined", () => {
+  it("parses the two chart versions to compare from the URL, and leaves an invalid version undefined", () => {
     expect(read("machine=order&from=3&to=7")).toMatchObject({ kind: "versions", from: 3, to: 7 });
     expect(read("machine=order&from=x")).toMatchObject({ kind: "versions", from: undefined });
   });

@@ -25,7 +25,7 @@ const CONVERSATION: Conversation = {
 };
 
 describe("summaryOf", () => {
-  it("counts stored rows as envelopes until the drawing supplies the deduplicated count", () => {
+  it("uses the stored row count as the envelope count until the graph provides a count without duplicates", () => {
     expect(summaryOf(CONVERSATION, undefined)).toEqual({
       subject: "order-42",
       envelopes: 5,
@@ -37,7 +37,7 @@ describe("summaryOf", () => {
     expect(summaryOf(CONVERSATION, drawn)).toMatchObject(drawn);
   });
 
-  it("falls back to an instance's subject, then to the correlation id, when no envelope is stored any more", () => {
+  it("labels the conversation with a participant's subject, or else the correlation id, when all its envelopes were deleted", () => {
     const bare = { ...CONVERSATION, subject: null, recorded: 0, startedAt: null, lastAt: null };
     expect(summaryOf(bare, undefined)).toMatchObject({ subject: "order-7", tookMs: 0 });
     expect(summaryOf({ ...bare, participants: [] }, undefined).subject).toBe("c-1");

@@ -21,7 +21,7 @@ const form = (changes: Partial<Parameters<typeof bulkDisabledReason>[0]> = {}) =
   });
 
 describe("bulkDisabledReason", () => {
-  it("allows a replay once it has a reason, the typed count and a dry run", () => {
+  it("allows a bulk replay once the user has entered a reason, typed the count to confirm, and the dry run has finished", () => {
     expect(form()).toBeUndefined();
     expect(form({ typed: " 209 " })).toBeUndefined();
   });
@@ -48,7 +48,7 @@ describe("bulkDisabledReason", () => {
     expect(form(changes)).toBe(words);
   });
 
-  it("needs no typed count for up to 100 dead letters, and accepts a partial dry run of a large selection", () => {
+  it("needs no typed confirmation for up to 100 dead letters, and accepts an unfinished dry run for a large selection", () => {
     const few = { purpose: "resolve", letters: 100 } as const;
     expect(form({ selection: few, typed: "", dryRunJob: undefined })).toBeUndefined();
     const many = { purpose: "replay", letters: 50_000 } as const;
@@ -74,7 +74,7 @@ describe("bulk action texts", () => {
     ]);
   });
 
-  it("warn about the dry run's limits when relay or feed dead letters may be selected", () => {
+  it("warn that a dry run cannot predict acceptance when the selection may include relay or feed dead letters", () => {
     const kinds = (...sources: string[]) => ({ kinds: sources.map((source) => ({ source })) });
     expect(relayDeliveryWarning(kinds("envelope", "effect"))).toBeUndefined();
     for (const selection of [kinds("envelope", "relay"), kinds("feed"), {}]) {
@@ -92,7 +92,7 @@ describe("bulk action texts", () => {
   });
 });
 
-it("reasonWarnings warns that replaying dead letters with an unknown outcome runs compensations", () => {
+it("reasonWarnings warns that a replay runs the compensation when a saga step's outcome is unknown", () => {
   const reasons = { unknown_outcome: 2 };
   expect(reasonWarnings({ reasons })).toEqual([
     expect.stringMatching(/^For 2 dead letters .* runs the step’s compensation/),

@@ -26,7 +26,7 @@ const hrefOn = (document: Pick<Document, "kind" | "name">) => {
 afterEach(cleanup);
 
 describe("LiveCard", () => {
-  it("links to the dead letters of the message's type only", () => {
+  it("links to a dead-letter list that is filtered by the message's event type", () => {
     expect(hrefOn({ kind: "machine", name: "mail" })).toBe(
       "/dead-letters?machine=mail&type=payment.captured",
     );

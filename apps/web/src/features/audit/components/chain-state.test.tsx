@@ -26,14 +26,14 @@ describe("ChainState", () => {
 });
 
 describe("LastCheck", () => {
-  it("shows an error when the last check cannot be loaded", async () => {
+  it("shows an error when the last manual audit log check cannot be loaded", async () => {
     renderWithMockServer(<LastCheck />, { "audit.lastCheck": failWithDatabaseError });
     expect(
       await screen.findByText(/could not be loaded: the database did not answer/),
     ).toBeDefined();
   });
 
-  it("does not contradict the automatic verification before any manual check", async () => {
+  it("shows only a 'Check now' button when the audit log has never been checked manually", async () => {
     renderWithMockServer(
       <>
         <ChainState />

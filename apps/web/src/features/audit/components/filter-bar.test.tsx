@@ -20,14 +20,14 @@ const optionsOf = (name: string) =>
   );
 
 describe("audit FilterBar", () => {
-  it("ends a truncated list with a disabled option that says there are more", () => {
+  it("ends a truncated actor list with a disabled option saying that more actors exist", () => {
     drawWith(true);
     expect(optionsOf("Actor")).toEqual([
       ...["Any actor", "jonas", "mara", "(the first 2 actors; there are more)"],
     ]);
   });
 
-  it("adds no such option when the list is complete", () => {
+  it("adds no 'there are more' option when the actor list is complete", () => {
     drawWith(false);
     expect(optionsOf("Actor")).toEqual(["Any actor", "jonas", "mara"]);
   });

@@ -9,7 +9,7 @@ describe("svgColour", () => {
     ["color(srgb 0.5 0 1)", "rgb(128,0,255)", 1],
     ["color(srgb 1 0 0 / 0.2)", "rgb(255,0,0)", 0.2],
     ["none", "none", 1],
-  ])("parses %s", (computed, colour, opacity) => {
+  ])("converts the CSS colour %s to an SVG colour and opacity", (computed, colour, opacity) => {
     expect(svgColour(computed)).toEqual({ colour, opacity });
   });
 });

@@ -52,7 +52,7 @@ describe("layoutChart", { timeout: TIMEOUT_MS }, () => {
     expectClean(layout);
   });
 
-  it("places each compensation under its step, and the failed state under the start", async () => {
+  it("places each compensation below its saga step, and the failed state below the initial state", async () => {
     const layout = await layoutOf(
       sagas.find(({ name }) => name === "doc_fulfil_start_event")?.chart,
     );
@@ -65,7 +65,7 @@ describe("layoutChart", { timeout: TIMEOUT_MS }, () => {
     expect(node(layout, "completed").box.x).toBeGreaterThan(step.box.x + step.box.width);
   });
 
-  it("ends an arrow to a container at its initial child, and marks where the arrow crosses the outline", async () => {
+  it("extends an arrow into a compound state to its initial child, with a dot where the arrow crosses the outline", async () => {
     const open = { initial: "b", states: { b: {} } };
     const layout = await layoutOf({
       id: "m",
@@ -87,7 +87,7 @@ describe("layoutChart", { timeout: TIMEOUT_MS }, () => {
     expect(wait?.lines).toEqual(["error,", "or after 5 s"]);
   });
 
-  it("stacks regions at equal width", async () => {
+  it("gives the regions of a parallel state equal widths, without overlap", async () => {
     const region = (name: string) => ({
       initial: name,
       states: { [name]: { on: { GO: "end" } }, end: { type: "final" } },
@@ -111,7 +111,7 @@ describe("layoutChart", { timeout: TIMEOUT_MS }, () => {
     expect(layout.starts).toHaveLength(3);
   });
 
-  it("draws transitions to a container's own children, self-transitions, history states and root transitions", async () => {
+  it("draws arrows for self-transitions, transitions to a child or history state, and transitions from the chart root", async () => {
     const layout = await layoutOf({
       id: "odd",
       initial: "a",
@@ -147,7 +147,7 @@ describe("layoutChart", { timeout: TIMEOUT_MS }, () => {
     expect(layout.vertical?.height).toBeGreaterThan(layout.height);
   });
 
-  it("falls back to the track layout when ELK throws", async () => {
+  it("falls back to the built-in track layout when the ELK layout library throws", async () => {
     const graph = chartGraph(parseChart(charts[0]?.chart));
     const layout = await layoutChart(graph, async () => {
       throw new RangeError("Maximum call stack size exceeded");
@@ -156,7 +156,7 @@ describe("layoutChart", { timeout: TIMEOUT_MS }, () => {
     expectClean(layout);
   });
 
-  it("falls back to the track layout when ELK times out", async () => {
+  it("falls back to the built-in track layout when the ELK layout library times out", async () => {
     vi.useFakeTimers();
     onTestFinished(() => void vi.useRealTimers());
     const layout = layoutChart(

@@ -36,7 +36,7 @@ describe("layoutInTracks", () => {
     );
   });
 
-  it("reserves space at a container's left edge for the labels of arrows to its own children", () => {
+  it("reserves label space at a compound state's left edge for arrows from that state to its children", () => {
     const { nodes, edges } = inTracks({
       id: "m",
       initial: "a",

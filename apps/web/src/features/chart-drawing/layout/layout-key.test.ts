@@ -18,7 +18,7 @@ describe("layoutKey", () => {
     expect(layoutKey(described, HASH)).toBe(layoutKey(graphOf({ ...A, ...B }), HASH));
   });
 
-  it("changes with the structure hash, and with visible changes that the hash ignores", () => {
+  it("changes when the chart's structure hash changes, or when the chart looks different despite an equal hash", () => {
     const keys = [
       layoutKey(graphOf({ ...A, ...B }), HASH),
       layoutKey(graphOf({ ...A, ...B }), "sha256:2"),

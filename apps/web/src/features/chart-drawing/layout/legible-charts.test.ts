@@ -30,7 +30,7 @@ describe("charts of the fulfilment example and the starter template", {
 }, () => {
   const charts = { order, payment, warehouse, fulfil: fulfil.chart, booking: booking.chart };
   it.each(Object.entries(charts))(
-    "%s opens fully visible and legible, and fills its canvas",
+    "the %s chart opens fully visible, at a legible zoom, and fills its canvas",
     async (_name, chart) => {
       const layout = await layoutOf(chart);
       const { aspectRatio, maxHeight } = canvasStyle(layout);
@@ -48,7 +48,7 @@ describe("charts of the fulfilment example and the starter template", {
 });
 
 describe("a saga with every kind of step", { timeout: TIMEOUT_MS }, () => {
-  it("uses the names from the saga's declaration as labels, not generated names", async () => {
+  it("is labelled with the names from its declaration, not with generated state names", async () => {
     const run = async () => ({});
     const { chart } = sagaBuilder("trip")
       .step("hold", {

@@ -58,7 +58,7 @@ function layoutOf(label: Point | undefined, over: Partial<ChartLayout> = {}): Ch
 }
 
 describe("placeLabels", () => {
-  it("keeps a legible label in place", () => {
+  it("does not move a label that is already legible", () => {
     const layout = layoutOf({ x: 150, y: 50 });
     expect(placeLabels(layout)).toEqual(layout);
   });
@@ -69,7 +69,7 @@ describe("placeLabels", () => {
     ["on a timer's pill", { x: 50, y: 96 }],
     ["with an arrow through it", { x: 150, y: 66 }],
     ["outside of the drawing", { x: 400, y: 10 }],
-  ])("moves a label %s to beside the start of its arrow", (_what, label) => {
+  ])("repositions a label that is %s, placing it beside the start of its arrow", (_what, label) => {
     const layout = layoutOf(label);
     expect(findLayoutFaults(layout)).not.toEqual([]);
     const placed = placeLabels(layout);
@@ -88,7 +88,7 @@ describe("placeLabels", () => {
     expect(edge && placeLabels({ ...layout, edges: [{ ...edge, points }] })).toBeUndefined();
   });
 
-  it("rejects a layout in which an arrow crosses a title", () => {
+  it("rejects a layout in which an arrow crosses a compound state's title", () => {
     const box = { isContainer: true, width: 180, height: 100 };
     const layout = layoutOf(
       { x: 150, y: 50 },

@@ -6,7 +6,7 @@ import { entryOf, indexChart } from "./chart-index.ts";
 const index = (chart: object) => indexChart(chartGraph(parseChart({ id: "m", ...chart })));
 
 describe("entryOf", () => {
-  it("enters a parallel state with a history child only once", () => {
+  it("lists each entered state once when a parallel state has a history child", () => {
     const states = {
       both: {
         type: "parallel",
@@ -17,7 +17,7 @@ describe("entryOf", () => {
     expect([...entered].sort()).toEqual(["both", "both.a", "both.b", "both.last"]);
   });
 
-  it("terminates when a container's initial state is its history state", () => {
+  it("does not loop forever when a compound state's initial state is its history state", () => {
     const states = {
       on: { initial: "last", states: { low: {}, last: { type: "history", target: "low" } } },
     };

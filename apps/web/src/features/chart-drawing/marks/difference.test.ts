@@ -20,7 +20,7 @@ const went = (event: string, to: string) => ({
 });
 
 describe("onlyHere", () => {
-  it("marks the states and transitions that the other instance never visited", () => {
+  it("marks the states and transitions that one instance visited but the compared instance did not", () => {
     expect(onlyHere(went("GO", "b"), went("STOP", "c"))).toEqual({
       states: { b: "only" },
       transitions: { "a|GO|0": "only" },
@@ -36,7 +36,7 @@ describe("onlyHere", () => {
 describe("differenceOf", () => {
   const differences = { states: {}, transitions: { x: "added", y: "changed" } } as const;
 
-  it("picks the most significant difference among an arrow's transitions", () => {
+  it("returns 'changed' rather than 'added' when an arrow has transitions of both kinds", () => {
     expect(differenceOf(["x"], differences)).toBe("added");
     expect(differenceOf(["x", "y"], differences)).toBe("changed");
     expect(differenceOf(["z"], differences)).toBeUndefined();

@@ -39,7 +39,7 @@ function drawnActive({ chart }: CompiledMachine, { history, last }: Walk): reado
     .sort();
 }
 
-describe("states marked as active", () => {
+describe("states drawn as active", () => {
   it(`match the engine's snapshot in ${RUNS} random runs over all fixture charts`, {
     timeout: TIMEOUT_MS,
   }, () => {

@@ -88,7 +88,7 @@ describe("marksOf for a compensating saga", () => {
     expect(marks.states["steps.ship"]?.visits).toBeUndefined();
   });
 
-  it("shows the error, attempt or last visit time as the status line", () => {
+  it("gives each state a status line with its error, current attempt or last visit time", () => {
     expect(marks.states["steps.charge"]?.fact).toEqual({
       kind: "text",
       text: "card_declined",
@@ -179,7 +179,7 @@ describe("marksOf for a compensating saga", () => {
     expect(marksIn(both, given).states["work.a.failed"]?.mark).toBe("failed");
   });
 
-  it("gives the `dead` mark to a reached final state that creates a dead letter", () => {
+  it("marks a final state as `dead` when reaching it created a dead letter", () => {
     const history = [
       ...ORDER_42,
       step(5, "compensating.reserve", "error.platform.compensate_reserve", "compensationFailed"),
@@ -189,7 +189,7 @@ describe("marksOf for a compensating saga", () => {
     expect(names["compensating.reserve"]).toBe("failed");
   });
 
-  it("shows the instance as of an earlier step when later steps are omitted", () => {
+  it("marks the states as they were at an earlier step when given only the history up to that step", () => {
     const names = stateNames({
       history: ORDER_42.slice(0, 2),
       activeStates: ["steps.reserveRetrying"],
@@ -248,7 +248,7 @@ describe("marksOf", () => {
     ],
   };
 
-  it("has one token per region, marks a finished region as done, and does not mark the parent's onDone target as possible", () => {
+  it("marks each region of a parallel state separately, and does not mark the onDone target as possible while a region is unfinished", () => {
     const { states, tokens } = marksIn(chart, packing);
     expect(tokens).toHaveLength(2);
     expect(states["packing.goods.packed"]?.mark).toBe("done");
@@ -258,14 +258,14 @@ describe("marksOf", () => {
     expect(states.stored?.mark).toBe("rest");
   });
 
-  it("marks a state with no outgoing transition as stuck", () => {
+  it("marks an active state as stuck when it has no outgoing transition", () => {
     const { states } = marksIn(chart, { ...packing, activeStates: ["stored"] });
     expect(states.stored?.mark).toBe("stuck");
     expect(states.packing?.mark).toBe("visited");
     expect(states.sent?.mark).toBe("unreachable");
   });
 
-  it("marks a state with only a timer as waiting, and as overdue once the timer is due", () => {
+  it("marks a state whose only exit is a timer as waiting, then as overdue once the timer is due", () => {
     const timers = [{ state: "sent", label: "after.5000", dueAt: at(30), running: true }];
     const sent = { ...packing, activeStates: ["sent"], timers };
     expect(marksIn(chart, { ...sent, now: at(10) }).states.sent).toMatchObject({
@@ -275,7 +275,7 @@ describe("marksOf", () => {
     expect(marksIn(chart, { ...sent, now: at(50) }).states.sent?.mark).toBe("overdue");
   });
 
-  it("marks a transition that threw as broken until it succeeds", () => {
+  it("marks a transition as broken after it throws, until a later attempt succeeds", () => {
     const threw = {
       ...step(2, "packing.label.printing", "PRINTED", "packing.label.printed"),
       failed: true,
@@ -289,7 +289,7 @@ describe("marksOf", () => {
     expect(fixed.transitions[id]).not.toBe("broken");
   });
 
-  it("marks only reachability when the history is empty", () => {
+  it("still marks which states are reachable when the history is empty", () => {
     const { states } = marksIn(chart, {
       ...packing,
       history: [],
@@ -325,7 +325,7 @@ function tallyOf(steps: readonly StepFact[]): NonNullable<InstanceFacts["earlier
   return { visits, taken };
 }
 
-describe("marksOf for a saga with a request and a skipped step", () => {
+describe("marksOf for a saga with a request/reply step and a skipped step", () => {
   const chart = parseChart(
     sagaBuilder("order")
       .step("discount", { when: () => false, invoke: "discount", compensate: "revoke" })
@@ -345,7 +345,7 @@ describe("marksOf for a saga with a request and a skipped step", () => {
     step(2, `${undo}.sending`, "", waiting),
   ];
 
-  it("shows a confirmed compensation as undone, but not the skipped step's compensation", () => {
+  it("marks the request step as compensated once its compensation is confirmed, and the skipped step as 'nothing to undo'", () => {
     const history = [
       ...sent,
       step(3, waiting, "refunded", "compensating.discount"),
@@ -359,7 +359,7 @@ describe("marksOf for a saga with a request and a skipped step", () => {
     });
   });
 
-  it("shows no part of a compensation that timed out as undone", () => {
+  it("does not mark any state of a compensation as compensated when the compensation timed out", () => {
     const history = [...sent, step(3, waiting, "after.100", "compensationFailed")];
     expect(
       marksIn(chart, { activeStates: ["compensationFailed"], status: "done", history }).states,

@@ -21,7 +21,7 @@ const facts = {
 } as const;
 
 describe("plannedMarks", () => {
-  it("marks only the dry run's path as possible next", () => {
+  it("marks only the states and transitions on the dry run's path as possible", () => {
     const marks = plannedMarks(facts, {
       transitions: [{ event: "GO", from: "a", to: ["b.one"] }],
       states: ["b.one"],

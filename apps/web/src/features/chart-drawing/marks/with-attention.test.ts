@@ -34,7 +34,7 @@ function marked(activeStates: string[], attention: "stuck" | "overdue", timers: 
 }
 
 describe("withAttention for parallel regions", () => {
-  it("marks only the region with a service call as stuck", () => {
+  it("marks only the region that waits for a service call when the instance is stuck", () => {
     expect(marked(["pay.open", "pack.open", "remind.over"], "stuck")).toEqual([
       "stuck",
       "active",
@@ -42,7 +42,7 @@ describe("withAttention for parallel regions", () => {
     ]);
   });
 
-  it("marks only the region with a late timer as overdue", () => {
+  it("marks only the region with a late timer when the instance is overdue", () => {
     const late = { state: "remind.open", label: "after.1000", dueAt: new Date(0), running: true };
     expect(marked(["pay.open", "pack.open", "remind.open"], "overdue", [late])).toEqual([
       "active",
@@ -51,7 +51,7 @@ describe("withAttention for parallel regions", () => {
     ]);
   });
 
-  it("marks all unfinished regions as overdue when none waits for a call or timer", () => {
+  it("marks all unfinished regions of an overdue instance when no region waits for a service call or timer", () => {
     expect(marked(["pay.over", "pack.open", "remind.over"], "overdue")).toEqual([
       "done",
       "overdue",

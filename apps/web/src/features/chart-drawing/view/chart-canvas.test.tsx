@@ -30,7 +30,7 @@ describe("ChartCanvas", () => {
     );
   });
 
-  it("draws taken arrows over untaken arrows, broken arrows over both, and differences on top", () => {
+  it("draws arrows from back to front in the order untaken, taken, broken, then highlighted differences", () => {
     const [added = "", broken = "", visited = ""] = layout.edges.flatMap(({ transitions }) =>
       transitions.length === 1 ? transitions : [],
     );
@@ -47,7 +47,7 @@ describe("ChartCanvas", () => {
     expect(all(".a-broken .rest")).toHaveLength(1);
   });
 
-  it("keeps a state in the tab order when the token's state is not in the chart", () => {
+  it("keeps one state reachable with Tab when the active state is missing from the chart", () => {
     expect(drawn({ ...NO_MARKS, tokens: ["gone"] })("[data-state][tabindex='0']")).toHaveLength(1);
   });
 });

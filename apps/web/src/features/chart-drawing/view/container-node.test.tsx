@@ -34,13 +34,13 @@ function shapeOf(mark: StateName | undefined, node = NODE): string {
 }
 
 describe("ContainerNode", () => {
-  it("gives each mark a distinct combination of outline and icon", () => {
+  it("gives each state mark (active, failed and so on) a distinct combination of outline and icon", () => {
     const names = Object.keys(STATES) as StateName[];
     expect(new Set(names.map((name) => shapeOf(name))).size).toBe(names.length);
     expect(shapeOf(undefined)).toBe(shapeOf("rest"));
   });
 
-  it("distinguishes the marks of a region, which has no outline", () => {
+  it("draws state marks distinctly on a parallel region, although a region has no outline", () => {
     const region = { ...NODE, isRegion: true };
     const names: StateName[] = ["rest", "active", "failed", "unreachable", "visited"];
     expect(new Set(names.map((name) => shapeOf(name, region))).size).toBe(names.length);

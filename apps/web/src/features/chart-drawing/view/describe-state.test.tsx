@@ -43,7 +43,7 @@ describe("describeState", () => {
   const words = (mark: ChartMarks["states"][string]) =>
     describeState(container, mark, "UTC", undefined, NOW);
 
-  it("states a state's visits once, with their count and the time of the last visit", () => {
+  it("gives the visit count and last visit time without repeating either", () => {
     const fact = { kind: "last", at } as const;
     expect(words({ mark: "visited", visits: 1, lastAt: at, fact })).toBe(
       "steps, visited once, 12:31:05",
@@ -69,7 +69,7 @@ describe("describeState", () => {
 });
 
 describe("states on the canvas", () => {
-  it("a truncated arrow label's full text is the state's description and the label's tooltip", async () => {
+  it("expose the full text of a truncated arrow label as an accessible description and a tooltip", async () => {
     const event = "warehouse.reservation.confirmed.by.the.second.warehouse";
     const long = chartGraph(
       parseChart({ id: "m", initial: "a", states: { a: { on: { [event]: "b" } }, b: {} } }),
@@ -83,7 +83,7 @@ describe("states on the canvas", () => {
     expect(container.querySelector("text.l-cut > title")?.textContent).toBe(event);
   });
 
-  it("each state's accessible name describes everything drawn for it", async () => {
+  it("have accessible names that include their status, visit count and service calls", async () => {
     renderCanvas({ graph, layout: await layoutChart(graph), marks });
     screen.getByRole("button", {
       name: "compensating.reserve, Compensating, visited once, calls releaseStock, attempt 2 of 3",
@@ -96,7 +96,7 @@ describe("states on the canvas", () => {
     });
   });
 
-  it("only the active state is in the tab order, and a click selects it", async () => {
+  it("are skipped by Tab except for the active state, which a click selects", async () => {
     const onSelect = vi.fn();
     renderCanvas({ graph, layout: await layoutChart(graph), marks, onSelect });
     const inOrder = screen
@@ -107,7 +107,7 @@ describe("states on the canvas", () => {
     expect(onSelect).toHaveBeenCalledWith("compensating.reserve");
   });
 
-  it("a container is selected by clicking its title", async () => {
+  it("can be selected by clicking the title when they contain other states", async () => {
     const onSelect = vi.fn();
     const steps = { initial: "a", states: { a: {} } };
     const nested = chartGraph(parseChart({ id: "m", initial: "steps", states: { steps } }));
@@ -120,7 +120,7 @@ describe("states on the canvas", () => {
 });
 
 describe("ChartTable", () => {
-  it("shows the drawing's information and each state's transitions", () => {
+  it("lists each state with its status and its outgoing transitions", () => {
     render(<ChartTable graph={graph} marks={marks} />);
     const [row] = screen
       .getAllByRole("row")

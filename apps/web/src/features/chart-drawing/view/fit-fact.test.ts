@@ -12,19 +12,19 @@ describe("fitFact", () => {
     ["undone", 104, "20:14:04"],
     ["undone", 130, "undone 20:14:04"],
   ] as const)(
-    "never truncates the time of a '%s' status in a node of %d px",
+    "keeps the whole time in a '%s <time>' status line when the state's box is %d px wide",
     (kind, width, words) => {
       expect(fitFact({ kind, at }, width, "UTC", at)).toBe(words);
     },
   );
 
-  it("keeps an error's status code", () => {
+  it("keeps the HTTP status code when it truncates an error message", () => {
     expect(error("bank answered 503")).toMatch(/^bank.*… 503$/);
     expect(error("card answered 429 (try again in a minute)")).toMatch(/^card.*… 429$/);
     expect(error("503 Service Unavailable")).toMatch(/^503 Serv.*…$/);
   });
 
-  it("keeps the end of a long error that has no status code", () => {
+  it("keeps the end of a truncated error message that has no status code", () => {
     expect(error("declined")).toBe("declined");
     expect(error("cannot reserve order-503: out of stock")).toMatch(/^….*of stock$/);
     expect(error("no response within 500 ms")).toMatch(/^….*500 ms$/);

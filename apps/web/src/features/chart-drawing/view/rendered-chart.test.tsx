@@ -17,7 +17,7 @@ const TIMEOUT_MS = 300_000; // rendering is slow on a loaded machine
 const AT = new Date(0);
 
 describe("the rendered chart", () => {
-  it("shows a token and an active mark on exactly the states in the engine's snapshot", {
+  it("highlights as active exactly the states in the engine's snapshot", {
     timeout: TIMEOUT_MS,
   }, () => {
     const random = randomFrom(7);

@@ -19,7 +19,7 @@ beforeAll(async () => {
 });
 
 describe("neighbourOf", () => {
-  it("follows a saga's arrows in both directions", () => {
+  it("returns the state connected by a transition in the direction of the pressed arrow key", () => {
     expect(neighbourOf(layout, "idle", "ArrowRight")).toBe("steps.reserve");
     expect(neighbourOf(layout, "steps.reserve", "ArrowRight")).toBe("steps.charge");
     expect(neighbourOf(layout, "steps.charge", "ArrowRight")).toBe("completed");
@@ -27,14 +27,14 @@ describe("neighbourOf", () => {
     expect(neighbourOf(layout, "compensating.reserve", "ArrowLeft")).toBe("failed");
   });
 
-  it("falls back to the nearest state in that direction, and returns undefined at the edge", () => {
+  it("returns the nearest state in the arrow key's direction if no transition leads there, or undefined at the chart's edge", () => {
     expect(neighbourOf(layout, "failed", "ArrowUp")).toBe("steps.reserve");
     expect(neighbourOf(layout, "idle", "ArrowLeft")).toBeUndefined();
   });
 });
 
 describe("nestedOf", () => {
-  it("moves out to a state's container and back in, so every state is reachable by keyboard", () => {
+  it("returns the parent state for ArrowUp and the first child for ArrowDown, so that nested states are reachable by keyboard", () => {
     const states = { open: { initial: "a", states: { a: { on: { GO: "b" } }, b: {} } } };
     const nested = layoutInTracks(
       buildDrawing(chartGraph(parseChart({ id: "m", initial: "open", states }))),
@@ -54,7 +54,7 @@ describe("fittingViewport", () => {
     expect(fittingViewport(chart, place, 0.1)).toEqual({ zoom: 0.5, x: 0, y: 75 });
   });
 
-  it("keeps a large chart readable and opens on its token", () => {
+  it("opens a large chart at a readable zoom, panned to the active state", () => {
     expect(fittingViewport(chart, place, 1)).toEqual({ zoom: 1, x: 0, y: 0 });
     const token = layout.nodes.find(({ path }) => path === "completed")?.path ?? "";
     const view = fittingViewport(
@@ -66,7 +66,7 @@ describe("fittingViewport", () => {
     expect(view.x).toBe(400 - layout.width);
   });
 
-  it("opens on the failed step of a saga that has failed, and on the token while it compensates", () => {
+  it("opens on the failed step of a failed saga, but on the active state while the saga is still compensating", () => {
     const boxOf = (path: string) => layout.nodes.find((node) => node.path === path)?.box;
     const states = { "steps.charge": { mark: "failed" }, failed: { mark: "compensated" } } as const;
     const focus = (token: string) => openingFocus(layout, { ...NO_MARKS, states, tokens: [token] });
@@ -74,14 +74,14 @@ describe("fittingViewport", () => {
     expect(focus("compensating.reserve")).toBe(boxOf("compensating.reserve"));
   });
 
-  it("opens on the first difference when there is no instance, or on the start when there is no difference either", () => {
+  it("opens on the first highlighted difference if no state is active, or else on the initial state", () => {
     const boxOf = (path: string) => layout.nodes.find((node) => node.path === path)?.box;
     const differences = { states: { completed: "added" }, transitions: {} } as const;
     expect(openingFocus(layout, { ...NO_MARKS, differences })).toBe(boxOf("completed"));
     expect(openingFocus(layout, NO_MARKS)).toBe(boxOf("idle"));
   });
 
-  it("pans only if the target is out of view", () => {
+  it("pans to a box only if the box is out of view", () => {
     const now = { zoom: 1, x: 0, y: 0 };
     const box = { x: 10, y: 10, width: 100, height: 40 };
     expect(showingViewport(box, place, now)).toBe(now);
@@ -89,8 +89,8 @@ describe("fittingViewport", () => {
   });
 });
 
-describe("arrow and token styling", () => {
-  it("gives an arrow the highest-precedence mark of its transitions", () => {
+describe("arrows and active-state markers (tokens)", () => {
+  it("an arrow with several transitions takes their most important mark, such as failed over visited", () => {
     const marks = {
       ...NO_MARKS,
       transitions: { a: "visited", b: "failed", c: "untaken" },
@@ -100,21 +100,21 @@ describe("arrow and token styling", () => {
     expect(arrowMark({ transitions: ["x"] }, marks)).toBe("rest");
   });
 
-  it("puts a token on the upper right corner of its state and keeps its key while it moves", () => {
+  it("a token sits at its state's upper right corner and keeps its React key when it moves to another state", () => {
     const at = (path: string) => tokensOf(layout, { ...NO_MARKS, tokens: [path] })[0];
     const box = layout.nodes.find(({ path }) => path === "steps.charge")?.box;
     expect(at("steps.charge")).toMatchObject({ x: (box?.x ?? 0) + (box?.width ?? 0), y: box?.y });
     expect(at("idle")?.key).toBe(at("steps.charge")?.key);
   });
 
-  it("gives distinct keys to the tokens on atomic children of a parallel state", () => {
+  it("tokens on the atomic children of a parallel state have distinct React keys", () => {
     const chart = { id: "house", type: "parallel", states: { lamp: {}, bell: {} } };
     const house = layoutInTracks(buildDrawing(chartGraph(parseChart(chart))));
     const keys = tokensOf(house, { ...NO_MARKS, tokens: ["lamp", "bell"] }).map(({ key }) => key);
     expect(keys).toEqual(["lamp", "bell"]);
   });
 
-  it("adds the error to a failed arrow's label if it fits", () => {
+  it("a failed arrow's label includes the error if it fits", () => {
     const edge = layout.edges.find(({ from, to }) => from === "steps.charge" && to !== "completed");
     if (!edge) throw new Error("no such arrow");
     const label = (text: string, mark: "failed" | "untaken") => {

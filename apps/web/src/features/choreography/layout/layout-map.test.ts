@@ -28,7 +28,7 @@ const link = (from: string, to: string, type: string, changes: Partial<MapLink> 
   ...changes,
 });
 
-describe("map arrows", () => {
+describe("choreography map arrows", () => {
   it("bundle all links between two nodes, with the most frequent event type first", () => {
     const [bundle, ...others] = bundlesOf([
       link("a", "b", "one", { count: 1 }),
@@ -44,16 +44,19 @@ describe("map arrows", () => {
     ["warning", [link("a", "b", "x", { isEndless: true, count: 3 })]],
     ["rest", [link("a", "b", "x", { count: 3 })]],
     ["untaken", [link("a", "b", "x")]],
-  ] as const)("are styled as %s according to their most severe link", (appearance, links) => {
-    expect(bundlesOf(links)[0]?.look).toBe(appearance);
-  });
+  ] as const)(
+    "use the '%s' style when their most severe link calls for it",
+    (appearance, links) => {
+      expect(bundlesOf(links)[0]?.look).toBe(appearance);
+    },
+  );
 
   it("show each type's event count and failure count", () => {
     const [bundle] = bundlesOf([link("a", "b", "one", { count: 48, openLetters: 2 })]);
     expect(bundle && bundleLabelLines(bundle)).toEqual([{ text: "one", count: "48, 2 failed" }]);
   });
 
-  it("list the most frequent event types and show the number of the others", () => {
+  it("list the three most frequent event types and summarize the rest as 'and N more'", () => {
     const types = ["one", "two", "three", "four", "five", "six"];
     const [bundle] = bundlesOf(types.map((type, at) => link("a", "b", type, { count: 6 - at })));
     expect(bundle && bundleLabelLines(bundle)).toEqual([

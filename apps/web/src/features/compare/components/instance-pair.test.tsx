@@ -60,7 +60,7 @@ describe("InstancePair", () => {
     address.query = "";
   });
 
-  it("keeps the last data and shows a warning when reloading one side fails", async () => {
+  it("keeps showing the loaded data, with a warning, when reloading an instance fails", async () => {
     let isGone = false;
     const { readAgain } = renderWithMockServer(
       <InstancePair

@@ -12,7 +12,7 @@ const fold = (
 const kinds = (items: ReturnType<typeof fold>) => items.map(({ kind, count }) => [kind, count]);
 
 describe("foldEnvelopes", () => {
-  it("shows an unrecorded cause as a single gap box, shared by all envelopes that it caused", () => {
+  it("shows one placeholder box for a cause that was never recorded, shared by all envelopes that it caused", () => {
     const items = fold([envelope("a", "lost"), envelope("b", "lost"), envelope("c", "a")]);
     expect(items.map(({ id, kind, hop }) => [id, kind, hop])).toEqual([
       ["gap lost", "gap", 0],
@@ -22,14 +22,14 @@ describe("foldEnvelopes", () => {
     ]);
   });
 
-  it("combines many missing causes into one gap", () => {
+  it("combines many missing causes into one placeholder box", () => {
     const orphans = Array.from({ length: 30 }, (_, index) => envelope(`${index}`, `lost-${index}`));
     const [gap, ...rest] = fold(orphans.map((one) => ({ ...one, type: "shop.late" })));
     expect(gap).toMatchObject({ kind: "gap", count: 30 });
     expect(kinds(rest)).toEqual([["stack", 30]]);
   });
 
-  it("stacks and counts more than six envelopes with the same type and cause", () => {
+  it("groups more than six envelopes with the same type and cause into one box with a count", () => {
     const items = fold([envelope("placed"), ...many(215, "placed"), envelope("x", "placed")]);
     expect(items.map(({ kind, count, id }) => [kind, count, id === "x"])).toEqual([
       ["envelope", 1, false],
@@ -38,12 +38,12 @@ describe("foldEnvelopes", () => {
     ]);
   });
 
-  it("does not stack six envelopes", () => {
+  it("shows six envelopes with the same type and cause individually", () => {
     const items = fold([envelope("placed"), ...many(6, "placed")]);
     expect(items.filter(({ kind }) => kind === "stack")).toEqual([]);
   });
 
-  it("groups envelopes of different types into one stack per lane, and counts the types", () => {
+  it("groups one service's envelopes of different types into one box when grouping by swimlane", () => {
     const mixed = [
       ...many(5, "placed", { type: "stock.taken" }),
       ...many(5, "placed", { type: "stock.put" }).map((one) => ({ ...one, id: `put-${one.id}` })),
@@ -57,13 +57,13 @@ describe("foldEnvelopes", () => {
     });
   });
 
-  it("shows the first page individually and stacks the rest when grouping is off", () => {
+  it("shows the first page of envelopes individually and the rest in one box when grouping is off", () => {
     const items = fold([envelope("placed"), ...many(100, "placed")], { by: "none" });
     expect(items.filter(({ kind }) => kind === "envelope")).toHaveLength(PAGE + 1);
     expect(items.at(-1)).toMatchObject({ kind: "stack", count: 100 - PAGE });
   });
 
-  it("expands a stack page by page until all of it is shown", () => {
+  it("expands a group of envelopes page by page until all are shown", () => {
     const envelopes = [envelope("placed"), ...many(2 * PAGE, "placed")];
     const group = fold(envelopes).find(({ kind }) => kind === "stack")?.group ?? "";
     const paged = fold(envelopes, { opened: { [group]: 1 } });
@@ -74,7 +74,7 @@ describe("foldEnvelopes", () => {
     expect(whole).toHaveLength(2 * PAGE + 1);
   });
 
-  it("takes the selected envelope and its causes out of their stacks", () => {
+  it("shows the selected envelope and its causes individually, outside their groups", () => {
     const first = many(300, "placed");
     const answers = first.map(({ id }) => envelope(`${id}-answer`, id, { type: "stock.noted" }));
     const items = fold([envelope("placed"), ...first, ...answers], { reveal: "placed-211-answer" });
@@ -82,7 +82,7 @@ describe("foldEnvelopes", () => {
     expect(single).toEqual(["placed", "placed-211", "placed-211-answer"]);
   });
 
-  it("also stacks the envelopes caused by a stack's members, so that large conversations stay small", () => {
+  it("also groups the envelopes caused by a group's members, so that large conversations need few boxes", () => {
     const first = many(3000, "placed");
     const answers = first.map(({ id }) => envelope(`${id}-answer`, id, { type: "stock.noted" }));
     expect(kinds(fold([envelope("placed"), ...first, ...answers]))).toEqual([
@@ -103,7 +103,7 @@ describe("foldEnvelopes", () => {
     ]);
   });
 
-  it("collapses boxes beyond the box limit, and expands them on request", () => {
+  it("collapses the rest of a chain once the maximum number of boxes is reached, and expands it on request", () => {
     const chain = Array.from({ length: 60 }, (_, index) =>
       envelope(`${index}`, index === 0 ? undefined : `${index - 1}`),
     );

@@ -42,12 +42,12 @@ describe("layoutConversation", () => {
     return found;
   };
 
-  it("counts drawn, stacked and missing envelopes", () => {
+  it("counts individually drawn, grouped and missing envelopes", () => {
     expect(counts).toMatchObject({ envelopes: 37, drawn: 7, folded: 30, stacks: 1, gaps: 1 });
     expect(counts).toMatchObject({ services: 5, shut: 0, hidden: 0 });
   });
 
-  it("gives each service a lane, subtitled with its machine or as having no chart", () => {
+  it("gives each service a swimlane, subtitled with its machine version or 'no chart'", () => {
     expect(
       layout.lanes.map(({ name, subtitles, count }) => [name, subtitles.join(" "), count]),
     ).toEqual([
@@ -72,7 +72,7 @@ describe("layoutConversation", () => {
     ]);
   });
 
-  it("places each box inside its lane without overlaps", () => {
+  it("places each box inside its swimlane without overlaps", () => {
     for (const [index, one] of layout.items.entries()) {
       for (const other of layout.items.slice(index + 1)) {
         expect(overlap(one.box, other.box), `${one.item.id} on ${other.item.id}`).toBe(false);
@@ -83,7 +83,7 @@ describe("layoutConversation", () => {
     }
   });
 
-  it("draws a chain of envelopes within one service in a straight line, and every arrow pointing right", () => {
+  it("draws one service's chain of envelopes in a straight line, with every arrow pointing right", () => {
     expect(box("start").box.y).toBe(box("placed").box.y);
     expect(layout.links.find(({ to }) => to === "start")?.points).toHaveLength(2);
     for (const { points } of layout.links) {
@@ -91,7 +91,7 @@ describe("layoutConversation", () => {
     }
   });
 
-  it("marks a stack that contains a dead letter", () => {
+  it("marks a group of envelopes as a dead letter when it contains one", () => {
     const stack = draw([
       envelope("placed"),
       ...many(9, "placed"),
@@ -108,7 +108,7 @@ describe("layoutConversation", () => {
     });
   });
 
-  it("captions dead letters with their reason, and marks expected envelopes", () => {
+  it("captions a dead letter with its error, and an envelope that has not arrived yet with 'expected next'", () => {
     expect(box("letter").captions).toEqual(["dead letter, 5 attempts", "template not found"]);
     expect(box("expected declined stock.released")).toMatchObject({
       item: { status: "expected" },

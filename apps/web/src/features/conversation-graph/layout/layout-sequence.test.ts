@@ -69,7 +69,7 @@ describe("layoutSequence", () => {
     expect(arrivals("held")).toEqual([["ship", "waiting"]]);
   });
 
-  it("shows the number of envelopes in a stack", () => {
+  it("shows the number of envelopes in a grouped row", () => {
     expect(rows.at(-1)?.words).toBe("30 × stock.level.changed");
   });
 });

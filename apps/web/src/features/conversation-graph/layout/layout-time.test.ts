@@ -45,14 +45,14 @@ describe("layoutTime", () => {
   const row = (id: string) => layout.rows.find(({ item }) => item.id === id);
   const bar = (id: string, kind: string) => row(id)?.bars.filter((one) => one.kind === kind) ?? [];
 
-  it("spans from the first to the last recorded time, and is not stretched by a one-hour timer", () => {
+  it("ends the time axis at the last recorded time, even if a timer is due an hour later", () => {
     expect(layout.spanMs).toBe(10_000);
     expect(row("placed")?.at).toBe(0);
     expect(row("charged")?.at).toBeCloseTo(0.6);
     expect(bar("charged", "timer")).toMatchObject([{ from: 0.6, to: 1 }]);
   });
 
-  it("shows the wait until consumption, and service calls with their failed attempts", () => {
+  it("draws bars for the time until an envelope was consumed and for service calls, including failed attempts", () => {
     expect(bar("placed", "taking")).toMatchObject([
       { from: 0, to: 0.1, words: "consumed by payment after 1 s" },
     ]);
@@ -68,7 +68,7 @@ describe("layoutTime", () => {
     expect(bar("placed", "retry").map(({ from }) => from)).toEqual([0.2, 0.4]);
   });
 
-  it("cuts off a call's name where the next call starts, and names only the last of simultaneous calls", () => {
+  it("truncates a service call's label where the next call starts, and labels only the last of simultaneous calls", () => {
     const call = (src: string, from: number, to: number) => ({
       src,
       status: "done",
@@ -101,17 +101,17 @@ describe("layoutTime", () => {
     ]);
   });
 
-  it("extends a pending delivery's bar to the end", () => {
+  it("extends a pending delivery's bar to the end of the time axis", () => {
     expect(bar("held", "waiting")).toMatchObject([{ from: 0.7, to: 1, words: "waits for ship" }]);
   });
 
-  it("keeps an effect below its cause and flags it when its timestamp is earlier", () => {
+  it("draws an envelope below its cause, and flags it, when its timestamp is earlier than the cause's", () => {
     expect(row("early")?.y).toBeGreaterThan(row("charged")?.y ?? Number.NaN);
     expect(row("early")?.isBeforeCause).toBe(true);
     expect(row("charged")?.isBeforeCause).toBe(false);
   });
 
-  it("draws a stack's bar from its first envelope to its last", () => {
+  it("draws one bar for a group of envelopes, from the first envelope's time to the last's", () => {
     const stack = layout.rows.find(({ item }) => item.kind === "stack");
     expect(stack?.bars.filter(({ kind }) => kind === "group")).toMatchObject([
       { from: 0.8, to: 1, words: "9 envelopes within 2 s" },
@@ -124,7 +124,7 @@ describe("layoutTime", () => {
 });
 
 describe("timeTicks", () => {
-  it("returns two to seven round ticks for any span", () => {
+  it("returns two to seven axis ticks at round times for any time span", () => {
     for (let spanMs = 1; spanMs < 40 * 86_400_000; spanMs *= 1.37) {
       const ticks = timeTicks(spanMs);
       expect(ticks.length, `${spanMs}`).toBeGreaterThanOrEqual(2);

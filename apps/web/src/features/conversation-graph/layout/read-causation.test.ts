@@ -142,7 +142,7 @@ describe("the graph, sequence and time views", () => {
     strangers: () => ids.map((id) => envelope(`${id}`)),
   };
   for (const [shape, envelopes] of Object.entries(shapes)) {
-    it(`draw a bounded number of boxes for ${shape} of 10,000 envelopes`, {
+    it(`draw a bounded number of boxes for 10,000 envelopes (shape: ${shape})`, {
       timeout: 120_000,
     }, () => {
       const causation = readCausation(envelopes());

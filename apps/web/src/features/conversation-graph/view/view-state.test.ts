@@ -36,20 +36,20 @@ describe("a conversation's view state in the URL", () => {
     expect(Object.keys(stateOf({ open: "x.".repeat(500) }).folding.opened)).toEqual(["x"]);
   });
 
-  it("shows another page of a stack with each click", () => {
+  it("records one more expanded page of an envelope group with each click", () => {
     const once = unfold(stateOf({ open: "b2" }), "a1");
     expect(once).toEqual({ open: "b2.a1" });
     expect(unfold(stateOf(once), "a1")).toEqual({ open: "b2.a1~2" });
   });
 
-  it("collapses a box and expands it again", () => {
+  it("records a collapsed box, and clears the record when the box is expanded again", () => {
     const closed = toggle(stateOf({}), item);
     expect(stateOf(closed).folding.shut).toEqual([item.key]);
     const opened = toggle(stateOf(closed), shut);
     expect(stateOf(opened)).toEqual(stateOf({}));
   });
 
-  it("expands a box that was collapsed by the box limit, and collapses it again", () => {
+  it("records expanding and then collapsing a box that was collapsed automatically because there were too many boxes", () => {
     const opened = toggle(stateOf({}), shut);
     expect(stateOf(opened).folding).toMatchObject({ opened: { [item.key]: 1 }, shut: [] });
     const closed = toggle(stateOf(opened), item);

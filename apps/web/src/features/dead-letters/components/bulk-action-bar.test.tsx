@@ -9,7 +9,7 @@ const CHOSEN = { ids: new Set(["l-1"]), isEverything: false } as unknown as Chos
 afterEach(cleanup);
 
 describe("BulkActionBar", () => {
-  it("creates one selection when the shortcut is pressed repeatedly while the request is pending", async () => {
+  it("sends only one preview request when the replay shortcut is pressed repeatedly", async () => {
     const { callsOf } = renderWithMockServer(
       <BulkActionBar
         chosen={CHOSEN}

@@ -23,7 +23,7 @@ const SELECTION = {
 afterEach(cleanup);
 
 describe("AssignForm", () => {
-  it("confirms the saved assignee rather than the text being typed, and does not submit twice", async () => {
+  it("shows the saved assignee in its confirmation rather than text typed later, and submits only once", async () => {
     const { callsOf } = renderWithMockServer(
       <AssignForm selection={SELECTION} onClose={() => {}} />,
       {
