@@ -117,7 +117,7 @@ describe("createLiveConnection", () => {
     expect(streams).toHaveLength(1);
   });
 
-  it("buffers changes while paused, lists them, and delivers them once on resume", () => {
+  it("buffers changes while paused, and notifies each watcher once on resume", () => {
     const { streams, connection } = fakeClient();
     const onState = vi.fn();
     const onAudit = vi.fn();
@@ -181,7 +181,7 @@ describe("createLiveConnection", () => {
     expect(streams.filter(({ open }) => open)).toHaveLength(1);
   });
 
-  it("has the state stale while the stream is lost, and live once it reconnects", () => {
+  it("reports the state 'stale' while disconnected, and 'live' after reconnecting", () => {
     const { streams, connection } = fakeClient();
     const onState = vi.fn();
     connection.onState(onState);

@@ -29,14 +29,14 @@ describe("unionOfFilters", () => {
 });
 
 describe("concerns", () => {
-  it("matches only filters that cover the change", () => {
+  it("returns true only if the filter covers the change in the notification", () => {
     const moved = { ...notification, instances: ["fulfil/order-42"] };
     expect(concerns(moved, { instances: ["fulfil/order-42"] })).toBe(true);
     expect(concerns(moved, { instances: ["fulfil/order-4"] })).toBe(false);
     expect(concerns(moved, { deadLetters: true })).toBe(false);
   });
 
-  it("matches an instance filter only if that instance changed or the stream resyncs", () => {
+  it("returns true for an instance filter only if that instance changed or the notification is a resync", () => {
     const page = { instances: ["a/1"] };
     const general = {
       ...notification,
@@ -49,13 +49,13 @@ describe("concerns", () => {
     expect(concerns({ ...notification, resync: true }, page)).toBe(true);
   });
 
-  it("matches a filter that names no instances when the `everything` flag is set", () => {
+  it("returns true for a filter without instances when the notification's `everything` flag is set", () => {
     expect(concerns({ ...notification, everything: true }, { audit: true })).toBe(true);
   });
 });
 
-describe("buffered changes", () => {
-  it("have readable labels, except a notification that only asks for a refetch", () => {
+describe("change notifications buffered while live updates are paused", () => {
+  it("are labelled with what changed, and have no label if they only request a refetch", () => {
     expect(changeLabels({ ...notification, again: true })).toEqual([]);
     expect(changeLabels({ ...notification, anyInstance: true, deadLetters: true })).toEqual([
       "instances",

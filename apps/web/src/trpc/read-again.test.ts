@@ -15,7 +15,7 @@ function watchedQuery() {
 }
 
 describe("readAgain", () => {
-  it("refetches after an initial fetch that was in flight during the change", async () => {
+  it("refetches once the initial fetch finishes, if called while that fetch is in flight", async () => {
     const { queryClient, reads } = watchedQuery();
     const again = readAgain(queryClient, KEY);
     expect(reads).toHaveLength(1);
@@ -36,7 +36,7 @@ describe("readAgain", () => {
     expect(queryClient.getQueryData(KEY)).toBe("completed");
   });
 
-  it("shows a slow response although more changes arrive, then refetches once for all of them", async () => {
+  it("lets a slow fetch finish when called repeatedly, then refetches only once", async () => {
     const { queryClient, reads } = watchedQuery();
     reads[0]?.resolve("41");
     void readAgain(queryClient, KEY);
@@ -64,7 +64,7 @@ describe("readAgain", () => {
 });
 
 describe("readAllAgain", () => {
-  it("refetches each matching query whose initial fetch was in flight during the change", async () => {
+  it("refetches each matching query once its in-flight initial fetch finishes", async () => {
     const { queryClient, reads } = watchedQuery();
     const again = readAllAgain(queryClient, { queryKey: [] });
     reads[0]?.resolve("packing");

@@ -65,7 +65,7 @@ describe("a page before hydration", () => {
     container.remove();
   });
 
-  it("has no server-rendered field in any feature that accepts input too early", () => {
+  it("has no server-rendered form field, in any feature, that accepts input before hydration", () => {
     const features = path.resolve(import.meta.dirname, "../features");
     const waitsForHydration = (file: string) =>
       readFileSync(path.join(features, file), "utf8").includes("useHydrated()");

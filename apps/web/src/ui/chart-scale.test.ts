@@ -18,15 +18,15 @@ describe("niceTicks", () => {
 describe("perSecond", () => {
   const buckets = { sinceMs: 0, bucketMs: 60_000 };
 
-  it("divides the last bucket by its elapsed time", () => {
+  it("computes the rate of the last, unfinished bucket from the time elapsed in it", () => {
     expect(perSecond([60, 120, 60], buckets, 150_000)).toEqual([1, 2, 2]);
   });
 
-  it("shows no spike at the very start of a bucket", () => {
+  it("avoids a spike in the rate when the last bucket has only just started", () => {
     expect(perSecond([0, 10], buckets, 60_001)).toEqual([0, 1]);
   });
 
-  it("caps the elapsed time at the bucket's length", () => {
+  it("never divides a count by more than the bucket's length", () => {
     expect(perSecond([0, 60], buckets, 999_000)).toEqual([0, 1]);
   });
 });

@@ -19,7 +19,7 @@ const advanceTime = (ms = 250) => act(() => void vi.advanceTimersByTime(ms));
 describe("FilterInput", () => {
   beforeEach(() => void onChange.mockClear());
 
-  it("keeps newer input when the URL catches up with an earlier value", () => {
+  it("keeps the typed text when the value prop is updated late with an earlier value", () => {
     const { rerender } = render(input(""));
     type("order-4");
     advanceTime();

@@ -50,7 +50,7 @@ const point = (): boolean => fireEvent.pointerEnter(screen.getByRole("list"));
 afterEach(cleanup);
 
 describe("useHeldList with HeldList", () => {
-  it("keeps rows in place under the pointer while updating their contents, and applies pending changes when the pointer leaves", () => {
+  it("does not add or move rows until the pointer leaves the list, but still updates their contents", () => {
     const read = draw({ rows: "b a" });
     read({ rows: "c b a" });
     expect([shown(), offer()]).toEqual(["c b a", undefined]);
@@ -61,7 +61,7 @@ describe("useHeldList with HeldList", () => {
     expect([shown(), offer()]).toEqual(["e d a2 c b", undefined]);
   });
 
-  it("keeps rows in place while one has the focus, also after the user has applied the pending changes", () => {
+  it("does not add or move rows while the list has focus, even after the user clicks to show earlier changes", () => {
     const read = draw({ rows: "b a" });
     act(() => screen.getByText("a").focus());
     read({ rows: "c a" });
@@ -81,7 +81,7 @@ describe("useHeldList with HeldList", () => {
     expect([shown(), offer()]).toEqual(["f e d a", undefined]);
   });
 
-  it("distinguishes removed rows from rows on the next page", () => {
+  it("marks a deleted row as removed, but not a row that was pushed to the next page", () => {
     const read = draw({ rows: "d c b a", hasMore: true });
     point();
     read({ rows: "f e d b" });

@@ -22,7 +22,7 @@ describe("IdText", () => {
     expect(writeText).toHaveBeenCalledWith("0198c6f1-0000-7000-8000-00000000b6e3");
   });
 
-  it("copies over plain http too, removing its temporary field and restoring the focus", async () => {
+  it("copies without the Clipboard API, as on plain http, and restores the focus afterwards", async () => {
     let marked: string | undefined;
     execCommand.mockImplementation(() => {
       marked = document.querySelector("textarea")?.value;

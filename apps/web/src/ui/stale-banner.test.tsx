@@ -15,7 +15,7 @@ const heard = () => {
 };
 
 describe("StaleBanner", () => {
-  it("updates the visible age, but is announced only once", () => {
+  it("updates the displayed age of the page without making screen readers announce the banner again", () => {
     vi.useFakeTimers({ now: new Date("2026-08-21T14:47:03.000Z") });
     render(
       <StaleBanner since={new Date("2026-08-21T14:46:53.000Z")} reason="The database is gone." />,

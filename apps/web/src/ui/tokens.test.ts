@@ -44,7 +44,7 @@ describe.each([
     }
   });
 
-  it("give each hue a contrast of at least 4.5:1 on the surfaces and on its own tint", () => {
+  it("give each accent colour a contrast of at least 4.5:1 on the page backgrounds and on its own tinted background", () => {
     for (const hue of HUES) {
       for (const ground of ["bg", "surface", "surface-2", `${hue}-tint`]) {
         expect(ratio(hue, ground), `${hue} on ${ground}`).toBeGreaterThanOrEqual(4.5);
@@ -52,7 +52,7 @@ describe.each([
     }
   });
 
-  it("keep text readable on every tint", () => {
+  it("keep text readable on every tinted background", () => {
     for (const hue of HUES) {
       expect(ratio("ink", `${hue}-tint`), `ink on ${hue}-tint`).toBeGreaterThanOrEqual(7);
       expect(ratio("ink-2", `${hue}-tint`), `ink-2 on ${hue}-tint`).toBeGreaterThanOrEqual(4.5);

@@ -4,14 +4,14 @@ import { gapsOf, knownRuns, runPath } from "./trend-runs.ts";
 describe("a trend with gaps", () => {
   const values = [null, null, 3, 4, null, 0, null];
 
-  it("splits into runs of known values, counting zero as known", () => {
+  it("is split into segments of consecutive non-null values, including zeros", () => {
     expect(knownRuns(values)).toEqual([
       { from: 2, values: [3, 4], length: 2 },
       { from: 5, values: [0], length: 1 },
     ]);
   });
 
-  it("has gaps between the runs and at both ends", () => {
+  it("has a gap for each stretch of null values, including at the start and the end", () => {
     expect(gapsOf(values).map(({ from, length }) => [from, length])).toEqual([
       [0, 2],
       [4, 1],
@@ -25,7 +25,7 @@ describe("a trend with gaps", () => {
 describe("runPath", () => {
   const yOf = (value: number) => 10 - value;
 
-  it("connects a run's values without crossing a gap", () => {
+  it("draws a line through consecutive values, and does not extend it into a gap", () => {
     const [run] = knownRuns([null, 1, 2, null]);
     expect(run && runPath(run, 10, yOf, 30)).toEqual({ line: "M10 9L20 8", fromX: 10, toX: 20 });
   });

@@ -22,7 +22,7 @@ const report = (change: Partial<ReplayReport>): ReplayReport => ({
 });
 
 describe("readConsent", () => {
-  it("defaults to a dry run, and is real only with --no-dry-run, --yes and --reason [CLI-05]", () => {
+  it("returns a dry run unless --no-dry-run, --yes and --reason are all given [CLI-05]", () => {
     expect(readConsent({})).toEqual({ dryRun: true });
     expect(readConsent({ "no-dry-run": true, yes: true, reason: "card is back" })).toEqual({
       dryRun: false,
@@ -56,7 +56,7 @@ describe("throwUnlessDone", () => {
     ).not.toThrow();
   });
 
-  it("reports why a real run could not be executed", () => {
+  it("throws with the refusal reason if a real run could not be executed", () => {
     const failed = report({ refusals: ["the instance changed during every attempt: try again"] });
     expect(() => throwUnlessDone("skip", { ...failed, outcome: "ignored" })).toThrow(
       "the skip ended as ignored: the instance changed during every attempt: try again",

@@ -73,7 +73,7 @@ describe("sagascope asyncapi with registered projects", () => {
     expect(await run("diff", "--service", "mail")).toMatchObject({ code: 1 });
   });
 
-  it("imports, lists, prints, audits and deletes an external service's document", async () => {
+  it("imports, lists, prints and deletes an external service's document, and audits the import and the deletion", async () => {
     writeFileSync(
       path.join(dir, "mail.yaml"),
       "asyncapi: 3.0.0\ninfo: {title: Mail, version: '7'}\nchannels: {sent: {address: mail.sent, messages: {m: {name: mail.sent, payload: {$ref: 'http://127.0.0.1:9/x'}}}}}\noperations: {o: {action: send, channel: {$ref: '#/channels/sent'}}}\n",
@@ -126,7 +126,7 @@ describe("sagascope asyncapi with registered projects", () => {
 });
 
 describe("sagascope docs", () => {
-  it("writes a static site of every document", async () => {
+  it("writes a static site that contains every AsyncAPI document", async () => {
     const run1 = await run("docs", "--out", "site/docs", "--title", "Shop", "--json");
     expect([run1.code, JSON.parse(run1.stdout)]).toMatchObject([0, { documents: 2 }]);
     const page = readFileSync(path.join(dir, "site/docs/machine/till.html"), "utf8");

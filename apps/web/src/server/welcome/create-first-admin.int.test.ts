@@ -48,7 +48,7 @@ describe("createFirstAdmin", () => {
     expect(await isInviteOpen(database.prisma)).toBe(false);
   });
 
-  it("creates only one admin when two callers use the same secret concurrently", async () => {
+  it("creates only one admin when two callers use the same invitation concurrently", async () => {
     await invite();
     const calls = [admin, { ...admin, email: "eve@example.com" }].map((each) =>
       createFirstAdmin(database.prisma, each),
@@ -58,7 +58,7 @@ describe("createFirstAdmin", () => {
     expect(await database.prisma.user.count()).toBe(1);
   });
 
-  it("refuses a wrong secret and keeps the invitation", async () => {
+  it("refuses a wrong invitation token and keeps the invitation open", async () => {
     await invite();
     const attempt = createFirstAdmin(database.prisma, { ...admin, token: "guess" });
     await expect(attempt).rejects.toMatchObject({ code: "INVITE_REFUSED" });
@@ -66,7 +66,7 @@ describe("createFirstAdmin", () => {
     expect(await database.prisma.user.count()).toBe(0);
   });
 
-  it("refuses a correct secret once an admin can sign in", async () => {
+  it("refuses a valid invitation token if an admin who can sign in already exists", async () => {
     await invite();
     await addUser("a@example.com", "admin");
     await expect(createFirstAdmin(database.prisma, admin)).rejects.toThrow(

@@ -41,7 +41,7 @@ describe("joinSteps", () => {
     expect(joined).toMatchObject({ more: false, isTorn: false });
   });
 
-  it("omits steps before a gap until the gap is loaded", () => {
+  it("hides older steps while a page between them and the newest steps is missing", () => {
     const torn = joinSteps(page(7, 8, true), [page(3, 5, true)]);
     expect(revisions(torn)).toEqual([7, 8]);
     expect(torn).toMatchObject({ more: true, isTorn: true });
@@ -50,7 +50,7 @@ describe("joinSteps", () => {
     expect(filled).toMatchObject({ more: true, isTorn: false });
   });
 
-  it("takes the counts of earlier steps from the oldest contiguous page, so that no step is counted twice", () => {
+  it("takes the summary of earlier steps from the oldest page without a gap, so that no step is counted twice", () => {
     const newest = { ...page(7, 8, true), earlier: tallied(1) };
     const older = { ...page(5, 6, true), earlier: tallied(2) };
     const gap = { ...page(1, 3, true), earlier: tallied(3) };
