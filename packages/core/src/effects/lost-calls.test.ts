@@ -55,8 +55,8 @@ async function loseResponse({ lost, answers }: ReturnType<typeof setUp>, ...comm
   answers.commit = commit;
 }
 
-describe("lost calls (leased by a write whose response never arrived)", () => {
-  it("are searched for once after a commit's response is lost, in the lanes that created calls", async () => {
+describe("the search for lost service calls (leased by a write whose response never arrived)", () => {
+  it("runs once after a commit's response is lost, and covers only the lanes that created calls", async () => {
     const set = setUp();
     await loseResponse(set, calling("o-1"), commitOf("o-2"), calling("o-3"));
     expect(set.doubts()).toBe(1);
@@ -68,7 +68,7 @@ describe("lost calls (leased by a write whose response never arrived)", () => {
     expect(set.searches).toHaveLength(1);
   });
 
-  it("are not searched for if the commit created no calls or was rejected", async () => {
+  it("does not run if the commit created no calls or was rejected", async () => {
     const set = setUp();
     await loseResponse(set, commitOf("o-1"));
     set.answers.commit = () => Promise.reject(new CommitConflictError("instance", 1, 0));
@@ -79,7 +79,7 @@ describe("lost calls (leased by a write whose response never arrived)", () => {
     expect([set.searches, set.doubts()]).toEqual([[], 0]);
   });
 
-  it("are searched for again if the search hit an outage", async () => {
+  it("runs again if the store was unavailable the first time", async () => {
     const set = setUp();
     await loseResponse(set, calling("o-1"));
     set.answers.reclaim = () => Promise.reject(down);
@@ -88,7 +88,7 @@ describe("lost calls (leased by a write whose response never arrived)", () => {
     expect(idsOf(await set.lost.find([]))).toEqual(["7"]);
   });
 
-  it("exclude calls that a commit returned but the runner has not started yet", async () => {
+  it("skips calls that a successful commit returned but that have not started yet", async () => {
     const set = setUp();
     set.answers.commit = async () => [callOf("5")];
     const created = await set.lost.stores.lanes.commit([calling("o-1")]);
@@ -102,7 +102,7 @@ describe("lost calls (leased by a write whose response never arrived)", () => {
     expect(runs.started).toEqual(["5"]);
   });
 
-  it("are searched for in a committing lane only after its commit ends", async () => {
+  it("skips a lane until its in-flight commit has finished", async () => {
     const set = setUp();
     await loseResponse(set, calling("o-1"));
     let answer: (effects: readonly EffectRecord[]) => void = () => undefined;
@@ -118,7 +118,7 @@ describe("lost calls (leased by a write whose response never arrived)", () => {
     expect(set.searches).toEqual([{ lanes: "only o-1", exceptIds: ["5"] }]);
   });
 
-  it("are searched for in all lanes after a claim's response is lost, and later in lanes that were committing", async () => {
+  it("covers all lanes when the response to claimEffects is lost, postponing lanes with an in-flight commit", async () => {
     const set = setUp();
     set.answers.claim = () => Promise.reject(down);
     await expect(set.lost.stores.effects.claimEffects([1], 10)).rejects.toBe(down);
@@ -141,7 +141,7 @@ describe("lost calls (leased by a write whose response never arrived)", () => {
     ]);
   });
 
-  it("exclude calls that a claim has just returned", async () => {
+  it("skips calls that a successful claimEffects has just returned", async () => {
     const set = setUp();
     set.answers.claim = async () => [callOf("5")];
     await set.lost.stores.effects.claimEffects([1], 10);
@@ -150,7 +150,7 @@ describe("lost calls (leased by a write whose response never arrived)", () => {
     expect(set.searches).toEqual([{ lanes: "only o-1", exceptIds: ["5"] }]);
   });
 
-  it("block commits only in the lanes being searched, for the duration of the search", async () => {
+  it("blocks commits only in the lanes being searched, until the search ends", async () => {
     const set = setUp();
     await loseResponse(set, calling("o-1"));
     const committed: string[] = [];

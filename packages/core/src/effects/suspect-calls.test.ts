@@ -80,8 +80,8 @@ function setUp(attemptsMax = 5) {
   return { advance, log, results, runner, effect, end };
 }
 
-describe("a call during which workers crashed", () => {
-  it("runs alongside other calls after a single crash, which any call may have caused", async () => {
+describe("a service call that was running when workers crashed", () => {
+  it("is not isolated from other calls after only one crash", async () => {
     const { advance, log, runner, effect } = setUp();
     runner.start([effect("one", { deaths: 1 }), effect("other")]);
     await advance(0);
@@ -89,7 +89,7 @@ describe("a call during which workers crashed", () => {
     await runner.stop(0);
   });
 
-  it("waits for running calls, then runs in isolation until it ends", async () => {
+  it("waits for running calls to finish and then runs alone, after two crashes", async () => {
     const { advance, log, runner, effect, end } = setUp();
     runner.start([effect("early"), effect("suspect", { deaths: 2 })]);
     await advance(0);
@@ -109,7 +109,7 @@ describe("a call during which workers crashed", () => {
     { deaths: 3, seconds: 10 },
     { deaths: 9, seconds: 30 }, // the isolation period is capped at the call's timeout
   ])(
-    "lets other calls resume after $seconds s of isolation following $deaths crashes",
+    "runs alone for at most $seconds s after $deaths crashes, and then other calls resume",
     async ({ deaths, seconds }) => {
       const { advance, log, runner, effect } = setUp();
       runner.start([effect("suspect", { deaths })]);
@@ -124,7 +124,7 @@ describe("a call during which workers crashed", () => {
     },
   );
 
-  it("waits for a long-running call to end, and periodically lets other calls start meanwhile", async () => {
+  it("does not block new calls indefinitely while it waits for a slow call to finish", async () => {
     const { advance, log, runner, effect, end } = setUp();
     runner.start([effect("long"), effect("suspect", { deaths: 2 })]);
     await advance(4 * SECOND_MS);
@@ -139,7 +139,7 @@ describe("a call during which workers crashed", () => {
     await runner.stop(0);
   });
 
-  it("is released if the worker stops before the call gets to run in isolation", async () => {
+  it("has its lease released if the worker stops while the call is waiting to run alone", async () => {
     const { advance, log, runner, effect } = setUp();
     runner.start([effect("long"), effect("suspect", { deaths: 2 })]);
     await advance(0);
@@ -148,7 +148,7 @@ describe("a call during which workers crashed", () => {
     expect(log).toEqual(["call long", "suspect given back", "long given back"]);
   });
 
-  it("is not made if its state is exited before it gets to run in isolation", async () => {
+  it("never starts if it is aborted while waiting to run alone", async () => {
     const { log, runner, effect, end, advance } = setUp();
     runner.start([effect("long"), effect("suspect", { deaths: 2 })]);
     runner.abort(["suspect"]);
@@ -168,7 +168,7 @@ describe("a call during which workers crashed", () => {
     await runner.stop(0);
   });
 
-  it("fails without another attempt once its last attempt crashed the worker, but not for crashes caused by other calls", async () => {
+  it("fails for good if its last attempt crashed the worker, but still runs if other calls caused the crashes", async () => {
     const { advance, log, results, runner, effect } = setUp();
     const died = { name: WORKER_DIED, message: "died", at: "2026-01-01T00:00:00.000Z", attempt: 5 };
     runner.start([

@@ -47,8 +47,8 @@ function readByUs({ headers, body }: { headers: object; body?: unknown }): Envel
   });
 }
 
-describe("the cloudevents package", () => {
-  it("round-trips an envelope through the package's CloudEvent [ENV-38] [PUB-09]", async () => {
+describe("interoperability with the cloudevents npm package", () => {
+  it("an envelope is unchanged after conversion to a CloudEvent object and back [ENV-38] [PUB-09]", async () => {
     const event = await toSdkCloudEvent(envelope);
 
     expect(event).toBeInstanceOf(CloudEvent);
@@ -56,7 +56,7 @@ describe("the cloudevents package", () => {
     expect(fromSdkEvent(event)).toStrictEqual(envelope);
   });
 
-  it("round-trips the package's CloudEvent through an envelope", () => {
+  it("a CloudEvent object is unchanged after conversion to an envelope and back", () => {
     const event = new CloudEvent({
       type: "parcel.sent",
       source: "/carrier",
@@ -83,21 +83,27 @@ describe("the cloudevents package", () => {
   it.each([
     ["binary", HTTP.binary],
     ["structured", HTTP.structured],
-  ] as const)("writes HTTP messages in %s mode that we read [ENV-38]", (_mode, write) => {
-    expect(readByUs(write(new CloudEvent(toSdkEvent(envelope))))).toStrictEqual([envelope]);
-  });
+  ] as const)(
+    "Sagascope decodes HTTP messages that the package encodes in %s mode [ENV-38]",
+    (_mode, write) => {
+      expect(readByUs(write(new CloudEvent(toSdkEvent(envelope))))).toStrictEqual([envelope]);
+    },
+  );
 
   it.each([
     ["structured", encodeHttpStructured(envelope), 1],
     ["batched", encodeHttpBatch([envelope, envelope]), 2],
-  ] as const)("reads HTTP messages that we write in %s mode [ENV-38]", (_mode, message, count) => {
-    const read = readByPackage(message);
+  ] as const)(
+    "the package decodes HTTP messages that Sagascope encodes in %s mode [ENV-38]",
+    (_mode, message, count) => {
+      const read = readByPackage(message);
 
-    expect(read).toHaveLength(count);
-    for (const event of read) expect(fromSdkEvent(event)).toStrictEqual(envelope);
-  });
+      expect(read).toHaveLength(count);
+      for (const event of read) expect(fromSdkEvent(event)).toStrictEqual(envelope);
+    },
+  );
 
-  it("reads HTTP messages that we write in binary mode, without percent-decoding the headers [ENV-38]", () => {
+  it("the package decodes Sagascope's binary-mode HTTP messages, but leaves the headers percent-encoded [ENV-38]", () => {
     const [event] = readByPackage(encodeHttpBinary(envelope));
 
     expect(event?.validate()).toBe(true);
@@ -110,7 +116,7 @@ describe("the cloudevents package", () => {
     });
   });
 
-  it("encodes any subject and JSON object so that we can decode it, in binary and structured mode", () => {
+  it("Sagascope decodes arbitrary subjects and JSON objects that the package encodes, in binary and structured mode", () => {
     const text = fc.stringMatching(/^[!-~]{1,30}$/);
     // Excludes "%": the package does not percent-encode headers, but we percent-decode them.
     const subjects = text.map((any) => any.replaceAll("%", "x"));
@@ -129,7 +135,7 @@ describe("the cloudevents package", () => {
     );
   });
 
-  it("cannot bypass our attribute validation", () => {
+  it("Sagascope rejects a CloudEvent object with a credential-like attribute, even if the package's validation is off", () => {
     const lax = new CloudEvent({ type: "t", source: "/s", id: "1", authtoken: "hunter2" }, false);
 
     expect(() => fromSdkEvent(lax)).toThrow(EnvelopeCorruptError);

@@ -37,7 +37,7 @@ describe("CloudEvents SDK interop", () => {
     expect(fromSdkEvent(new SdkLikeEvent(toSdkEvent(envelope)))).toStrictEqual(envelope);
   });
 
-  it("uses data_base64 when an event also has its bytes in data, as SDK events do", () => {
+  it("reads data_base64 and ignores data when an SDK event has both", () => {
     const event = new SdkLikeEvent({
       ...toSdkEvent(createEnvelope({ type: "t", datacontenttype: "image/png" })),
       data: new Uint8Array([0, 1, 2]),
@@ -60,14 +60,14 @@ describe("CloudEvents SDK interop", () => {
     expect(() => fromSdkEvent(event)).toThrow(EnvelopeCorruptError);
   });
 
-  it("creates the event with the injected package", async () => {
+  it("creates the CloudEvent with the class from a caller-supplied package loader", async () => {
     const made = await toSdkCloudEvent(envelope, async () => ({ CloudEvent: SdkLikeEvent }));
 
     expect(made).toBeInstanceOf(SdkLikeEvent);
     expect(fromSdkEvent(made)).toStrictEqual(envelope);
   });
 
-  it("names the command to run when the package is missing [ENV-40, TRB-01]", async () => {
+  it("suggests the npm install command when the package is not installed [ENV-40, TRB-01]", async () => {
     const name = "@sagascope/no-such-package";
     const missing = toSdkCloudEvent(envelope, () =>
       loadExtra(name, () => import(/* @vite-ignore */ name)),

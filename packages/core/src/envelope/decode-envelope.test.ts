@@ -125,7 +125,7 @@ describe("decodeEnvelope", () => {
   );
 
   it.each(otherRows)(
-    "rejects invalid golden input to the operation $op [ENV-12, ENV-18, ENV-22, ENV-23, ENV-34]",
+    "throws the error that the golden file records for invalid input to the operation $op [ENV-12, ENV-18, ENV-22, ENV-23, ENV-34]",
     ({ name, error }) => {
       expect(failureOf(() => OPERATIONS[name]?.()).name).toBe(error);
     },
@@ -138,7 +138,7 @@ describe("decodeEnvelope", () => {
     expect(failure.message).not.toContain("Bearer x");
   });
 
-  it("checks the size before parsing, and accepts a higher maxBytes [ENV-21, SEC-01]", () => {
+  it("rejects oversized input before parsing it, unless maxBytes is raised [ENV-21, SEC-01]", () => {
     const large = wire({ data: "x".repeat(DEFAULT_MAX_BYTES) });
 
     expect(() => decodeEnvelope("{".repeat(DEFAULT_MAX_BYTES + 1))).toThrow(EnvelopeTooLargeError);
@@ -146,7 +146,7 @@ describe("decodeEnvelope", () => {
     expect(decodeEnvelope(large, { maxBytes: 2 * DEFAULT_MAX_BYTES }).id).toBe("1");
   });
 
-  it("applies an inclusive limit in UTF-8 bytes to both strings and bytes [ENV-21]", () => {
+  it("accepts a string or buffer of exactly maxBytes bytes, and rejects a larger one [ENV-21]", () => {
     const { cases } = readGolden<{
       cases: { envelope: object; accept_at: number; reject_at: number }[];
     }>("envelope_size_boundary");
@@ -161,7 +161,7 @@ describe("decodeEnvelope", () => {
     }
   });
 
-  it("counts bytes, not characters [ENV-21]", () => {
+  it("measures the envelope's size in bytes, not characters [ENV-21]", () => {
     const text = wire({ subject: "é" });
 
     expect(() => decodeEnvelope(text, { maxBytes: text.length })).toThrow(EnvelopeTooLargeError);
@@ -191,7 +191,7 @@ describe("decodeEnvelope", () => {
     expect(failureOf(() => decodeEnvelope(wire(members))).attribute).toBe(Object.keys(members)[0]);
   });
 
-  it("counts the characters of an attribute, not its UTF-16 units [ENV-06]", () => {
+  it("measures an attribute's length in Unicode characters, not UTF-16 code units [ENV-06]", () => {
     expect(decodeEnvelope(wire({ subject: "🚀".repeat(1_024) })).subject).toHaveLength(2_048);
     expect(failureOf(() => decodeEnvelope(wire({ subject: "🚀".repeat(1_025) }))).attribute).toBe(
       "subject",
@@ -229,7 +229,7 @@ describe("decodeEnvelope", () => {
     expect(() => decodeEnvelope(bytes)).toThrow(EnvelopeCorruptError);
   });
 
-  it("never quotes a value in its message", () => {
+  it("never includes input values in its error messages", () => {
     for (const text of [
       wire({ id: 'x"hunter2\u0001' }),
       '{"a": hunter2}',
@@ -257,7 +257,7 @@ describe("decodeEnvelope", () => {
     expect(withData('{"n":9007199254740993}').data).toEqual({ n: 9007199254740992 });
   });
 
-  it("decodes data_base64 by content type", () => {
+  it("decodes data_base64 as JSON or text, or leaves it encoded, depending on the content type", () => {
     const base64 = Buffer.from('{"a":1}').toString("base64");
     const dataOf = (datacontenttype: string | undefined) =>
       decodeEnvelope(wire({ datacontenttype, data_base64: base64 })).data;

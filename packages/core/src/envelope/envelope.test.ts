@@ -54,7 +54,7 @@ describe("parseEnvelope", () => {
   );
 
   it.each(valid.filter(({ name }) => name !== "float_payload"))(
-    "encodes $name as compactly as xstate-statemachine, apart from escapes [ENV-25]",
+    "encodes $name to the same length as the xstate-statemachine library, ignoring non-ASCII escapes [ENV-25]",
     ({ input, wire_bytes }) => {
       const beyondAscii = /[^ -~]/g;
       const text = encodeEnvelope(parseEnvelope(input)).replaceAll(beyondAscii, "\\u0000");
@@ -64,7 +64,7 @@ describe("parseEnvelope", () => {
   );
 
   it.each(valid)(
-    "converts $name to an event, or rejects it [ENV-34]",
+    "converts $name to a machine event or throws, as the golden file records [ENV-34]",
     ({ input, event, event_error }) => {
       const act = () => toEvent(parseEnvelope(input));
 
@@ -98,7 +98,7 @@ describe("createEnvelope", () => {
     });
   });
 
-  it("rejects an extension name that is an attribute or is malformed [ENV-11, ENV-12]", () => {
+  it("rejects an extension name that is malformed or belongs to a built-in attribute [ENV-11, ENV-12]", () => {
     for (const name of ["correlationid", "id", "data", "specversion", "bad-name", "A"]) {
       expect(() => createEnvelope({ type: "t", extensions: { [name]: "x" } }), name).toThrow(
         expect.objectContaining({ attribute: name }),
@@ -152,12 +152,12 @@ describe("replaceEnvelope", () => {
     expect(envelope).toEqual(before);
   });
 
-  it("removes an optional attribute, but not a required one", () => {
+  it("can remove an optional attribute, but throws when asked to remove a required one", () => {
     expect("subject" in replaceEnvelope(envelope, { subject: undefined })).toBe(false);
     expect(() => replaceEnvelope(envelope, { id: undefined })).toThrow(EnvelopeCorruptError);
   });
 
-  it.each([-1, 1.5, Number.NaN])("rejects %s as an attempt [ENV-17]", (attempt) => {
+  it.each([-1, 1.5, Number.NaN])("rejects %s as an attempt number [ENV-17]", (attempt) => {
     expect(() => withAttempt(envelope, attempt)).toThrow(EnvelopeCorruptError);
   });
 });
@@ -186,7 +186,7 @@ describe("encodeEnvelope", () => {
     expect(decodeEnvelope(encodeEnvelope(bytes))).toStrictEqual(bytes);
   });
 
-  it("validates a manually built envelope", () => {
+  it("rejects an invalid envelope that was built without createEnvelope", () => {
     const forged = { ...createEnvelope({ type: "t" }), id: "" };
 
     expect(() => encodeEnvelope(forged)).toThrow(EnvelopeCorruptError);
@@ -226,9 +226,9 @@ describe("envelopeFromTransition", () => {
   );
 });
 
-describe("event names", () => {
+describe("machine event names", () => {
   it.each(readGolden<{ type: string; event: string }[]>("default_event_name"))(
-    "maps type '$type' to event '$event' [ENV-35]",
+    "the envelope type '$type' maps to the event name '$event' [ENV-35]",
     ({ type, event }) => {
       expect(defaultEventName(type)).toBe(event);
     },
@@ -237,12 +237,12 @@ describe("event names", () => {
   it.each([
     ...["", " ", "\n", "*", "order.*", "xstate.init", "xstate.done.actor.x"],
     ...["done.invoke.charge", "error.platform.charge", "after.5000.steps"],
-  ])("reserves %j for the engine", (name) => {
+  ])("%j is a reserved name", (name) => {
     expect(isReservedEventName(name)).toBe(true);
   });
 
   it.each(["PAY", "PAY NOW", "order.done", "afterwards", "done", "xstates.x", "error", "a*b"])(
-    "allows %j as an event name",
+    "%j is not a reserved name",
     (name) => {
       expect(isReservedEventName(name)).toBe(false);
     },
@@ -252,7 +252,7 @@ describe("event names", () => {
 describe("toEvent", () => {
   const envelope = createEnvelope({ type: "xsm.order.PAY", data: { total: 1 } });
 
-  it("returns a payload that can be mutated without affecting a redelivery [ENV-27]", () => {
+  it("returns a copy of the payload, so mutating it does not affect a redelivery [ENV-27]", () => {
     const { payload } = toEvent(envelope);
     (payload as { total: number }).total = 2;
 
@@ -277,7 +277,7 @@ describe("safeExtensions", () => {
     readGolden<{ in: Record<string, JsonValue>; out: Record<string, JsonValue> }[]>(
       "safe_extensions",
     ),
-  )("filters the headers $in down to $out [ENV-15, ENV-39]", ({ in: headers, out }) => {
+  )("converts the headers $in to the extensions $out [ENV-15, ENV-39]", ({ in: headers, out }) => {
     expect(safeExtensions(headers)).toEqual(out);
   });
 });

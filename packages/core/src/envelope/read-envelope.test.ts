@@ -18,8 +18,8 @@ import { readEnvelope } from "./read-envelope.ts";
 
 const read = (attributes: object) => readEnvelope(eventWithData("null", attributes));
 
-describe("received data", () => {
-  it("passes through every transport unchanged, and reaches user code with exact digits", () => {
+describe("the data of a received event", () => {
+  it("survives HTTP and broker message encoding unchanged, and reaches user code without rounded numbers", () => {
     fc.assert(
       fc.property(jsonSamples, ({ text, value }) => {
         const sent = withAttempt(readEnvelope(eventWithData(text)), 1);
@@ -51,40 +51,43 @@ describe("received data", () => {
     ["6.02e+23", 6.02e23],
     ["0.10000000000000001", 0.1],
   ])(
-    "containing the number %s reaches user code as %j, and is displayed unchanged",
+    "gives user code the JSON number %s as %j, and keeps the original digits for display",
     (text, value) => {
       expect(parseExact(text)).toBe(value);
       expect(stringifyTagged(parseTagged(`[${text}]`))).toBe(`[${text}]`);
     },
   );
 
-  it("is not reused for encoding after replaceEnvelope changes it", () => {
+  it("is encoded with its new value, not the received text, after replaceEnvelope changes it", () => {
     expect(
       encodeEnvelope(replaceEnvelope(readEnvelope(eventWithData("1.0")), { data: 2 })),
     ).toContain('"data":2}');
   });
 
-  it("is encoded without excessive nesting that was hidden by a duplicate key", () => {
+  it("is re-encoded without a deeply nested value that a duplicate JSON key overrides", () => {
     const data = `{"a":${"[".repeat(2_000)}${"]".repeat(2_000)},"a":1}`;
     expect(encodeEnvelope(readEnvelope(eventWithData(data)))).toContain('"data":{"a":1}');
   });
 });
 
-describe("received attributes", () => {
+describe("the attributes of a received event", () => {
   it.each([
     { region: null },
     { correlationid: "", causationid: "" },
     { traceparent: "", tracestate: "" },
     { traceparent: `00-${"0".repeat(32)}-${"0".repeat(16)}-00` },
-  ])("count as unset when they are null, empty or placeholders: %j", (attributes) => {
-    const text = eventWithData("null", attributes);
-    expect(read(attributes)).toEqual(read({}));
-    expect(fromSdkEvent(JSON.parse(text))).toEqual(read({}));
-    expect(envelopeOfMessage({ headers: {}, payload: Buffer.from(text) })).toEqual(read({}));
-  });
+  ])(
+    "are treated as unset when they are null, empty or an all-zero traceparent: %j",
+    (attributes) => {
+      const text = eventWithData("null", attributes);
+      expect(read(attributes)).toEqual(read({}));
+      expect(fromSdkEvent(JSON.parse(text))).toEqual(read({}));
+      expect(envelopeOfMessage({ headers: {}, payload: Buffer.from(text) })).toEqual(read({}));
+    },
+  );
 
   it.each(["iodebeziumtxtotalorder", "methodName"])(
-    "may include the extension %s, which the strict codec rejects",
+    "may include an extension named %s, although decodeEnvelope rejects that name",
     (name) => {
       const text = encodeEnvelope(withAttempt(read({ [name]: "x" }), 1));
       expect(JSON.parse(text)[name]).toBe("x");
@@ -92,13 +95,13 @@ describe("received attributes", () => {
     },
   );
 
-  it("cannot be replaced by an extension that differs only in case", () => {
+  it("are not overwritten by an extension whose name differs only in case", () => {
     expect(decodeHttpEvents(encodeHttpBinary(read({ Subject: "other", Data: "x" })))).toEqual([
       read({}),
     ]);
   });
 
-  it("default the content type of data_base64 to application/octet-stream", () => {
+  it("get the content type application/octet-stream when data_base64 comes without one", () => {
     expect(JSON.parse(encodeEnvelope(read({ data_base64: "AP8Q" })))).toMatchObject({
       data_base64: "AP8Q",
       datacontenttype: "application/octet-stream",
@@ -108,7 +111,7 @@ describe("received attributes", () => {
     );
   });
 
-  it("may be raw UTF-8 in HTTP headers", () => {
+  it("may be sent in HTTP headers as UTF-8 without percent-encoding", () => {
     const { headers, body } = encodeHttpBinary(read({}));
     const raw = { ...headers, "ce-subject": Buffer.from("заказ-8").toString("latin1") };
     expect(decodeHttpEvents({ headers: raw, body })[0]?.subject).toBe("заказ-8");

@@ -54,8 +54,8 @@ const run = async (events: number, deadly: readonly number[], fields: object = d
   return leadUntilDone(scene, deadly, fields);
 };
 
-describe("an event that crashes the worker", () => {
-  it("is dead-lettered after crashing twice in its batch and once alone, and the feed continues [DLQ-19]", async () => {
+describe("a feed event that crashes the worker", () => {
+  it("is dead-lettered after three crashes, and the feed continues with later events [DLQ-19]", async () => {
     const { deaths, taken, scene } = await run(5, [1]);
 
     expect(deaths).toBe(3);
@@ -65,7 +65,7 @@ describe("an event that crashes the worker", () => {
     ]);
   });
 
-  it("is isolated from the middle of a batch, and its neighbours are delivered", async () => {
+  it("is the only event dead-lettered when it is in the middle of a batch", async () => {
     const { deaths, taken, scene } = await run(6, [4]);
 
     expect(deaths).toBeLessThanOrEqual(5);
@@ -73,7 +73,7 @@ describe("an event that crashes the worker", () => {
     expect(await scene.inspect.letters()).toMatchObject([{ envelopeId: "s-4-4" }]);
   });
 
-  it("is isolated even when the batch has several such events", async () => {
+  it("is dead-lettered without affecting good events, even when the batch has several crashing events", async () => {
     const { taken, scene } = await run(6, [2, 5]);
 
     expect(taken).toEqual([1, 3, 4, 6]);
@@ -83,14 +83,14 @@ describe("an event that crashes the worker", () => {
     ]);
   });
 
-  it("stops a feed with the `block` policy instead of crashing further workers", async () => {
+  it("stops the feed instead of crashing more workers when onPoison is `block`", async () => {
     const fields = { onPoison: "block" as const, leaseMs: LEASE_MS };
     await expect(run(3, [1], fields)).rejects.toThrow("the event at position 1 crashes workers");
   });
 });
 
-describe("a leader that crashes for another reason", () => {
-  it("causes no dead letter, and the next leader delivers the batch unchanged", async () => {
+describe("a feed leader crash that no event caused", () => {
+  it("creates no dead letter, and the next leader delivers all events", async () => {
     const scene = feedScene(deadLetter);
     scene.publish(3);
     for (const workerId of ["idle-1", "idle-2", "idle-3", "idle-4"]) {

@@ -5,12 +5,12 @@ const partitions = (...led: readonly number[]) =>
   [0, 1, 2, 3].map((partition) => ({ partition, isLeading: led.includes(partition) }));
 
 describe("mayLead", () => {
-  it("acquires partitions only up to the fair share", () => {
+  it("lets a worker acquire feed partitions only until it has its fair share", () => {
     expect(mayLead(2, partitions(0), 2)).toBe(true);
     expect(mayLead(2, partitions(0, 1), 2)).toBe(false);
   });
 
-  it("keeps partitions up to the fair share, and releases the highest first", () => {
+  it("makes a worker with more than its fair share release its highest-numbered partitions", () => {
     expect([0, 1, 2, 3].map((one) => mayLead(one, partitions(0, 1, 2, 3), 2))).toEqual([
       ...[true, true, false, false],
     ]);

@@ -15,7 +15,7 @@ const LEASE_MS = 30_000;
 
 /** The guarantees of every `FeedCursorStore`. */
 export function feedCursorsContract(options: FeedContractOptions): void {
-  describe("a cursor", () => {
+  describe("a feed cursor", () => {
     const bench = feedBench(options);
     const all = partitionOf("all");
     const to = (position: bigint) => bench().cursors.advance(all, { position, fence: undefined });
@@ -55,7 +55,7 @@ export function feedCursorsContract(options: FeedContractOptions): void {
       expect(await bench().cursors.read(all)).toBe(64n);
     });
 
-    it("rejects a move from a replaced leader, and does not store that move's dead letters [LEA-17]", async () => {
+    it("cannot be advanced by a leader that lost its lease, and that leader's dead letters are not stored [LEA-17]", async () => {
       const { under, cursors, leases } = bench();
       const stale = await leases.acquire(all, LEASE_MS);
       await under.passTime(LEASE_MS + 1);
@@ -74,7 +74,7 @@ export function feedCursorsContract(options: FeedContractOptions): void {
       expect(await under.letters()).toEqual([]);
     });
 
-    it("stores the dead letters of skipped events with the move, resolved if requested [DLQ-19]", async () => {
+    it("stores dead letters for skipped events as it advances, and marks them resolved if closeLetters is set [DLQ-19]", async () => {
       const { under, cursors } = bench();
       const open = letterOf("o-1", { consumer: "all", workKey: "envelope:1", source: "feed" });
       const closed = letterOf("o-2", { consumer: "all", workKey: "envelope:2", source: "feed" });
@@ -92,7 +92,7 @@ export function feedCursorsContract(options: FeedContractOptions): void {
       ]);
     });
 
-    it("counts consecutive failures at one position, and restarts the count at another [DLQ-19]", async () => {
+    it("counts consecutive failures at the same position, and restarts the count when the position changes [DLQ-19]", async () => {
       expect([await failure(0n), await failure(0n), await failure(3n)]).toEqual([1, 2, 1]);
     });
 
@@ -109,14 +109,14 @@ export function feedCursorsContract(options: FeedContractOptions): void {
       await expect(cursors.read(partitionOf("nobody"))).rejects.toThrow(UnknownFeedError);
     });
 
-    it("keeps its position when the project is registered with another `startAt` [OBX-53]", async () => {
+    it("keeps its position when the feed is registered again with a different `startAt` [OBX-53]", async () => {
       const { under, cursors } = bench();
       await to(2n);
       await under.register(feedProject({ name: "all", startAt: "latest" }));
       expect(await cursors.read(all)).toBe(2n);
     });
 
-    it("restarts from the lowest partition's position, with new fencing tokens, when the partition count changes", async () => {
+    it("restarts from the position of the slowest partition, and invalidates old leases, when the partition count changes", async () => {
       const { under, cursors, leases } = bench();
       const two = (partition: number) => partitionOf("all", { partition, partitions: 2 });
       await to(5n);
@@ -132,7 +132,7 @@ export function feedCursorsContract(options: FeedContractOptions): void {
     });
   });
 
-  describe("a feed's start position (startAt)", () => {
+  describe("a feed's startAt setting", () => {
     const bench = feedBench(options);
     const startOf = async (startAt: Parameters<typeof feedProject>[0]["startAt"]) => {
       const { under, cursors } = bench();
@@ -148,13 +148,13 @@ export function feedCursorsContract(options: FeedContractOptions): void {
       await source.advance("events");
     };
 
-    it("is the oldest retained event by default [OBX-53]", async () => {
+    it("defaults to the oldest retained event [OBX-53]", async () => {
       await publishThree();
       expect(await startOf(undefined)).toBeUndefined();
       expect(await startOf("earliest")).toBeUndefined();
     });
 
-    it("can be the end of the topic at the feed's first registration [LIM-17]", async () => {
+    it("skips the events that exist at the feed's first registration when set to `latest` [LIM-17]", async () => {
       await publishThree();
       expect(await startOf("latest")).toBe(3n);
       await bench().under.publish("events", numbered("a", 4));
@@ -162,12 +162,12 @@ export function feedCursorsContract(options: FeedContractOptions): void {
       expect(await startOf("latest")).toBe(3n);
     });
 
-    it("can be a position, and the event at that position is delivered first", async () => {
+    it("starts delivery with the event at the given position", async () => {
       await publishThree();
       expect(await startOf({ position: "2" })).toBe(1n);
     });
 
-    it("can be a time, including the events recorded at that time", async () => {
+    it("starts delivery with the first event recorded at or after the given time", async () => {
       await publishThree();
       const { source } = bench();
       const page = { ...partitionOf("all"), after: 0n, limit: 9, types: undefined };
@@ -188,7 +188,7 @@ export function feedCursorsContract(options: FeedContractOptions): void {
     const all = partitionOf("all");
     const operation = { project: "contract", feed: "all", reason: "index lost", actor: "ada" };
 
-    it("rewinds the cursor, so that the events are redelivered with the same ids, and is audited [RPL-10]", async () => {
+    it("to the start makes the same events deliverable again, and is recorded in the audit log [RPL-10]", async () => {
       const { under, source, cursors, readAll } = bench();
       await under.publish("events", numbered("a", 1), numbered("a", 2));
       await source.advance("events");
@@ -210,7 +210,7 @@ export function feedCursorsContract(options: FeedContractOptions): void {
       ]);
     });
 
-    it("fences the leader, so that its in-flight batch does not advance the cursor", async () => {
+    it("invalidates the leader's lease, so that an in-flight batch cannot advance the cursor", async () => {
       const { under, source, cursors, leases } = bench();
       await source.advance("events");
       const fence = await leases.acquire(all, LEASE_MS);

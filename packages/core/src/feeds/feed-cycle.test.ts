@@ -25,9 +25,9 @@ const down = () => {
   throw new Error("refused");
 };
 
-describe("one cycle of a feed", () => {
+describe("a feed's delivery cycle", () => {
   it.each(drains.map((drain) => [JSON.stringify(drain), drain] as const))(
-    "drains the scenario %s as the golden file records [RLY-24] [RLY-27]",
+    "delivers all pending events in the golden-file scenario %s [RLY-24] [RLY-27]",
     async (_title, drain) => {
       const count = typeof drain.records === "number" ? drain.records : drain.records.length;
       const scene = feedScene(drain.BatchSize === undefined ? {} : { batchSize: drain.BatchSize });
@@ -46,11 +46,11 @@ describe("one cycle of a feed", () => {
     },
   );
 
-  it("is tested against all five drain scenarios of the golden file", () => {
+  it("is tested against all five delivery scenarios in the golden file", () => {
     expect(drains).toHaveLength(5);
   });
 
-  it("resumes after the cursor", async () => {
+  it("delivers only the events after the cursor", async () => {
     const scene = feedScene({ batchSize: 2 });
     scene.publish(2);
     await scene.cycle.runOnce();
@@ -62,7 +62,7 @@ describe("one cycle of a feed", () => {
     ]);
   });
 
-  it("keeps the cursor when the sink rejects a batch, and retries the same batch [RLY-26] [RLY-25]", async () => {
+  it("does not advance the cursor when the sink rejects a batch, and retries that batch in the next cycle [RLY-26] [RLY-25]", async () => {
     let refusals = 1;
     const scene = feedScene({ onBatch: () => refusals-- > 0 && down() });
     scene.publish(3);
@@ -94,7 +94,7 @@ describe("one cycle of a feed", () => {
     expect(scene.db.feedCursors.rows()).toMatchObject([{ position: 2n }]);
   });
 
-  it("serialises concurrent calls [RLY-32]", async () => {
+  it("runs concurrent runOnce calls one at a time [RLY-32]", async () => {
     let inside = 0;
     let most = 0;
     const scene = feedScene({
@@ -118,14 +118,14 @@ describe("one cycle of a feed", () => {
     expect(await scene.cycle.runOnce()).toMatchObject({ outcome: "completed", cursor: 2n });
   });
 
-  it("advances the cursor past events of other types without calling the sink", async () => {
+  it("advances the cursor past events that the `types` filter excludes, without calling the sink", async () => {
     const scene = feedScene({ types: ["rare"] });
     scene.publish(3);
     expect(await scene.cycle.runOnce()).toMatchObject({ batches: 0, delivered: 0, cursor: 3n });
     expect(scene.batches).toEqual([]);
   });
 
-  it("continues after the accepted events when the sink times out partway, without failing", async () => {
+  it("delivers the rest of a batch when the sink times out after accepting part of it", async () => {
     const { BatchRefusedError, SinkTimeoutError } = await import("./errors.ts");
     let slow = true;
     const scene = feedScene({
@@ -141,13 +141,13 @@ describe("one cycle of a feed", () => {
     expect(scene.batches).toEqual([[3]]);
   });
 
-  it("rejects a store that cannot sequence events, and names the store in the error [OBX-47] [ERR-05]", () => {
+  it("throws an error naming the store if the store cannot assign feed positions to events [OBX-47] [ERR-05]", () => {
     const blind = () => feedScene({ wrapStores: (stores) => ({ ...stores, source: undefined }) });
     expect(blind).toThrow(InvalidConfigError);
     expect(blind).toThrow(/feed 'test'.*store 'memory'/);
   });
 
-  it("logs events that were deleted before delivery, and continues [LIM-15] [EXA-17]", async () => {
+  it("logs an error and continues when events were deleted before delivery [LIM-15] [EXA-17]", async () => {
     const scene = feedScene();
     scene.publish(2);
     const scarce = feedScene({

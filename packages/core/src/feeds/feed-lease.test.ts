@@ -108,7 +108,7 @@ describe("the lease of a feed", () => {
     );
   });
 
-  it("stops the cycle before the next batch when it is lost [LEA-17] [RLY-27] [OPS-10]", async () => {
+  it("ends the delivery cycle before the next batch if a renewal fails [LEA-17] [RLY-27] [OPS-10]", async () => {
     const scene: FeedScene = feedScene({
       batchSize: 1,
       renewMs: 0,
@@ -130,7 +130,7 @@ describe("the lease of a feed", () => {
     expect(scene.log).toMatchObject([{ level: "warn", message: expect.stringContaining("lost") }]);
   });
 
-  it("prevents the cursor from advancing if it is lost during a delivery, which leaves the batch to the new leader [LEA-17] [LEA-19]", async () => {
+  it("prevents the old leader from advancing the cursor if another worker takes over during a delivery [LEA-17] [LEA-19]", async () => {
     const scene: FeedScene = feedScene({ onBatch: () => takeOver(scene) });
     scene.publish(3);
 
@@ -168,7 +168,7 @@ describe("the lease of a feed", () => {
     expect(expected("renew refused between cycles")).toEqual({ acquires: 2, outcome: "Completed" });
   });
 
-  it("makes this worker a standby when another worker takes it between cycles [LEA-17]", async () => {
+  it("is reported as unavailable to the old leader after another worker takes it between cycles [LEA-17]", async () => {
     const scene = feedScene({ renewMs: 0 });
     await scene.cycle.runOnce();
     takeOver(scene);
@@ -176,7 +176,7 @@ describe("the lease of a feed", () => {
     expect(scene.cycle.state().isLeading).toBe(false);
   });
 
-  it("is available immediately after a release, which is idempotent [LEA-18]", async () => {
+  it("is available to another worker immediately after a release, and releasing twice is harmless [LEA-18]", async () => {
     const scene = feedScene();
     await scene.cycle.runOnce();
     await scene.cycle.release();
@@ -186,7 +186,7 @@ describe("the lease of a feed", () => {
     expect((await next.cycle.runOnce()).outcome).toBe("completed");
   });
 
-  it("is renewed instead of left to expire after a failed release", async () => {
+  it("is renewed in the next cycle if releasing it failed", async () => {
     let down = true;
     const scene = feedScene({
       wrapStores: (stores) => ({
@@ -207,7 +207,7 @@ describe("the lease of a feed", () => {
     expect(scene.traffic).toMatchObject({ acquires: 1, renewals: 1 });
   });
 
-  it("is required by default: a store without leases is rejected, naming the store and the setting [LEA-15] [ERR-05]", () => {
+  it("is required by default, so a store that does not support leases causes a configuration error [LEA-15] [ERR-05]", () => {
     const without = () => feedScene({ wrapStores: (stores) => ({ ...stores, leases: undefined }) });
     expect(without).toThrow(InvalidConfigError);
     expect(without).toThrow(/requireLease of feed 'test'.*store 'memory'.*false/);

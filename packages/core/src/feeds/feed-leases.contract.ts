@@ -12,7 +12,7 @@ const LEASE_MS = 30_000;
 
 /** The guarantees of every `FeedLeaseStore`. */
 export function feedLeasesContract(options: FeedContractOptions): void {
-  describe("a lease", () => {
+  describe("a feed partition's lease", () => {
     const bench = feedBench(options);
     const all = partitionOf("all");
     const acquire = (workerId: string, partition = all) =>
@@ -51,7 +51,7 @@ export function feedLeasesContract(options: FeedContractOptions): void {
       expect(first && (await leases.renew(all, first, LEASE_MS))).toBe(false);
     });
 
-    it("lasts while renewed, and can be renewed after expiry if no other worker took it", async () => {
+    it("stays with its holder while renewed, and can be renewed after expiry if no other worker took it", async () => {
       const { under, leases } = bench();
       const fence = await acquire("first");
       await under.passTime(LEASE_MS - 1_000);
@@ -76,7 +76,7 @@ export function feedLeasesContract(options: FeedContractOptions): void {
       expect(await leases.renew(all, first, LEASE_MS)).toBe(false);
     });
 
-    it("reports in suspectTries that a leader's lease expired, and counts the batches started since until the cursor advances", async () => {
+    it("tells the next leader, in suspectTries, that the previous leader crashed and how many attempts were made since", async () => {
       const { under, leases, cursors } = bench();
       const lapse = () => under.passTime(LEASE_MS + 1);
       const first = await acquire("first");
@@ -103,7 +103,7 @@ export function feedLeasesContract(options: FeedContractOptions): void {
       expect((await acquire("sixth"))?.suspectTries).toBe(0); // still suspected, since nothing was delivered meanwhile
     });
 
-    it("resets the crash count when a failure is recorded, since the leader survived", async () => {
+    it("resets suspectTries (the crash count) when the leader survives to record a delivery failure", async () => {
       const { under, cursors } = bench();
       await acquire("first");
       await under.passTime(LEASE_MS + 1);
@@ -116,12 +116,12 @@ export function feedLeasesContract(options: FeedContractOptions): void {
       expect((await acquire("third"))?.suspectTries).toBe(0);
     });
 
-    it("is denied to a worker with a different partition count, and throws for an unknown feed", async () => {
+    it("is denied to a worker configured with a different partition count, and cannot be requested for an unknown feed", async () => {
       expect(await acquire("old", partitionOf("all", { partitions: 2 }))).toBeUndefined();
       await expect(acquire("first", partitionOf("nobody"))).rejects.toThrow(UnknownFeedError);
     });
 
-    it("reports a fair share of partitions that depends on the number of live workers [LIM-18]", async () => {
+    it("is limited per worker to a fair share: the partition count divided by the live workers, rounded up [LIM-18]", async () => {
       const { under, leases } = bench();
       await under.register(feedProject({ name: "all", partitions: 5 }));
       expect(await leases.fairShare("all")).toBe(5);

@@ -139,7 +139,7 @@ describe("a feed with several workers", () => {
     });
   });
 
-  it("delivers every event in order from several concurrent partitions [LIM-18]", async () => {
+  it("delivers every event once and in order when the feed has several partitions [LIM-18]", async () => {
     const destination = createDestination();
     const sink = async (batch: readonly FeedRecord[]) => destination.take(batch);
     for (let workers = 0; workers < 3; workers += 1) await startRunner({ sink, partitions: 4 });
@@ -155,7 +155,7 @@ describe("a feed with several workers", () => {
     });
   });
 
-  it("loses nothing and keeps order when leaders crash before advancing the cursor, duplicating only those batches [RLY-25] [LEA-18] [LEA-19]", async () => {
+  it("loses no events and keeps their order when leaders crash between delivering a batch and advancing the cursor [RLY-25] [LEA-18] [LEA-19]", async () => {
     const destination = createDestination();
     const crashingWorkers = 3;
     let deaths = 0;

@@ -58,8 +58,8 @@ async function settle(): Promise<void> {
   for (let turns = 0; turns < 500; turns += 1) await Promise.resolve();
 }
 
-describe("the feeds of a project", () => {
-  it("run one cycle each on `runOnce`, and release their leases afterwards [RLY-32]", async () => {
+describe("a project's feed runner", () => {
+  it("runs one cycle of each feed on `runOnce`, and releases the leases afterwards [RLY-32]", async () => {
     const taken: string[] = [];
     const sink = async (batch: readonly FeedRecord[]) => void taken.push(...batch.map((r) => r.id));
     const { publish, worker, leaders } = setup(
@@ -76,7 +76,7 @@ describe("the feeds of a project", () => {
     expect(leaders()).toEqual([undefined, undefined]);
   });
 
-  it("keep running when one feed fails", async () => {
+  it("runs the other feeds when one feed fails", async () => {
     const bad = async () => {
       throw new Error("refused");
     };
@@ -88,7 +88,7 @@ describe("the feeds of a project", () => {
     ]);
   });
 
-  it("rebalance a feed's partitions as workers join and leave [LIM-18]", async () => {
+  it("rebalances a feed's partitions as workers join and leave [LIM-18]", async () => {
     const scene = setup(feedProject({ name: "split", partitions: 4, pollMs: POLL_MS }));
     const poll = async () => {
       scene.clock.advance(POLL_MS);
@@ -115,7 +115,7 @@ describe("the feeds of a project", () => {
     await second.stop(STOP_MS);
   });
 
-  it("wake on publish notifications, and stop listening when stopped [RLY-28] [RLY-30]", async () => {
+  it("delivers as soon as a notification arrives for the feed's topic, and stops listening when stopped [RLY-28] [RLY-30]", async () => {
     let notify: ((topic?: string) => void) | undefined;
     const scene = setup(feedProject({ name: "all", pollMs: 20_000, retryMaxMs: 5_000 }));
     const runner = await scene.worker("first", {
@@ -142,7 +142,7 @@ describe("the feeds of a project", () => {
     expect(notify).toBeUndefined();
   });
 
-  it("fall back to polling when listening fails, without retrying to listen [RLY-30] [OPS-10] [EXA-16]", async () => {
+  it("falls back to polling for good when it cannot listen for notifications [RLY-30] [OPS-10] [EXA-16]", async () => {
     const scene = setup(feedProject({ name: "all", pollMs: POLL_MS }));
     let listenCalls = 0;
     const pollingRunner = await scene.worker("first", {
@@ -166,7 +166,7 @@ describe("the feeds of a project", () => {
     await pollingRunner.stop(STOP_MS);
   });
 
-  it("log once that they poll, and once that they run without a lease [OPS-10] [LEA-15]", async () => {
+  it("logs only once that it has no notification source, and that a feed runs without a lease [OPS-10] [LEA-15]", async () => {
     const scene = setup(feedProject({ name: "all", requireLease: false }));
     const runner = await scene.worker("first");
     await runner.start();

@@ -13,7 +13,7 @@ export function feedSourceContract(options: FeedContractOptions): void {
   describe("a feed source", () => {
     const bench = feedBench(options);
 
-    it("numbers a topic from 1 without gaps, in publish order [ORD-13]", async () => {
+    it("numbers a topic's events from 1 without gaps, in publish order [ORD-13]", async () => {
       const { under, source, readAll } = bench();
       await under.publish("events", numbered("a", 1), numbered("b", 1));
       await under.publish("other", numbered("a", 2));
@@ -29,7 +29,7 @@ export function feedSourceContract(options: FeedContractOptions): void {
       ]);
     });
 
-    it("finds an event by id and source, and returns the same record as a page", async () => {
+    it("finds an event by id and source, and returns the same record that readPage does", async () => {
       const { under, source, readAll } = bench();
       const own = numbered("b", 1);
       const foreign = numbered("b", 1, { source: "/another" });
@@ -47,7 +47,7 @@ export function feedSourceContract(options: FeedContractOptions): void {
       expect(await find("never")).toBeUndefined();
     });
 
-    it("keeps its positions and lineage as the topic grows", async () => {
+    it("keeps existing positions and the stream's identity (lineage) when more events are published", async () => {
       const { under, source, readAll } = bench();
       await under.publish("events", numbered("a", 1));
       const first = await source.advance("events");
@@ -126,7 +126,7 @@ export function feedSourceContract(options: FeedContractOptions): void {
       }
     });
 
-    it("reports `scannedTo` even when no event matches the filter", async () => {
+    it("reports how far it scanned (`scannedTo`) even when no event matches the type filter", async () => {
       const { under, source } = bench();
       await under.publish("events", numbered("a", 1), numbered("a", 2, { type: "rare" }));
       await source.advance("events");

@@ -78,7 +78,7 @@ describe("a feed's worker", () => {
     expect(scene.traffic.acquires).toBe(1);
   });
 
-  it("polls again soon after events were held back, without a notification", async () => {
+  it("polls again after a short delay when the store reports events that are not readable yet", async () => {
     let held = true;
     const scene: WorkerScene = workerScene({
       wrapStores: (stores) => ({
@@ -107,7 +107,7 @@ describe("a feed's worker", () => {
     expect(scene.batches).toEqual([[1]]);
   });
 
-  it("coalesces a thousand notifications during a cycle into one more cycle, and never runs two cycles at once [RLY-28]", async () => {
+  it("runs just one more cycle after receiving a thousand notifications during a cycle [RLY-28]", async () => {
     let inside = 0;
     let most = 0;
     const scene: WorkerScene = workerScene({
@@ -129,7 +129,7 @@ describe("a feed's worker", () => {
     expect(most).toBe(1);
   });
 
-  it("requests the lease once per poll as a standby, ignores notifications, and takes over automatically [RLY-29] [LEA-18]", async () => {
+  it("ignores notifications while on standby, and takes over at the next poll after the lease is released [RLY-29] [LEA-18]", async () => {
     const scene = workerScene();
     const leader = feedScene({ beside: scene, workerId: "leader", leaseMs: 100 * SECOND_MS });
     await leader.cycle.runOnce();
@@ -147,7 +147,7 @@ describe("a feed's worker", () => {
     expect(scene.batches).toEqual([[1]]);
   });
 
-  it("backs off after consecutive failures as in the golden file, and resets after a success [RTY-13] [RLY-31]", async () => {
+  it("backs off exponentially after consecutive failures, and resets the delay after a success [RTY-13] [RLY-31]", async () => {
     let failing = true;
     let offers = 0;
     const scene = workerScene({
@@ -292,7 +292,7 @@ describe("a feed to a webhook", () => {
     [500, "999999", 3_600],
     [401, "soon", 1],
   ])(
-    "after status %i with Retry-After %s, waits %i s and logs the outage",
+    "waits before retrying and logs the outage (status %i with Retry-After %s waits %i s)",
     async (status, retryAfter, waitS) => {
       let requests = 0;
       const sink = toWebhook({

@@ -47,7 +47,7 @@ describe("a batch that the sink rejects", () => {
     ]);
   });
 
-  it("keeps its failure count when later events join it [DLQ-19]", async () => {
+  it("keeps its failure count when the retried batch also includes newer events [DLQ-19]", async () => {
     const scene = feedScene({ onPoison: skipAfter(2), onBatch: refuse([1, 2]) });
     scene.publish(1);
     await expect(scene.cycle.runOnce()).rejects.toThrow();
@@ -67,7 +67,7 @@ describe("a batch that the sink rejects", () => {
     ]);
   });
 
-  it("has exactly its bad events dead-lettered, for any bad events and batch size", async () => {
+  it("has only its bad events dead-lettered, whatever their positions and the batch size", async () => {
     await fc.assert(
       fc.asyncProperty(
         fc.integer({ min: 1, max: 24 }),
@@ -123,7 +123,7 @@ describe("a batch that the sink rejects", () => {
     ]);
   });
 
-  it("is retried while the sink is down, regardless of the policy", async () => {
+  it("is retried instead of skipped while the sink is unavailable, even with a skip policy", async () => {
     const scene = feedScene({
       onPoison: skipAfter(1),
       onBatch: () => {
@@ -151,7 +151,7 @@ describe("a batch that the sink rejects", () => {
     expect(await scene.inspect.letters()).toEqual([]);
   });
 
-  it("produces a masked dead letter with a sealed original, and logs an error [OPS-10]", async () => {
+  it("produces a dead letter that holds the encrypted original event, and logs an error [OPS-10]", async () => {
     const scene = feedScene({ onPoison: deadLetterAfter(1), onBatch: refuse([1]) });
     scene.publish(1);
     await scene.cycle.runOnce();
@@ -166,7 +166,7 @@ describe("a batch that the sink rejects", () => {
     ]);
   });
 
-  it("adds an occurrence to its dead letter when it fails again after a rewind", async () => {
+  it("increments its existing dead letter's occurrence count when it fails again after the cursor is rewound", async () => {
     const scene = feedScene({ onPoison: deadLetterAfter(1), onBatch: refuse([1]) });
     scene.publish(1);
     await scene.cycle.runOnce();

@@ -28,7 +28,7 @@ describe("inboxScope", () => {
 });
 
 describe("inboxScope for arbitrary input", () => {
-  it("gives different combinations of sender, machine and instance different scopes [INB-03]", () => {
+  it("returns a distinct scope for each combination of sender, machine and instance [INB-03]", () => {
     const part = fc.stringMatching(/^[a/%2F5]{0,6}$/);
     const triple = fc.tuple(part, part, part);
     fc.assert(

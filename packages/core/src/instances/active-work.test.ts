@@ -7,7 +7,7 @@ import { stepInstance } from "./step.ts";
 const service = async () => null;
 
 describe("a snapshot's calls and timers", () => {
-  it("come from its active states and their ancestors, with full delays", () => {
+  it("include those of the active states and their ancestors, with each timer's full delay", () => {
     const machine = machineOf(
       {
         context: { waits: 70 },
@@ -48,7 +48,7 @@ describe("a snapshot's calls and timers", () => {
     ]);
   });
 
-  it("have the same refs as those that the step planned", () => {
+  it("have the same refs as the calls and timers that the last step scheduled", () => {
     const machine = machineOf(
       {
         states: {
@@ -77,7 +77,7 @@ describe("a snapshot's calls and timers", () => {
     });
   });
 
-  it("are read without mutating the snapshot, and a delay function that throws causes a StepFailedError", () => {
+  it("cannot be read if a delay function throws (StepFailedError), and the snapshot stays unchanged", () => {
     const machine = machineOf(
       { context: { n: 1 }, states: { a: { after: { bad: "b" } }, b: {} } },
       {

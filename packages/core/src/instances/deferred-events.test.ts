@@ -47,7 +47,7 @@ describe.each([
     ]);
   });
 
-  it("are limited in number, and an excess event fails the step instead of being dropped", () => {
+  it("are limited to 100, and one more fails the step instead of being dropped", () => {
     const many = Array<string>(DEFERRED_MAX).fill("ADD");
     expect(deferredEventsOf(run(...many).snapshot)).toHaveLength(DEFERRED_MAX);
     expect(() => run(...many, "ADD")).toThrow("has deferred 100 events already");

@@ -1,7 +1,7 @@
 import { describe, expect, it } from "vitest";
 import { serviceDone, serviceFailed, timerFired } from "./machine-events.ts";
 
-describe("engine events", () => {
+describe("the events that the engine sends for service results and timers", () => {
   it("have the exact shape that XState matches transitions on", () => {
     expect(serviceDone("pay", { id: 1 })).toEqual({
       type: "xstate.done.actor.pay",

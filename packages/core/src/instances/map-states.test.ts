@@ -36,7 +36,7 @@ describe("moving a snapshot to another chart", () => {
     });
   });
 
-  it("maps a state by its own path or by its nearest mapped ancestor", () => {
+  it("renames a state using the mapping for its own path, or else for its nearest mapped ancestor", () => {
     expect(movedValue(["old"], { old: "deep.y" })).toEqual({ deep: "y" });
     expect(movedValue(["old.y"], { old: "deep" })).toEqual({ deep: "y" });
     expect(movedValue(["old.z"], { old: "both", "old.z": "deep.x" })).toEqual({ deep: "x" });
@@ -47,7 +47,7 @@ describe("moving a snapshot to another chart", () => {
     expect(movedValue(["both.left.l2"])).toEqual({ both: { left: "l2", right: "r1" } });
   });
 
-  it("keeps the active states of several regions", () => {
+  it("keeps the active state of each parallel region", () => {
     expect(movedValue(["both.left.l2", "both.right.r2"])).toEqual({
       both: { left: "l2", right: "r2" },
     });
@@ -74,7 +74,7 @@ describe("moving a snapshot to another chart", () => {
     expect(move(states, mapping)).toEqual({ kind: "refused", problems: [problem] });
   });
 
-  it("drops the history of states that no longer exist", () => {
+  it("drops history-state entries for states that no longer exist", () => {
     const remembering = {
       ...snapshot,
       historyValue: { "m.past.memory": [{ id: "m.past.p" }], "m.gone": [{ id: "m.past.p" }] },
@@ -85,7 +85,7 @@ describe("moving a snapshot to another chart", () => {
     });
   });
 
-  it("returns a snapshot that the target chart can step from", () => {
+  it("returns a snapshot that can process further events on the target chart", () => {
     const { snapshot: from } = runEvents(machineOf({ states: { a: {}, b: {} } }));
     const moved = moveSnapshot(TARGET, from as JsonObject, ["a"], {});
     if (moved.kind === "refused") throw new Error(moved.problems.join());

@@ -80,7 +80,7 @@ describe("decodeHttpEvents, binary mode", () => {
     ["encoded twice, decoding it once", "%2541", "%41"],
     ["quoted, as older senders do", '"a \\"b\\" c"', 'a "b" c'],
     ["with a percent sign of its own", "100%", "100%"],
-  ])("reads a header that is %s", (_name, value, subject) => {
+  ])("decodes a header value that is %s", (_name, value, subject) => {
     expect(decodeOne({ ...CE, "ce-subject": value }).subject).toBe(subject);
   });
 
@@ -106,7 +106,7 @@ describe("decodeHttpEvents, binary mode", () => {
     });
   });
 
-  it("reads the attempt counter as a number and other extensions as strings", () => {
+  it("reads the xsmattempt extension as a number and other extensions as strings", () => {
     expect(decodeOne({ ...CE, "ce-xsmattempt": "3", "ce-count": "3" }).extensions).toEqual({
       xsmattempt: 3,
       count: "3",
@@ -143,7 +143,7 @@ describe("decodeHttpEvents, binary mode", () => {
 });
 
 describe("decodeHttpEvents, structured and batched mode", () => {
-  it("reads one event [ENV-38]", () => {
+  it("decodes a structured-mode request into a single event [ENV-38]", () => {
     const web = new Headers({ "Content-Type": "application/cloudevents+json; charset=UTF-8" });
 
     expect(
@@ -203,7 +203,7 @@ describe("decodeHttpEvents, structured and batched mode", () => {
     });
   });
 
-  it("requires an RFC 3339 time in strict mode", () => {
+  it("rejects a time that is not RFC 3339 when strict time validation is on", () => {
     for (const [headers, body] of [
       [STRUCTURED, { ...EVENT, time: "soon" }],
       [BATCH, [{ ...EVENT, time: "soon" }]],
@@ -234,7 +234,7 @@ describe("encoding for HTTP", () => {
     expect(Buffer.from(body).toString()).toBe('{"a":1}');
   });
 
-  it("round-trips an envelope in every mode [ENV-38]", () => {
+  it("round-trips an envelope in binary, structured and batched mode [ENV-38]", () => {
     expect(decodeHttpEvents(encodeHttpBinary(envelope))).toStrictEqual([envelope]);
     expect(decodeHttpEvents(encodeHttpStructured(envelope))).toStrictEqual([envelope]);
     expect(decodeHttpEvents(encodeHttpBatch([envelope, envelope]))).toStrictEqual([
@@ -258,7 +258,7 @@ describe("encoding for HTTP", () => {
     );
   });
 
-  it("round-trips text and bytes with their own content types", () => {
+  it("round-trips text/plain and image/png data in binary and structured mode", () => {
     for (const [datacontenttype, data] of [
       ["text/plain", "Žluť"],
       ["image/png", { data_base64: "AAEC" }],

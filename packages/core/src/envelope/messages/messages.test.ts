@@ -80,7 +80,7 @@ describe("createMessage", () => {
     expect(createMessages([], shared)).toEqual([]);
   });
 
-  it("merges the caller's headers, which must be strings [ENV-51] [ENV-52]", () => {
+  it("adds the caller's headers to the default ones, and rejects non-string values [ENV-51] [ENV-52]", () => {
     const { headers } = createMessage({ topic: "t", body: {}, headers: { tenant: "acme" } });
 
     expect(goldenOutcome("user headers")).toBe("merged");
@@ -94,7 +94,7 @@ describe("createMessage", () => {
     );
   });
 
-  it("returns its payload as text and as JSON [ENV-52]", () => {
+  it("creates a message whose text() and json() decode the payload [ENV-52]", () => {
     const message = createMessage({ topic: "t", body: { city: "Köln" } });
 
     expect(message.text()).toBe('{"city":"Köln"}');
@@ -186,7 +186,7 @@ describe("envelopeOfMessage", () => {
     expect(read(headers).extensions).toEqual({ tenant: "acme" });
   });
 
-  it("rejects a message that is not an event, and an oversized one before parsing it", () => {
+  it("rejects a message that is not a CloudEvent or exceeds maxBytes", () => {
     expect(() => read({ "content-type": "application/json" }, "{}")).toThrow(EnvelopeCorruptError);
     expect(() => read({ ...HEADERS, ce_id: "" })).toThrow(EnvelopeCorruptError);
     expect(() => read(HEADERS, "{".repeat(11), { maxBytes: 10 })).toThrow(EnvelopeTooLargeError);

@@ -64,8 +64,8 @@ const change: StateChange = {
   metadata: {},
 };
 
-describe("a state change's message", () => {
-  it("is identified by store, address and revision, as in the golden file [ENV-43] [ENV-44]", () => {
+describe("a state-change message", () => {
+  it("has an id made of its store, address and revision, as in the golden file [ENV-43] [ENV-44]", () => {
     expect(canonicalAddress(change.address)).toBe(golden.message_id.canonical);
     expect(stateChangeId(change)).toBe(golden.message_id.messageId);
     expect(change.revision).toBe(golden.message_id.revision);
@@ -125,18 +125,18 @@ describe("a state change's message", () => {
     });
   });
 
-  it("writes the position as a number with every digit [ENV-47]", () => {
+  it("keeps every digit of a position beyond 2^53 in its JSON [ENV-47]", () => {
     const json = stateChangeJson({ ...change, globalPosition: BigInt(HUGE_POSITION) });
     expect(json).toContain(`"globalPosition":${HUGE_POSITION},`);
     expect(Number(HUGE_POSITION).toString()).not.toBe(HUGE_POSITION);
   });
 
-  it("omits cache lifetimes [ENV-48]", () => {
+  it("omits the cache expiry fields freshUntil and serveUntil [ENV-48]", () => {
     const loaded = { ...change, freshUntil: "2027", serveUntil: "2028" };
     expect(stateChangeJson(loaded)).toBe(stateChangeJson(change));
   });
 
-  it("carries arbitrary bytes, as base64 in JSON and raw in fields [ENV-46]", () => {
+  it("carries a binary payload as base64 in JSON, and as raw bytes when encoded as a field list [ENV-46]", () => {
     fc.assert(
       fc.property(fc.uint8Array(), (payload) => {
         const withBytes = { ...change, payload, contentType: "application/octet-stream" };
@@ -148,7 +148,7 @@ describe("a state change's message", () => {
     );
   });
 
-  it("has a content type and a serializer exactly when it has a payload [ENV-45]", () => {
+  it("includes contentType and serializerId only when it has a payload [ENV-45]", () => {
     const names = (message: StateChange) => stateChangeFields(message).map(([name]) => name);
     const typed = { ...change, contentType: "text/plain", serializerId: "s" };
     expect(names(typed)).not.toContain("contentType");
@@ -159,12 +159,12 @@ describe("a state change's message", () => {
   });
 });
 
-describe("events encoded as state changes", () => {
+describe("feed events encoded as state-change messages", () => {
   const encoding = stateChangeEncoding({ store: "primary", root: "app" });
   const message = (envelope: Envelope, fields?: Partial<FeedRecord>, used = encoding) =>
     JSON.parse(used.encode(record(envelope, fields)).body);
 
-  it("are addressed to the machine's instance, at the revision of the step that published them [ENV-43]", () => {
+  it("carry the path and revision of the machine instance that published them [ENV-43]", () => {
     const envelope = placed({
       machineid: "order",
       machineversion: "3.1.0",
@@ -190,7 +190,7 @@ describe("events encoded as state changes", () => {
     });
   });
 
-  it("keep their message id when their position changes [ENV-44] [RPL-10]", () => {
+  it("keep their message id when their feed position changes [ENV-44] [RPL-10]", () => {
     const ids = ["1", "99"].map(
       (position) => encoding.encode(record(placed(), { position })).messageId,
     );
@@ -198,7 +198,7 @@ describe("events encoded as state changes", () => {
     expect(ids[1]).toBe(ids[0]);
   });
 
-  it("get distinct ids even when one step published them, with the same revision", () => {
+  it("get distinct message ids even when they share an instance and a revision", () => {
     const ids = ["a", "b"].map(
       (id) =>
         encoding.encode(record(placed({ id, machineid: "order" }), { revision: 2 })).messageId,
@@ -206,7 +206,7 @@ describe("events encoded as state changes", () => {
     expect(new Set(ids).size).toBe(2);
   });
 
-  it("take the fingerprint and content type from the envelope or else the settings, and the serializer only from the envelope [ENV-45]", () => {
+  it("use the envelope's fingerprint and content type, falling back to the configured ones [ENV-45]", () => {
     const set = stateChangeEncoding({ fingerprint: "ours", payloadContentType: "text/plain" });
     const own = placed({ extensions: { fingerprint: "own", serializerid: "json-v2" } });
     expect(message(own, {}, set)).toMatchObject({
@@ -231,13 +231,13 @@ describe("events encoded as state changes", () => {
     }
   });
 
-  it("cannot be configured with a blank store, root or payloadContentType [CFG-11]", () => {
+  it("require the store, root and payloadContentType settings not to be blank [CFG-11]", () => {
     for (const setting of ["store", "root", "payloadContentType"]) {
       expect(() => stateChangeEncoding({ [setting]: " " })).toThrow(InvalidConfigError);
     }
   });
 
-  it("are encoded up to the first corrupt envelope", () => {
+  it("are encoded only up to the first corrupt envelope in a batch", () => {
     const batch = [record(placed()), record(placed(), { envelope: "{}" }), record(placed())];
     const { encoded, failure } = encodeFront(encoding, batch);
     expect(encoded).toHaveLength(1);
@@ -246,7 +246,7 @@ describe("events encoded as state changes", () => {
 });
 
 describe("events encoded as CloudEvents", () => {
-  it("are delivered byte for byte, identified by source and id", () => {
+  it("keep the stored envelope byte for byte, and get a message id made of source and id", () => {
     const sent = record(placed(), { envelope: '{"specversion":"1.0", "id":"e-1"  }' });
     const { messageId, contentType, body } = cloudEventEncoding.encode(sent);
     expect({ messageId, contentType, body }).toEqual({

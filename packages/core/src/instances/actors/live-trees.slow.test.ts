@@ -117,8 +117,8 @@ const answer = (snapshot: JsonValue, ref: string) =>
 const childOf = (snapshot: JsonValue, ref: string) =>
   (snapshot as unknown as TreeSnapshot).children?.[ref];
 
-describe("the cached actors of a large tree", () => {
-  it("produce the same steps as restoring each snapshot from JSON", () => {
+describe("stepping a large XState actor tree from cached actors", () => {
+  it("gives the same results as restoring each snapshot from JSON", () => {
     const property = fc.property(fc.array(anyEvent, { maxLength: 20, size: "max" }), (some) => {
       const events = [...some, { type: "LOOK" }, { type: "FINISH" }];
       let { snapshot } = startInstance(machine, undefined, "b-1");
@@ -137,14 +137,14 @@ describe("the cached actors of a large tree", () => {
     fc.assert(property, { numRuns: sized(25, 2_000) });
   });
 
-  it("re-serialize only the child that finished", () => {
+  it("re-serializes only the child actor that finished", () => {
     const first = answer(startInstance(machine).snapshot, "item-1");
     const second = answer(first, "item-2");
     expect(childOf(second, "item-3")).toBe(childOf(first, "item-3"));
     expect(childOf(second, "item-2")?.snapshot.status).toBe("done");
   });
 
-  it("keep no changes from an uncommitted step", () => {
+  it("does not carry changes from an uncommitted step into the next step", () => {
     const first = answer(startInstance(machine).snapshot, "item-1");
     answer(first, "item-2");
     const other = answer(first, "item-3");
@@ -152,7 +152,7 @@ describe("the cached actors of a large tree", () => {
     expect(childOf(other, "item-2")?.snapshot.status).toBe("active");
   });
 
-  it("stop running calls when the machine is done, and keep the status of finished calls", () => {
+  it("stops running calls when the machine is done, and leaves finished calls marked as done", () => {
     const answered = IDS.slice(2).reduce(answer, startInstance(machine).snapshot);
     const step = stepInstance(machine, answered, { type: "FINISH" });
     expect([...step.stoppedEffects].sort()).toEqual(["7", "first"]);

@@ -100,7 +100,7 @@ describe.skipIf(missing)(`a Redis stream sink${skipReason(missing, "a Redis serv
     expect(await ids()).toEqual(["1-0", "2-0", "3-0"]);
   });
 
-  it("rejects an event whose position already holds another event, names both in the error, and accepts the events before it [BRK-34]", async () => {
+  it("rejects an event whose position already holds a different event, and names both in the error [BRK-34]", async () => {
     const { deliver } = await openSink();
     await deliver(record(1), record(2));
     const refused = await deliver(record(2), record(1, { id: "other" })).catch((error) => error);
@@ -113,7 +113,7 @@ describe.skipIf(missing)(`a Redis stream sink${skipReason(missing, "a Redis serv
     expect(refused.cause.message).toContain("'/s#e-1' at 1-0, where '/s#other' belongs");
   });
 
-  it("rejects an event whose position was skipped, instead of silently dropping it [BRK-34] [LIM-20]", async () => {
+  it("rejects an event that is missing from the stream although later positions were written [BRK-34] [LIM-20]", async () => {
     const { deliver } = await openSink();
     await deliver(record(1), record(3));
     const { cause } = await deliver(record(2)).catch((error) => error);
@@ -121,7 +121,7 @@ describe.skipIf(missing)(`a Redis stream sink${skipReason(missing, "a Redis serv
     expect(await ids()).toEqual(["1-0", "3-0"]);
   });
 
-  it("rejects events from a different lineage than the stream's [BRK-35]", async () => {
+  it("refuses to append to a stream that was written from a different event sequence (lineage) [BRK-35]", async () => {
     await (await openSink()).deliver(record(1));
     const foreign = await openSink({}, { lineage: "lineage-2" });
     await expect(foreign.deliver(record(5))).rejects.toThrow(ForeignStreamError);

@@ -8,7 +8,7 @@ import { toRedisStream } from "./to-redis-stream.ts";
 /** No server listens on port 1. */
 const NOWHERE = "redis://127.0.0.1:1";
 
-describe("a Redis stream's settings", () => {
+describe("toRedisStream", () => {
   it.each([
     ["neither url nor client", {}],
     [
@@ -20,11 +20,11 @@ describe("a Redis stream's settings", () => {
     ["a blank stream", { url: NOWHERE, stream: "" }],
     ["a length of 0", { url: NOWHERE, maxLength: 0 }],
     ["a fractional length", { url: NOWHERE, maxLength: 1.5 }],
-  ])("are rejected with %s [CFG-11]", (_case, options) => {
+  ])("rejects options with %s [CFG-11]", (_case, options) => {
     expect(() => toRedisStream(options)).toThrow(InvalidConfigError);
   });
 
-  it("expose the stream name but not the password", () => {
+  it("returns a sink whose JSON shows the stream name but not the password", () => {
     const sink = toRedisStream({ url: "redis://user:secret@host:6379", stream: "orders" });
     expect(JSON.stringify(sink)).toBe('{"kind":"redis stream","target":"sagascope:orders"}');
   });
@@ -70,14 +70,14 @@ describe("connecting to Redis", () => {
   });
 });
 
-describe("the append script's reply", () => {
+describe("readAppendAnswer", () => {
   it.each([
     [["ok", 2, 1], { kind: "ok", taken: 2, duplicates: 1 }],
     [["foreign", 0, "l-2"], { kind: "foreign", lineage: "l-2" }],
     [["clash", 1, "5-0", "a", ""], { kind: "clash", taken: 1, id: "5-0", ours: "a", theirs: "" }],
     [["error", 3, "OOM"], { kind: "error", taken: 3, message: "OOM" }],
     ["strange", { kind: "error", taken: 0, message: "unknown answer" }],
-  ])("is parsed from %j", (answer, expected) => {
+  ])("parses the Redis append script's reply %j", (answer, expected) => {
     expect(readAppendAnswer(answer)).toEqual(expected);
   });
 });

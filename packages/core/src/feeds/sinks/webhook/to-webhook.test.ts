@@ -112,7 +112,7 @@ describe("a webhook's signature", () => {
     expect(verify(got, randomBytes(32))).toBe(false);
   });
 
-  it("is made with both secrets during a rotation", async () => {
+  it("verifies with both the old and the new secret during a secret rotation", async () => {
     const next = randomBytes(24);
     await deliver([record(1)], { secret: [SECRET, `whsec_${next.toString("base64")}`] });
     const [got] = received;
@@ -125,7 +125,7 @@ describe("a webhook's signature", () => {
     "whsec_c2hvcnQ=",
     "not base64!",
     `whsec_${randomBytes(65).toString("base64")}`,
-  ])("rejects the invalid secret '%s' without quoting it", (secret) => {
+  ])("cannot use the invalid secret '%s', and the error does not reveal the secret", (secret) => {
     expect(() => toWebhook({ url, secret })).toThrow(InvalidConfigError);
     expect(() => toWebhook({ url, secret })).not.toThrow(/c2hvcnQ|not base64!/);
   });
@@ -167,7 +167,7 @@ describe("a webhook sink", () => {
     expect(first).toMatch(/^msg_[0-9a-f]{32}$/);
   });
 
-  it("reports how many events were accepted when the receiver rejects one, and counts the failure against that event", async () => {
+  it("stops at an event that the receiver rejects, blames that event, and reports how many were accepted before it", async () => {
     answer = ({ body }, response) =>
       void response.writeHead(body.includes("e-2") ? 422 : 200).end("no");
     const refused = await deliver([record(1), record(2), record(3)]).catch((error) => error);
@@ -213,7 +213,7 @@ describe("a webhook sink", () => {
     expect(error).toMatchObject({ accepted: 1, cause: { code: "WEBHOOK_UNAVAILABLE" } });
   });
 
-  it("sends the events before one that cannot be encoded, and then fails", async () => {
+  it("fails at an event that cannot be encoded, after sending the events before it", async () => {
     const bad = { ...record(2), envelope: "{}" };
     const encoding = stateChangeEncoding({});
     for (const requests of ["each", "batch"] as const) {
