@@ -110,7 +110,7 @@ describe("sagascope asyncapi FILE", () => {
     }
   });
 
-  it("needs none of the chart's logic [CLI-10]", async () => {
+  it("works when the chart's guards, actions and services are not implemented [CLI-10]", async () => {
     const { code, stdout } = await run("lonely.json", "--json");
     expect(code).toBe(0);
     expect(stdout).not.toContain("\n");

@@ -21,7 +21,7 @@ const record = (what) => async ({ subject }, country) =>
 export const [charge, refund, insure, cancelInsurance] = ["charge", "refund", "insure", "cancelInsurance"].map(record);
 `;
 
-it("the guide to changing a deployed saga runs as written, and prints the output shown in the guide", async () => {
+it("the commands in the guide 'change a deployed saga' run as written and print the output that it shows", async () => {
   const database = await createTestDatabase();
   const cwd = mkdtempSync(path.join(os.tmpdir(), "sagascope-guide-"));
   const variables = {

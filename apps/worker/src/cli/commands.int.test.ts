@@ -95,7 +95,7 @@ const count = async (table: string): Promise<number> => {
 };
 
 describe("sagascope token", () => {
-  it("prints the token alone on the last line; the token is valid for its scope until revoked", async () => {
+  it("creates a token that is valid only for its scope until revoked, and prints it alone on the last line", async () => {
     const { code, stdout } = await cli("token", "create", "--scope", "ingest", "--expires", "30d");
     expect(code).toBe(0);
     const token = stdout.split("\n").at(-1) ?? "";
@@ -139,7 +139,7 @@ describe("sagascope token", () => {
 });
 
 describe("sagascope publish and instances", () => {
-  it("publishes a file and shows the instance's state with secrets masked", async () => {
+  it("publish sends the event in a file, and 'instances show' prints the resulting state with secrets masked", async () => {
     const { code, stdout } = await cli("publish", "commands", file("one.json", event("e1")));
     expect({ code, stdout }).toEqual({ code: 0, stdout: "e1" });
 
@@ -173,13 +173,13 @@ describe("sagascope publish and instances", () => {
     });
   });
 
-  it("reads one event per line from stdin", async () => {
+  it("publish reads one event per line from stdin", async () => {
     const stdin = [event("e2"), event("e3")].map((line) => JSON.stringify(line)).join("\n");
     const run = await runCli(database.url, ["publish", "commands", "-", "--json"], { stdin });
     expect(json(run.stdout)).toEqual({ topic: "commands", ids: ["e2", "e3"], deliveries: 2 });
   });
 
-  it("publishes nothing if any event is invalid, and names each invalid event [CLI-03]", async () => {
+  it("publish sends nothing if any event is invalid, and names each invalid event [CLI-03]", async () => {
     const before = await count("event");
     const events = [event("x1"), event("x2", { subject: undefined }), event("x3", { id: "" })];
     const run = await cli("publish", "commands", file("three.json", events));
@@ -204,7 +204,7 @@ describe("sagascope publish and instances", () => {
     [["dlq", "show", "nothing"], "no dead letter with id 'nothing'"],
     [["dlq", "replay", "nothing"], "no dead letter with id 'nothing'"],
   ])(
-    "rejects the arguments %j with exit code 2 and a one-line error [CLI-02] [CLI-03]",
+    "exit with code 2 and a one-line error for the arguments %j [CLI-02] [CLI-03]",
     async (argv, problem) => {
       const run = await cli(...argv);
       expect(run).toMatchObject({ code: 2, stdout: "" });
@@ -330,7 +330,7 @@ describe("sagascope chart check", () => {
 });
 
 describe("an unusable database", () => {
-  it("is reported in one line, whether it is missing, unmigrated or not PostgreSQL [CLI-04] [TRB-17] [OPS-05]", async () => {
+  it("produces a one-line CLI error when it is missing, unmigrated or not PostgreSQL [CLI-04] [TRB-17] [OPS-05]", async () => {
     const missing = new URL(database.url);
     missing.pathname = "/no_such_database";
     expect(await runCli(missing.href, ["dlq", "list"])).toMatchObject({

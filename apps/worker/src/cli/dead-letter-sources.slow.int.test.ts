@@ -88,7 +88,7 @@ describe.skipIf(await isServerMissing(url))("with a RabbitMQ dead-letter queue",
     expect(await waiting()).toBe(2);
   });
 
-  it("doctor reports other consumers and permissions, and both doctor and project check report a renamed source", async () => {
+  it("doctor reports the queue's other consumers and missing permissions, and detects a renamed source, as does project check", async () => {
     const database = await createTestDatabase();
     onTestFinished(() => database.drop());
     const { dlq: queue, origin, channel } = await serviceWithTwoFailures();
@@ -175,7 +175,7 @@ describe.skipIf(await isServerMissing(url))("with a RabbitMQ dead-letter queue",
     expect(await waiting()).toBe(2);
   });
 
-  it("doctor and a worker started by 'sagascope up' report the copy queue, even after the 'copy' option is removed", async () => {
+  it("doctor and 'sagascope up' report the queue created by the 'copy' option, even after that option is removed", async () => {
     const database = await createTestDatabase();
     onTestFinished(() => database.drop());
     const rabbit = await rabbitTopology();

@@ -31,7 +31,7 @@ describe("commands in the documentation", () => {
     expect(commandsIn(read(page)).filter((words) => !isCommand(words))).toEqual([]);
   });
 
-  it("appear in the troubleshooting table, where each symptom has a cause and a fix [OPS-08]", () => {
+  it("include those in the troubleshooting table, which gives a cause and a fix for each symptom [OPS-08]", () => {
     const rows = read("docs/how-to/troubleshooting.md")
       .split("\n")
       .filter((line) => line.startsWith("| "))
@@ -48,7 +48,7 @@ describe("commands in the documentation", () => {
     );
   });
 
-  it("are flagged by this check if they do not exist", () => {
+  it("are detected as unknown by this suite's helper if the CLI lacks them", () => {
     const text =
       "`npx sagascope no-such thing`, `npx sagascope dlq list`, npx sagascope chart draw";
     expect(commandsIn(text).filter((words) => !isCommand(words))).toEqual([

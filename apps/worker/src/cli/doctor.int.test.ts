@@ -96,7 +96,7 @@ describe("sagascope doctor", () => {
     await own.drop();
   });
 
-  it("reports an unmigrated database, and what a missing seal key prevents", async () => {
+  it("reports an unmigrated database, and that startup is refused without a seal key", async () => {
     const own = await createTestDatabase({ migrated: false });
     const { of } = await examine({ DATABASE_URL: own.url });
     await own.drop();
@@ -127,7 +127,7 @@ describe("sagascope doctor", () => {
     expect(stdout).not.toContain("hunter2");
   });
 
-  it("fails if a secret file is readable by other users, and suggests the fix; generated files are 0600 [SEC-06]", async () => {
+  it("fails if a secret file is readable by other users, and suggests chmod 600 [SEC-06]", async () => {
     const home = path.join(dir, "stack");
     mkdirSync(home);
     const { authSecretFile, sealKeysFile } = dataFolderAt(home);
@@ -145,7 +145,7 @@ describe("sagascope doctor", () => {
     });
   });
 
-  it("checks secrets given as _FILE variables", async () => {
+  it("reads a secret from a _FILE variable, and warns if other users can read the file", async () => {
     const file = path.join(dir, "secret");
     writeFileSync(file, SECRET, { mode: 0o644 });
     chmodSync(file, 0o644);
@@ -155,7 +155,7 @@ describe("sagascope doctor", () => {
     expect(stdout).not.toContain(SECRET);
   });
 
-  it("only warns about schema drift", async () => {
+  it("warns, without failing, if a table has a column that was added by hand", async () => {
     const own = await createTestDatabase();
     await own.pool.query("ALTER TABLE sagascope.topic ADD COLUMN by_hand text");
     const { code, of } = await examine({ DATABASE_URL: own.url });
@@ -165,7 +165,7 @@ describe("sagascope doctor", () => {
     await own.drop();
   });
 
-  it("checks the OIDC client secret file, which only the console reads", async () => {
+  it("warns if other users can read the OIDC client secret file", async () => {
     const file = path.join(dir, "oidc-secret");
     writeFileSync(file, SECRET);
     chmodSync(file, 0o644);
@@ -200,7 +200,7 @@ describe("sagascope doctor", () => {
     expect(of("trace collector")).toMatchObject({ state: "warning" });
   });
 
-  it("never prints a URL's password or token, whether or not it is reachable", async () => {
+  it("never prints the password or token in a configured URL, whether or not the URL is reachable", async () => {
     const seen: (string | undefined)[] = [];
     const there = await serve((_address, authorization) => {
       seen.push(authorization);
@@ -224,7 +224,7 @@ describe("sagascope doctor", () => {
     expect(asked.stdout + none.stdout).not.toContain(SECRET);
   });
 
-  it("checks the console's health", async () => {
+  it("warns if the console reports no worker, and fails if the console is unreachable", async () => {
     const console = createServer((_request, response) => {
       response.writeHead(503, { "content-type": "application/json" });
       response.end(JSON.stringify({ status: "unavailable", missing: "worker" }));

@@ -9,7 +9,7 @@ import { runHere } from "./testing/run-here.ts";
 
 const FILE = fileURLToPath(new URL("testing/edited-project.ts", import.meta.url));
 
-it("project check detects code edits that leave a machine's source text unchanged, or reports that it cannot detect them", async () => {
+it("project check detects edits to code outside a machine's own source text, or says that it cannot detect them", async () => {
   const database = await createTestDatabase();
   const { pool, url } = database;
   const deployed = projectWith(false);

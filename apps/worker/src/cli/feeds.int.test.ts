@@ -59,7 +59,7 @@ describe("sagascope feeds", () => {
     expect((await sagascope("feeds", "list", "--project", "none")).out).toBe("no feeds");
   });
 
-  it("moves a feed only with --yes, audits the reason, and redelivers earlier events", async () => {
+  it("rewinds a feed only with --yes, which redelivers earlier events and records the reason in the audit log", async () => {
     const move = ["feeds", "move", "far", "--to", "earliest", "--reason", "index lost"];
     expect(await sagascope(...move)).toMatchObject({
       code: 2,

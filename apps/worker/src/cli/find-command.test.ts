@@ -7,7 +7,7 @@ it.each([
   ["feeds forget", "feeds delete"],
   ["asyncapi forget", "asyncapi delete"],
   ["outbox letters", "outbox dead-letters"],
-])("'%s' is an alias of '%s'", (alias, name) => {
+])("the CLI command '%s' is an alias of '%s'", (alias, name) => {
   for (const words of [alias, name]) {
     expect(findCommand(COMMANDS, [...words.split(" "), "x", "--yes"])).toEqual({
       name,

@@ -25,7 +25,7 @@ function deployment(version: string): Project {
   });
 }
 
-it("doctor and diagnose report held instances and their cause, until they are migrated", async () => {
+it("doctor and diagnose report instances whose chart version no worker can run, until they are migrated", async () => {
   const database = await createTestDatabase();
   let engine = await startTestEngine(database, deployment("1"));
   onTestFinished(async () => {

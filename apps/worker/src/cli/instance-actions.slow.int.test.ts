@@ -228,7 +228,7 @@ describe("sagascope instances skip and resume", () => {
   });
 });
 
-describe("a saga on the command line", () => {
+describe("operating on a saga from the CLI", () => {
   const show = async (subject: string) =>
     json((await run("show", "trip", subject, "--json")).stdout || "{}");
   const start = async (subject: string, fault?: string) => {
@@ -250,7 +250,7 @@ describe("a saga on the command line", () => {
       return rows[0]?.id as string | undefined;
     });
 
-  it("is cancelled with compensation, after a dry run that lists what is not compensated", async () => {
+  it("'instances compensate' cancels the saga and compensates its steps, and its dry run warns of steps without compensation", async () => {
     await waiting("t-1");
     const { stdout } = await run("compensate", "t-1");
     expect(stdout).toMatch(/compensation +compensates 'book'/);
@@ -261,7 +261,7 @@ describe("a saga on the command line", () => {
     expect(ledger).toEqual(["mail", "unbook"]);
   });
 
-  it("is cancelled with compensation by a bulk job", async () => {
+  it("a bulk job cancels the saga and compensates its steps", async () => {
     await waiting("t-2");
     const selected = await run(
       "select",
@@ -286,7 +286,7 @@ describe("a saga on the command line", () => {
   });
 
   it.each(["terminate", "cancel"])(
-    "is ended by 'instances %s', which reports that it does not compensate",
+    "'instances %s' ends the saga, and says that its steps are not compensated",
     async (command) => {
       await waiting(command);
       expect((await run(command, command, ...REAL)).stdout).toContain(
@@ -296,7 +296,7 @@ describe("a saga on the command line", () => {
     },
   );
 
-  it("whose result cannot be stored has a dead letter that shows the command for supplying the result", async () => {
+  it("'dlq show' prints the command for supplying a step's result when that result could not be stored", async () => {
     await start("Ann's trip", "map");
     const id = await letterOf("Ann's trip");
     expect((await cli("dlq", "show", id)).stdout).toContain(
@@ -306,7 +306,7 @@ describe("a saga on the command line", () => {
       expect(again.stdout).toMatch(/warning +'book' has already succeeded/);
   });
 
-  it("whose step has an unknown outcome is shown with a note that a replay runs the compensation", async () => {
+  it("the dead letter for a step with an unknown outcome notes that a replay runs the step's compensation", async () => {
     await start("t-3", "reset");
     const id = await letterOf("t-3");
     for (const argv of [
@@ -397,27 +397,30 @@ describe("the chart version of an instance", () => {
     [["migrate", "parcel/r-1", "--to", "3.0", ...REAL]],
     [["select", "migrate", "--machine", "parcel", "--to", "3.0"]],
     [["select", "cancel", "--machine", "parcel", "--chart-version", "3.0"]],
-  ])("must be registered, or %j stores no command and no selection", async (argv) => {
-    const written = `SELECT (SELECT count(*) FROM sagascope.operator_command) AS commands,
+  ])(
+    "must be a registered version, or the command %j is refused and stores nothing",
+    async (argv) => {
+      const written = `SELECT (SELECT count(*) FROM sagascope.operator_command) AS commands,
                             (SELECT count(*) FROM sagascope.letter_selection) AS selections`;
-    const before = await database.pool.query(written);
-    expect(await run(...argv)).toEqual({
-      code: 2,
-      stdout: "",
-      stderr: "sagascope: machine 'parcel' has no version '3.0'; known versions: 2.0, 1.0",
-    });
-    expect((await database.pool.query(written)).rows).toEqual(before.rows);
-  });
+      const before = await database.pool.query(written);
+      expect(await run(...argv)).toEqual({
+        code: 2,
+        stdout: "",
+        stderr: "sagascope: machine 'parcel' has no version '3.0'; known versions: 2.0, 1.0",
+      });
+      expect((await database.pool.query(written)).rows).toEqual(before.rows);
+    },
+  );
 
-  it("is accepted as a filter and as a target once it is registered", async () => {
+  it("can be given to 'instances select migrate' as --chart-version and --to once it is registered", async () => {
     const versions = ["--chart-version", "2.0", "--to", "1.0"];
     const { stdout } = await run("select", "migrate", "--machine", "parcel", ...versions, "--json");
     expect(json(stdout)).toMatchObject({ sample: ["m-1"], action: { version: "1.0" } });
   });
 });
 
-describe("the key of an instance", () => {
-  it("may be the subject alone if only one machine has an instance for it", async () => {
+describe("the MACHINE/SUBJECT argument of 'sagascope instances'", () => {
+  it("can be just the subject if only one machine has an instance with that subject", async () => {
     await parcelIn("k-1", "packed");
     await eventually("the twin", async () => {
       const { rows } = await database.pool.query(

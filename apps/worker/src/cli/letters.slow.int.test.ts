@@ -102,7 +102,7 @@ const ids = async (...argv: string[]) => {
 };
 
 describe("sagascope dlq", () => {
-  it("runs the example session from list to purge [EXA-06] [CLI-01] [AUD-02]", async () => {
+  it("lists, shows, replays and purges a dead letter in one operator session [EXA-06] [CLI-01] [AUD-02]", async () => {
     const id = await letterOf("session-1");
     expect(json((await cli("dlq", "list", "--json")).stdout)).toMatchObject({
       count: 1,
@@ -142,7 +142,7 @@ describe("sagascope dlq", () => {
     },
   );
 
-  it("purges old resolved dead letters, open ones only with --unresolved, and prints the count [CLI-11] [AUD-01] [AUD-03] [DLQ-14] [OPS-04]", async () => {
+  it("purges old resolved dead letters, includes open ones only with --unresolved, and prints the count [CLI-11] [AUD-01] [AUD-03] [DLQ-14] [OPS-04]", async () => {
     const resolved = await letterOf("purge-1");
     const open = await letterOf("purge-2");
     await cli("dlq", "resolve", resolved, ...REAL);
@@ -224,7 +224,7 @@ describe("sagascope dlq", () => {
     expect(await cli("dlq", "replay", id, "--edit", "{")).toMatchObject({ code: 2 });
   });
 
-  it("lists open dead letters by capture time and resolved ones with --all, and rejects an invalid limit or age [DLQ-07] [DLQ-08]", async () => {
+  it("lists open dead letters in order of capture, and includes resolved ones only with --all [DLQ-07] [DLQ-08]", async () => {
     const [first, second] = [await letterOf("order-1"), await letterOf("order-2")];
     await cli("dlq", "resolve", first, ...REAL);
     const open = await ids();
@@ -339,7 +339,7 @@ describe("sagascope replay-job", () => {
     ]);
   });
 
-  it("exits with 1 if the job pauses itself, and can resume and cancel it", async () => {
+  it("exits with 1 if failures pause the job, which can then be resumed or cancelled", async () => {
     for (const n of [1, 2, 3]) await letterOf(`stuck-${n}`);
     const { id, hash } = await preview("--subject", "stuck-");
     shop.isBroken = true;

@@ -83,7 +83,7 @@ describe("sagascope outbox letters", () => {
     expect((await sagascope("outbox", "letters")).out).toContain("rejected");
   });
 
-  it("rejects a missing or invalid table, and --dead-letter-table without --table", async () => {
+  it("rejects a table that does not exist or has an invalid name, and rejects --dead-letter-table without --table", async () => {
     const absent = await sagascope("outbox", "letters", "--table", "shop.nothing");
     expect(absent.code).not.toBe(0);
     expect(absent.remarks).toContain('"shop"."nothing" does not exist');

@@ -26,7 +26,7 @@ async function print(program: string): Promise<unknown> {
   return JSON.parse(stdout);
 }
 
-it("the loader compiles our own sources without tsx's __name call around each closure", async () => {
+it("the TypeScript loader compiles Sagascope's own sources without the __name wrapper that tsx adds to functions", async () => {
   const output = await print(`
     import { createEngine } from "@sagascope/core";
     import { main } from ${JSON.stringify(new URL("cli/main.ts", SOURCES).href)};
@@ -37,7 +37,7 @@ it("the loader compiles our own sources without tsx's __name call around each cl
   expect(output).toEqual({ engine: false, main: false, tsx: true });
 });
 
-it("the loader gives a project the same engine instance as the CLI, and stack traces keep source line numbers", async () => {
+it("the TypeScript loader loads @sagascope/core only once for the CLI and the project, and keeps line numbers in stack traces", async () => {
   const output = await print(`
     import { parseChart } from "@sagascope/core/charts";
     const again = await import(${JSON.stringify(new URL("../../../packages/core/src/charts/index.ts", SOURCES).href)});

@@ -61,7 +61,7 @@ afterAll(async () => {
   await database.drop();
 });
 
-it("project check --history exits with 0 on unchanged code, and the output has no preview unless one is requested", async () => {
+it("project check --history exits with 0 on unchanged code, and without --history the output has no deploy preview", async () => {
   const run = await check({}, ["--history", "30d"]);
   expect(run).toMatchObject({ code: 0, stdout: expect.stringContaining("4 steps: 4 reproduced") });
   expect(Object.keys(JSON.parse((await check({ limit: 95 }, ["--json"])).stdout))).toEqual([
@@ -71,7 +71,7 @@ it("project check --history exits with 0 on unchanged code, and the output has n
   ]);
 });
 
-it("project check --history reports differences and fixed dead letters with exit code 3, in a read-only database session", async () => {
+it("project check --history exits with 3 and reports changed behaviour and fixed dead letters, using only read access", async () => {
   const url = new URL(database.url);
   url.searchParams.set("options", "-c default_transaction_read_only=on");
   const { code, stdout, stderr } = await check(
@@ -102,7 +102,7 @@ it("project check --history exits with 1 rather than 3 if running instances coul
   expect(code).toBe(1);
 });
 
-it("project check --save stores a group of instances for a bulk action, but the group itself cannot be started as a job", async () => {
+it("project check --save stores the affected instances for 'instances select', but the saved set cannot be started directly as a job", async () => {
   const { history } = JSON.parse(
     (await check({ limit: 95 }, ["--history", "1h", "--save", "--json"])).stdout,
   );
@@ -135,7 +135,7 @@ it.each([
   });
 });
 
-it("project check --dead-letters predicts which dead letters are resolved by replaying a bulk dry run's successes", async () => {
+it("project check --dead-letters correctly predicts which dead letters a bulk replay resolves", async () => {
   const { deadLetters } = JSON.parse(
     (await check({ isFixed: true }, ["--dead-letters", "--json"])).stdout,
   );

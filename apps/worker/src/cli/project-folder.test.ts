@@ -42,7 +42,7 @@ describe(".env", () => {
     expect(readEnvFile(cwd, {}, warn)).toEqual({ CITY: "Zürich", KEY: "a#b=c" });
   });
 
-  it("skips a garbled value, with a warning", () => {
+  it("has any value that is not valid UTF-8 skipped, with a warning", () => {
     write(".env", Buffer.from(TEXT, "latin1"));
     expect(readEnvFile(cwd, {}, warn)).toEqual({ KEY: "a#b=c" });
     expect(warn).toHaveBeenCalledWith(
@@ -71,7 +71,7 @@ describe(".env", () => {
     },
   );
 
-  it("does not choose the database of a command that is meant for a console", async () => {
+  it("does not make a command use its DATABASE_URL when SAGASCOPE_CONSOLE is also set", async () => {
     write(".env", "DATABASE_URL=postgres://127.0.0.1:1/app\nSAGASCOPE_CONSOLE=http://127.0.0.1:1");
     expect(await run("migrate")).toEqual({
       code: 2,
@@ -89,7 +89,7 @@ describe(".env", () => {
     expect(readEnvFile(cwd, {}, warn)).toEqual({});
   });
 
-  it("may name the application's database as well as Sagascope's", () => {
+  it("can set DATABASE_URL for the application and SAGASCOPE_DATABASE_URL for Sagascope", () => {
     const urlWith = (SAGASCOPE_DATABASE_URL: string) =>
       parseEnv({ DATABASE_URL: "mysql://app", SAGASCOPE_DATABASE_URL }).databaseUrl;
     expect(urlWith("postgres://sagas")).toBe("postgres://sagas");
@@ -100,7 +100,7 @@ describe(".env", () => {
 });
 
 describe("sagascope init", () => {
-  it("overwrites nothing, and runs even if .env is invalid", async () => {
+  it("does not overwrite existing files, and runs even if .env is invalid", async () => {
     const own = ["sagas/booking.ts", "tsconfig.json", "Dockerfile"];
     for (const file of own) write(file, "mine");
     write(".env", "DATABASE_URL=mysql://app");
@@ -122,7 +122,7 @@ describe("sagascope init", () => {
 });
 
 describe("the console's settings", () => {
-  it("drop a path from the public URL with a warning, and a trailing slash silently", () => {
+  it("ignore a path in SAGASCOPE_PUBLIC_URL with a warning, and a trailing slash without one", () => {
     const output = { note: warn, result: vi.fn() };
     for (const url of ["https://a.example/", "https://a.example/sagas"]) {
       expect(readPublicUrl({ variables: { SAGASCOPE_PUBLIC_URL: url }, output })).toBe(

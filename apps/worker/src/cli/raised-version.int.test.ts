@@ -9,7 +9,7 @@ import { runHere } from "./testing/run-here.ts";
 
 const FILE = fileURLToPath(new URL("testing/raised-project.ts", import.meta.url));
 
-it("after a version bump, project check fails, migration restarts a child's timer, and an instance that cannot proceed is reported as stuck", async () => {
+it("after a chart version bump, project check fails for running instances of the old version, and migrating them restarts a child machine's timer", async () => {
   const database = await createTestDatabase();
   const sql = fromPgPool(database.pool);
   const first = projectAt("1", 86_400_000);

@@ -17,13 +17,13 @@ it.each<[Partial<ReplayJobView>, string]>([
   ],
   [{ state: "running", skipped: 1, open: 2 }, "job j1 is still running: 1 skipped, 2 in flight"],
   [{ state: "cancelled", waiting: 3 }, "job j1 was cancelled: 3 not attempted"],
-])("shortfallText explains why a job did not fully succeed: %j", (job, text) => {
+])("shortfallText explains why a replay job did not fully succeed: %j", (job, text) => {
   expect(shortfallText({ ...JOB, ...job } as ReplayJobView)).toBe(
     `${text} (3 in total); see 'sagascope replay-job show j1'`,
   );
 });
 
-it("a job's text lists its dry run's warnings, and counts a message shared by several dead letters once", () => {
+it("the printed summary of a replay job lists its dry run's warnings, and counts a message once if several dead letters share it", () => {
   const summary = {
     letters: 3,
     warnings: [{ text: "every subscriber gets it again", count: 3 }],

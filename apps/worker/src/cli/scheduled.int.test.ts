@@ -33,7 +33,7 @@ const published = async () =>
   (await database.pool.query("SELECT count(*)::int AS n FROM sagascope.event")).rows[0].n;
 
 describe("sagascope publish with --delay or --at", () => {
-  it("schedules, lists, replaces by key, and cancels an event [OBX-35]", async () => {
+  it("schedules an event that can then be listed, replaced by its key, and cancelled [OBX-35]", async () => {
     const args = ["publish", "events", "one.jsonl", "--key", "remind", "--json"];
     const first = await sagascope(...args, "--delay", "15m");
     expect(JSON.parse(first.out)).toEqual({
@@ -114,7 +114,7 @@ describe("sagascope publish with --delay or --at", () => {
 });
 
 describe("sagascope schedules", () => {
-  it("lists, pauses and runs a schedule, and answers an unknown name with the registered names", async () => {
+  it("lists, pauses and runs a schedule, and prints the registered names if given an unknown one", async () => {
     const schedules = [{ name: "yearly", cron: "0 0 1 1 *", topic: "ticks", type: "tick" }];
     const project = defineProject({ name: "clock", topics: ["ticks"], schedules });
     await registerProject(fromPgPool(database.pool), project);

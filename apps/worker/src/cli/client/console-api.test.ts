@@ -5,7 +5,7 @@ import { CommandFailedError, UsageError } from "../errors.ts";
 import { withConsoleApi } from "./console-api.ts";
 import { consoleClient } from "./console-client.ts";
 
-it("the console client decodes a payload with a __proto__ key as the console encodes it", async () => {
+it("the console client decodes a response that contains a __proto__ key without losing the key", async () => {
   const payload = '{"__proto__":{"polluted":true}}';
   const data = {
     json: { id: "l-1", envelope: [payload] },
@@ -80,7 +80,7 @@ describe.each([
   }
 
   it.each(["no record has the id 'x'", "'x' is unknown"])(
-    "returns undefined for a not-found code with the message %j",
+    "returns undefined for a record-not-found error code, even if the message is %j",
     async (message) => {
       expect(await find(404, failure(message, { code: "NOT_FOUND", reason }))).toBeUndefined();
     },
@@ -91,7 +91,7 @@ describe.each([
     [400, "no dead letter has the id 'x'", { code: "BAD_REQUEST" }],
     [404, "No procedure found on path", { code: "NOT_FOUND" }],
   ])(
-    "does not mistake status %i with the message %j for a missing record",
+    "throws instead of returning undefined for status %i with the message %j",
     async (status, message, data) => {
       await expect(find(status, failure(message, data))).rejects.toEqual(new UsageError(message));
     },
