@@ -17,9 +17,36 @@ The exit code is 0 on success, 1 if the operation failed, and 2 if it was invali
 [\`project check --history\`](deploy-preview.md) exits with 3 if it finds a difference.
 `;
 
+/** Options that many commands have, taken from one command that has them all. */
+const SHARED = Object.fromEntries(
+  ["console", "no-dry-run", "yes", "reason", "if-revision", "wait"].map((name) => [
+    name,
+    COMMANDS["instances cancel"]?.options[name],
+  ]),
+);
+const isShared = ([name, { help }]: [string, { help: string }]) => SHARED[name]?.help === help;
+
+const SHARED_SECTION = `## Shared options
+
+A command takes those that are listed as "Shared" below it.
+
+| Option | Description |
+|---|---|
+${Object.entries(SHARED)
+  .map(
+    ([name, option]) =>
+      `| \`--${name}${option?.type === "string" ? " VALUE" : ""}\` | ${option?.help} |`,
+  )
+  .join("\n")}
+`;
+
 it(`the CLI reference matches the commands' help (update: ${UPDATE})`, async () => {
-  const sections = Object.entries(COMMANDS).map(
-    ([name, command]) => `## ${name}\n\n\`\`\`text\n${commandText(name, command)}\n\`\`\`\n`,
-  );
-  await expect([INTRODUCTION, ...sections].join("\n")).toMatchFileSnapshot(PAGE);
+  const sections = Object.entries(COMMANDS).map(([name, command]) => {
+    const options = Object.entries(command.options);
+    const shared = options.filter(isShared).map(([option]) => `\`--${option}\``);
+    const own = Object.fromEntries(options.filter((option) => !isShared(option)));
+    const help = `## ${name}\n\n\`\`\`text\n${commandText(name, { ...command, options: own })}\n\`\`\`\n`;
+    return shared.length === 0 ? help : `${help}\nShared: ${shared.join(", ")}.\n`;
+  });
+  await expect([INTRODUCTION, SHARED_SECTION, ...sections].join("\n")).toMatchFileSnapshot(PAGE);
 });
