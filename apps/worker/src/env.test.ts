@@ -30,7 +30,7 @@ describe("parseEnv", () => {
     });
   });
 
-  it("stays on loopback and in the default folder if HOST and SAGASCOPE_DATA are empty", () => {
+  it("uses 127.0.0.1 and the default data folder if HOST and SAGASCOPE_DATA are empty", () => {
     expect(parseEnv({ HOST: "", SAGASCOPE_DATA: "" })).toEqual(parseEnv({}));
     expect(parseEnv({ HOST: "" }).host).toBe("127.0.0.1");
   });
@@ -41,7 +41,7 @@ describe("parseEnv", () => {
     expect(parseEnv({}).retention).toEqual({});
   });
 
-  it("reads the worker's concurrency limits, and leaves unset ones to the engine", () => {
+  it("reads the worker's concurrency limits, and omits unset ones so that the engine's defaults apply", () => {
     const variables = {
       SAGASCOPE_CALLS_MAX: "4",
       SAGASCOPE_HELD_MAX: "100",
@@ -132,7 +132,7 @@ describe("secrets in files", () => {
     expect(parseEnv({ BETTER_AUTH_SECRET_FILE: file }).authSecret).toBe("a secret");
   });
 
-  it("may not also be set directly, and the error for a missing file names the variable but not the path", () => {
+  it("cause an error if the variable is also set directly or the file is missing", () => {
     const file = fileWith("token", "sgs_x");
     expect(() => parseEnv({ SAGASCOPE_TOKEN: "sgs_y", SAGASCOPE_TOKEN_FILE: file })).toThrow(
       "SAGASCOPE_TOKEN and SAGASCOPE_TOKEN_FILE are both set",

@@ -12,7 +12,7 @@ it.each([
   ["socket://shop:secret@/run/pg?db=shop", "/run/pg shop"],
   ["/run/pg shop", "/run/pg shop"],
 ])(
-  "the database URL %s is accepted as pg accepts it, and is described without its password",
+  "the database URL %s is accepted, and its description shows the host that pg uses but no password",
   (url, description) => {
     expect(parseEnv({ DATABASE_URL: url }).databaseUrl).toBe(url);
     expect(describeDatabase(url)).toBe(description);

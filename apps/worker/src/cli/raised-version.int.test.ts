@@ -9,7 +9,7 @@ import { runHere } from "./testing/run-here.ts";
 
 const FILE = fileURLToPath(new URL("testing/raised-project.ts", import.meta.url));
 
-it("after a chart version bump, project check fails for running instances of the old version, and migrating them restarts a child machine's timer", async () => {
+it("after a chart version bump, project check fails for running instances of the old version, and a migrated instance's timer fires with the new delay", async () => {
   const database = await createTestDatabase();
   const sql = fromPgPool(database.pool);
   const first = projectAt("1", 86_400_000);

@@ -86,7 +86,7 @@ describe("sagascope dlq unseal", () => {
     expect(JSON.stringify((await lastAudit()).detail)).not.toContain("a gift");
   });
 
-  it("shows nothing without the key, --reason and --yes, and audits a refusal", async () => {
+  it("prints nothing if the seal key, --reason or --yes is missing, and audits a refusal caused by a missing key", async () => {
     expect(await cli(OLD, "dlq", "unseal", letterId, "--yes")).toMatchObject({
       code: 2,
       stdout: "",
@@ -115,7 +115,7 @@ describe("sagascope seal-keys", () => {
     ],
     ["a missing key", NEW, "problem", "'k1' is missing", "no: its payloads"],
   ])(
-    "list and doctor report whether a stored original can be decrypted, given %s",
+    "'seal-keys list' and doctor report whether encrypted original payloads can be decrypted, given %s",
     async (_what, keys, state, found, listed) => {
       const { stdout } = await cli(keys, "doctor", "--json");
       expect(json(stdout).findings).toContainEqual(
@@ -137,7 +137,7 @@ describe("sagascope seal-keys", () => {
     expect(await idOfNew()).not.toBe(await idOfNew());
   });
 
-  it("a dry run of a replay that would fail again prints the error", async () => {
+  it("'dlq replay' prints the error in a dry run that predicts another failure", async () => {
     const { stdout } = await withKeys(OLD, () => cli(OLD, "dlq", "replay", letterId));
     expect(stdout).toMatch(/^replay \(dry run\) +dead_lettered$/m);
     expect(stdout).toMatch(/^error +\S/m);
@@ -170,7 +170,7 @@ describe("sagascope seal-keys", () => {
     expect(json(replayed.stdout)).toMatchObject({ outcome: "processed", warnings: [] });
   });
 
-  it("loads two keys that share an id, and either reseals their data with one key or accepts the loss of a key", async () => {
+  it("accepts two keys with the same id, and can re-encrypt the data of both under one of them", async () => {
     const twin = `k2:${generateSealKey()}`;
     const both = `${twin},${NEW}`;
     const originals = async (keys: string) =>
@@ -212,7 +212,7 @@ describe("sagascope seal-keys", () => {
     ]);
   });
 
-  it("lists and reseals an alert channel's key even if no dead letter uses that key", async () => {
+  it("lists and re-encrypts an alert channel's secret even if no dead letter uses the same seal key", async () => {
     await database.pool.query("UPDATE sagascope.dead_letter SET sealed = NULL, seal_key_id = NULL");
     const sql = fromPgPool(database.pool);
     const channel = { kind: "slack", url: "https://hooks.example.test/made-up" } as const;

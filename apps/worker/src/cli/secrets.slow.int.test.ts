@@ -100,8 +100,8 @@ const SHOWN_COLUMNS = [
   "SELECT to_jsonb(n) AS row FROM sagascope.letter_note n",
 ];
 
-describe("seeded secrets of every kind and in every position", () => {
-  it("number at least 60, and the dead letters that contain them keep their sealed originals", async () => {
+describe("secrets of every kind planted in event data, errors and audit reasons", () => {
+  it("include at least 60 distinct values, and every resulting dead letter keeps its encrypted original payload", async () => {
     expect(SEEDED_SECRETS.length).toBeGreaterThanOrEqual(60);
     // Control: the scan detects the secrets in unmasked event data. The remaining seeded secrets appear only in errors
     // and reasons.
@@ -120,7 +120,7 @@ describe("seeded secrets of every kind and in every position", () => {
     expect(leaksIn(seen)).toEqual([]);
   });
 
-  it("are never written to a dead letter: its envelope, snapshot and errors are masked, and its original is encrypted [DLQ-13]", async () => {
+  it("are never stored in plain text in a dead letter, not even briefly [DLQ-13]", async () => {
     const { rows } = await database.pool.query<{ letter: Record<string, unknown>; sealed: Buffer }>(
       "SELECT letter, sealed FROM public.written",
     );
@@ -137,7 +137,7 @@ describe("seeded secrets of every kind and in every position", () => {
     }
   });
 
-  it("never appear in columns that users can see [RED-06]", async () => {
+  it("never appear in the database columns that are shown to users [RED-06]", async () => {
     for (const query of SHOWN_COLUMNS) {
       const { rows } = await database.pool.query<{ row: unknown }>(query);
       expect(leaksIn(JSON.stringify(rows)), query).toEqual([]);

@@ -21,7 +21,7 @@ async function verify(...args: readonly string[]) {
 }
 
 describe("sagascope verify", () => {
-  it("prints the path to a failure that no dead letter would report, and exits with 1", async () => {
+  it("exits with 1 and prints the steps that lead to a failure, if no dead letter would report that failure", async () => {
     const { code, stdout, stderr } = await verify();
 
     expect(code).toBe(1);
@@ -32,7 +32,7 @@ describe("sagascope verify", () => {
     expect(stderr).toContain("1 finding to fix or accept");
   });
 
-  it("passes a machine whose findings end in dead letters, unless --fail-on is dead-letter", async () => {
+  it("passes a machine whose possible failures all produce dead letters, unless --fail-on is dead-letter", async () => {
     const passed = await verify("careful", "--json");
 
     expect(passed.code).toBe(0);
@@ -47,7 +47,7 @@ describe("sagascope verify", () => {
     expect((await verify("careful", "--fail-on", "dead-letter")).code).toBe(1);
   });
 
-  it("fails if the search hits its state limit, and reports the limit even with --allow-bounded", async () => {
+  it("fails if the search hits its state limit, and with --allow-bounded passes but still reports the limit", async () => {
     const allowed = await verify("careful", "--states-max", "3", "--allow-bounded");
 
     expect([allowed.code, allowed.stdout]).toEqual([0, expect.stringContaining("BOUNDED")]);

@@ -23,7 +23,7 @@ describe("sagascope workers", () => {
     expect(JSON.parse(out).workers).toMatchObject([{ id: "w-1", shards: 1, shardsInAll: 1 }]);
   });
 
-  it("does not show a killed worker as running, or its source as importing", async () => {
+  it("does not show a killed worker as running, or its dead-letter source as importing", async () => {
     const report = { kind: "source", name: "billing", state: "reading", readAgoMs: 0, depth: 0 };
     await database.pool.query("INSERT INTO sagascope.letter_source VALUES ('p', 'billing')");
     await database.pool.query("UPDATE sagascope.worker SET inputs = $1, inputs_at = heartbeat_at", [
@@ -34,7 +34,7 @@ describe("sagascope workers", () => {
     expect(out).toMatch(/^source billing +p +no-worker +unknown +\dm +none$/m);
   });
 
-  it("previews a release by default, and releases leases with --yes and a reason", async () => {
+  it("previews which of a worker's leases would be released, and releases them only with --yes and --reason", async () => {
     const handBack = ["workers", "hand-back", "w-1"];
     expect((await sagascope(...handBack)).out).toBe(
       "WOULD release 1 shards, 0 deliveries, 0 service calls",

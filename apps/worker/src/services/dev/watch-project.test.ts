@@ -60,7 +60,7 @@ it("watchProject watches the imports of a linked workspace package, but not inst
   await expect.poll(edit, { timeout: 20_000 }).toEqual(["billing/prices.ts"]);
 });
 
-it("watchProject keeps watching a linked package through clean builds, and reports a file that is written late", async () => {
+it("watchProject keeps watching a linked package after its build output is deleted and recreated", async () => {
   const { root, changed, watcher } = await watchApp({
     "billing/package.json": '{ "exports": "./dist/index.js" }',
     "billing/dist/index.js": "",

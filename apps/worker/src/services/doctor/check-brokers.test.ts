@@ -83,12 +83,15 @@ describe("checkBroker", () => {
   it.each([
     ["times out", () => new Promise<void>(() => undefined)],
     ["loses its connection", () => Promise.reject(new BrokerUnavailableError("fake", "reset"))],
-  ])("passes a broker whose first ping %s while its client loads", async (_how, first) => {
-    const { use } = fakeBroker(
-      vi.fn(async (): Promise<void> => undefined).mockImplementationOnce(first),
-    );
-    expect(await checkBroker(use, NO_TIME)).toMatchObject({ state: "ok" });
-  });
+  ])(
+    "passes a broker if only the first ping %s, as can happen while the client library loads",
+    async (_how, first) => {
+      const { use } = fakeBroker(
+        vi.fn(async (): Promise<void> => undefined).mockImplementationOnce(first),
+      );
+      expect(await checkBroker(use, NO_TIME)).toMatchObject({ state: "ok" });
+    },
+  );
 
   it("does not retry after access is denied", async () => {
     const ping = vi.fn(() => Promise.reject(new BrokerDeniedError("fake", "no")));
@@ -122,11 +125,18 @@ describe("judgeBrokerError", () => {
     ],
     [new BrokerUnavailableError("r", PASSWORD), "cannot be reached", "address"],
     [new TypeError(PASSWORD), "rejected the request (TypeError)", "log"],
-  ])("gives advice without revealing the password: %#", (error, found, mend) => {
-    const finding = judgeBrokerError("broker r", error);
-    expect(finding).toMatchObject({ state: "problem", found, mend: expect.stringContaining(mend) });
-    expect(JSON.stringify(finding)).not.toContain(PASSWORD);
-  });
+  ])(
+    "reports a broker error with advice and without the password (case %#)",
+    (error, found, mend) => {
+      const finding = judgeBrokerError("broker r", error);
+      expect(finding).toMatchObject({
+        state: "problem",
+        found,
+        mend: expect.stringContaining(mend),
+      });
+      expect(JSON.stringify(finding)).not.toContain(PASSWORD);
+    },
+  );
 });
 
 describe("checkBrokers", () => {

@@ -53,7 +53,7 @@ describe("startProcess", () => {
     expect(await program.ended).toBe("signal SIGKILL: deaf");
   });
 
-  it("lets a program on Windows run its SIGTERM handler, on a message from the parent", async () => {
+  it("runs a program's SIGTERM handler on Windows when the parent asks for it in an IPC message", async () => {
     const windows =
       "data:text/javascript,Object.defineProperty(process,'platform',{value:'win32'})";
     const script =
@@ -68,7 +68,7 @@ describe("startProcess", () => {
     expect(await program.ended).toBe("exit code 7");
   });
 
-  it("does not interfere with a program's own child processes", async () => {
+  it("lets a program fork its own child process, which runs to completion", async () => {
     const child = "if (process.argv[2]) setTimeout(() => process.exit(7), 50)";
     await writeFile(path.join(dir, "child.js"), child);
     const fork = `require("node:child_process").fork("./child.js", ["x"])`;

@@ -28,7 +28,7 @@ it.each([
     read: findRunningStack,
   },
 ])(
-  "the state file $name can be read without errors while its owner keeps deleting it",
+  "reading the state file $name does not throw while another thread keeps creating and deleting it",
   async ({ name, text, read }) => {
     const dir = mkdtempSync(path.join(os.tmpdir(), "sagascope-state-file-"));
     const file = path.join(dir, name);

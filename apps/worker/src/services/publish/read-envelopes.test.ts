@@ -13,7 +13,7 @@ const event = (id: string, change: object = {}) => ({
 const idsIn = (text: string) => readEnvelopes(text).envelopes.map(({ id }) => id);
 
 describe("readEnvelopes", () => {
-  it("keeps long numbers and ignores unset attributes in every file layout", () => {
+  it("preserves large integers exactly and drops empty attributes, in a single event, an array or JSON Lines", () => {
     const one = JSON.stringify(event("a", { correlationid: "", subject: null, data: "N" })).replace(
       '"N"',
       "[1234567890123456789]",

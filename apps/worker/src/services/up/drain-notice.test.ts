@@ -29,7 +29,7 @@ const answering = (reply: string | undefined) => ({
   ask: vi.fn(async () => reply),
 });
 
-it("the drain notice names the queue, the embedded database, the key file and the safe settings, and is printed once per run", async () => {
+it("the notice that importing empties a queue is printed once per start, and names the queue, the database, the key file and the 'copy' and 'paused' options", async () => {
   const { folder, printed, start } = scene();
   const notice = start();
   expect(await notice(request("billing"))).toEqual({ paused: [] });
@@ -40,7 +40,7 @@ it("the drain notice names the queue, the embedded database, the key file and th
     expect(printed[0]).toContain(text);
 });
 
-it("the drain notice names a user-supplied database and key without revealing their secrets", async () => {
+it("the notice that importing empties a queue names a user-supplied database and seal key without revealing their secrets", async () => {
   const { printed, start } = scene();
   const given = { databaseUrl: "postgresql://ops:hunter2@db:5432/ops", sealKeys: "k1:hunter2" };
   await start(undefined, given)(request("billing"));
@@ -48,7 +48,7 @@ it("the drain notice names a user-supplied database and key without revealing th
   expect(printed[0]).not.toContain("hunter2");
 });
 
-it("the drain prompt appears once per data folder and queue, and a declined source stays paused until --yes is given", async () => {
+it("the prompt before emptying a queue appears once per data folder and queue, and a declined source stays paused until --yes is given", async () => {
   const { start } = scene();
   const [yes, no] = [answering("Y"), answering("")];
   expect(await start(yes)(request("a"))).toEqual({ paused: [] });
@@ -61,7 +61,7 @@ it("the drain prompt appears once per data folder and queue, and a declined sour
   expect(yes.ask).toHaveBeenCalledTimes(1);
 });
 
-it("no drain answer is stored without a terminal, or if input ends", async () => {
+it("the prompt before emptying a queue stores no answer if there is no terminal or stdin closes", async () => {
   const { start } = scene();
   expect(await start({ isGiven: false })(request("a"))).toEqual({ paused: [] });
   expect(await start(answering(undefined))(request("a"))).toEqual({ paused: ["a"] });

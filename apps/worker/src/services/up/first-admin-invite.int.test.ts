@@ -30,7 +30,7 @@ describe("createFirstAdminInvite", () => {
       INSERT INTO sagascope."user" (id, name, email, role) VALUES ('1', 'Ada', 'ada@example.com', '${role}');
       INSERT INTO sagascope.account (id, account_id, provider_id, user_id) VALUES ('1', '1', 'oidc', '1')`);
 
-  it("still invites when only a viewer has signed up", async () => {
+  it("creates an invite if the only existing user is a viewer", async () => {
     await addUser("viewer");
 
     expect(await createFirstAdminInvite(database.pool)).toBeDefined();

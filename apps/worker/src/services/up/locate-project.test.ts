@@ -20,14 +20,14 @@ describe("locateProject", () => {
     expect(at(undefined, "/shop/sagascope.config.mjs")).toBe("/shop/sagascope.config.mjs");
   });
 
-  it("reports a missing file, and suggests init when there is no fallback", () => {
+  it("throws if the named file does not exist, and suggests 'sagascope init' if no project is found", () => {
     expect(() => at("typo.ts")).toThrow("project file '/shop/typo.ts' does not exist");
     expect(() => locateProject({ named: undefined, cwd: "/shop", exists: () => false })).toThrow(
       "sagascope init",
     );
   });
 
-  it("defaults to the config in the current folder, then to the example", () => {
+  it("defaults to the config in the current folder, then to the bundled example project", () => {
     expect(at(undefined, "/shop/sagascope.config.ts")).toBe("/shop/sagascope.config.ts");
     expect(at(undefined)).toBe("/opt/sagascope/examples/fulfilment/sagascope.config.ts");
   });

@@ -66,7 +66,7 @@ describe("sagascope up", () => {
     expect(runningParts()).toEqual([]);
   });
 
-  it("recovers when its Postgres was killed as well", async () => {
+  it("starts again after both it and its Postgres were killed", async () => {
     const killed = startStack();
     await killed.ready;
     sendSignal(getPid("postgres"), "SIGKILL");
@@ -78,7 +78,7 @@ describe("sagascope up", () => {
   });
 
   it.each(["worker", "web", "traffic", "postgres"])(
-    "restarts %s when it is killed, without restarting the other parts",
+    "restarts the %s process when it is killed, without restarting the other processes",
     async (part) => {
       const stack = startStack();
       const { url } = await stack.ready;
@@ -100,7 +100,7 @@ describe("sagascope up", () => {
     },
   );
 
-  it("reports a part that is killed five times within a minute, and stops the whole stack", async () => {
+  it("reports a child process that is killed five times within a minute, and stops all the others", async () => {
     const stack = startStack();
     await stack.ready;
     for (let death = 1; death <= 5; death += 1) {
@@ -152,7 +152,7 @@ describe("sagascope up", () => {
     expect(runningParts()).toContain("worker");
   });
 
-  it("waits for a previous stack that is still stopping", async () => {
+  it("waits for a previous 'sagascope up' to finish stopping before it starts", async () => {
     const first = startStack();
     await first.ready;
     const stopped = first.stop();
@@ -164,7 +164,7 @@ describe("sagascope up", () => {
 
   // Skip these tests under root if an ordinary user could not access the checkout.
   if (canBeOrdinary || getuid?.() !== 0) {
-    it("works as an ordinary user too", async () => {
+    it("runs as a non-root user", async () => {
       const stack = startStack(ordinaryUser);
       const { url } = await stack.ready;
 

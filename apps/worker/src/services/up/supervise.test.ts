@@ -30,7 +30,7 @@ describe("supervise", () => {
     });
   }
 
-  it("stops the parts in reverse order on request", async () => {
+  it("stops the processes in reverse start order when asked to stop", async () => {
     const outcome = await supervise(
       async (stack) => {
         await startFake(stack, "database");
@@ -45,7 +45,7 @@ describe("supervise", () => {
     expect(log).toEqual(["database up", "web up", "web down", "database down"]);
   });
 
-  it("reports a part that exits during startup, and stops the others", async () => {
+  it("reports a process that exits during startup, and stops the others", async () => {
     const outcome = await supervise(
       async (stack) => {
         await startFake(stack, "database");
@@ -63,7 +63,7 @@ describe("supervise", () => {
     expect(log.slice(3)).toEqual(["web down", "worker down", "database down"]);
   });
 
-  it("stops the parts already started when a later part cannot start", async () => {
+  it("stops the processes already started when a later one cannot start", async () => {
     const supervised = supervise(
       async (stack) => {
         await startFake(stack, "database");
@@ -77,7 +77,7 @@ describe("supervise", () => {
     expect(log).toEqual(["database up", "database down"]);
   });
 
-  it("aborts a start in progress when an earlier part exits", async () => {
+  it("aborts starting a process when one that was started earlier exits", async () => {
     const outcome = await supervise(
       async (stack) => {
         const database = await startFake(stack, "database");
@@ -115,7 +115,7 @@ describe("supervise", () => {
     expect(log).toEqual([]);
   });
 
-  it("stops the remaining parts when one fails to stop, then throws its error", async () => {
+  it("stops the remaining processes when one fails to stop, then throws its error", async () => {
     const supervised = supervise(
       async (stack) => {
         await startFake(stack, "database");
@@ -133,7 +133,7 @@ describe("supervise", () => {
     expect(log).toContain("database down");
   });
 
-  it("stops a part whose restart was in progress when the stop was requested", async () => {
+  it("stops a process that was being restarted when the stop was requested", async () => {
     let deaths = 0;
     let built = () => {};
     const untilBuilt = new Promise<void>((resolve) => {

@@ -40,7 +40,7 @@ const options = () => ({ databaseUrl: database.url, logger: quiet });
 const diagnose = async () =>
   (await checkDatabaseState(database.url)).find(({ what }) => what === "Citus");
 
-describe("a database with Citus's catalog", () => {
+describe("a Citus database (simulated)", () => {
   it.each(["hash", "reference", "single-shard"] as const)(
     "is refused by workers and doctor if Sagascope's tables are %s tables, and the error names them",
     async (type) => {
@@ -70,7 +70,7 @@ describe("a database with Citus's catalog", () => {
     expect(await diagnose()).toBeUndefined();
   });
 
-  it("only gets a warning if Sagascope's tables stay on the coordinator", async () => {
+  it("causes only a warning if Sagascope's tables are Citus local tables on the coordinator", async () => {
     await manage("sagascope.timer", "local");
 
     await expect(runOnce(project, options())).resolves.toBeDefined();

@@ -60,7 +60,7 @@ async function setUp({
   return { database, client, order, project, options, charges, logger, workerSessions, publish };
 }
 
-it("startWorker migrates, runs a saga, and leaves neither signal handlers nor connections", async () => {
+it("startWorker migrates the database and runs a saga, adds no signal handlers, and closes its connections when stopped", async () => {
   const { client, order, project, options, workerSessions } = await setUp({ migrated: false });
   const handlers = () => process.eventNames().map((name) => [name, process.listenerCount(name)]);
   const before = handlers();
@@ -88,7 +88,7 @@ it("startWorker and runOnce with migrate: false name the missing migration, and 
   expect(rows).toEqual([{ schema: null }]);
 });
 
-it("startWorker and runOnce name the invalid argument when they reject one, and ignore the application's own variables", async () => {
+it("startWorker and runOnce name an invalid option in their error, and ignore unrelated environment variables such as PORT", async () => {
   const deadLetterSources = [{ name: "old", url: "redis://127.0.0.1:21499", queue: "dead" }];
   const { project, options, workerSessions } = await setUp({ more: { deadLetterSources } });
   const env = { PORT: "pipe", DATABASE_URL: "mysql://x", SAGASCOPE_DIRECT_DATABASE_URL: "none" };
@@ -110,7 +110,7 @@ it("startWorker and runOnce name the invalid argument when they reject one, and 
   );
 });
 
-it("an embedded worker reports a fatal error through `stopped` and the log", async () => {
+it("an embedded worker logs a fatal error and rejects its `stopped` promise with it", async () => {
   const { database, project, options, logger } = await setUp();
   const worker = await startWorker(project, { ...options, migrate: false });
   onTestFinished(worker.stop);
@@ -128,7 +128,7 @@ it("an embedded worker reports a fatal error through `stopped` and the log", asy
   );
 });
 
-it("runOnce finishes due sagas, delivers feeds and disconnects", async () => {
+it("runOnce finishes due sagas, delivers events to feeds and closes its database connections", async () => {
   const delivered: string[] = [];
   const feeds = [
     {
@@ -168,7 +168,7 @@ it.each([
   { perMs: 3_600_000, timeLimitMs: 60_000, calls: 2, hasMore: true },
   { perMs: 3_600_000, timeLimitMs: undefined, calls: 2, hasMore: true },
 ])(
-  "runOnce waits for the next rate-limit window only within its time limit: %o",
+  "runOnce waits for a rate limit to reset only if the wait fits within timeLimitMs: %o",
   async ({ perMs, timeLimitMs, calls, hasMore }) => {
     const { client, order, options, charges } = await setUp();
     const machines = [{ ...order, services: { charge: { rate: { limit: 2, perMs } } } }];
@@ -183,7 +183,7 @@ it.each([
   },
 );
 
-it("a large number sent by the client reaches a saga step as a number", async () => {
+it("a number above the safe integer range that the client sends reaches a saga step with type number", async () => {
   const sum = sagaBuilder<{ n: number }>("sum")
     .step("double", { invoke: async ({ context }) => context.input.n + context.input.n })
     .machine();
@@ -211,7 +211,7 @@ it("the error logged for a broken idle connection does not include the pg client
   expect(error).not.toHaveProperty("client");
 });
 
-it("runOnce renews its leases during a slow call, so an overlapping run does not repeat it", async () => {
+it("runOnce renews its leases during a slow service call, so a concurrent runOnce does not repeat the call", async () => {
   let finish = (): void => undefined;
   const charge = () =>
     new Promise<void>((resolve) => {

@@ -9,7 +9,7 @@ it.each<[WorkerStatus, number]>([
   ["database-unavailable", 503],
   ["stalled", 503],
   ["stopping", 503],
-])("a worker with status %s is live, and readiness answers %i", async (status, code) => {
+])("a worker with status %s answers /readyz with %i and /livez with 200", async (status, code) => {
   const server = await startHealthServer({ host, port: 0 }, () => status);
   onTestFinished(server.close);
   const get = (path: string) => fetch(`http://${host}:${server.port}${path}`);
@@ -19,7 +19,7 @@ it.each<[WorkerStatus, number]>([
   expect((await get("/")).status).toBe(404);
 });
 
-it("/readyz stays ready with a failing source, and lists the source without its error message", async () => {
+it("/readyz returns 200 while a dead-letter source is failing, and lists the source without its error message", async () => {
   const source = { kind: "source", name: "billing", state: "failing" };
   const reports = [{ ...source, error: { message: "denied" } }];
   const server = await startHealthServer(

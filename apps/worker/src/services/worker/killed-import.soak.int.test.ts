@@ -23,7 +23,7 @@ const WAIT_MS = 600_000;
 
 const digest = (body: Buffer) => createHash("sha256").update(body).digest("hex");
 
-it("workers killed during the import and the replay of 10,000 messages lose none, in bounded memory", {
+it("no message is lost and memory stays bounded when workers are killed while importing and replaying 10,000 dead letters", {
   timeout: 1_200_000,
 }, async () => {
   const database = await createTestDatabase();

@@ -93,7 +93,7 @@ describe("a worker killed in mid-saga", () => {
     ["while it compensates a saga", "undoing", { service: "refund" }],
     ["just after a compensation was answered", "undone", { service: "release", answered: true }],
   ] as const)(
-    "causes no lost or duplicated step, and at most a repeat of the in-flight call, when killed %s [SAG-25] [TRB-26] [SAG-30]",
+    "loses and duplicates no step when killed %s, and only the in-flight call may be repeated [SAG-25] [TRB-26] [SAG-30]",
     async (_when, test, moment) => {
       const subjects = await runKilled(test, moment);
       await expectUndisturbed(subjects);
@@ -101,7 +101,7 @@ describe("a worker killed in mid-saga", () => {
     },
   );
 
-  it("has its timers fired by the next worker", async () => {
+  it("leaves its pending timers to be fired by the next worker", async () => {
     const killed = await scene.startWorker();
     await scene.send("remind", "reminded-1");
     await eventually("the timer to be set", async () => {

@@ -39,7 +39,7 @@ it("an XState machine reaches the same result when its worker is killed between 
   expect((await database.pool.query("SELECT FROM sagascope.dead_letter")).rowCount).toBe(0);
 });
 
-it("project check fails for instances that a worker could not run, and the worker reports why it holds them", async () => {
+it("project check fails for XState instances that a worker could not run, and the worker reports why they are on hold", async () => {
   const { database, client } = await open();
   const check = () =>
     runInProcess(database.url, ["project", "check", "--project", fileURLToPath(PROJECT)]);

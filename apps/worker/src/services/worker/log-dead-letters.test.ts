@@ -14,7 +14,7 @@ const committed = (count: number) =>
     plan: { commit: { deadLetters: Array(count).fill(letter) } },
   }) as unknown as BatchResult;
 
-it("logDeadLetters logs the first dead letter at once, and a burst as one line with its count", () => {
+it("logDeadLetters logs the first dead letter immediately, and sums up those that follow in one line with their count", () => {
   vi.useFakeTimers();
   const lines: unknown[] = [];
   const onResult = logDeadLetters({ warn: (_message, fields) => lines.push(fields) });

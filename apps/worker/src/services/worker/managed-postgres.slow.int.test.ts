@@ -68,7 +68,7 @@ async function provision(name: string): Promise<string> {
 }
 
 it.skipIf(!isInstalled).each(["session", "transaction"] as const)(
-  "a schema owner with unusual role defaults can migrate and run a worker with %s pooling (needs pgbouncer)",
+  "a role that owns only the schema and has unusual session defaults can migrate and run a worker through PgBouncer with %s pooling (needs pgbouncer)",
   async (mode) => {
     const url = await provision(`${mode}_pooling`);
     const pooler = await startPgBouncer(url, mode);

@@ -31,7 +31,7 @@ const SCHEDULE = fc.sample(
   { seed: SEED, numRuns: CYCLES, unbiased: true },
 );
 
-it(`kills, freezes, black holes, failovers, lock waits and deploys cause no loss, duplicate, reordering or dead letter (seed ${SEED})`, {
+it(`no message is lost, duplicated, reordered or dead-lettered under worker kills and freezes, dropped packets, failovers, lock waits and deploys (seed ${SEED})`, {
   timeout: sized(300_000, 1_200_000),
 }, async () => {
   const database = await startReplicatedDatabase(CYCLES);

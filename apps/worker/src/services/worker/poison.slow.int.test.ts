@@ -26,7 +26,7 @@ async function runUntilDrained(): Promise<number> {
 }
 
 describe("a message that crashes its worker", () => {
-  it("is dead-lettered after using its own attempts, without affecting other messages [DSP-11] [LEA-11]", async () => {
+  it("is dead-lettered once its attempts are used up, without affecting other messages [DSP-11] [LEA-11]", async () => {
     const neighbours = Array.from({ length: NEIGHBOURS }, (_neighbour, at) => `neighbour-${at}`);
     for (const subject of neighbours.slice(0, NEIGHBOURS / 2)) await scene.send("touch", subject);
     await scene.send("touch", "deadly", { armed: true });
@@ -61,7 +61,7 @@ describe("a message that crashes its worker", () => {
 });
 
 describe("a service call that crashes its worker", () => {
-  it("is dead-lettered after using its own attempts, and its crashes use none of the attempts of a concurrent slow call [LEA-11]", async () => {
+  it("is dead-lettered once its attempts are used up, without using up the attempts of a slow call on the same worker [LEA-11]", async () => {
     const { services } = scene;
     const countOf = (service: string) =>
       services.calls.filter((call) => call.service === service).length;
@@ -106,7 +106,7 @@ describe("a service call that crashes its worker", () => {
 });
 
 describe("a timer that crashes its worker", () => {
-  it("is dead-lettered after using its own attempts, and the other timers still fire", async () => {
+  it("is dead-lettered once its attempts are used up, and the other timers still fire", async () => {
     const neighbours = Array.from({ length: NEIGHBOURS }, (_neighbour, at) => `beside-${at}`);
     await scene.send("plant", "deadly-timer", { armed: true });
     for (const subject of neighbours) await scene.send("plant", subject);

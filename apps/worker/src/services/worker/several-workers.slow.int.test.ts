@@ -91,7 +91,7 @@ describe.each(sized([4], [2, 4]))("%i concurrent workers", (count) => {
 });
 
 describe("a worker that is asked to stop", () => {
-  it("releases its subjects immediately, finishes its in-flight calls and repeats nothing [DSP-39]", async () => {
+  it("immediately releases its subjects to other workers, and finishes its in-flight calls so that none is repeated [DSP-39]", async () => {
     const { services } = scene;
     const [stopped, other] = await Promise.all([scene.startWorker(), scene.startWorker()]);
     await waitForEvenShards(2);

@@ -67,7 +67,7 @@ const isShared = async (processes: number) => {
   return isFair && all.reduce((sum, one) => sum + one, 0) === 4;
 };
 
-it("a shared feed spreads its partitions over processes and reassigns those of a killed process, with no loss and each subject in order [LIM-18] [RLY-25] [LEA-18]", async () => {
+it("a shared feed reassigns a killed worker's partitions to other workers, losing no event and keeping each subject in order [LIM-18] [RLY-25] [LEA-18]", async () => {
   await startOne();
   await eventually("one process to lead all", () => isShared(1));
   await Promise.all([startOne(), startOne()]);
@@ -94,7 +94,7 @@ it("a shared feed spreads its partitions over processes and reassigns those of a
   expect(used.size).toBe(3);
 });
 
-it("a shared feed moves to another process when its leader is asked to stop [LEA-18]", async () => {
+it("a shared feed moves to another worker when the worker that runs it is asked to stop [LEA-18]", async () => {
   services.onCall = () => undefined;
   const stopped = await startOne();
   await eventually("one process to lead all", () => isShared(1));
@@ -108,7 +108,7 @@ it("a shared feed moves to another process when its leader is asked to stop [LEA
   expect([...(await shares()).keys()]).toEqual([next.pid]);
 });
 
-it("a shared feed dead-letters an event that crashes every process that delivers it, and continues with later events [DLQ-19]", async () => {
+it("a shared feed dead-letters an event that crashes each worker that tries to deliver it, and continues with later events [DLQ-19]", async () => {
   services.onCall = () => undefined;
   const before = services.calls.length;
   const ids = () => services.calls.slice(before).flatMap(({ subject }) => subject.split("+"));

@@ -83,7 +83,7 @@ async function exportWith(variablesOf: (url: string) => Record<string, string>) 
   return { request: receiver.requests[0], warn };
 }
 
-describe("OpenTelemetry's variables", () => {
+describe("the OTEL_* environment variables", () => {
   it.each([
     ["http/json", "application/json", 0],
     ["http/protobuf", "application/x-protobuf", 0],
@@ -130,7 +130,7 @@ describe("tracing", () => {
     expect(await stop()).toBeUndefined();
   });
 
-  it("exports an envelope's spans under its incoming trace before shutting down", async () => {
+  it("exports an envelope's spans as part of the trace that it arrived with, before shutting down", async () => {
     const receiver = await startReceiver();
     vi.stubEnv("OTEL_EXPORTER_OTLP_ENDPOINT", receiver.url);
     vi.stubEnv("OTEL_SERVICE_NAME", "shop-worker");

@@ -90,7 +90,7 @@ describe("a stopping worker", () => {
 });
 
 describe("a worker with a short SAGASCOPE_LEASE_MS", () => {
-  it("takes short leases, and loses its work to another worker when it freezes", async () => {
+  it("loses its work to another worker when it freezes and its leases expire", async () => {
     const settings = { SAGASCOPE_LEASE_MS: "2000" };
     scene.services.onCall = () => new Promise(() => undefined);
     const frozen = await scene.startWorker(settings);
