@@ -99,7 +99,7 @@ async function startPayments() {
 }
 
 it.skipIf(noRabbit)(
-  "a request step charges and refunds through RabbitMQ, even when a reply is lost",
+  "a saga's request step sends its command over RabbitMQ, and sends the compensating command if the reply never arrives",
   async () => {
     const { commands, replies, ledger } = await startPayments();
     const broker = rabbitMqBroker({ url: TEST_RABBITMQ_URL });
@@ -159,7 +159,7 @@ it.skipIf(noRabbit)(
   },
 );
 
-it("the diagnosis names a command that no relay, feed or route delivers as the root cause", async () => {
+it("the diagnosis of a waiting request step reports that no relay, feed or route delivers its command", async () => {
   await (await startBilling("lonely")).start("l-1");
   await diagnosed(
     "l-1",
@@ -167,7 +167,7 @@ it("the diagnosis names a command that no relay, feed or route delivers as the r
   );
 });
 
-it("the diagnosis names the relay that could not deliver a command", async () => {
+it("the diagnosis of a waiting request step names the relay that failed to deliver its command", async () => {
   const refuse = () => Promise.reject(new Error("no such queue"));
   const relays = [
     { name: "out", topic: "refused", types: ["charge"], attemptsMax: 1, publish: refuse },
@@ -176,7 +176,7 @@ it("the diagnosis names the relay that could not deliver a command", async () =>
   await diagnosed("r-1", "but out could not deliver the command (no such queue)");
 });
 
-it("the diagnosis treats a command that a feed consumes as delivered", async () => {
+it("the diagnosis of a waiting request step reports no delivery problem if a feed consumes its command", async () => {
   const feeds = [{ name: "hook", topic: "fed", types: ["charge"], sink: async () => undefined }];
   await (await startBilling("fed", { feeds })).start("f-1");
   await diagnosed(
@@ -185,7 +185,7 @@ it("the diagnosis treats a command that a feed consumes as delivered", async () 
   );
 });
 
-it("a saga refunds a charge that was confirmed late by its id, and finishes when a refund is confirmed late", async () => {
+it("a request step passes the id from a late success reply to its compensation, and accepts a late reply to the compensation", async () => {
   const saga = sagaBuilder<object, { type: "charged"; chargeId: string }>("late", {
     startEvent: "START",
   })

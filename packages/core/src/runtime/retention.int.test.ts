@@ -16,7 +16,7 @@ beforeAll(async () => {
 });
 afterAll(() => database.drop());
 
-it("a worker deletes expired data by its policy, and logs what it deleted and what it kept [OPS-04]", async () => {
+it("a worker deletes data that its retention policy has expired, and logs what it deleted and what it kept [OPS-04]", async () => {
   await database.pool.query(`
     CREATE TABLE sagascope.event_old PARTITION OF sagascope.event FOR VALUES FROM ('2020-01-01Z') TO ('2020-01-02Z')`);
   const envelopes = [createEnvelope({ type: "t", source: "/test", subject: "s" })];

@@ -13,8 +13,8 @@ const fulfil = () =>
     .step("charge", { invoke: "charge", compensate: "refund" })
     .step("ship", { invoke: "ship" });
 
-describe("a single run", () => {
-  it("finds the calls of a commit whose response was lost, without waiting for a lease to expire", async () => {
+describe("the one-shot runner", () => {
+  it("runs a step's service calls without waiting for a lease to expire when the response to the step's commit is lost", async () => {
     const bench = sagaBench(fulfil(), { ship: failing("no courier") });
     let commits = 0;
     const engine = createMemoryEngine(bench.project, {

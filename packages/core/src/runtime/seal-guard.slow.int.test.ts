@@ -20,9 +20,9 @@ beforeAll(async () => {
 afterAll(() => database.drop());
 
 describe.skipIf(await isServerMissing(TEST_RABBITMQ_URL))(
-  "a worker with the wrong seal key (needs RabbitMQ)",
+  "a worker with the wrong encryption key (needs RabbitMQ)",
   () => {
-    it("imports nothing until both keys are loaded or the loss is accepted", async (test) => {
+    it("imports no dead letters until the original key is also loaded or an operator accepts its loss", async (test) => {
       const service = await closing(test, startRabbitService());
       const ops = opsProject(database, test);
       const source = { adapter: service.adapter };
@@ -57,7 +57,7 @@ describe.skipIf(await isServerMissing(TEST_RABBITMQ_URL))(
       );
     });
 
-    it("is detected when two workers with different keys start at once on an empty database", async (test) => {
+    it("fails to start if another worker with a different key starts at the same time on an empty database", async (test) => {
       const { adapter } = await closing(test, startRabbitService());
       const ops = opsProject(database, test);
 
@@ -74,7 +74,7 @@ describe.skipIf(await isServerMissing(TEST_RABBITMQ_URL))(
       ]);
     });
 
-    it("starts with a warning if it has no dead-letter source, and leaves an intake's unreadable message on the broker", async (test) => {
+    it("starts with a warning if it has no dead-letter source, and leaves undecodable messages on the broker", async (test) => {
       const service = await closing(test, startRabbitService());
       const ops = opsProject(database, test);
       const first = await ops.start({ adapter: service.adapter }, using(FIRST));

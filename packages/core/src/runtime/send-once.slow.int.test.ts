@@ -80,7 +80,7 @@ describe.skipIf(await isServerMissing(url))(
       ["with one subject", "/orderId"],
       ["with a subject for each consumer", { property: "consumer" }],
     ] as const)(
-      "is sent once by a bulk replay on two workers, %s; a separate identical message is sent too",
+      "is resent only once by a bulk replay on two workers (%s)",
       async ([, subjectFrom], context) => {
         const service = await startFanOut(context);
         const ops = opsProject(database, context);
@@ -98,7 +98,7 @@ describe.skipIf(await isServerMissing(url))(
       },
     );
 
-    it("keeps each consumer's error, lists the dead letters that a replay covers, and is resent once after failing again", async (context) => {
+    it("gets a dead letter per consumer, and one replay resolves all of them", async (context) => {
       const service = await startFanOut(context);
       const ops = opsProject(database, context);
       await service.publish();
@@ -141,7 +141,7 @@ describe.skipIf(await isServerMissing(url))(
       expect(resolutions(await ops.rows()).join()).toBe("covered,covered,covered,replayed");
     });
 
-    it("counts as failed again in the replay job that sent it when any of its consumers fails again", async (context) => {
+    it("is counted as 'failed again' by its replay job if any consumer fails on the replayed message", async (context) => {
       const service = await startFanOut(context);
       const ops = opsProject(database, context);
       await service.publish();
@@ -161,7 +161,7 @@ describe.skipIf(await isServerMissing(url))(
       );
     });
 
-    it("is not sent again for a slow consumer whose failure is imported after the replay", async (context) => {
+    it("is not replayed a second time when a slower consumer's failure is imported after the first replay", async (context) => {
       const service = await startFanOut(context);
       const ops = opsProject(database, context);
       await service.publish();
@@ -179,7 +179,7 @@ describe.skipIf(await isServerMissing(url))(
       expect(await service.published()).toBe(2);
     });
 
-    it("is sent once if each consumer has its own source", async (context) => {
+    it("is resent only once even if each consumer has its own dead-letter source", async (context) => {
       const service = await startFanOut(context, true);
       const ops = opsProject(database, context);
       await service.publish();
@@ -199,7 +199,7 @@ describe.skipIf(await isServerMissing(url))(
       expect(await service.published()).toBe(2);
     });
 
-    it("keeps all its dead letters open if sending fails, and is sent by the next replay", async (context) => {
+    it("keeps all its dead letters open if a replay fails to send it, and can be replayed again", async (context) => {
       const service = await startFanOut(context);
       const ops = opsProject(database, context);
       let sends = 0;
@@ -226,7 +226,7 @@ describe.skipIf(await isServerMissing(url))(
       expect(await service.published()).toBe(2);
     });
 
-    it("is sent once if release 0.2.0 imported it, even when the database fails before the send", async (context) => {
+    it("is resent only once if Sagascope 0.2.0 imported it, even when a database write fails during the replay", async (context) => {
       const service = await startFanOut(context);
       const ops = opsProject(database, context);
       await service.publish();
@@ -259,7 +259,7 @@ describe.skipIf(await isServerMissing(url))(
 );
 
 it.skipIf(isKafkaMissing())(
-  "a Kafka record that failed in two groups is sent once, and so is a separate identical record",
+  "a Kafka record that failed in two consumer groups is replayed once, and an identical record at another offset is replayed separately",
   async (context) => {
     const { options, produce, next } = await closing(context, startKafka("orders"));
     const ops = opsProject(database, context);

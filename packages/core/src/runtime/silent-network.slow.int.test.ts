@@ -28,7 +28,7 @@ afterAll(async () => {
   await database.drop();
 });
 
-it("a network that drops a worker's packets costs no attempt, and the worker resumes when it recovers", async () => {
+it("a worker whose database packets are silently dropped resumes when the network recovers, without dead-lettering anything", async () => {
   const url = new URL(database.url);
   url.host = `127.0.0.1:${proxy.port}`;
   const warned: string[] = [];

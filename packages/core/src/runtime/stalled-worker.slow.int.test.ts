@@ -74,28 +74,34 @@ it.each([
     "ALTER TABLE sagascope.history RENAME TO away",
     "ALTER TABLE sagascope.away RENAME TO history",
   ],
-])("%s uses no attempt, and is logged as one outage", async (_what, begin, end) => {
-  const engine = await start({ patience: { settings: { lock_timeout: "50ms" } } });
-  const admin = await database.pool.connect();
-  cleanups.push(() => admin.release(true));
-  await admin.query(begin);
-  await send();
-  await eventually("two failed commits", async () => engine.logged("could not be committed") >= 2);
-  expect(engine.status()).toBe("database-unavailable");
-  expect(await rows("SELECT attempts, errors FROM sagascope.delivery")).toEqual([
-    { attempts: 0, errors: [] },
-  ]);
+])(
+  "a commit that fails because of %s is retried without using up an attempt, and is logged as one database outage",
+  async (_what, begin, end) => {
+    const engine = await start({ patience: { settings: { lock_timeout: "50ms" } } });
+    const admin = await database.pool.connect();
+    cleanups.push(() => admin.release(true));
+    await admin.query(begin);
+    await send();
+    await eventually(
+      "two failed commits",
+      async () => engine.logged("could not be committed") >= 2,
+    );
+    expect(engine.status()).toBe("database-unavailable");
+    expect(await rows("SELECT attempts, errors FROM sagascope.delivery")).toEqual([
+      { attempts: 0, errors: [] },
+    ]);
 
-  await admin.query(end);
-  await drained();
-  await eventually("readiness", async () => engine.status() === "ok");
-  expect(await rows("SELECT revision FROM sagascope.instance")).toEqual([{ revision: 1 }]);
-  expect(["PostgreSQL outage started", "PostgreSQL outage ended"].map(engine.logged)).toEqual([
-    1, 1,
-  ]);
-});
+    await admin.query(end);
+    await drained();
+    await eventually("readiness", async () => engine.status() === "ok");
+    expect(await rows("SELECT revision FROM sagascope.instance")).toEqual([{ revision: 1 }]);
+    expect(["PostgreSQL outage started", "PostgreSQL outage ended"].map(engine.logged)).toEqual([
+      1, 1,
+    ]);
+  },
+);
 
-it("a worker frozen inside its lease renewal loses its row locks and its shards", async () => {
+it("another worker takes over the shards of a worker that freezes in the middle of its lease renewal transaction", async () => {
   const show = "SELECT current_setting('idle_in_transaction_session_timeout') AS timeout";
   expect((await (await workerConnection()).query(show)).rows).toEqual([{ timeout: "10s" }]);
   const frozen = await workerConnection(
@@ -108,7 +114,7 @@ it("a worker frozen inside its lease renewal loses its row locks and its shards"
   await expect(frozen.query("COMMIT")).rejects.toThrow();
 });
 
-it("only a session that is abandoned halfway through a commit is terminated", async () => {
+it("endAbandonedSessions terminates a database session that stopped halfway through a commit, but not a healthy one", async () => {
   const [abandoned, healthy] = [await workerConnection(), await workerConnection()];
   const {
     rows: [session],
@@ -158,7 +164,7 @@ it("a worker that renews its leases but cannot commit releases its shards, and r
   expect(await rows("SELECT revision FROM sagascope.instance")).toEqual([{ revision: 1 }]);
 });
 
-it("a worker stops although the database never answers", async () => {
+it("a worker can shut down even if the database never responds", async () => {
   const url = new URL(database.url);
   const proxy = await startFaultProxy({ host: url.hostname, port: Number(url.port || 5432) });
   cleanups.push(proxy.close);

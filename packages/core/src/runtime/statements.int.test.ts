@@ -127,7 +127,7 @@ async function roundTripsOf(
 const commitsOf = async (type: string, prefix: string) =>
   (await roundTripsOf(type, prefix)).filter((statements) => statements.includes("write history"));
 
-describe("writing the steps of different subjects", () => {
+describe("committing the steps of many subjects together", () => {
   it("takes one transaction in one round trip, with one statement per row type", async () => {
     expect(await commitsOf("add", "new")).toEqual([
       [
@@ -182,8 +182,8 @@ function tally(exchanges: readonly Exchange[]): Readonly<Record<string, number>>
 
 const polls = (rounds: number) => Object.fromEntries(POLLS.map((name) => [name, rounds]));
 
-describe("the total number of round trips, including reads and claims,", () => {
-  it("is one read, one claim and one commit for 100 steps, plus a claim and a commit to relay their events", async () => {
+describe("the number of database round trips", () => {
+  it("is one read, one claim and one commit for a batch of 100 steps, plus one claim and one commit to relay their events", async () => {
     await roundTripsOf("add", "gate");
     expect(tally(await roundTripsOf("add", "gate"))).toEqual({
       ...polls(3), // one round for the steps, one for the relay, and one idle
@@ -194,7 +194,7 @@ describe("the total number of round trips, including reads and claims,", () => {
     });
   });
 
-  it("is one read and one commit per step for 100 sagas, whose calls need no claim", async () => {
+  it("is one read and one commit per saga step for a batch of 100 sagas, with no extra claim for their service calls", async () => {
     const step = "end service calls, move instances, write history, write events";
     const start = "end deliveries, write receipts, create instances, write history";
     expect(tally(await roundTripsOf("xsm.fulfil.START", "gate-saga"))).toEqual({

@@ -15,7 +15,7 @@ async function subjectsOfTimers(): Promise<readonly string[]> {
   return rows.map(({ subject }) => subject);
 }
 
-it("a worker fires a due timer that is queued behind more than a page of timers that it cannot fire", async () => {
+it("a worker on Postgres fires a due timer even when more than a page of earlier timers belong to a machine version that it cannot run", async () => {
   const first = await startTestEngine(database, BEFORE);
   for (const subject of STRANDED) await publish(database.pool, "in", "wait", subject);
   await eventually(

@@ -16,7 +16,7 @@ import { createEngine } from "./engine.ts";
 
 const waitFor = (subject: string) => createEnvelope({ type: "wait", source: "/test", subject });
 
-it("a worker fires a due timer that is queued behind more than a page of timers that it cannot fire", async () => {
+it("a worker fires a due timer even when more than a page of earlier timers belong to a machine version that it cannot run", async () => {
   const time = manualClock();
   const db = createMemoryDatabase({ clock: time });
   const first = createMemoryEngine(BEFORE, { clock: simulatedClock(time), database: db });
@@ -46,7 +46,7 @@ it("a worker fires a due timer that is queued behind more than a page of timers 
   expect(db.timers.rows().map(({ subject }) => subject)).toEqual(STRANDED);
 });
 
-it("events and timers keep their order while an instance is held because its version's code is missing", async () => {
+it("an instance's events and timers keep their order while it waits for a worker that can run its machine version", async () => {
   const first = createMemoryEngine(BEFORE);
   const shared = { clock: first.clock, database: first.database };
   await first.publish("in", waitFor("early"), waitFor("late"));
@@ -67,7 +67,7 @@ it("events and timers keep their order while an instance is held because its ver
   expect(of("late")).toEqual(["late timer", "late delivery"]);
 });
 
-it("a single run reads every due timer, even beyond the first page", async () => {
+it("the one-shot runner reads all due timers, not only the first page", async () => {
   const time = manualClock();
   const options = { clock: simulatedClock(time), database: createMemoryDatabase({ clock: time }) };
   const first = createMemoryEngine(BEFORE, options);

@@ -122,7 +122,7 @@ export function timerOrderContract({ makeStores }: EngineContractOptions): void 
   describe.each([
     ["a worker", "worker"],
     ["single runs", "runs"],
-  ] as const)("overdue timers in %s", (_name, catchUp) => {
+  ] as const)("overdue timers, when processed by %s,", (_name, catchUp) => {
     it("wait for events stored before their deadline, even if the backlog is larger than one read", async () => {
       const subjects = Array.from({ length: 20 }, (_subject, n) => `i-${n}`);
       const scene = await open({ subjects });
@@ -145,7 +145,7 @@ export function timerOrderContract({ makeStores }: EngineContractOptions): void 
       expect(await scene.logs()).toEqual(subjects.map(() => ["reminded", "expired"]));
     });
 
-    it("stop blocking later events when an earlier event cancels the timers", async () => {
+    it("do not block later events if an earlier event cancels the timers", async () => {
       const scene = await open();
       await scene.send(event("PAY"));
       await scene.pass(70);
@@ -162,7 +162,7 @@ export function timerOrderContract({ makeStores }: EngineContractOptions): void 
       expect(await scene.logs()).toEqual([["retried", "paid"]]);
     });
 
-    it("fire once the earlier event is dead-lettered", async () => {
+    it("fire after an earlier event that keeps failing is dead-lettered", async () => {
       const scene = await open({ failures: Number.POSITIVE_INFINITY });
       await scene.send(event("NOTE"));
       await scene.pass(70);
@@ -171,7 +171,7 @@ export function timerOrderContract({ makeStores }: EngineContractOptions): void 
       expect(await scene.under.inspect.letters()).toMatchObject([{ eventType: "NOTE" }]);
     });
 
-    it("are ordered against a scheduled event by its due time, not by when it is published", async () => {
+    it("are ordered relative to a scheduled event by that event's due time, not its publication time", async () => {
       const scene = await open();
       await scene.under.schedule([
         { topic: "in", envelope: event("NOTE", "late"), delayMs: 65 * MINUTE_MS },
@@ -182,7 +182,7 @@ export function timerOrderContract({ makeStores }: EngineContractOptions): void 
       expect(await scene.logs()).toEqual([["reminded", "paid", "late"]]);
     });
 
-    it("wait for a scheduled event that was due before them, even if it is published after a later event", async () => {
+    it("wait for a scheduled event that was due earlier, even if a newer event is stored ahead of it", async () => {
       const scene = await open();
       await scene.under.schedule([{ topic: "in", envelope: event("PAY"), delayMs: MINUTE_MS }]);
       await scene.pass(70);
@@ -191,7 +191,7 @@ export function timerOrderContract({ makeStores }: EngineContractOptions): void 
       expect(await scene.logs()).toEqual([["late", "paid"]]);
     });
 
-    it("alternate with events in the order of their times", async () => {
+    it("are interleaved with events in chronological order", async () => {
       const scene = await open();
       for (const minute of [0, 35, 70]) {
         await scene.send(event("NOTE", `at ${minute}`));
@@ -203,7 +203,7 @@ export function timerOrderContract({ makeStores }: EngineContractOptions): void 
   });
 
   describe("overdue timers", () => {
-    it("fire during a handle call, after earlier events and before the envelope passed to it", async () => {
+    it("fire during handle(), after earlier events and before the envelope being handled", async () => {
       const scene = await open();
       await scene.send(event("NOTE", "early"));
       await scene.pass(70);
@@ -215,7 +215,7 @@ export function timerOrderContract({ makeStores }: EngineContractOptions): void 
     it.each([
       ["are retried after a failed write", 1, ["reminded", "expired", "late"], 0],
       ["are dead-lettered if they cannot be written", Number.POSITIVE_INFINITY, ["late"], 2],
-    ])("%s, and later events are then handled", async (_title, failures, log, letters) => {
+    ])("%s, and do not block later events", async (_title, failures, log, letters) => {
       const scene = await open();
       await scene.pass(70);
       let failed = 0;

@@ -16,7 +16,7 @@ const TRACEPARENT = `00-${TRACE}-${PARENT}-01`;
 
 const exporter = new InMemorySpanExporter();
 
-it("spans do not compute their attributes when tracing is off", async () => {
+it("span attributes are not computed when tracing is off", async () => {
   expect(isTracing()).toBe(false);
   const factsOf = () => {
     throw new Error("must not be called");
@@ -37,7 +37,7 @@ describe("tracing with an OpenTelemetry SDK", () => {
   const facts = (traceparent: string | undefined) =>
     ({ name: "call charge", kind: "client", traceparent, attributes: { a: 1 } }) as const;
 
-  it("adds a span to the trace of its traceparent", async () => {
+  it("creates a span as a child of the given traceparent", async () => {
     exporter.reset();
     expect(isTracing()).toBe(true);
     await inSpan(
@@ -113,7 +113,7 @@ describe("tracing with an OpenTelemetry SDK", () => {
     ["that a sender started", { traceparent: TRACEPARENT }],
     ["that begins with an envelope without one", {}],
   ])(
-    "keeps one trace %s across a machine, its service call, its timer and its relayed event",
+    "records a step, its service call, its timer and its relayed event in a single trace %s",
     async (_which, extensions) => {
       exporter.reset();
       const { engine, published } = tracedEngine();

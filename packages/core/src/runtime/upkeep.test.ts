@@ -3,7 +3,7 @@ import { silentLogger } from "../kernel/logger.ts";
 import type { UpkeepStore } from "../ports/engine-stores.ts";
 import { doUpkeep } from "./upkeep.ts";
 
-it("a failing upkeep task is logged, and the other tasks still run", async () => {
+it("a failing maintenance task is logged, and the other tasks still run", async () => {
   const done: string[] = [];
   const warnings: unknown[] = [];
   const note = (what: string, count: number) => async () => {

@@ -7,7 +7,7 @@ import { BEFORE, WAIT_MS } from "../testing/fixtures/stranded-timers.ts";
 import { createTestDatabase } from "../testing/fixtures/test-database.ts";
 import { eventually, publish, startTestEngine } from "../testing/fixtures/test-engine.ts";
 
-it("the diagnosis explains that a timer is waiting for a retried event, and the timer is not reported as stalled", async () => {
+it("a due timer that waits for an earlier event's retry is explained in the diagnosis, and is not reported as stalled", async () => {
   const database = await createTestDatabase();
   onTestFinished(() => database.drop());
   const { pool } = database;

@@ -53,7 +53,7 @@ describe("retryLogic", () => {
     expect(results.at(-1)?.context.tries).toBe(2);
   });
 
-  it("clears the count and the error on a reset [RTY-03]", () => {
+  it("clears the failure count and the last error when its reset action runs [RTY-03]", () => {
     expect(steps({}, ["FAIL", "OK"]).at(-1)?.context).toMatchObject({ tries: 0, error: null });
   });
 

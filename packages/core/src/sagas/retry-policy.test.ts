@@ -75,7 +75,7 @@ describe("RetryPolicy", () => {
     expect(new RetryPolicy({ jitter: "none" }).delayMs(5_000)).toBe(30_000);
   });
 
-  it.each(golden.errors)("rejects $args [RTY-02]", ({ args }) => {
+  it.each(golden.errors)("rejects the invalid arguments $args [RTY-02]", ({ args }) => {
     const number = (value: unknown) =>
       value === undefined ? undefined : value === "inf" ? Number.POSITIVE_INFINITY : Number(value);
     const act = () =>

@@ -22,28 +22,34 @@ const CASES = readGolden<SagaCase[]>("sagas");
 
 describe("sagaBuilder", () => {
   it.each(CASES)(
-    "builds the chart of $name [SAG-01, SAG-06, SAG-07, SAG-08, SAG-09, SAG-10, SAG-11, SAG-12, SAG-13, SAG-14]",
+    "builds the expected chart for the saga $name [SAG-01, SAG-06, SAG-07, SAG-08, SAG-09, SAG-10, SAG-11, SAG-12, SAG-13, SAG-14]",
     ({ declaration, chart }) => {
       expect(declareSaga(declaration).build()).toEqual(chart);
     },
   );
 
-  it.each(CASES)("builds $name with the expected published and consumed events", (golden) => {
-    const chart = parseChart(declareSaga(golden.declaration).build());
+  it.each(CASES)(
+    "declares the expected published and consumed events for the saga $name",
+    (golden) => {
+      const chart = parseChart(declareSaga(golden.declaration).build());
 
-    expect(publicationsOf(chart)).toEqual(golden.publish_specs);
-    expect(consumedEventsOf(chart)).toEqual(golden.consumed_events);
-  });
+      expect(publicationsOf(chart)).toEqual(golden.publish_specs);
+      expect(consumedEventsOf(chart)).toEqual(golden.consumed_events);
+    },
+  );
 
-  it.each(CASES)("provides logic for the names in the chart of $name [SAG-21]", (golden) => {
-    const logic = declareSaga(golden.declaration).logic();
+  it.each(CASES)(
+    "provides the expected actions, guards and delays for the saga $name [SAG-21]",
+    (golden) => {
+      const logic = declareSaga(golden.declaration).logic();
 
-    expect(Object.keys(logic.actions ?? {})).toEqual(golden.logic_names.actions);
-    expect(Object.keys(logic.guards ?? {})).toEqual(golden.logic_names.guards);
-    expect(Object.keys(logic.delays ?? {})).toEqual(golden.logic_names.delays);
-  });
+      expect(Object.keys(logic.actions ?? {})).toEqual(golden.logic_names.actions);
+      expect(Object.keys(logic.guards ?? {})).toEqual(golden.logic_names.guards);
+      expect(Object.keys(logic.delays ?? {})).toEqual(golden.logic_names.delays);
+    },
+  );
 
-  it("returns a new chart on each build, and frozen copies of its steps [SAG-01]", () => {
+  it("returns a new chart from each build(), and exposes its steps as a frozen copy [SAG-01]", () => {
     const saga = sagaBuilder("s").step("a", { invoke: "A" });
     const [first, second] = [saga.build(), saga.build()];
     const { steps } = saga;
@@ -107,13 +113,13 @@ function step(name: string, options: object): SagaBuilder {
   return sagaBuilder("s").step(name, { invoke: "A", ...options });
 }
 
-describe("an invalid saga", () => {
+describe("a saga declaration", () => {
   const { cases } = readGolden<{ cases: { name: string; error: string | null }[] }>(
     "saga_builder_errors",
   );
 
   it.each(cases)(
-    "case $name results in $error [SAG-02, SAG-03, SAG-04, ERR-02, TRB-22, TRB-23]",
+    "gives the expected validation result for case $name (error: $error) [SAG-02, SAG-03, SAG-04, ERR-02, TRB-22, TRB-23]",
     (row) => {
       const startEvent = /^start_'(.*)'$/.exec(row.name)?.[1];
       const act =
@@ -135,14 +141,14 @@ describe("an invalid saga", () => {
     expect(() => saga.step("a", { invoke: "A", retry: new RetryPolicy() })).toThrow("collides");
   });
 
-  it("is rejected if the retry logic of two steps would have the same names", () => {
+  it("is rejected if two steps would generate the same retry action and guard names", () => {
     const retry = new RetryPolicy();
     const saga = sagaBuilder("s").step("a_b", { invoke: "A", retry });
 
     expect(() => saga.step("aB", { invoke: "A", retry })).toThrow("both retry as 'aBRetry'");
   });
 
-  it("is rejected if it has a compensateRetry without a compensation, or conflicting ones for the same service", () => {
+  it("is rejected if compensateRetry is set without compensate, or differs between steps that share a compensation service", () => {
     const compensateRetry = new RetryPolicy();
     expect(() => step("a", { compensateRetry })).toThrow(
       "has a compensateRetry, but no compensate",

@@ -105,14 +105,14 @@ function runCase(golden: TraceCase): Run {
 
 describe("a saga", () => {
   it.each(CASES)(
-    "calls the services of $name in order, with the saga's input [SAG-11, SAG-15, EXA-03]",
+    "calls its services in order, with the saga's input (case $name) [SAG-11, SAG-15, EXA-03]",
     (golden) => {
       expect(runCase(golden).calls).toEqual(golden.service_calls);
     },
   );
 
   it.each(CASES)(
-    "ends $name in the expected state, with its results [SAG-07, SAG-16]",
+    "ends in the expected state, with the expected results (case $name) [SAG-07, SAG-16]",
     (golden) => {
       const { result } = runCase(golden);
 
@@ -123,13 +123,16 @@ describe("a saga", () => {
     },
   );
 
-  it.each(CASES)("publishes each event of $name once [SAG-22]", (golden) => {
+  it.each(CASES)("publishes each expected event once (case $name) [SAG-22]", (golden) => {
     expect(runCase(golden).published).toEqual(golden.published);
   });
 
-  it.each(CASES)("runs the failure actions of $name only on entering failed [SAG-17]", (golden) => {
-    expect(runCase(golden).actions).toEqual(golden.on_failure_actions);
-  });
+  it.each(CASES)(
+    "runs its onFailure actions only when it enters the 'failed' state (case $name) [SAG-17]",
+    (golden) => {
+      expect(runCase(golden).actions).toEqual(golden.on_failure_actions);
+    },
+  );
 
   it("ignores a second START, both while running and after finishing [SAG-18]", () => {
     const saga = sagaBuilder("s", { startEvent: "START" })
@@ -198,7 +201,7 @@ describe("a saga", () => {
     expect(runSaga(machine, undefined, null, () => "late").result.states).toEqual(["failed"]);
   });
 
-  it("keeps its input in the context, since later services are triggered by other events [TRB-27]", () => {
+  it("keeps the start event's payload in context.input, so that later steps can read it [TRB-27]", () => {
     const saga = sagaBuilder("s", { startEvent: "START" })
       .step("a", { invoke: "A" })
       .step("b", { invoke: "B" });
@@ -216,7 +219,7 @@ describe("a saga", () => {
     expect(second.context.input).toEqual(payload);
   });
 
-  it("records a service that returned nothing as null [SAG-16]", () => {
+  it("records null as the result of a service that returns nothing [SAG-16]", () => {
     const machine = compileSaga(sagaBuilder("s").step("a", { invoke: "A" }));
 
     const result = stepInstance(
@@ -228,7 +231,7 @@ describe("a saga", () => {
     expect(result.context.results).toEqual({ a: null });
   });
 
-  it("enters only states that every earlier state reported as reachable", () => {
+  it("never enters a state that the reachability analysis had ruled out at an earlier step", () => {
     for (const golden of CASES) {
       const machine = compileSaga(declareSaga(golden), golden.on_failure);
       const hoped: string[][] = [];

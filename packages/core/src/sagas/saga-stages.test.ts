@@ -23,7 +23,7 @@ describe("a step that waits for an event", () => {
       .step("confirm", { invoke: async ({ context }) => context.results.approval.by })
       .machine();
 
-  it("keeps an event that arrives early, and gives typed results", async () => {
+  it("accepts an event that arrived before the step began, and returns its payload as a typed result", async () => {
     const saga = approval([]);
     const { client } = engineOf(saga);
     await client.start(saga, "b", { room: "12" });
@@ -49,19 +49,22 @@ describe("a step that waits for an event", () => {
   it.each([
     ["REJECT", "step 'approval' received 'REJECT'"],
     [undefined, "step 'approval' timed out waiting for its event"],
-  ] as const)("compensates after %s", async (type, message) => {
-    const undone: string[] = [];
-    const saga = approval(undone);
-    const { client } = engineOf(saga);
-    await client.start(saga, "b", { room: "12" });
-    if (type) await client.send(saga, "b", { type });
+  ] as const)(
+    "compensates earlier steps when it is rejected or times out (event: %s)",
+    async (type, message) => {
+      const undone: string[] = [];
+      const saga = approval(undone);
+      const { client } = engineOf(saga);
+      await client.start(saga, "b", { room: "12" });
+      if (type) await client.send(saga, "b", { type });
 
-    await expect(client.result(saga, "b")).rejects.toMatchObject({
-      reason: "failed",
-      message: expect.stringContaining(message),
-    });
-    expect(undone).toEqual(["12"]);
-  });
+      await expect(client.result(saga, "b")).rejects.toMatchObject({
+        reason: "failed",
+        message: expect.stringContaining(message),
+      });
+      expect(undone).toEqual(["12"]);
+    },
+  );
 });
 
 describe("parallel steps", () => {
@@ -72,7 +75,7 @@ describe("parallel steps", () => {
     undoes: fc.boolean(),
   });
 
-  it("are all awaited after a failure; then exactly the successful ones are compensated, followed by the earlier steps", async () => {
+  it("all finish before a failure triggers compensation, which undoes the successful ones and then the earlier steps", async () => {
     const property = fc.asyncProperty(
       fc.array(branch, { minLength: 1, maxLength: 4 }),
       fc.boolean(),
@@ -134,7 +137,7 @@ describe("parallel steps", () => {
     await fc.assert(property, { numRuns: sized(40, 1_000) });
   });
 
-  it("share a namespace with all other steps", () => {
+  it("are rejected if one has the same name as any other step of the saga", () => {
     const saga = () => sagaBuilder("s").step("a", { invoke: "A" });
     expect(() => saga().parallel("p", { a: { invoke: "A" } })).toThrow("duplicate step 'a'");
     expect(() => saga().waitFor("a", { event: "GO" })).toThrow("duplicate step 'a'");
@@ -156,7 +159,7 @@ it("a non-retryable error skips a step's retries and backoff", async () => {
   );
 });
 
-it("the result of a saga whose compensation failed names the compensation, not the step", async () => {
+it("the error of a saga whose compensation failed describes the compensation's failure, not the original step failure", async () => {
   const saga = sagaBuilder("s")
     .step("deposit", { invoke: async () => 1, compensate: () => Promise.reject(new Error("503")) })
     .step("bill", { invoke: () => Promise.reject(new Error("declined")) })
@@ -168,7 +171,7 @@ it("the result of a saga whose compensation failed names the compensation, not t
   );
 });
 
-it("a call that times out after a wait is not reported as a missing event", async () => {
+it("a service call that times out after a waitFor step is reported as a call timeout, not as a missing event", async () => {
   const saga = sagaBuilder("s")
     .waitFor("approval", { event: "GO" })
     .step("bill", { invoke: (): Promise<void> => clock.sleep(1_000), timeoutMs: 50 })

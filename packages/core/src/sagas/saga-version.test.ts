@@ -11,7 +11,7 @@ const rental = (options?: SagaOptions, step = "bill") =>
     .step(step, { invoke: async () => 1 })
     .machine();
 
-it("a saga's version is registered, and changes nothing else in the chart", () => {
+it("a saga's version option sets the chart's version and changes nothing else in the chart", () => {
   const { chart } = rental({ version: "2" });
   const { version: _version, ...rest } = chart;
 
@@ -19,21 +19,24 @@ it("a saga's version is registered, and changes nothing else in the chart", () =
   expect(JSON.stringify(rest)).toBe(JSON.stringify(rental().chart));
 });
 
-it.each([undefined, { version: undefined }])("a saga with options %o has no version", (options) => {
-  const { chart } = rental(options);
+it.each([undefined, { version: undefined }])(
+  "a saga with options %o has no version in its chart, and defaults to 0.0.0",
+  (options) => {
+    const { chart } = rental(options);
 
-  expect(Object.keys(chart)).toEqual(["id", "initial", "context", "states"]);
-  expect(chartVersionOf(chart).version).toBe("0.0.0");
-});
+    expect(Object.keys(chart)).toEqual(["id", "initial", "context", "states"]);
+    expect(chartVersionOf(chart).version).toBe("0.0.0");
+  },
+);
 
-it.each([2, "", " ", {}])("the version %o is rejected", (version) => {
+it.each([2, "", " ", {}])("sagaBuilder rejects the invalid version %o", (version) => {
   const declare = () => sagaBuilder("rental", { version: version as string });
 
   expect(declare).toThrow(InvalidSagaError);
   expect(declare).toThrow("version must be a non-empty string");
 });
 
-it("renaming a step holds older instances, unless their version is listed under previous", () => {
+it("the deploy check reports missing logic after a saga step is renamed, unless the old version is listed in `previous`", () => {
   const v1 = rental({ version: "1" });
   const inUse = [{ id: 1, ...chartVersionOf(v1.chart), instances: 1, examples: ["r-1"] }];
   const problemWith = (machine: MachineDefinition) =>

@@ -50,11 +50,14 @@ describe("a recurring schedule", () => {
     ["2027-03-13T12:00Z", "30 2 * * *", ["03-14T03:00:00-04:00", "03-15T02:30:00-04:00"]],
     ["2027-11-06T12:00Z", "30 1 * * *", ["11-07T01:30:00-04:00", "11-08T01:30:00-05:00"]],
     ["2027-11-06T12:00Z", "30 1,4 7 * *", ["11-07T01:30:00-04:00", "11-07T04:30:00-05:00"]],
-  ])("from %s, runs '%s' once when daylight saving time changes", async (start, cron, times) => {
-    const { deploy, billed } = deployment(start);
-    await deploy({ cron, timeZone: "America/New_York" }).advance(2 * DAY_MS);
-    expect(billed.map((at) => at.slice(5))).toEqual(times);
-  });
+  ])(
+    "runs each occurrence once across a daylight saving change (start %s, cron '%s')",
+    async (start, cron, times) => {
+      const { deploy, billed } = deployment(start);
+      await deploy({ cron, timeZone: "America/New_York" }).advance(2 * DAY_MS);
+      expect(billed.map((at) => at.slice(5))).toEqual(times);
+    },
+  );
 
   it.each([
     ["latest", 3.5, ["03"]],
@@ -63,7 +66,7 @@ describe("a recurring schedule", () => {
     ["skip", 3.5, []],
     ["skip", 3, ["03"]],
   ])(
-    "with missed '%s' and %d hours without a worker, runs the occurrences at hours %j",
+    "applies the missed-run policy '%s' after %d hours of downtime, and runs the occurrences at hours %j",
     async (missed, down, run) => {
       const { deploy, clock, hours, state } = deployment("2027-01-01T00:00Z");
       deploy({ missed });
@@ -78,7 +81,7 @@ describe("a recurring schedule", () => {
     },
   );
 
-  it("skips a year of missed per-second occurrences without enumerating them, and catches up on a backlog larger than one batch", async () => {
+  it("can skip a year of missed occurrences without enumerating them, or catch up on more than one batch of them", async () => {
     const year = deployment("2027-01-01T00:00Z");
     const engine = year.deploy({ cron: "* * * * * *", missedAfterMs: 1_000 });
     year.clock.advance(365 * DAY_MS);
@@ -98,7 +101,7 @@ describe("a recurring schedule", () => {
     [{ overlap: "wait" }, ["01"], ["01", "03"]],
     [{ overlap: "wait", missed: "all" }, ["01"], ["01", "02"]],
   ])(
-    "with %j has started the occurrences at hours %j during a long run, and %j after it ends",
+    "applies the overlap options %j: hours %j have started while the first run is active, and %j after it ends",
     async (options, during, after) => {
       const { deploy, hours } = deployment("2027-01-01T00:00Z", true);
       const engine = deploy(options);
@@ -110,7 +113,7 @@ describe("a recurring schedule", () => {
     },
   );
 
-  it("does not run twice in a month when a deploy changes its hour, and keeps an occurrence that is already due", async () => {
+  it("does not run a monthly occurrence twice, or drop one that is due, when a deploy changes the hour", async () => {
     const { deploy, clock, billed } = deployment("2027-01-31T00:00Z");
     await deploy({ cron: "0 3 1 * *" }).advance(15 * DAY_MS);
     await deploy({ cron: "0 4 1 * *" }).advance(DAY_MS);
@@ -127,14 +130,14 @@ describe("a recurring schedule", () => {
     expect(hours()).toEqual(["01", "04"]);
   });
 
-  it("repeats nothing when the clock is set back", async () => {
+  it("does not repeat an occurrence when the clock is set back", async () => {
     const { deploy, state } = deployment("2027-01-01T00:00Z");
     await deploy({}).advance(2.5 * HOUR_MS);
     const facts = { project: "shop", nowMs: Date.parse("2027-01-01T02:00Z"), isRunning: false };
     expect(planDueRuns(state() as never, facts).events).toEqual([]);
   });
 
-  it("passes a large number in its input as a number", async () => {
+  it("passes a large number in its input (1e16) to the machine unchanged", async () => {
     const engine = deployment("2027-01-01T00:00Z").deploy({ input: { limit: 1e16 } });
     await engine.advance(HOUR_MS);
     const run = await engine.findInstance("billing", "run-2027-01-01T01:00:00Z");
@@ -173,7 +176,7 @@ describe("a recurring schedule", () => {
     [{ overlap: "queue" }, "allow, skip, wait"],
     [{ missed: "once" }, "latest, all, skip"],
     [{ input: { limits: new Map() } }, "input.limits"],
-  ])("rejects %j", (options, problem) => {
+  ])("rejects the invalid options %j", (options, problem) => {
     const words = new RegExp(problem.replaceAll("*", "\\*").replace(/^(\w+) /, "$1.{1,3}"));
     expect(() => deployment("2027-01-01T00:00Z").deploy(options)).toThrow(words);
   });

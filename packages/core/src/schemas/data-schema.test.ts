@@ -47,7 +47,7 @@ describe("toJsonSchema", () => {
 });
 
 describe("compileSchema", () => {
-  it("reports the path of the first mismatch, without its value", () => {
+  it("returns a validator that reports the path of the first invalid field, but not its value", () => {
     const check = compileSchema({
       type: "object",
       required: ["card"],

@@ -30,7 +30,7 @@ describe("inferSchema", () => {
     });
   });
 
-  it("never includes a value, and treats an object with many keys as a map", () => {
+  it("never copies sample values into the schema, and treats an object with many keys as a map", () => {
     const secret = "4111 1111 1111 1111";
     const map = Object.fromEntries(
       Array.from({ length: 41 }, (_each, at) => [`ada${at}@example.com`, secret]),

@@ -100,13 +100,13 @@ describe("queries for due work", () => {
     ["service calls that are late", "effect", () => createSignalReader(sql)()],
   ];
 
-  it.each(READS)("search %s without scanning rows that are not due", async (_what, table, read) => {
+  it.each(READS)("find %s without scanning rows that are not due", async (_what, table, read) => {
     const before = await rowsRead(table);
     await read();
     expect((await rowsRead(table)) - before).toBeLessThan(WAITING / 10);
   });
 
-  it("claim, renew and release calls without scanning the backlog, regardless of statistics", async () => {
+  it("claim, renew and release service calls without scanning the backlog, even with stale planner statistics", async () => {
     await database.pool.query("ALTER TABLE sagascope.effect SET (autovacuum_enabled = off)");
     for (const text of [
       "TRUNCATE sagascope.effect",
@@ -130,7 +130,7 @@ describe("queries for due work", () => {
   });
 
   it.each(["stale", "fresh"])(
-    "skip a tenant's backlog without scanning it, with %s statistics",
+    "skip the backlog of a tenant at its concurrency limit without scanning it, with %s planner statistics",
     async (statistics) => {
       const perKey = { key: ({ subject }: { subject: string }) => subject, concurrency: 2 };
       const limit = { machineId: "order", src: statistics, concurrency: Infinity, perKey };
@@ -162,7 +162,7 @@ describe("queries for due work", () => {
     },
   );
 
-  it("renew leases without blocking on a commit that ends one of the calls", async () => {
+  it("renew service call leases without waiting for a transaction that has locked one of the calls", async () => {
     const store = postgresEffectStore(sql, OWNER);
     const ids = (await store.claimEffects(SHARDS, 2)).map(({ id }) => id).sort();
     const client = await database.pool.connect();

@@ -87,7 +87,7 @@ describe("dead letters in the memory store", () => {
   });
 
   it.each(["write", "purge"])(
-    "are kept if they fail again during a purge, with the %s first [DLQ-12]",
+    "are kept if they fail again during a purge, when the %s starts first [DLQ-12]",
     async (first) => {
       const store = letterStore();
       await store.put(["again", "expired"]);

@@ -11,7 +11,7 @@ import { makeMemoryFeedStores } from "../../../testing/fixtures/memory-feed-cont
 describe("memoryFeedStores", () => {
   feedStoresContract({ makeStores: makeMemoryFeedStores });
 
-  it("keep no state across a restart, so the whole backlog is delivered again [OBX-52] [LIM-16]", async () => {
+  it("keeps no cursors or leases across a restart, so feeds deliver everything again [OBX-52] [LIM-16]", async () => {
     const run = async () => {
       const under = await makeMemoryFeedStores();
       await under.register(feedProject({ name: "all" }));

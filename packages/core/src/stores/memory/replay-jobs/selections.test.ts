@@ -5,6 +5,6 @@ import { sized } from "../../../testing/fixtures/soak.ts";
 
 const SEEDS = Array.from({ length: sized(10, 90) }, (_seed, at) => at + 1);
 
-describe("selections of the memory stores", () => {
+describe("bulk replay selections in the memory stores", () => {
   selectionsContract({ makeStores: makeMemoryStores }, SEEDS);
 });

@@ -137,7 +137,7 @@ describe("alerts", () => {
     ).toHaveLength(1);
   });
 
-  it("record a failed notification, and the next leader retries it", async () => {
+  it("record a failure to send a notification, which the next leader retries", async () => {
     sent = [];
     fail = "'example.com' answered 503";
     const pool = fromPgPool(database.pool);
@@ -154,7 +154,7 @@ describe("alerts", () => {
     expect(sent.map(({ message }) => message.kind)).toEqual(["test"]);
   });
 
-  it("are evaluated by one process at a time, and raised once even if two evaluate", async () => {
+  it("are evaluated by one process at a time, and raised only once even if two processes evaluate concurrently", async () => {
     sent = [];
     const pool = fromPgPool(database.pool);
     await database.pool.query("UPDATE sagascope.alert_watch SET leased_until = clock_timestamp()");
@@ -177,7 +177,7 @@ describe("alerts", () => {
     await deleteRule(pool, ruleId, actor);
   });
 
-  it("cover missing workers, overdue work, backlog age and the compensation ratio [OPS-02]", async () => {
+  it("have signals for missing workers, overdue work, backlog age and the share of sagas that compensate [OPS-02]", async () => {
     const pool = fromPgPool(database.pool);
     await database.pool.query(`
       INSERT INTO sagascope.machine_version (id, project, machine_id, version, structure_hash, content_hash, time_budget_ms,
@@ -214,7 +214,7 @@ describe("a project without a worker", () => {
       .filter(({ signal }) => signal === "no-worker")
       .map(({ subject }) => subject);
 
-  it("is reported until a worker starts, whether it has machines, relays or feeds", async () => {
+  it("triggers the no-worker signal until a worker starts, even if it has only relays or feeds", async () => {
     const nothing = async () => undefined;
     await register({
       name: "relays-only",
@@ -236,7 +236,7 @@ describe("a project without a worker", () => {
 });
 
 describe("alert rules", () => {
-  it("send a change notification as soon as one is saved", async () => {
+  it("trigger a Postgres change notification when a rule is saved", async () => {
     const client = await database.pool.connect();
     await client.query("LISTEN sagascope_change");
     const heard = new Promise<string | undefined>((resolve) => {
@@ -253,14 +253,14 @@ describe("alert rules", () => {
 describe("alert channels", () => {
   const store = () => postgresAlertStore(fromPgPool(database.pool), keys);
 
-  it("store their secrets sealed and keep them out of the audit log", async () => {
+  it("store their secrets encrypted and keep them out of the audit log", async () => {
     const channels = await rows<object>("SELECT *, sealed::text FROM sagascope.alert_channel");
     const audit = await rows<object>("SELECT * FROM sagascope.audit_entry");
     expect(JSON.stringify([channels, audit])).not.toContain(SECRET);
     expect(JSON.stringify(audit)).toContain("alerts.channel");
   });
 
-  it("keep a secret that an update omits", async () => {
+  it("keep their existing secret when an update omits it", async () => {
     const pool = fromPgPool(database.pool);
     const channel = { kind: "webhook", url: "https://example.com/other" } as const;
     await saveChannel(pool, keys, { id: channelId, name: "on call", channel }, actor);
@@ -281,7 +281,7 @@ describe("alert channels", () => {
     });
   });
 
-  it("cannot be saved without a seal key", () => {
+  it("cannot be saved without an encryption key", () => {
     const draft = {
       id: undefined,
       name: "n",
@@ -292,7 +292,7 @@ describe("alert channels", () => {
     );
   });
 
-  it("report a missing seal key, and are absent from a claimed notice once deleted", async () => {
+  it("are omitted from a pending notification once deleted, and report a problem if their encryption key is missing", async () => {
     const pool = fromPgPool(database.pool);
     const other = parseSealKeys(`k2:${generateSealKey()}`);
     await testChannel(pool, channelId, actor);

@@ -127,7 +127,7 @@ describe("an alert on Postgres with a webhook channel", () => {
   );
 
   it.each(cases)(
-    "delivers $signal once, within the promised 30 s, if the leader is killed just as the condition arises [OPS-01]",
+    "is sent once for $signal within 30 s, even if the process that evaluates alerts is killed just as the condition arises [OPS-01]",
     async ({ signal, restMs }) => {
       const rule = { id: "", name: signal, signal, threshold: 1, machineId: undefined };
       await saveRule(

@@ -54,7 +54,7 @@ beforeAll(async () => {
 });
 afterAll(() => database.drop());
 
-it("a chain of old-format, new-format and erased audit entries verifies, even with an older release's check", async () => {
+it("an audit hash chain that mixes old-format, new-format and erased entries passes verification, even by an older Sagascope version", async () => {
   const rows = await chain();
   expect(rows.map(({ value }) => value && typeof value)).toEqual([
     null,
@@ -69,7 +69,7 @@ it("a chain of old-format, new-format and erased audit entries verifies, even wi
   expect(findBrokenRow(stored)).toBeUndefined();
 });
 
-it("an erasable audit entry is listed as it was written, and verification detects a change to its erasable texts", async () => {
+it("an erasable audit entry is read back unchanged, and tampering with its erasable fields fails verification", async () => {
   const rows = await chain();
   const { detail, ...entry } = entryOf("kept-1");
   expect(rows[3]).toMatchObject({ ...entry, detail: JSON.stringify(detail) });

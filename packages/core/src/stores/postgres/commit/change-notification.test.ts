@@ -9,12 +9,12 @@ function payloadFor(subjects: readonly string[]) {
   return JSON.parse(notification.text());
 }
 
-describe("the change notification", () => {
+describe("the change notification sent to the console", () => {
   it("names each instance once, however many steps it took", () => {
     expect(payloadFor(Array(100).fill("o-1"))).toEqual({ i: ["order/o-1"], e: ["c-1"] });
   });
 
-  it("sets `more` if the names are too many or too long", () => {
+  it("sets `more` if the changed instances' names are too many or too long to list", () => {
     const many = payloadFor(Array.from({ length: 61 }, (_one, at) => `o-${at}`));
     expect([many.i.length, many.more]).toEqual([60, 1]);
     expect(payloadFor([..."äöüß"].map((letter) => letter.repeat(1_000)))).toEqual({

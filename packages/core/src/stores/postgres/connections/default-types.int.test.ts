@@ -9,7 +9,7 @@ const VALUES = `
   SELECT 1::int8 AS int8, 2 AS int4, 0.5::float8 AS float, 1.10 AS numeric, true AS bool, 'a' AS text, '\\x01'::bytea AS bytes,
     '{"a":1}'::json AS json, '[1]'::jsonb AS jsonb, '2026-01-01Z'::timestamptz AS at, ARRAY['a'] AS texts, ARRAY[1::int8] AS int8s`;
 
-it("the application's global type parsers do not affect our results, and still apply to its own queries", async () => {
+it("the application's global pg type parsers apply to its own queries, but not to Sagascope's", async () => {
   const database = await createTestDatabase({ migrated: false });
   const pool = openPool(database.url);
   const client = new ConfiguredClient({ connectionString: database.url });

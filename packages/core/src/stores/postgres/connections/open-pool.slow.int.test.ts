@@ -69,7 +69,7 @@ for (const [title, mode, query] of [
       return pooler?.stop;
     });
 
-    it("returns the same results regardless of the database's defaults, even after an error", async () => {
+    it("a pool returns the same results whatever the database's default settings, even after a failed statement", async () => {
       const sql = open(url, { max: 3 });
       const statement = { operation: "ask", text: `${SENSITIVE} WHERE $1`, values: [true] };
       const ask = async () => {
@@ -86,7 +86,7 @@ for (const [title, mode, query] of [
       await Promise.all(Array.from({ length: 9 }, ask));
     });
 
-    it("leaks no setting to other clients", async () => {
+    it("a pool's session settings do not leak to other clients", async () => {
       await open(url, { settings: { enable_seqscan: "off" } }).query("ask", "SELECT 1");
       const other = await new pg.Client(url).connect();
       onTestFinished(() => other.end());
@@ -96,14 +96,14 @@ for (const [title, mode, query] of [
       expect(rows).toEqual([{ scan: "on", zone: DEFAULTS.timezone }]);
     });
 
-    it("takes a timeout from the URL", async () => {
+    it("a pool applies the statement_timeout in the connection URL", async () => {
       const sql = open(`${url}${query ? "&" : "?"}statement_timeout=200`);
       await expect(sql.query("sleep", "SELECT pg_sleep($1)", [60])).rejects.toThrow(
         "statement timeout",
       );
     });
 
-    it("waits for a slow statement, but not for an unresponsive connection whose session is gone", async () => {
+    it("a pool waits for a slow statement, but fails a query on a silent connection whose server session has ended", async () => {
       const patient = open(url, { quietMs: 750, probeMs: 30_000 });
       await patient.query("ask", "SELECT 1"); // connect first, because a statement that is queued in a pooler does not count as running
       await patient.query("sleep", "SELECT pg_sleep(2)");
@@ -116,7 +116,7 @@ for (const [title, mode, query] of [
       expect(await sql.query("ask", SENSITIVE)).toEqual([{ text }]);
     });
 
-    it("runs no statement on a replaced database if the pool is pinned to the original one", async () => {
+    it("a pool pinned to one database refuses to run statements after that database is replaced", async () => {
       const pin = createServerPin();
       const before = open(url, { pin });
       await before.query("ask", "SELECT 1");
@@ -133,7 +133,7 @@ for (const [title, mode, query] of [
       expect((await database.pool.query("TABLE sagascope.t")).rows).toEqual([]);
     });
 
-    it("listens for notifications, or reports that listening is unsupported", async () => {
+    it("listenOn receives notifications, or reports LISTEN as unsupported under transaction pooling", async () => {
       const seen: string[] = [];
       const listening = await listenOn({
         connectionString: url,

@@ -17,8 +17,8 @@ afterAll(() => database.drop());
 const APPEND = "INSERT INTO sagascope.work_entry (project, machine_id, steps) VALUES ('p', $1, 1)";
 const startedBy = (machineId: string) => ({ project: "p", machineId, bucket: 0 });
 
-describe("folding work counts", () => {
-  it("neither loses nor double-counts entries when writes and folds run concurrently", async () => {
+describe("foldCounts, which aggregates work entries into counts,", () => {
+  it("neither loses nor double-counts entries when it runs concurrently with writers and with itself", async () => {
     const sql = fromPg(database.pool);
     let writing = true;
     const seen: number[] = [];
@@ -49,7 +49,7 @@ describe("folding work counts", () => {
     expect(seen).toEqual([...seen].sort((one, other) => one - other));
   });
 
-  it("leaves all entries for the next fold when its transaction rolls back", async () => {
+  it("leaves all entries for the next call if its transaction rolls back", async () => {
     await database.pool.query(APPEND, ["dying"]);
     const client = await database.pool.connect();
     await client.query("BEGIN");
@@ -63,7 +63,7 @@ describe("folding work counts", () => {
     );
   });
 
-  it("reports counts per minute and per hour, including entries not yet folded", async () => {
+  it("yields per-minute and per-hour counts, which readers combine with entries not yet aggregated", async () => {
     const insert =
       "INSERT INTO sagascope.work_entry (at, project, machine_id, steps) VALUES ($1, 'p', 'timed', $2)";
     await database.pool.query(insert, ["2026-03-01T10:00:30Z", 1]);
@@ -89,7 +89,7 @@ describe("folding work counts", () => {
     ]);
   });
 
-  it("deletes old minute and hour rows but keeps totals", async () => {
+  it("keeps the totals when expired minute and hour rows are deleted", async () => {
     await database.pool.query(
       "INSERT INTO sagascope.work_entry (at, project, machine_id, steps) VALUES ('2020-01-01', 'p', 'ancient', 3)",
     );

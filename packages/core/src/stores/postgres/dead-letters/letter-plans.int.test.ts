@@ -64,7 +64,7 @@ describe("queries over many dead letters", () => {
     expect(plans).not.toContain("Seq Scan on dead_letter");
   });
 
-  it("use an index scan for a deep page", async () => {
+  it("use an index scan for a page far into the results", async () => {
     const cursor = `${Date.now() * 1_000 - 10 * 86_400_000_000}.l-000001`;
     const plans = await plansOf(() => searchLetters(sql, { state: "open" }, { cursor, limit: 50 }));
     expect(plans).toMatch(/Index (Only )?Scan/);
@@ -72,18 +72,21 @@ describe("queries over many dead letters", () => {
   });
 
   it.each(SEARCHES)(
-    "count the matches of %j without reading the dead-letter table",
+    "count the results of the search %j without reading the dead-letter table",
     async (search) => {
       expect(await plansOf(() => countLetters(sql, search))).not.toContain("dead_letter");
     },
   );
 
-  it.each(SEARCHES)("group the matches of %j with index lookups per cause", async (search) => {
-    const plans = await plansOf(() => listLetterGroups(sql, search, 100));
-    expect(plans).not.toContain("Seq Scan on dead_letter");
-  });
+  it.each(SEARCHES)(
+    "group the results of the search %j by cause without a sequential scan",
+    async (search) => {
+      const plans = await plansOf(() => listLetterGroups(sql, search, 100));
+      expect(plans).not.toContain("Seq Scan on dead_letter");
+    },
+  );
 
-  it("measure open dead letters with index lookups per listed cause", async () => {
+  it("compute the statistics of open dead letters without a sequential scan", async () => {
     const span = { since: new Date(Date.now() - 40 * 86_400_000), bucketMs: 86_400_000 };
     const measure = () => measureOpenLetters(sql, span, 6);
     const { byConsumer, buckets, causes, causeCount } = await measure();

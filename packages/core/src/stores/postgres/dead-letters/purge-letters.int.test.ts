@@ -38,7 +38,7 @@ async function left(): Promise<number> {
   return rows[0].n;
 }
 
-it("purgeLetters purges by age in batches, and audits the count of each batch", async () => {
+it("purgeLetters deletes old dead letters in batches, and records each batch's size in the audit log", async () => {
   await putLetters("over-", 4_500, 40, true);
   await putLetters("open-", 30, 40, false);
   await putLetters("young-", 20, 1, true);
@@ -59,7 +59,7 @@ it("purgeLetters keeps an open dead letter unless `unresolved` is set, even when
   });
 });
 
-it("purgeLetters reads its batches through an index, regardless of how many dead letters remain", async () => {
+it("purgeLetters finds expired dead letters without scanning those that it keeps", async () => {
   await putLetters("open-", 3_000, 40, false);
   await putLetters("over-", 10, 40, true);
   await database.pool.query("ANALYZE sagascope.dead_letter");

@@ -36,8 +36,8 @@ const versions = async () => {
   return found.map(({ version, chartId }) => [version, chartId]);
 };
 
-describe("a project's documents", () => {
-  it("are stored per chart version, with the current one first", async () => {
+describe("a project's AsyncAPI documents", () => {
+  it("are stored per chart version, and listed with the current version first", async () => {
     const [first] = await register(chartOf("1", ["PAY", "SHUT"]));
     const [second] = await register(chartOf("2", ["PAY"]));
     expect(await versions()).toEqual([
@@ -52,7 +52,7 @@ describe("a project's documents", () => {
     ]);
   });
 
-  it("get a new version when only a data schema changes, and can be compared", async () => {
+  it("get a new version when only a data schema changes, and a comparison reports the change", async () => {
     const schemas = { pay: { type: "object", required: ["total"] } };
     await register(chartOf("2", ["PAY"]), { schemas });
     const sql = fromPgPool(database.pool);
@@ -68,7 +68,7 @@ describe("a project's documents", () => {
     ]);
   });
 
-  it("include one for the whole system, with one current version per name", async () => {
+  it("include a current document for each machine and one for the whole system", async () => {
     const current = await listCurrentDocuments(fromPgPool(database.pool), { limit: 10 });
     expect(current.map(({ kind, name, passages }) => [kind, name, passages])).toEqual([
       ["machine", "till", [{ topic: "commands", type: "pay", direction: "receives" }]],
@@ -82,7 +82,7 @@ describe("a project's documents", () => {
     expect((await versions()).map(([version]) => version)).toEqual(["2", "1"]);
   });
 
-  it("are skipped for a stored chart that no longer parses", async () => {
+  it("are not generated for a stored chart that no longer parses", async () => {
     await database.pool.query(
       `INSERT INTO sagascope.machine_version (project, machine_id, version, structure_hash, content_hash, chart)
        VALUES ('shop', 'till', '0', 'h', 'broken', '{"id": 5}')`,

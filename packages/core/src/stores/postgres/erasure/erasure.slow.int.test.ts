@@ -236,7 +236,7 @@ describe("erasing a customer", () => {
     await expect(apply(plan)).rejects.toThrow("already done");
   });
 
-  it("also removes the name from filters, notes and views when the target is a subject", async () => {
+  it("also removes the customer's name from saved filters, notes and views when the customer is identified by subject", async () => {
     await leaveTraces("7", 'Åsa "O\'Neil" Ünal');
     const { plan } = await dryRun({ subjects: ["7"] });
     expect(plan?.remaining.mentions).toEqual([""]);
@@ -261,7 +261,7 @@ describe("erasing a customer", () => {
     expect(await client.get(ship, "m-3")).toBeDefined();
   });
 
-  it("finds events stored under another subject, and feeds skip the erased events", async () => {
+  it("erases the customer's events even if they are stored under another subject, and feeds continue past them", async () => {
     await start("k-1", "Keyed Customer");
     await publish(database.pool, "in", "scan", "depot-1", { parcel: "k-1", note: "at Elm Street" });
     await idle();
@@ -271,7 +271,7 @@ describe("erasing a customer", () => {
     await eventually("the feed", async () => fed.includes(next.id));
   });
 
-  it("finds the customer in another service's dead letters, which are not imported again", async () => {
+  it("erases imported dead letters that mention the customer, and prevents their re-import", async () => {
     const imported = (id: string, subject: string, workKey: string) =>
       sql.batch(
         "import",
@@ -299,8 +299,8 @@ describe("erasing a customer", () => {
   });
 });
 
-describe("an erasure is refused", () => {
-  it("while an instance runs, unless the dry run asked to end it", async () => {
+describe("an erasure", () => {
+  it("is refused while a matching instance is running, unless the dry run set endRunning", async () => {
     await start("r-1", "Runa Holt");
     await expect(apply(await dryRun({ subjects: ["r-1"] }))).rejects.toThrow(
       "1 instance is still running",
@@ -308,7 +308,7 @@ describe("an erasure is refused", () => {
     expect((await erase({ subjects: ["r-1"] })).counts).toMatchObject({ instances: 1, timers: 1 });
   });
 
-  it("if the matching subjects changed since the dry run, even before they are indexed", async () => {
+  it("is refused if the matching subjects have changed since the dry run, even if the search index has not caught up", async () => {
     await start("c-1", "Chen Ober");
     const plan = await dryRun({ field: "customer", value: "Chen Ober", endRunning: true });
     const release = await holding("SELECT pg_advisory_xact_lock(727081, hashtext('post'))");
@@ -317,7 +317,7 @@ describe("an erasure is refused", () => {
     await release();
   });
 
-  it("with the wrong hash, without a reason, or a day after the dry run, when the stored plan has dropped the name", async () => {
+  it("is refused if the plan's hash is wrong, the reason is blank, or the plan has expired", async () => {
     const plan = await dryRun({ subjects: ["nobody-at-all"] });
     await expect(apply({ ...plan, hash: "0".repeat(64) })).rejects.toThrow("the hash is not");
     await expect(apply(plan, " ")).rejects.toThrow("a reason is required");
@@ -336,18 +336,18 @@ describe("an erasure is refused", () => {
     [{ field: "customer", value: "%" }, "a letter or a digit"],
     [{ field: "note", value: "x" }, "searchable"],
     [{ subjects: Array.from({ length: 1_001 }, (_, at) => `s-${at}`) }, "more than 1000 subjects"],
-  ])("for a malformed or oversized target (%#)", async (target, problem) => {
+  ])("is refused for a malformed or oversized target (%#)", async (target, problem) => {
     await expect(dryRun(target)).rejects.toThrow(problem);
   });
 
-  it("only above the subject limit, not at exactly 1,000 subjects", async () => {
+  it("succeeds for exactly 1,000 subjects, the maximum", async () => {
     const subjects = Array.from({ length: 1_000 }, () => `${crypto.randomUUID()}@example.org`);
     expect((await erase({ subjects })).status).toBe("done");
   });
 });
 
 describe("after an erasure", () => {
-  it("a redelivery is not stored by any ingestion path, and a new event is processed", async () => {
+  it("a redelivered copy of an erased event is not stored, but a new event for the subject is processed", async () => {
     await start("d-1", "Dara Wick");
     await client.send(ship, "d-1", { type: "BREAK", name: "Dara Wick" }, { id: "break" });
     const envelope = await publish(database.pool, "in", "note", "d-1", {
@@ -378,7 +378,7 @@ describe("after an erasure", () => {
     expect(await client.get(ship, "d-1")).toMatchObject({ context: { customer: "New Owner" } });
   });
 
-  it("the result of a call that was in flight writes nothing", async () => {
+  it("the result of a service call that was in flight does not restore the erased data", async () => {
     await start("f-1", "Faye Lund");
     await client.send(ship, "f-1", { type: "CHARGE" });
     await eventually("the call", async () => calls.length === 1);
@@ -393,7 +393,7 @@ describe("after an erasure", () => {
     expect(await client.get(ship, "f-1")).toMatchObject({ value: "open" });
   });
 
-  it("a step that was committing is erased with the rest", async () => {
+  it("no data remains from a step that was committing when the erasure began", async () => {
     await start("s-1", "Sven Ekdal");
     const plan = await dryRun({ subjects: ["s-1"], endRunning: true });
     const release = await holding(
@@ -412,7 +412,7 @@ describe("after an erasure", () => {
     expect(await tablesWith("Ekdal")).toEqual([]);
   });
 
-  it("a step that fails during the erasure does not copy the snapshot into a dead letter", async () => {
+  it("no dead letter contains the erased data, even if a step failed during the erasure", async () => {
     await start("t-1", "Tove Rask");
     const plan = await dryRun({ subjects: ["t-1"], endRunning: true });
     const release = await holding("SELECT pg_advisory_xact_lock(727073, 2)");

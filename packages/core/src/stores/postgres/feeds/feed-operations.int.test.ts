@@ -123,8 +123,8 @@ describe("listFeeds", () => {
   });
 });
 
-describe("the lowest feed cursor", () => {
-  it("belongs to the feed that is furthest behind, and determines which events must be kept", async () => {
+describe("event retention with feeds", () => {
+  it("keeps events from the cursor of the feed that is furthest behind", async () => {
     await register({ name: "all" }, { name: "slow" });
     const { source, cursors } = parts();
     await publish("events", numbered("a", 1));
@@ -143,7 +143,7 @@ describe("the lowest feed cursor", () => {
     expect(await lowestFeedCursor(sql())).toBeUndefined();
   });
 
-  it("protects unnumbered events from retention, even for an undeclared feed", async () => {
+  it("keeps events that have no feed position yet, even if the feed is no longer declared", async () => {
     await register({ name: "all" });
     await parts().source.advance("events");
     expect(await lowestFeedCursor(sql())).toBeUndefined();
@@ -153,12 +153,12 @@ describe("the lowest feed cursor", () => {
     expect(lowest).toMatchObject({ feed: "all", position: null, heldSince: expect.any(Date) });
   });
 
-  it("protects all events from retention while a topic is first being numbered", async () => {
+  it("keeps all events while a topic's existing events are being assigned feed positions", async () => {
     await register({ name: "all" });
     expect((await lowestFeedCursor(sql()))?.heldSince).toEqual(new Date(0));
   });
 
-  it("does not block a feed if its events are deleted anyway: the feed skips them and reports how many [LIM-15]", async () => {
+  it("does not block a feed whose unread events were deleted: the feed skips them and reports how many [LIM-15]", async () => {
     await register({ name: "all" });
     await publish("events", numbered("a", 1), numbered("a", 2));
     const { source } = parts();
@@ -168,7 +168,7 @@ describe("the lowest feed cursor", () => {
     expect(page).toMatchObject({ gone: 1, scannedTo: 2n, records: [{ id: "a-2" }] });
   });
 
-  it("allows deleting only the positions of dropped events", async () => {
+  it("deletes only the feed positions of expired events", async () => {
     await register({ name: "all" });
     await publish("events", numbered("a", 1));
     await publish("events", numbered("a", 2));
@@ -182,7 +182,7 @@ describe("the lowest feed cursor", () => {
 });
 
 describe("deleting a feed", () => {
-  it("deletes its positions in batches afterwards, and keeps those of other feeds", async () => {
+  it("deletes its event positions in batches, and keeps those of other topics' feeds", async () => {
     await register({ name: "all" });
     await publish("events", numbered("a", 1));
     await parts().source.advance("events");
@@ -241,7 +241,7 @@ describe("deleting a feed", () => {
     expect(findBrokenRow(audit)).toBeUndefined();
   });
 
-  it("gives a later feed on the topic a new lineage, starting at the oldest event", async () => {
+  it("makes a feed registered later on the topic start from the oldest event, with a new lineage id", async () => {
     await register({ name: "all" });
     await publish("events", numbered("a", 1));
     const first = await parts().source.advance("events");
@@ -252,7 +252,7 @@ describe("deleting a feed", () => {
     expect((await parts().readAll()).map(({ id }) => id)).toEqual(["a-1"]);
   });
 
-  it("is refused without a reason, while a worker leads it, or for an unknown feed", async () => {
+  it("is refused if no reason is given, a worker is running the feed, or the feed is unknown", async () => {
     await register({ name: "all" });
     await expect(forgetFeed(sql(), { ...operation("all"), reason: "" })).rejects.toThrow("reason");
     await expect(forgetFeed(sql(), operation("nobody"))).rejects.toThrow("not registered");
@@ -262,7 +262,7 @@ describe("deleting a feed", () => {
 });
 
 describe("a registered feed", () => {
-  it("is refused when registered again on another topic, and stays unchanged", async () => {
+  it("cannot be registered again with a different topic", async () => {
     await register({ name: "all" });
     await expect(register({ name: "all", topic: "other" })).rejects.toThrow(
       /feeds\[0\].topic differs from what feed 'all' was registered with/,
@@ -270,19 +270,19 @@ describe("a registered feed", () => {
     expect(await listFeeds(sql())).toMatchObject([{ topic: "events" }]);
   });
 
-  it("is refused if its cursor has a different lineage, as in a merged database", async () => {
+  it("refuses to read a cursor whose lineage id differs from the topic's, as after a database merge", async () => {
     await register({ name: "all" });
     await database.pool.query("UPDATE sagascope.feed_stream SET lineage = 'another'");
     await expect(parts().cursors.read(all)).rejects.toThrow("a different history of topic");
   });
 
-  it("cannot be moved before its topic is numbered", async () => {
+  it("cannot have its cursor moved until the topic's events have been assigned positions", async () => {
     await register({ name: "all" });
     const move = { ...operation("all"), to: "earliest" as const };
     await expect(moveFeedCursor(sql(), move)).rejects.toThrow("still being sequenced");
   });
 
-  it("reports its partitions' previous positions when it is moved", async () => {
+  it("reports each partition's previous position when its cursors are moved", async () => {
     await register({ name: "all", partitions: 2 });
     await publish("events", numbered("a", 1), numbered("a", 2));
     const { source, cursors } = parts();

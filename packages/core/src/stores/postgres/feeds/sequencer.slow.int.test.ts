@@ -125,7 +125,7 @@ describe("a naive cursor over the events' `seq` column", () => {
     expect(ids).toEqual(["b-1"]);
   });
 
-  it("loses events in the same race that the sequencer is tested with", async () => {
+  it("loses events under the concurrent producer workload that the sequencer's tests use", async () => {
     const producers = raceProducers({ ...RACE, pool: producing, topic: "events" });
     const seen = await readWhile(producers, naiveReader());
 
@@ -133,7 +133,7 @@ describe("a naive cursor over the events' `seq` column", () => {
   });
 });
 
-describe("the sequencer", () => {
+describe("the feed sequencer", () => {
   /** Numbers and reads events like a feed's leader. Several may run at once. */
   const reader = () => {
     const source = unblocked(postgresFeedSource(sql(), PATIENT));
@@ -151,7 +151,7 @@ describe("the sequencer", () => {
     };
   };
 
-  it("delivers every event once and in subject order to several readers, with slow producers that roll back [ORD-13] [OBX-46] [LIM-22]", async () => {
+  it("gives every reader each committed event once and in subject order, even when producers are slow or roll back [ORD-13] [OBX-46] [LIM-22]", async () => {
     await register("all");
     const producers = raceProducers({ ...RACE, pool: producing, topic: "events" });
     const readers = [reader(), reader(), reader()];
@@ -187,7 +187,7 @@ describe("the sequencer", () => {
     });
   });
 
-  it("waits for a transaction that may not have seen a topic's first feed, then includes that transaction's events", async () => {
+  it("waits for a transaction that began before a topic's first feed was registered, then includes that transaction's events", async () => {
     const client = await producing.connect();
     try {
       await client.query("BEGIN ISOLATION LEVEL REPEATABLE READ");
@@ -261,7 +261,7 @@ describe("the sequencer", () => {
       }
     });
 
-    it("keeps a subject's order when its writers are not serialized", async () => {
+    it("keeps a subject's events in write order even if they commit out of order", async () => {
       await register("all");
       const source = unblocked(postgresFeedSource(sql(), PATIENT));
       await source.advance("events");
@@ -303,7 +303,7 @@ describe("the sequencer", () => {
       ]);
     });
 
-    it("keeps every subject's order with `patienceMs: 0` if writers are serialized", async () => {
+    it("keeps every subject's order with `patienceMs: 0` if each subject has one writer at a time", async () => {
       await register("all");
       const source = unblocked(postgresFeedSource(sql(), { patienceMs: 0 }));
       const producers = raceProducers({ ...RACE, pool: producing, topic: "events" });
@@ -327,7 +327,7 @@ describe("the sequencer", () => {
     });
   });
 
-  it("opens a topic whose history needs more than one transaction to number", async () => {
+  it("assigns positions to a large existing topic over several transactions, then marks the topic open", async () => {
     const many = 10_500;
     await database.pool.query(
       `INSERT INTO sagascope.event (id, source, type, subject, topic, correlation_id, direction, envelope)
@@ -345,13 +345,13 @@ describe("the sequencer", () => {
   });
 });
 
-describe("publishing", () => {
+describe("publishing an event", () => {
   const pending = async () => {
     const { rows } = await database.pool.query("SELECT event_seq FROM sagascope.feed_pending");
     return rows.length;
   };
 
-  it("records no pending event on a topic without feeds", async () => {
+  it("queues it for the feed sequencer only if its topic has a feed", async () => {
     await publish(producing, numbered("a", 1));
     expect(await pending()).toBe(0);
     await register("all");
@@ -365,7 +365,7 @@ describe("publishing", () => {
     expect(await pending()).toBe(1);
   });
 
-  it("leaves no pending event when rolled back", async () => {
+  it("queues nothing for the feed sequencer if the transaction rolls back", async () => {
     await register("all");
     const client = await producing.connect();
     try {
