@@ -104,7 +104,7 @@ describe("the query plans of lists and searches", () => {
     expect(oversizedScans(await scansOf(database.pool, statements))).toEqual([]);
   });
 
-  it("are checked in a way that detects a full table scan", async () => {
+  it("would fail this suite's check if they contained a full table scan", async () => {
     const text = "SELECT count(*) FROM sagascope.instance WHERE revision > 2";
     expect(oversizedScans(await scansOf(database.pool, [{ text, values: [] }]))).toHaveLength(1);
   });

@@ -19,7 +19,7 @@ function sidesOf(...names: string[]) {
   );
 }
 
-it("matchesOf compares libraries with libraries, servers with servers, and XState with the saga builder", () => {
+it("matchesOf groups benchmark contenders by kind (library or server), and pairs Sagascope's XState variant with its saga builder", () => {
   expect(sidesOf(...entrants.map(({ name }) => name))).toEqual([
     ["[ours]", "dbos"],
     ["[ours over HTTP]", "restate"],

@@ -2,7 +2,7 @@ import { describe, expect, it } from "vitest";
 import { parseOptions, requireKnown } from "./options.ts";
 
 describe("parseOptions", () => {
-  it("defaults to every figure and four rounds", () => {
+  it("defaults to running every benchmark for four rounds", () => {
     const { rounds, tasks, only, what } = parseOptions([]);
     expect({ rounds, only, what }).toEqual({ rounds: 4, only: [], what: "peers" });
     expect(tasks.map(({ figure, count }) => `${figure} ${count}`)).toEqual([
@@ -14,16 +14,16 @@ describe("parseOptions", () => {
     ]);
   });
 
-  it("creates a task for each count in a list", () => {
+  it("creates one benchmark task for each count in a comma-separated --messages list", () => {
     const { tasks } = parseOptions(["--figures", "drain", "--messages", "20000,100000"]);
     expect(tasks.map(({ count }) => count)).toEqual([20_000, 100_000]);
   });
 
-  it("rejects an unknown figure", () => {
+  it("rejects an unknown benchmark name in --figures", () => {
     expect(() => parseOptions(["--figures", "drain,speed"])).toThrow("got 'speed'");
   });
 
-  it.each(["0", "1.5", "many"])("rejects %s as a count", (count) => {
+  it.each(["0", "1.5", "many"])("rejects %s as the value of --rounds", (count) => {
     expect(() => parseOptions(["--rounds", count])).toThrow(
       `--rounds must be an integer of at least 1, got '${count}'`,
     );

@@ -23,14 +23,14 @@ function failure(contender: string, round: number, problem: string): Trial {
 }
 
 describe("summarize", () => {
-  it("reports the median, minimum and maximum over the rounds", () => {
+  it("reports the median, minimum and maximum across repeated benchmark rounds", () => {
     const trials = [1, 4, 2].map((seconds, index) => trial("ours", index + 1, { seconds }));
     const [ours] = summarize(DRAIN, trials).contenders;
     expect(ours?.readings.perSecond).toEqual({ median: 500, min: 250, max: 1_000 });
     expect(ours?.readings.cpuHereUs?.median).toBe(500);
   });
 
-  it("compares ours with the highest-throughput peer, round by round", () => {
+  it("computes Sagascope's throughput ratio to the fastest competitor, separately for each round", () => {
     const trials = [
       trial("ours", 1, { seconds: 1 }),
       trial("slow", 1, { seconds: 4 }),
@@ -45,7 +45,7 @@ describe("summarize", () => {
     ]);
   });
 
-  it("compares ours with the lowest-latency peer", () => {
+  it("computes Sagascope's latency ratio to the competitor with the lowest latency", () => {
     const trials = [
       trial("ours", 1, { timesMs: [1, 2, 3] }, IDLE),
       trial("quick", 1, { timesMs: [2, 4, 6] }, IDLE),
@@ -55,7 +55,7 @@ describe("summarize", () => {
     expect(p50).toMatchObject({ reading: "p50Ms", peer: "quick", spread: { median: 0.5 } });
   });
 
-  it("does not compare with a peer whose completions are not durable", () => {
+  it("leaves a competitor out of the ratio if it does not store completed work durably", () => {
     const trials = [
       trial("ours", 1, {}),
       trial("forgetful", 1, { seconds: 0.1, notDurable: "it writes nothing" }),
@@ -64,7 +64,7 @@ describe("summarize", () => {
     expect(summarize(DRAIN, trials).ratios.map(({ peer }) => peer)).toEqual(["peer"]);
   });
 
-  it("excludes a failed round from the figures and ratios, and keeps its error", () => {
+  it("excludes a failed benchmark round from the results, and reports its error", () => {
     const trials = [
       trial("ours", 1, {}),
       trial("peer", 1, { seconds: 2 }),
@@ -77,7 +77,7 @@ describe("summarize", () => {
     expect(ratios[0]?.spread).toEqual({ median: 2, min: 2, max: 2 });
   });
 
-  it("has no ratio if no peer supports the figure", () => {
+  it("returns no ratio if no competitor ran the benchmark", () => {
     expect(summarize(DRAIN, [trial("ours", 1, {})]).ratios).toEqual([]);
   });
 
@@ -88,7 +88,7 @@ describe("summarize", () => {
 });
 
 describe("formatSummary", () => {
-  it("prints a table, the ratio to the best peer, and then the notes", () => {
+  it("prints the results table, the ratio to the best competitor, and then notes on excluded or failed competitors", () => {
     const trials = [
       trial("ours", 1, { serverCpuSeconds: 0.25 }),
       trial("peer", 1, { seconds: 2 }),

@@ -37,7 +37,7 @@ describe.skipIf(isMissing)(`examples/partitioned${skipReason(isMissing, "nats-se
       async () => (await column(deployment, CENTS, subject))[0] === `${cents}`,
     );
 
-  it("keeps each subject in one database, in order and without duplicates", async () => {
+  it("processes each subject's events in only one of the two databases, in order and without duplicates", async () => {
     const idsOf = (subject: string) => [1, 2, 3, 4, 5].map((at) => `${subject}/${at}`);
     for (const at of [1, 2, 2, 3, 1, 4, 5]) {
       for (const subject of ACCOUNTS)
@@ -56,7 +56,7 @@ describe.skipIf(isMissing)(`examples/partitioned${skipReason(isMissing, "nats-se
     expect(ACCOUNTS).toEqual(expect.arrayContaining([ada, bob]));
   });
 
-  it("credits an account in the other database once, even if the relay sends the credit twice", async () => {
+  it("credits a transfer between databases only once, even if the relay sends the credit twice", async () => {
     await bank.run("send.mjs", "account.transfer", ada, JSON.stringify({ to: bob, cents: 30 }));
     await awaitCents(two, bob, 130);
 
@@ -69,7 +69,7 @@ describe.skipIf(isMissing)(`examples/partitioned${skipReason(isMissing, "nats-se
     expect([await inBoth(CENTS, ada), await inBoth(CENTS, bob)]).toEqual([["70"], ["131"]]);
   });
 
-  it("runs a scheduled occurrence once, although both databases publish it", async () => {
+  it("handles each occurrence of a schedule once, although both databases publish it", async () => {
     const handledTwice = `
       SELECT subject FROM sagascope.event e WHERE type = 'day.ended' AND topic = 'commands'
       GROUP BY subject HAVING count(*) >= 2 AND NOT EXISTS (SELECT FROM sagascope.delivery d WHERE d.subject = e.subject)`;
@@ -82,7 +82,7 @@ describe.skipIf(isMissing)(`examples/partitioned${skipReason(isMissing, "nats-se
     expect(await inBoth("SELECT reason FROM sagascope.dead_letter")).toEqual([]);
   });
 
-  it("keeps processing in one database while the other is down, and the other catches up after its restart", async () => {
+  it("keeps processing in one database while the other is down, which catches up after it restarts", async () => {
     await two.cluster.crash();
     await bank.send("account.deposit", bob, { cents: 9 }, "while down");
     await bank.send("account.transfer", ada, { to: bob, cents: 60 }, "to the failed one");

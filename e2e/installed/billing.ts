@@ -37,12 +37,13 @@ export async function checkBillingExample(project: Folder): Promise<void> {
   try {
     await db.connect();
     cpSync(path.join(ROOT, "examples/billing"), folder.dir, { recursive: true });
-    await test.step("install", () => install(folder, project));
-    await test.step("next build, without a database", () => folder.run("npm run build"));
+    await test.step("install the billing example", () => install(folder, project));
+    await test.step("run 'next build' without a database", () => folder.run("npm run build"));
     await db.query(folder.read("schema.sql"));
-    const example = await test.step("start", () => startExample(folder, databaseUrl));
-    await test.step("subscribe and cancel", () => subscribeAndCancel(example, db));
-    await test.step("bill a month", () => billMonth(example, db));
+    const example = await test.step("start the billing example", () =>
+      startExample(folder, databaseUrl));
+    await test.step("create and cancel a subscription", () => subscribeAndCancel(example, db));
+    await test.step("bill the customers for one month", () => billMonth(example, db));
     expect((await db.query("SELECT reason FROM sagascope.dead_letter")).rows).toEqual([]);
     expect(await example.worker.stop("SIGTERM")).toBe(0);
   } finally {

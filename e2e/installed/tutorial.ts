@@ -38,7 +38,7 @@ export async function followTutorial(
     return adapt(body);
   };
 
-  await test.step("install and init", () => folder.run(next()));
+  await test.step("install the package and run 'sagascope init'", () => folder.run(next()));
   folder.write(".installed", "");
   expect(await folder.run(next())).toContain("pass 3");
   const dev = folder.start(next());
@@ -96,7 +96,7 @@ export async function followTutorial(
     folder.write("book.ts", next('ts title="book.ts"'));
     expect(await folder.run(next())).toBe("90 USD");
   });
-  await test.step("import an AsyncAPI 2 document, which needs the packed converter", async () => {
+  await test.step("import an AsyncAPI 2 document, to check that the package includes the version converter", async () => {
     const channels = "channels: { keys: { subscribe: { message: { name: key.issued } } } }";
     await asyncapi.import(
       `asyncapi: 2.6.0\ninfo: { title: Keys, version: "1" }\n${channels}\n`,

@@ -68,7 +68,7 @@ export async function checkXStateMachine(
       await expect(page.getByText(text)).toBeVisible({ timeout: 5_000 });
     }).toPass({ timeout: 90_000 });
 
-  await test.step("an early event is deferred, and the child's chart can be opened", async () => {
+  await test.step("an event sent too early is shown as deferred, and the child machine's chart can be opened", async () => {
     await expect(() => post("start", {})).toPass({ timeout: 90_000 }); // the endpoint answers 404 until `dev` has reloaded the project
     await arrive();
     await untilShown("Deferred: ARRIVE.");

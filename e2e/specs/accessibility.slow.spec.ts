@@ -139,7 +139,7 @@ test.describe("accessibility", () => {
     });
   });
 
-  test("the list of URLs covers every console page", () => {
+  test("the URLs that this suite checks cover every console page", () => {
     const missing = consoleRoutes().filter(
       (route) =>
         ![...ADDRESSES, LETTER_ROUTE].some((address) => matchesConsoleRoute(address, route)),

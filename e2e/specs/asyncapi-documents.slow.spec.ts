@@ -14,8 +14,8 @@ operations:
 /** A string that appears only in the official viewer's bundle. */
 const VIEWER_SCRIPT = "AsyncApiStandalone";
 
-test.describe("documents of systems and services", () => {
-  test("shows a whole system's producers, consumers, topics and broker", async ({
+test.describe("the console's AsyncAPI pages for systems and external services", () => {
+  test("show a whole system's producers, consumers, topics and broker", async ({
     asyncapi,
     page,
   }) => {
@@ -33,7 +33,7 @@ test.describe("documents of systems and services", () => {
     await expect(page).toHaveURL(/#/);
   });
 
-  test("infers undeclared schemas from real envelopes, and counts the envelopes", async ({
+  test("infer undeclared schemas from real envelopes, and show how many were received", async ({
     asyncapi,
     till,
     instance,
@@ -48,7 +48,7 @@ test.describe("documents of systems and services", () => {
     await expect(asyncapi.live).toContainText("Subjects it was received for");
   });
 
-  test("imports an external document, compares its versions and locates errors in an invalid one", async ({
+  test("import an external document, list breaking changes between its versions, and name the invalid field of a bad one", async ({
     asyncapi,
   }) => {
     await asyncapi.import("asyncapi: 3.0.0\ninfo: { title: Mail }\nchannels: {}\n", "mail-service");
@@ -61,7 +61,7 @@ test.describe("documents of systems and services", () => {
     await expect(asyncapi.changes).toContainText("is no longer required");
   });
 
-  test("deletes an imported document after confirmation, and audits the deletion", async ({
+  test("delete an imported document after confirmation, and audit the deletion", async ({
     asyncapi,
     audit,
     page,
@@ -76,7 +76,7 @@ test.describe("documents of systems and services", () => {
     await expect(audit.row("mail-of-old").first()).toBeVisible();
   });
 
-  test("enables and disables public pages for visitors who are not signed in", async ({
+  test("can be opened to visitors who are not signed in, and closed again", async ({
     asyncapi,
     page,
     browser,

@@ -35,7 +35,7 @@ test.describe("a machine's AsyncAPI page", () => {
     for (const type of SENDS) expect(names.join(" ")).toContain(type);
   });
 
-  test("links to a single message, and shows its newest envelope redacted", async ({
+  test("has a link for each message type, which shows the newest envelope of that type with secrets masked", async ({
     page,
     asyncapi,
     till,

@@ -3,7 +3,7 @@ import { expect, test } from "../fixtures/test.ts";
 
 const SECRET = "e2e signing secret";
 
-test("the alert settings create a channel and a rule, show why a test notification failed, and audit and export the changes without the secret", async ({
+test("an admin creates an alert channel and a rule, sees why a test notification failed, and exports an audit log without the channel's secret", async ({
   operations,
   audit,
   page,
