@@ -20,7 +20,7 @@ async function startedWith(env: Readonly<Record<string, string | undefined>>): P
   return watchAlerts.mock.calls.length > 0;
 }
 
-describe("register", () => {
+describe("the Next.js instrumentation hook register()", () => {
   it.each([{ DATABASE_URL: "postgresql://x" }, { DATABASE_URL_FILE: "/run/secrets/database" }])(
     "watches alerts when a database is configured, directly or by file: %j",
     async (env) => {
@@ -28,7 +28,7 @@ describe("register", () => {
     },
   );
 
-  it("starts nothing in a build or outside Node", async () => {
+  it("does not watch alerts when no database is configured, as in a build, or in the edge runtime", async () => {
     expect(await startedWith({})).toBe(false);
     expect(await startedWith({ DATABASE_URL: "postgresql://x", NEXT_RUNTIME: "edge" })).toBe(false);
   });

@@ -8,7 +8,7 @@ const STEPS = [
 ];
 
 describe("chartIdAt", () => {
-  it("returns the earlier chart for a step before a migration", () => {
+  it("returns the pre-migration chart id for a step from before the instance was migrated", () => {
     expect([1, 2].map((revision) => chartIdAt({ chartId: 2 }, STEPS, revision))).toEqual([1, 1]);
   });
 

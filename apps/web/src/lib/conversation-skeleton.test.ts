@@ -29,7 +29,7 @@ const rows = fc.array(row, { maxLength: 30 }).map((made): SkeletonEnvelope[] => 
   return made.map((one, at) => ({ ...one, seq: String(base + BigInt(at * 7)) }));
 });
 
-describe("a conversation's skeleton", () => {
+describe("the compact encoding of a conversation's envelopes (skeleton)", () => {
   it("round-trips with any ids, causes and timestamps", () => {
     fc.assert(
       fc.property(rows, (written) => {

@@ -10,7 +10,7 @@ function argumentsOf(command: string): readonly string[] {
   return execFileSync("sh", ["-c", script], { encoding: "utf8" }).split("\0").slice(0, -1);
 }
 
-it("eventCurl passes an event's text through the shell unchanged, with a new id each time", () => {
+it("eventCurl builds a curl command that preserves shell metacharacters in the event and sends a new event id on each run", () => {
   const event = { id: "fixed", type: TEXT, data: { note: TEXT } };
   const command = eventCurl("http://console", "it's/a", event);
   const words = argumentsOf(command);
@@ -24,7 +24,7 @@ it("eventCurl passes an event's text through the shell unchanged, with a new id 
   expect(header("ce-id")).not.toBe(header("ce-id", argumentsOf(command)));
 });
 
-it("startCurl sends no input to a machine that takes none", () => {
+it("startCurl builds a curl command with an empty JSON body when the machine takes no input", () => {
   expect(argumentsOf(startCurl("http://console", "m", "a/b", undefined))).toEqual([
     ...["-i", "http://console/api/v1/machines/m/instances/a%2Fb/start"],
     ...["-H", "authorization: Bearer t0", "-H", "content-type: application/json"],

@@ -12,7 +12,7 @@ it("describeRefusal names each invalid field with its problem", () => {
 });
 
 it.each(["not allowed", "[1]", "[]", "42", "null", "[draft] is taken"])(
-  "describeRefusal leaves the message %s unchanged",
+  "describeRefusal returns the message %s unchanged, since it is not a list of validation issues",
   (message) => {
     expect(describeRefusal(message)).toBe(message);
   },

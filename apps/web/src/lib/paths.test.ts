@@ -16,7 +16,7 @@ describe("paths", () => {
     expect(paths.instances()).toBe("/instances");
   });
 
-  it("returns a segment unchanged if its encoding is invalid", () => {
+  it("decodeSegment returns a segment unchanged if its percent-encoding is invalid", () => {
     expect(decodeSegment("100%")).toBe("100%");
   });
 });

@@ -5,7 +5,7 @@ const WIDE = { width: 1_450, height: 240 };
 const TALL = { width: 480, height: 730 };
 
 describe("bestFitting", () => {
-  it("picks the layout with the larger visible fraction, or the first layout if both fit", () => {
+  it("picks the layout of which more is visible in the canvas, or the first layout if both fit", () => {
     expect(bestFitting([WIDE, TALL], { clientWidth: 800, clientHeight: 560 })).toBe(TALL);
     expect(bestFitting([WIDE, TALL], { clientWidth: 800, clientHeight: 240 })).toBe(WIDE);
     expect(bestFitting([WIDE, TALL], { clientWidth: 2_000, clientHeight: 900 })).toBe(WIDE);

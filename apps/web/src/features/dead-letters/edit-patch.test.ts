@@ -4,7 +4,7 @@ import { jsonLines } from "@/ui/json-lines.ts";
 import { editableOf, headerRemoval, parseData, patchOf } from "./edit-patch.ts";
 
 describe("patchOf", () => {
-  it("omits unchanged fields, so that masked values keep their originals", () => {
+  it("leaves unchanged fields out of the JSON Patch, so that a mask such as *** never overwrites the real value", () => {
     const before = { card: "***", to: { city: "Bonn", zip: "1" } };
     expect(patchOf(before, { card: "***", to: { city: "Bonn", zip: "2" } })).toEqual([
       { op: "replace", path: "/data/to/zip", value: "2" },
@@ -12,7 +12,7 @@ describe("patchOf", () => {
     expect(patchOf(before, structuredClone(before))).toEqual([]);
   });
 
-  it("adds and removes fields, and escapes their names", () => {
+  it("creates JSON Patch operations for added and removed fields, escaping / and ~ in their names", () => {
     expect(patchOf({ "a/b": 1, old: null }, { "a/b": 2, "c~d": true })).toEqual([
       { op: "remove", path: "/data/old" },
       { op: "replace", path: "/data/a~1b", value: 2 },
@@ -48,7 +48,7 @@ describe("parseData", () => {
   });
 });
 
-it("the editor shows and edits a number too long for a double without rounding it", () => {
+it("the dead-letter editor shows and edits a 19-digit integer without rounding it", () => {
   const before = parseTagged('{"a":1234567890123456789,"b":1234567890123456789}');
   expect(jsonLines(before, 1)[1]?.tokens).toContainEqual({
     kind: "literal",
@@ -61,7 +61,7 @@ it("the editor shows and edits a number too long for a double without rounding i
 });
 
 describe("editableOf", () => {
-  it("offers an imported message's JSON body and headers, but not a fully masked body", () => {
+  it("makes an imported message's JSON body and headers editable, except for a fully masked body", () => {
     const offered = (body: unknown) =>
       editableOf({ source: "external", envelope: { body, headers: { "a/b": "1" } } });
     expect(offered({ id: 1 })).toEqual({ path: "/body", data: { id: 1 }, headers: ["a/b"] });

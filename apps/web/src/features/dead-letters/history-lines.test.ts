@@ -37,7 +37,7 @@ it("historyLines does not show a compensation's late confirmation as a failure",
 });
 
 describe("historyLines", () => {
-  it("lists captures and commands in chronological order", () => {
+  it("lists a dead letter's failures and operator commands in chronological order", () => {
     const history = {
       occurrences: [occurrence(2, 9, 1), occurrence(1, 1)],
       commands: [
@@ -56,7 +56,7 @@ describe("historyLines", () => {
     ]);
   });
 
-  it("merges only consecutive identical dry runs", () => {
+  it("merges identical dry runs into one line only when they are consecutive", () => {
     const commands = [
       command(6),
       command(5),

@@ -34,7 +34,7 @@ const step = (revision: number) =>
   >[2][number];
 
 describe("letterChartOf", () => {
-  it("appends the envelope's transition as failed, after the preceding steps", () => {
+  it("adds the transition that the dead-lettered event attempted to the end of the history, marked as failed", () => {
     const { history, activeStates } = letterChartOf(LETTER, CHART, [step(1), step(2), step(3)]);
     expect(activeStates).toEqual(["open.idle"]);
     expect(history.map(({ revision, failed }) => [revision, failed])).toEqual([
@@ -47,13 +47,13 @@ describe("letterChartOf", () => {
     ]);
   });
 
-  it("omits the earlier runs of a restarted saga", () => {
+  it("omits the steps from before a saga was restarted", () => {
     const steps = [step(1), { ...step(2), event: "operator.restart" }];
     const { history } = letterChartOf(LETTER, CHART, steps);
     expect(history.map(({ revision }) => revision)).toEqual([2, 3]);
   });
 
-  it("finds a transition on an ancestor of the active state", () => {
+  it("finds the failed transition when it is declared on an ancestor of the active state", () => {
     const { history } = letterChartOf({ ...LETTER, event: "CLOSE" }, CHART, []);
     expect(history.at(-1)?.transitions).toMatchObject([{ from: "", to: ["closed"] }]);
   });

@@ -9,7 +9,7 @@ describe("deadLetterTitle", () => {
     expect(deadLetterTitle({ causeTitle, errors })).toBe("card answered 503");
   });
 
-  it("falls back to the cause when there is no error message", () => {
+  it("falls back to the title of the dead letter's cause when there is no error message", () => {
     expect(deadLetterTitle({ causeTitle, errors: [{ message: "" }] })).toBe("Card gateway is down");
     expect(deadLetterTitle({ causeTitle, errors: [] })).toBe("Card gateway is down");
   });

@@ -31,12 +31,12 @@ beforeEach(() => {
 afterEach(cleanup);
 
 describe("LettersPage", () => {
-  it("shows the all-clear message when there are no dead letters", async () => {
+  it("shows 'No dead letters' when there are none", async () => {
     renderWithMockServer(<LettersPage />, answers);
     expect(await screen.findByText("No dead letters.")).toBeDefined();
   });
 
-  it("shows 'No more results', not the all-clear message, on an empty page after the first", async () => {
+  it("shows 'No more results' instead of 'No dead letters' when a later page is empty", async () => {
     address.search = "after=cursor";
     renderWithMockServer(<LettersPage />, answers);
     expect(await screen.findByText("No more results.")).toBeDefined();

@@ -12,7 +12,7 @@ const FORM = {
 } as const;
 
 describe("replayDisabledReason", () => {
-  it("allows a replay that has a reason and a dry run that was not refused", () => {
+  it("allows a replay when the user has entered a reason and the dry run was not refused", () => {
     expect(replayDisabledReason(FORM)).toBeUndefined();
   });
 
@@ -27,7 +27,7 @@ describe("replayDisabledReason", () => {
     expect(replayDisabledReason({ ...FORM, ...part })).toBe(words);
   });
 
-  it("resolving needs a reason but no dry run", () => {
+  it("allows resolving a dead letter without a dry run, but not without a reason", () => {
     const resolve = {
       ...FORM,
       way: "resolve",

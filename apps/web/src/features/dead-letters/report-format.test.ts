@@ -54,8 +54,8 @@ describe("verdictOf", () => {
   });
 });
 
-describe("report details", () => {
-  it("gives the state change, with no source states for a new instance", () => {
+describe("replay report formatting", () => {
+  it("stateChangeOf returns the resulting states, and no previous states for a new instance", () => {
     const after = { states: ["rendering"], status: "active" } as const;
     expect(stateChangeOf(REPORT)).toBeUndefined();
     expect(stateChangeOf({ ...REPORT, after })).toEqual({
@@ -65,7 +65,7 @@ describe("report details", () => {
     });
   });
 
-  it("lists each action once", () => {
+  it("actionsOf lists an action once even if several transitions run it", () => {
     const transition = { id: "t", event: "GO", from: "a", to: ["b"], actions: ["keep", "count"] };
     expect(actionsOf({ transitions: [transition, transition] })).toEqual(["keep", "count"]);
   });
@@ -75,9 +75,14 @@ describe("report details", () => {
     [["changed"], "1 field changed"],
     [["changed", "added", "added"], "1 field changed, 2 added"],
     [["removed", "removed"], "2 fields removed"],
-  ] as const)("counts the context changes %j", (kinds, words) => {
-    expect(describeContextChanges(kinds.map((kind, at) => ({ path: `f${at}`, kind })))).toBe(words);
-  });
+  ] as const)(
+    "describeContextChanges summarizes the context changes %j as counts",
+    (kinds, words) => {
+      expect(describeContextChanges(kinds.map((kind, at) => ({ path: `f${at}`, kind })))).toBe(
+        words,
+      );
+    },
+  );
 });
 
 describe("isForcible", () => {
@@ -93,7 +98,7 @@ describe("isForcible", () => {
     refusals: checks.map(({ detail }) => detail),
   });
 
-  it("is true only if force overrides every refusal", () => {
+  it("is true only if forcing the replay would override every reason for its refusal", () => {
     expect(isForcible(refused(check("structure", true), check("version", true)))).toBe(true);
     expect(isForcible(refused(check("structure", true), check("route")))).toBe(false);
     expect(isForcible({ ...refused(check("structure", true)), outcome: "processed" })).toBe(false);
@@ -112,7 +117,7 @@ describe("branchLines", () => {
     effects: [],
   } as const;
 
-  it("describes success and failure, where an unhandled failure reopens the dead letter", () => {
+  it("describes the result of a retried call that succeeds, and says that another unhandled failure reopens the dead letter", () => {
     expect(branchLines({ outcome: "retrying", branches: [branch] })).toEqual([
       {
         when: "if it succeeds",
@@ -123,7 +128,7 @@ describe("branchLines", () => {
     ]);
   });
 
-  it("names a branch's guard, and adds no line when the chart handles the failure", () => {
+  it("names the guard of a success branch, and does not say that the dead letter reopens when the chart handles the failure", () => {
     const guarded = { id: "t", event: "e", from: "a", to: ["b"], guard: "isApproved", actions: [] };
     const lines = branchLines({
       outcome: "retrying",

@@ -13,7 +13,7 @@ const click = fc.oneof(
   { weight: 3, arbitrary: fc.constantFrom(...(["all", "all", "clear", "filter"] as const)) },
 );
 
-it("useChosen checks and submits exactly the dead letters that any sequence of clicks selected", () => {
+it("useChosen selects and submits exactly the expected dead letters after any sequence of clicks", () => {
   fc.assert(
     fc.property(fc.array(click, { maxLength: 20, size: "max" }), (clicks) => {
       let scope = "one";
@@ -50,7 +50,7 @@ it("useChosen checks and submits exactly the dead letters that any sequence of c
   );
 });
 
-it("useChosen deselects rows that are no longer shown, but keeps an all-matching selection across pages", () => {
+it("useChosen deselects rows that are no longer shown, but keeps 'select all matching' when the page changes", () => {
   const { result, rerender } = renderHook((cursor: string) => useChosen("filter", cursor), {
     initialProps: "one",
   });

@@ -11,7 +11,7 @@ const moved = {
 } as unknown as ActionReport;
 
 describe("buildPreview", () => {
-  it("shows the planned transitions on the instance's own chart", () => {
+  it("previews an operator action's transitions on the instance's current chart", () => {
     const preview = buildPreview(makeMoment(), moved, undefined);
     expect(preview?.facts.activeStates).toEqual(["reserve"]);
     expect(preview?.plan).toEqual({ transitions: moved.transitions, states: ["charge"] });

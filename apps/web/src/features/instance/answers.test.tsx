@@ -23,7 +23,7 @@ function read(moment: ReturnType<typeof makeMoment>): string[] {
   });
 }
 
-describe("answersOf", () => {
+describe("answersOf, the instance page's summary,", () => {
   it("shows the running call and the possible next states", () => {
     const [where, why, next, blocker] = read(makeMoment({ calls: [makeCall()] }));
     expect(where).toBe("reserve | for 20 s");
@@ -32,12 +32,12 @@ describe("answersOf", () => {
     expect(blocker).toMatch(/^reserveStock, attempt 1, running 20 s \|/);
   });
 
-  it("reports that a held instance waits for missing code, not for its event or call", () => {
+  it("says that an instance whose code no worker has is waiting for that code, not for an event or call", () => {
     const blocker = read(makeMoment({ calls: [makeCall()], heldBecause: "no code" })).at(-1);
     expect(blocker).toMatch(/^a worker with its code \| Held: the worker cannot run version/);
   });
 
-  it("does not report a completed instance as blocked by a late event's dead letter", () => {
+  it("says that a completed instance waits for nothing, even if a late event was dead-lettered", () => {
     const letters = [{ own: true, resolvedAt: null, title: "late" }] as never;
     const ended = { status: "done", phase: "completed", displayStatus: "completed" } as const;
     expect(read(makeMoment({ ...ended, letters })).at(-1)).toMatch(/^nothing/);
@@ -69,7 +69,7 @@ describe("answersOf", () => {
     expect(why).toMatch(/^reserve failed: out of stock \|/);
   });
 
-  it("shows a dead-lettered call as the blocker, even after the instance has finished", () => {
+  it("says that the instance waits for an operator when a call was dead-lettered, even after the instance has finished", () => {
     const dead = makeCall({
       status: "dead",
       attempts: 5,
@@ -83,7 +83,7 @@ describe("answersOf", () => {
     expect(afterwards).toMatch(/failed after/);
   });
 
-  it("shows no next step while a cancellation waits for a call", () => {
+  it("shows compensation, not the saga's next step, as next while a cancellation waits for a running call", () => {
     const moment = makeMoment({ phaseDetail: "cancelling", calls: [makeCall()] });
     expect(read(moment)[2]).toBe("compensation, then cancelled | once its calls have settled");
     expect(moment.reachability.possibleNext.flatMap(({ to }) => to)).not.toContain("charge");
@@ -109,12 +109,12 @@ describe("answersOf", () => {
     expect(answersOf(makeMoment(), at(30)).at(-1)?.question).toBe("Waiting for");
   });
 
-  it("reports a stuck instance", () => {
+  it("says that a stuck instance waits for an operator", () => {
     const [, , , blocker] = read(makeMoment({ states: ["charge"], attention: { kind: "stuck" } }));
     expect(blocker).toMatch(/^an operator \| Stuck/);
   });
 
-  it("reports a finished instance", () => {
+  it("shows a finished instance's duration, with no next state and nothing to wait for", () => {
     const [where, , next, blocker] = read(
       makeMoment({ status: "done", states: ["completed"], finishedAt: at(12) }),
     );

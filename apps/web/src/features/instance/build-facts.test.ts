@@ -39,7 +39,7 @@ describe("buildFacts", () => {
     expect(facts.letters).toEqual(["reserve"]);
   });
 
-  it("omits later calls, timers and dead letters for a past step", () => {
+  it("omits calls, timers and dead letters from later steps when a past step is viewed", () => {
     const steps = [makeStep(1), makeStep(2, { states: ["charge"] })];
     const calls = [
       makeCall(),

@@ -8,7 +8,7 @@ const steps = [
 ];
 
 describe("buildMoment", () => {
-  it("follows the newest step and takes the states from the instance", () => {
+  it("shows the newest step and the instance's current states when no revision is requested", () => {
     const moment = makeMoment({ states: ["completed"], revision: 3 }, steps);
     expect(moment).toMatchObject({ isLive: true, states: ["completed"], step: { revision: 3 } });
   });

@@ -26,7 +26,7 @@ describe("pastTimers", () => {
     expect(pastTimers(makeMoment({ states: ["charge"] }, [entering, later], 2))).toEqual([]);
   });
 
-  it("leaves the times unknown after an operator command restarted a timer", () => {
+  it("leaves a timer's start and due times unknown if an operator command restarted it", () => {
     const rewound = makeStep(2, { causeKind: "command", entered: [], states: ["reserve"] });
     const moment = makeMoment({ revision: 3 }, [entering, rewound, makeStep(3)], 2);
     expect(pastTimers(moment)).toEqual([

@@ -3,7 +3,7 @@ import { buildRisks } from "./build-risks.ts";
 import { makeMoment, makeStep } from "./testing/make-instance.ts";
 
 describe("buildRisks", () => {
-  it("lists running services before services that may run later, each with the state that its failure leads to", () => {
+  it("lists the service calls that can still fail, running ones first, with the state that each failure leads to", () => {
     expect(buildRisks(makeMoment())).toEqual([
       { id: "reserve reserve", src: "reserveStock", state: undefined, to: ["failed"] },
       { id: "charge charge", src: "chargeCard", state: "charge", to: undefined },

@@ -5,7 +5,7 @@ import { makeStep } from "./testing/make-instance.ts";
 const steps = [makeStep(201), makeStep(202)];
 
 describe("revisionBefore and revisionAfter", () => {
-  it("step back into steps that are not loaded yet, and stop at the first recorded step", () => {
+  it("return the previous revision even if it is not loaded yet, and undefined before the first recorded step", () => {
     expect(revisionBefore({ steps, step: steps[0] }, true)).toBe(200);
     expect(revisionBefore({ steps, step: steps[0] }, false)).toBeUndefined();
   });

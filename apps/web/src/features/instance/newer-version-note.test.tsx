@@ -18,7 +18,7 @@ describe("NewerVersionNote", () => {
     );
   });
 
-  it("distinguishes two charts with the same version label", () => {
+  it("says 'another chart' when the newer chart has the same version label as the instance's chart", () => {
     render(<NewerVersionNote instance={RUNNING} newer={{ version: "3", sameStructure: true }} />);
     expect(screen.getByRole("note").textContent).toContain(
       "another chart, also labeled version 3.",

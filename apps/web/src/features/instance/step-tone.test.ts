@@ -13,7 +13,7 @@ const STEPS = [
 ] as const;
 
 describe("toneOfStep", () => {
-  it("marks the step whose service failed, not the step caused by the failure", () => {
+  it("marks as failed the step that started the failing service call, not the step that handled the error", () => {
     expect(STEPS.map((step) => toneOfStep(STEPS, step))).toEqual([
       "plain",
       "failed",
@@ -21,18 +21,18 @@ describe("toneOfStep", () => {
     ]);
   });
 
-  it("does not mark a step before its failure is recorded", () => {
+  it("does not mark a step as failed before its error is in the history", () => {
     expect(toneOfStep(STEPS.slice(0, 2), STEPS[1])).toBe("plain");
   });
 });
 
 describe("nameOfStep", () => {
-  it("names a saga's compensation as its chart does", () => {
+  it("names a saga's compensation step 'undo <step>'", () => {
     const names = STEPS.map((step) => nameOfStep(step, SAGA_GRAPH));
     expect(names).toEqual(["reserve", "charge", "undo reserve"]);
   });
 
-  it("uses plain state names in other charts, keeping the compensating prefix", () => {
+  it("uses leaf state names for a chart that is not a saga, but keeps a 'compensating' prefix", () => {
     const { graph } = makeMoment();
     expect(nameOfStep({ states: ["a.b", "c"] }, graph)).toBe("b, c");
     expect(nameOfStep({ states: ["compensating.refund"] }, graph)).toBe("compensating.refund");

@@ -3,7 +3,7 @@ import { actionOf, type BulkForm, targetOf } from "./bulk-form.ts";
 
 const FORM: BulkForm = { kind: "send", event: "GO", payload: "", version: "", states: "" };
 
-describe("the bulk form", () => {
+describe("the form for bulk actions on instances", () => {
   it("targets the checked rows if there are any, and otherwise the filter", () => {
     const filter = { machine: "order", state: "open" };
     expect(targetOf(filter, [])).toEqual(filter);
@@ -13,7 +13,7 @@ describe("the bulk form", () => {
     });
   });
 
-  it("requires exactly one machine", () => {
+  it("requires all targeted instances to belong to one machine", () => {
     const two = ["order", "payment"].map((machineId) => ({ machineId, subject: "a" }));
     expect(targetOf({}, two)).toMatch(/several machines/);
     expect(targetOf({ state: "open" }, [])).toMatch(/Filter by a machine/);

@@ -1,7 +1,7 @@
 import { describe, expect, it } from "vitest";
 import { COLUMNS, type ColumnId, columnsOf, writeColumns } from "./columns.ts";
 
-describe("columns", () => {
+describe("the instance list's selected columns", () => {
   it.each<ColumnId[]>([[], ["took"], ["machine", "correlation"], COLUMNS.map(({ id }) => id)])(
     "round-trip through the URL: %j",
     (...columns) => {
@@ -14,7 +14,7 @@ describe("columns", () => {
     expect(writeColumns(columnsOf(undefined))).toBeUndefined();
   });
 
-  it("ignore unknown ids and keep the table's order", () => {
+  it("are read from the URL in the table's order, ignoring unknown column ids", () => {
     expect(columnsOf("took.nonsense.machine")).toEqual(["machine", "took"]);
   });
 });

@@ -50,14 +50,17 @@ describe("filterOf", () => {
   });
 });
 
-describe("cursors", () => {
-  it.each(["order-42", "a/b", "ü %2F", "100%"])("round-trip through the URL: %s", (subject) => {
-    const cursor = { at: AT, machineId: "fulfil", subject };
-    expect(readCursor(writeCursor(cursor))).toEqual(cursor);
-  });
+describe("the instance list's pagination cursors", () => {
+  it.each(["order-42", "a/b", "ü %2F", "100%"])(
+    "round-trip through the URL with the subject %s",
+    (subject) => {
+      const cursor = { at: AT, machineId: "fulfil", subject };
+      expect(readCursor(writeCursor(cursor))).toEqual(cursor);
+    },
+  );
 
   it.each([undefined, "", "x", "a/b", "a/b/c", `${AT}/a/b/c`, `${AT}/a/`, `${AT}/%/b`])(
-    "treat %s as the first page",
+    "fall back to the first page when the value %s is missing or invalid",
     (text) => {
       expect(readCursor(text)).toBeUndefined();
     },

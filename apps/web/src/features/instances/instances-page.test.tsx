@@ -37,7 +37,7 @@ describe("InstancesPage", () => {
     expect(link.getAttribute("href")).toBe("/failed-sagas?machine=pay");
   });
 
-  it("keeps a filter's options, without stale counts, while the counts reload", async () => {
+  it("keeps a filter's options but hides their outdated counts while the counts reload", async () => {
     const machines = [{ value: "order", count: 3, atLeast: false }];
     const none = {
       versions: [],

@@ -35,8 +35,13 @@ it.each<[object[], string[], string]>([
     ["Source billing failing on some workers"],
     "no backlog",
   ],
-])("the overview reports sources and their backlog (%#)", (inputs, needs, backlog) => {
-  const shown = overview(...inputs);
-  expect(inputAttentionItems(shown).map(({ what, detail }) => `${what} ${detail}`)).toEqual(needs);
-  expect(render(<PipesCard overview={shown} />).container.textContent).toContain(backlog);
-});
+])(
+  "the overview reports unreadable dead-letter sources and the number of messages left to import (case %#)",
+  (inputs, needs, backlog) => {
+    const shown = overview(...inputs);
+    expect(inputAttentionItems(shown).map(({ what, detail }) => `${what} ${detail}`)).toEqual(
+      needs,
+    );
+    expect(render(<PipesCard overview={shown} />).container.textContent).toContain(backlog);
+  },
+);

@@ -39,7 +39,7 @@ describe("listAttentionItems", () => {
     expect(read({})).toEqual([]);
   });
 
-  it("reports a missing worker even with no backlog", () => {
+  it("warns that no worker is alive even when there is no backlog", () => {
     expect(read({ workersAlive: 0 })).toEqual([
       "No live worker: events and timers are not processed",
     ]);
@@ -52,14 +52,14 @@ describe("listAttentionItems", () => {
     expect(read({ stuckGroups: [stuck(count)] })).toEqual([words]);
   });
 
-  it("links a backlog to the outbox", () => {
+  it("links a warning about pending deliveries to the outbox section", () => {
     const queue = { waiting: 3, oldestMs: 60_000 } as Overview["queue"];
     expect(listAttentionItems(overview({ queue })).map(({ action }) => action)).toEqual([
       { label: "Outbox", href: "/pipes#outbox" },
     ]);
   });
 
-  it("lists held instances before the backlog that they cause, and links to one of the instances", () => {
+  it("lists instances that are held for missing code before the backlog that they cause, and links to one of them", () => {
     const queue = { waiting: 4, oldestMs: 60_000 } as Overview["queue"];
     expect(read({ held: [HELD], queue })).toEqual([
       "7 instances of rental are held because its logic is missing",
@@ -73,7 +73,7 @@ describe("listAttentionItems", () => {
   it.each([
     [{ count: 1 }, "1 instance of rental is held"],
     [{ count: 10_000, isLowerBound: true }, "At least 10,000 instances of rental are held"],
-  ])("describes held instances: %o", (over, words) => {
+  ])("gives the number of held instances and why they are held, for %o", (over, words) => {
     expect(read({ held: [{ ...HELD, ...over }] })).toEqual([
       `${words} because its logic is missing`,
     ]);

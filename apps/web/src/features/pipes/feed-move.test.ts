@@ -1,7 +1,7 @@
 import { describe, expect, it } from "vitest";
 import { describeFeedMove, nextPositionOf } from "./feed-move.ts";
 
-describe("describing a feed move", () => {
+describe("moving a feed's cursor", () => {
   it.each([
     [
       ["9600"],
@@ -25,11 +25,11 @@ describe("describing a feed move", () => {
     ],
     [["4"], "4", "Would stay after position 4. Nothing changes."],
     [[null], null, "Would stay at the beginning. Nothing changes."],
-  ])("describes the direction and effect of a move from %j to %j", (from, to, words) => {
+  ])("the preview gives the direction and effect of a move from %j to %j", (from, to, words) => {
     expect(describeFeedMove({ from, to })).toEqual([words]);
   });
 
-  it("describes each partition separately, since they can move in opposite directions", () => {
+  it("the preview describes each partition separately, since partitions can move in opposite directions", () => {
     expect(describeFeedMove({ from: ["10", "6"], to: "8" })).toEqual([
       "Partition 1 would move back from position 10 to after position 8. Later events are delivered again.",
       "Partition 2 would move forward from position 6 to after position 8. Events in between are skipped.",

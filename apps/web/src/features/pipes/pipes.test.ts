@@ -141,9 +141,12 @@ describe("a worker", () => {
     [{ heartbeatAt: ago(41_000), stoppedAt: ago(30_000), shards: 0 }, true],
     [{ heartbeatAt: ago(99_000), stoppedAt: ago(90_000), shards: 0 }, false],
     [{ heartbeatAt: ago(99_000), stoppedAt: ago(90_000) }, true],
-  ])("with %j, mayHoldLeases returns %j", (fields, may) => {
-    expect(mayHoldLeases(worker(fields))).toBe(may);
-  });
+  ])(
+    "is judged by mayHoldLeases from its heartbeat, stop time and shards (%j gives %j)",
+    (fields, may) => {
+      expect(mayHoldLeases(worker(fields))).toBe(may);
+    },
+  );
 
   it("is named by its host and process id", () => {
     expect(workerName("till-1:4182:9f")).toBe("till-1 4182");
@@ -161,7 +164,7 @@ describe("a consumer's backlog trend", () => {
   });
 });
 
-describe("missing samples", () => {
+describe("gaps in the backlog chart's samples", () => {
   const trend = (bucketMs: number, count: number, missing: number): Pipes["trend"] => ({
     ...TREND,
     bucketMs,
@@ -177,7 +180,7 @@ describe("missing samples", () => {
       trend(14_400_000, 42, 5),
       "No sample was recorded in 5 of the 41 spans of 4 h before this one.",
     ],
-  ])("are described in the chart's time unit: %#", (of, text) => {
+  ])("are counted in the chart's time unit, such as minutes or hours (case %#)", (of, text) => {
     expect(describeMissingSamples(of)).toBe(text);
   });
 });
@@ -191,7 +194,7 @@ describe("the fencing tokens of leases", () => {
   });
 });
 
-describe("the page summary", () => {
+describe("the summary of the Queues and workers page", () => {
   it("counts pending deliveries, relays, distinct feeds and live workers", () => {
     const pipes = {
       now: NOW,

@@ -50,7 +50,7 @@ const ITEM = {
 
 afterEach(cleanup);
 
-it("JobPage shows a dry run on instances with its action, and links each row to its instance", async () => {
+it("JobPage shows the action of a bulk dry run on instances, and links each row to its instance", async () => {
   renderWithMockServer(<JobPage id="j-1" />, {
     "session.me": () => ({ permissions: ["operate"], role: "operator" }),
     "replayJobs.get": () => JOB,
@@ -99,7 +99,7 @@ it.each([
   },
 );
 
-it("JobPage describes a group of failed sagas by its step and error", async () => {
+it("JobPage shows the failed step and error by which a job's sagas were selected", async () => {
   const filter = { machine: "pay", failure: "b0d9", failedStep: "ship", failedWith: "timed out" };
   renderWithMockServer(<JobPage id="j-1" />, {
     "session.me": () => ({ permissions: [], role: "viewer" }),

@@ -50,7 +50,7 @@ describe("job labels", () => {
     ).toBe("held back");
   });
 
-  it("include the selected item filter, even if it has no matches or can be selected only by a link", () => {
+  it("offer the currently selected item filter as an option, even if it has no matches or is normally hidden", () => {
     const job = {
       kind: "replay",
       dryRun: true,
@@ -79,7 +79,7 @@ describe("job labels", () => {
 });
 
 describe("speedOf", () => {
-  it("requires two samples at least a second apart", () => {
+  it("computes a job's items per second only from two samples at least a second apart", () => {
     expect(speedOf([{ atMs: 0, ended: 5 }])).toBeUndefined();
     expect(
       speedOf([
@@ -117,7 +117,10 @@ describe("a finished job", () => {
     expect(jobStatusBadge({ ...job, ...counts })).toMatchObject({ label, tone });
   });
 
-  it.each(["failed", "held", "skipped"])("explains a %s item that has no error", (state) => {
-    expect(itemDetails({ state, outcome: null, why: null })).toMatch(/\.$/);
-  });
+  it.each(["failed", "held", "skipped"])(
+    "gives a default explanation for a %s item that has no error message",
+    (state) => {
+      expect(itemDetails({ state, outcome: null, why: null })).toMatch(/\.$/);
+    },
+  );
 });

@@ -28,12 +28,12 @@ async function drawMenu(count: number): Promise<void> {
 }
 
 describe("ViewsMenu", () => {
-  it("notes when the list is truncated", async () => {
+  it("shows 'The first N of M views' when not all saved views are listed", async () => {
     await drawMenu(1_234);
     expect(screen.getByText("The first 1 of 1,234 views.")).toBeDefined();
   });
 
-  it("shows no note when all views are listed", async () => {
+  it("shows no truncation note when all saved views are listed", async () => {
     await drawMenu(1);
     expect(screen.queryByText(/^The first/)).toBeNull();
   });

@@ -30,7 +30,7 @@ function draw(local: unknown, siblings: readonly string[]): void {
 afterEach(cleanup);
 
 describe("SearchPage", () => {
-  it("shows each console's results as they arrive, and reports the status of every sibling console", async () => {
+  it("shows results from this and other configured consoles as they arrive, with each other console's search status", async () => {
     draw(found("/subjects/order-42"), Object.keys(SIBLINGS));
     await screen.findByRole("region", { name: "On eu" });
     expect(screen.getAllByRole("link").map((link) => link.getAttribute("href"))).toEqual([
@@ -44,7 +44,7 @@ describe("SearchPage", () => {
     await screen.findByText("Searching slow…");
   });
 
-  it("does not claim that there are no results while a sibling console has not answered", async () => {
+  it("says only that this console has no results when another configured console could not be searched", async () => {
     draw({ groups: [] }, ["us"]);
     await screen.findByText("No results on this console.");
     expect(screen.queryByText("No results for “42”.")).toBeNull();

@@ -2,7 +2,7 @@ import { describe, expect, it } from "vitest";
 import { initialsOf, isCurrent } from "./nav-entry.ts";
 
 describe("isCurrent", () => {
-  it("matches an entry's subpaths, but not paths that only share its prefix", () => {
+  it("matches a navigation entry's subpaths, but not a path that merely starts with the same text", () => {
     expect(isCurrent({ href: "/instances" }, "/instances/fulfil/order-42")).toBe(true);
     expect(isCurrent({ href: "/instances" }, "/instances-of")).toBe(false);
     expect(isCurrent({ href: "/" }, "/instances")).toBe(false);

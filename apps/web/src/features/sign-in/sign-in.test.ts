@@ -2,7 +2,7 @@ import { describe, expect, it } from "vitest";
 import { safeRedirectPath } from "./sign-in.ts";
 
 describe("safeRedirectPath", () => {
-  it("returns the requested page", () => {
+  it("returns the requested path when it is a page of this console", () => {
     expect(safeRedirectPath("/instances/fulfil/order-42?rev=3")).toBe(
       "/instances/fulfil/order-42?rev=3",
     );
@@ -18,7 +18,7 @@ describe("safeRedirectPath", () => {
     "/\n\\evil.example",
     "/.//evil.example",
     "javascript:x",
-  ])("returns the overview instead of %s", (next) => {
+  ])("returns / for the missing or unsafe redirect target %s", (next) => {
     expect(safeRedirectPath(next)).toBe("/");
   });
 });

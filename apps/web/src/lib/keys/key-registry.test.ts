@@ -15,7 +15,7 @@ afterEach(() => {
 });
 
 describe("registerKeys", () => {
-  it("runs a binding until it is unregistered", () => {
+  it("runs a keyboard shortcut's handler until the shortcut is unregistered", () => {
     const theme = binding("t");
     release = registerKeys([theme]);
     press("t");

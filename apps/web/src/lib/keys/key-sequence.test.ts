@@ -15,8 +15,8 @@ const press = (keys: readonly string[], of = bindings) => {
   return ran;
 };
 
-describe("advance", () => {
-  it("waits for the rest of a sequence", () => {
+describe("advance (keyboard shortcut sequences)", () => {
+  it("runs a multi-key shortcut only after its last key is pressed", () => {
     expect(press(["g"])).toEqual([]);
     expect(press(["g", "o"])).toEqual(["g o"]);
   });
@@ -25,7 +25,7 @@ describe("advance", () => {
     expect(press(["g", "t", "g", "g", "d"])).toEqual(["t", "g d"]);
   });
 
-  it("prefers the binding that was added last", () => {
+  it("runs the most recently added binding when two have the same keys", () => {
     const later = { ...binding("t"), label: "later" };
     expect(advance([...bindings, later], [], "t").run?.label).toBe("later");
   });

@@ -69,7 +69,7 @@ describe("account and sign-in routes", () => {
     },
   );
 
-  it("leave every account unchanged after requests with wrong credentials", async () => {
+  it("leave every account unchanged after the preceding requests with wrong credentials", async () => {
     for (const role of [...ROLES, OWN]) expect(await sessionFor(role)).not.toBe("");
     expect(await database.prisma.twoFactor.count()).toBe(0);
     expect(await database.prisma.user.count()).toBe(ROLES.length + 1);

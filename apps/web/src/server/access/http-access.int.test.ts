@@ -193,7 +193,7 @@ describe("HTTP routes", () => {
     );
   });
 
-  it("refuse a cross-site mutation regardless of the session", async () => {
+  it("refuse a cross-site mutation even with a valid session", async () => {
     const { POST } = await handlersOf("/api/trpc/[trpc]");
     const forged = { origin: "https://evil.example" };
     const found = await statuses((who) =>

@@ -123,7 +123,7 @@ const inputFor = (mark: string) => ({
 });
 
 describe("a role that is limited to one machine", () => {
-  it.each(queries)("gets no data of another machine from %s", async (path) => {
+  it.each(queries)("gets no data about other machines from the query %s", async (path) => {
     for (const input of [inputFor(MARK), { ...inputFor(MARK), id: `event-${MARK}` }]) {
       const answer = await outcomeOf(CLERK, path, input);
       const echo = Object.values(input).filter((value) => typeof value === "string");
@@ -150,7 +150,7 @@ describe("a role that is limited to one machine", () => {
     ["conversations.skeleton", "event-open"],
     ["overview.get", '"machineId":"parcel"'],
     ["shell.counts", '"lettersOpen":1'],
-  ])("sees its own machine in %s", async (path, part) => {
+  ])("sees its own machine's data in the query %s", async (path, part) => {
     const others: Record<string, object> = {
       "envelopes.get": { id: "event-open" },
       "conversations.skeleton": { correlationId: "c-open-1" },
@@ -201,7 +201,7 @@ describe("a role that is limited to one machine", () => {
     expect(await outcomeOf(CLERK, "overview.get", {})).toContain('"inputs":[]');
   });
 
-  it("is refused data that cannot be filtered by machine, with the reason", async () => {
+  it("is refused, with an explanation, queries that cannot be filtered by machine, such as the audit log", async () => {
     for (const path of ["audit.list", "choreography.get", "pipes.get", "alerts.list"]) {
       expect(
         await outcomeOf(
@@ -234,7 +234,7 @@ describe("a role that is limited to one machine", () => {
   });
 
   it.each(["dryRun", "replay", "resolve", "unseal", "editAndReplay"])(
-    "cannot act on another machine's dead letter in deadLetters.%s by also sending the ids of its own dead letters",
+    "cannot use deadLetters.%s on another machine's dead letter by adding its own dead letters' ids to the request",
     async (name) => {
       const everything = { ...CLERK, permissions: actorAs("admin").permissions };
       const order = { id: `letter-${MARK}`, ids: ["letter-open"], selectionId: "x", reason: "r" };
@@ -243,7 +243,7 @@ describe("a role that is limited to one machine", () => {
     },
   );
 
-  it("cannot archive a selection that contains another machine's dead letter by also sending the ids of its own dead letters", async () => {
+  it("cannot archive a selection with another machine's dead letter by adding its own dead letters' ids to the request", async () => {
     const { machines: _none, ...unrestricted } = CLERK;
     const { id: selectionId, hash } = (await call(unrestricted, "replayJobs.preview", {})) as {
       id: string;
@@ -282,7 +282,7 @@ describe("a role that is limited to one machine", () => {
     });
   });
 
-  it("is authorized without reading every dead letter of a cause", async () => {
+  it("is authorized to act on a cause (a group of dead letters) by reading one row, not the whole group", async () => {
     const { prisma, pool } = database;
     const like = { consumer: "parcel", eventType: "open.type", fingerprint: "cause-large" };
     for (let n = 0; n < 5; n += 1) {

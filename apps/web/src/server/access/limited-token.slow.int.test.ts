@@ -129,7 +129,7 @@ describe("a token that is limited to machines or topics", () => {
     expect(await publish(token, "finance")).toBe(403);
   });
 
-  it("is not recognized by code that enforces no limits, such as a 0.2.0 console", async () => {
+  it("is unknown to token checks that do not enforce these limits, such as those of Sagascope 0.2.0", async () => {
     const token = await tokenFor({ scopes: ["read"], machines: ["parcel"] });
     const hash = createHash("sha256").update(token).digest("hex");
     expect(await database.prisma.apiToken.count({ where: { hash } })).toBe(0);
@@ -152,7 +152,7 @@ describe("a token that is limited to machines or topics", () => {
 });
 
 describe("the audit log", () => {
-  it("records an operate token's client API requests without their payloads, and does not record a client token's requests", async () => {
+  it("records client API requests, without payloads, for a token with the operate scope but not for one with the client scope", async () => {
     const token = await tokenFor({ scopes: ["operate"] }, "night");
     const path = "/api/v1/machines/credit/instances/c-2";
     await status(token, `${path}/start`, { input: { name: "Ada Byron" } });
@@ -186,7 +186,7 @@ describe("the audit log", () => {
   });
 
   it.each(["operate", "ingest"] as const)(
-    "records a bounded number of refused unseals for an %s token",
+    "records only a limited number of refused requests for a dead letter's original payload from a token with the %s scope",
     async (scope) => {
       const token = await tokenFor({ scopes: [scope] }, `curious-${scope}`);
       for (let attempt = 0; attempt < REFUSALS_PER_HOUR + 3; attempt += 1)
@@ -202,7 +202,7 @@ describe("the audit log", () => {
     },
   );
 
-  it("is written atomically with the event, so a failed entry stores no event", async () => {
+  it("is written in the same transaction as a client's event, so no event is stored if the audit entry fails", async () => {
     const token = await tokenFor({ scopes: ["operate"] }, "unlucky");
     await database.pool.query(
       "ALTER TABLE sagascope.audit ADD CHECK (actor <> 'token:unlucky') NOT VALID",

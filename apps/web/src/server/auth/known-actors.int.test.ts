@@ -44,7 +44,7 @@ function openPages() {
   return { $queryRaw, find, ask, show, pass: (ms: number) => (now += ms) };
 }
 
-describe("createKnownActors", () => {
+describe("createKnownActors, the cache of signed-in users,", () => {
   it.each([
     "better-auth.session_token=person-2.signature; better-auth.session_token=person-3.signature",
     "better-auth.session_token=person-2.signature; __Secure-better-auth.session_token=person-3.signature",
@@ -55,7 +55,7 @@ describe("createKnownActors", () => {
     expect((await show(cookie, "person-2"))?.id).toBe("person-2");
   });
 
-  it("does not cache a user under another session's cookie", async () => {
+  it("does not cache a user under a cookie that belongs to a different session", async () => {
     const { find, show } = openPages();
     const cookie = "better-auth.session_token=person-4.signature";
     await show(cookie, "person-5");
@@ -113,15 +113,18 @@ describe("createKnownActors", () => {
           data: { machines: ["order"] },
         }),
     ],
-  ])("reloads only the affected user within a second of %s", async (_what, change) => {
-    const { find, ask, pass } = openPages();
-    await Promise.all(PEOPLE.map(ask));
-    find.mockClear();
-    await change();
-    pass(1_000);
-    await Promise.all(PEOPLE.map(ask));
-    expect(find.mock.calls).toEqual([["person-1"]]);
-  });
+  ])(
+    "reloads only the affected user, within a second, after this change: %s",
+    async (_what, change) => {
+      const { find, ask, pass } = openPages();
+      await Promise.all(PEOPLE.map(ask));
+      find.mockClear();
+      await change();
+      pass(1_000);
+      await Promise.all(PEOPLE.map(ask));
+      expect(find.mock.calls).toEqual([["person-1"]]);
+    },
+  );
 
   it("caches neither refused users nor requests without a cookie", async () => {
     const { find, ask } = openPages();

@@ -98,7 +98,7 @@ describe("open registration", () => {
     expect(await database.prisma.user.count({ where: { email } })).toBe(0);
   });
 
-  it("neither takes over nor signs in to an existing account with the same address", async () => {
+  it("refuses an email address that already has an account, without changing or signing in to that account", async () => {
     const email = newAddress();
     await register(email);
     const { tab, answer } = await register(email.toUpperCase(), {
@@ -121,19 +121,19 @@ describe("open registration", () => {
 });
 
 describe("single sign-on without an invitation", () => {
-  it("creates an account with the single sign-on sign-up role", async () => {
+  it("creates an account with the role in SAGASCOPE_OIDC_SIGN_UP_ROLE", async () => {
     const email = newAddress();
     const tab = await signInWithSso(email);
     expect(await tab.actor()).toMatchObject({ email, role: "responder" });
   });
 
-  it("creates no account for an unverified address", async () => {
+  it("creates no account for an unverified email address", async () => {
     const email = newAddress();
     expect(await (await signInWithSso(email, false)).actor()).toBeUndefined();
     expect(await database.prisma.user.count({ where: { email } })).toBe(0);
   });
 
-  it("prevents later registration of the same address", async () => {
+  it("prevents a later password registration with the same email address", async () => {
     const email = newAddress();
     const owner = await signInWithSso(email);
     expect((await register(email)).answer.status).toBe(422);
@@ -142,8 +142,8 @@ describe("single sign-on without an invitation", () => {
   });
 });
 
-describe("an account that a stranger registered before the email address's owner signed in", () => {
-  it("is transferred to the owner, and loses the stranger's password, sessions and second factor", async () => {
+describe("an account that a stranger registered with another person's email address", () => {
+  it("passes to the address's owner at their first single sign-on, and loses the stranger's password, sessions and second factor", async () => {
     const email = newAddress();
     const { tab: stranger } = await register(email);
     expect((await stranger.post("/two-factor/enable", { password: PASSWORD })).status).toBe(200);
@@ -158,7 +158,7 @@ describe("an account that a stranger registered before the email address's owner
     expect(await auditOf(squatted?.id)).toEqual(["user.remove_unproven_password"]);
   });
 
-  it("is unchanged when the issuer has not verified the address", async () => {
+  it("is unchanged by a single sign-on whose issuer has not verified the address", async () => {
     const email = newAddress();
     const { tab: stranger } = await register(email);
     const other = await signInWithSso(email, false);

@@ -90,7 +90,7 @@ describe("signing in with a password", () => {
     expect(await tab.actor()).toBeUndefined();
   });
 
-  it("gives the same response for a wrong password and an unknown address", async () => {
+  it("gives the same response for a wrong password and an unknown email address", async () => {
     const { email } = await addPerson("viewer");
     const wrong = await browser().post("/sign-in/email", { email, password: "not this one" });
     const nobody = await browser().post("/sign-in/email", {
@@ -125,7 +125,7 @@ describe("signing in with a password", () => {
     expect((await browser().post("/sign-in/email", shouted)).status).toBe(429);
   });
 
-  it("is rate-limited by email address when the content type is a form", async () => {
+  it("cannot bypass the per-email rate limit by using a form content type", async () => {
     const { email } = await addPerson("viewer");
     await useUp(keyOf(email), 10);
     const headers = {
@@ -150,7 +150,7 @@ describe("signing in with a password", () => {
   });
 
   it.each(["/sign-in/email", "/sign-in/social"])(
-    "is rate-limited by IP address for any credentials: %s",
+    "is rate-limited by IP address on %s, even with valid credentials",
     async (path) => {
       const { email } = await addPerson("viewer");
       await useUp("sign-in:192.0.2.7", 20);
@@ -160,7 +160,7 @@ describe("signing in with a password", () => {
     },
   );
 
-  it("counts the attempt before checking the password", async () => {
+  it("counts both failed and successful attempts toward the rate limit", async () => {
     const { email } = await addPerson("viewer");
     const used = () => database.prisma.rateLimit.findUnique({ where: { key: keyOf(email) } });
     await useUp(keyOf(email), 0);
@@ -307,7 +307,7 @@ describe("a user's own account", () => {
 });
 
 describe("single sign-on", () => {
-  it("admits an invited user by verified address, in the invited role", async () => {
+  it("signs in an invited user whose email address is verified, with the role from the invitation", async () => {
     const { email, id } = await addPerson("responder", "");
     person = { sub: `sub-${id}`, email, email_verified: true };
     const tab = browser();
@@ -335,7 +335,7 @@ describe("single sign-on", () => {
     expect(await database.prisma.user.count({ where: { email: person.email } })).toBe(0);
   });
 
-  it("does not link an account to an unverified address", async () => {
+  it("does not sign in to an existing account when the issuer has not verified the email address", async () => {
     const { email } = await addPerson("admin");
     person = { sub: "sub-thief", email, email_verified: false };
     const tab = browser();
@@ -343,7 +343,7 @@ describe("single sign-on", () => {
     expect(await tab.actor()).toBeUndefined();
   });
 
-  it("refuses an unsolicited callback", async () => {
+  it("refuses an OIDC callback for a sign-in that the browser never started", async () => {
     const tab = browser();
     const forged = await tab.get("/api/auth/callback/oidc?code=x&state=y");
     expect(forged.status).toBeGreaterThanOrEqual(300);
@@ -361,7 +361,7 @@ describe("a password reset", () => {
     expect((await tab.post("/sign-in/email", { email, password: PASSWORD })).status).toBe(401);
   });
 
-  it("also stops a concurrent sign-in that is still checking the old password", async () => {
+  it("rejects a sign-in that was checking the old password at the time of the reset", async () => {
     const { email, id } = await addPerson("viewer");
     const verify = vi.spyOn((await authOf().$context).password, "verify");
     verify.mockImplementationOnce(async () => {

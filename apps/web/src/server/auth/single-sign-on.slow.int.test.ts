@@ -105,8 +105,8 @@ async function addTokenOfOlga(): Promise<() => Promise<boolean>> {
   return async () => (await database.prisma.apiToken.count({ where: { revokedAt: null } })) > 0;
 }
 
-describe("an issuer that omits email_verified", () => {
-  it("is trusted only with SAGASCOPE_OIDC_TRUST_EMAIL, and never for an address that it reports as unverified", async () => {
+describe("an OIDC issuer that omits the email_verified claim", () => {
+  it("can sign users in only with SAGASCOPE_OIDC_TRUST_EMAIL, which never overrides an explicit email_verified: false", async () => {
     const silent = { sub: "olga", email };
     await start(OPEN);
     expect((await signIn(silent)).result).toBe("email_not_verified");
@@ -124,14 +124,14 @@ describe("an issuer that omits email_verified", () => {
   });
 });
 
-describe("roles from groups", () => {
+describe("roles mapped from OIDC groups", () => {
   const GROUPS = {
     SAGASCOPE_OIDC_GROUP_ROLES: "admins=admin,on-call=responder,typo=respnder",
     SAGASCOPE_OIDC_SCOPES: "groups",
   };
   const BEN = { sub: "ben", email: "ben@example.com", email_verified: true, groups: ["admins"] };
 
-  it("are taken from the user's first listed group at each sign-in, and a user in no listed group loses access", async () => {
+  it("are updated at each sign-in from the first matching group mapping, and a user with no mapped group loses access", async () => {
     await start(GROUPS);
     expect((await signIn({ ...OLGA, groups: ["sales"] })).result).toBe("no_group");
     expect((await signIn({ ...OLGA, groups: ["typo"] })).result).toBe("unknown_role");
@@ -153,7 +153,7 @@ describe("roles from groups", () => {
     ]);
   });
 
-  it("fall back to the sign-up role, but never demote the last admin", async () => {
+  it("fall back to the sign-up role for a user with no mapped group, but never demote the last admin", async () => {
     await start({ ...GROUPS, ...OPEN });
     expect((await signIn(OLGA)).result).toBe("viewer");
     await signIn(BEN);
@@ -216,7 +216,7 @@ describe("the maximum session length", () => {
   });
 });
 
-describe("an account that an unverified identity created under 0.2.0", () => {
+describe("an account that Sagascope 0.2.0 created for an OIDC identity with an unverified email address", () => {
   const SQUATTER = { sub: "squatter", email, email_verified: false };
   const SILENT = { sub: "squatter", email };
 
@@ -242,7 +242,7 @@ describe("an account that an unverified identity created under 0.2.0", () => {
     (await listUsers(database.prisma)).users.filter(({ needsReview }) => needsReview);
 
   it.each([SQUATTER, SILENT])(
-    "removes the unverified identity if the verified owner also uses the account: %j",
+    "is unlinked from the unverified identity %j if the address's verified owner also uses the account",
     async (squatter) => {
       const BEN = { sub: "ben", email: "ben@example.com", email_verified: true };
       const [theirs, , bens] = await signedInBefore(squatter, OLGA, BEN, { ...BEN, sub: "ben-2" });
@@ -267,7 +267,7 @@ describe("an account that an unverified identity created under 0.2.0", () => {
     },
   );
 
-  it("refuses an identity that the issuer reports as unverified, if another admin remains", async () => {
+  it("refuses sign-in while the issuer reports the address as unverified, provided that another admin exists", async () => {
     const [theirs] = await signedInBefore(SQUATTER, { ...OLGA, email: "ben@example.com" });
     await start(OPEN);
     expect(await theirs?.actor()).toBeUndefined();

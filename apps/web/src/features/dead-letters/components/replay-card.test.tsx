@@ -61,7 +61,7 @@ afterEach(cleanup);
 vi.setConfig({ testTimeout: 60_000 }); // allow for slow machines
 
 describe("ReplayCard", () => {
-  it("explains that replaying an unknown outcome compensates instead of retrying", async () => {
+  it("explains that a replay runs the compensation, not a retry, when a saga step's outcome is unknown", async () => {
     const checks = [{ name: "Compensation", ok: true, detail: "the call succeeded late" }];
     const effects = [{ kind: "action", src: "refund", ref: "compensate_charge" }];
     renderWithMockServer(
@@ -80,7 +80,7 @@ describe("ReplayCard", () => {
     expect(document.body.textContent).not.toContain("same idempotency key");
   });
 
-  it("shows where an imported message would be sent without predicting the outcome, and can put the message back in its dead-letter queue", async () => {
+  it("shows the destination queue of an imported message, and can put the message back in its dead-letter queue", async () => {
     const delivery = {
       kind: "replay" as const,
       destination: "queue 'billing'",
@@ -161,7 +161,7 @@ describe("ReplayCard", () => {
     expect(screen.queryByText("Would be retried")).toBeNull();
   });
 
-  it("offers force only when it would help, and repeats the dry run with force before replaying", async () => {
+  it("offers a forced replay only when forcing would override the refusal, and runs a forced dry run first", async () => {
     const detail = "version moved from 3 to 4";
     const refused = report({
       outcome: "refused",
@@ -208,14 +208,14 @@ describe("ReplayCard", () => {
     await waitFor(() => screen.getByText("Would be processed"));
   });
 
-  it("is read-only for viewers, and sends no dead-letter requests for them", async () => {
+  it("is read-only for a user with only the view permission, and makes no dead-letter requests", async () => {
     const { calls } = draw({}, ["view"]);
     await screen.findByText("The role responder is read-only.");
     expect(screen.queryByRole("textbox")).toBeNull();
     expect(calls.filter(({ path }) => path.startsWith("deadLetters"))).toEqual([]);
   });
 
-  it("does not report a network failure as a rejection, and keeps the reason", async () => {
+  it("reports an unknown result, not a rejection, after a network failure, and keeps the typed reason", async () => {
     draw({
       "deadLetters.dryRun": wouldBeProcessed,
       "deadLetters.replay": () => {

@@ -60,7 +60,7 @@ afterEach(cleanup);
 vi.setConfig({ testTimeout: 60_000 }); // allow for slow machines
 
 describe("ResumeCard", () => {
-  it("resumes only from the revision that the dry run used", async () => {
+  it("requires a new dry run after the user changes the revision to resume from", async () => {
     const { callsOf } = renderWithMockServer(<Card />, { "operations.resume": done });
     await screen.findByText("Would be processed");
     giveReason();
@@ -95,7 +95,7 @@ describe("ResumeCard", () => {
     expect(await screen.findByText("The dry run failed.")).toBeDefined();
   });
 
-  it("keeps showing the result, and hides the dry run, after the resume resolves the dead letter", async () => {
+  it("keeps showing the resume's result, and hides the dry run, once the dead letter is resolved", async () => {
     const { draw } = renderWithMockServer(<Card />, { "operations.resume": done });
     await screen.findByText("Would be processed");
     giveReason();

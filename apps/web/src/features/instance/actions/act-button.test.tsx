@@ -22,14 +22,17 @@ describe("ActButton", () => {
   it.each([
     [1, "?act=rewind"],
     [undefined, "?act=send"],
-  ])("with the viewed past step %s, sets the URL query to %s", (pastRevision, search) => {
-    renderWithMockServer(
-      <ActButton moment={makeMoment()} pastRevision={pastRevision} renderPreview={() => null} />,
-      { "session.me": () => ({ role: "viewer", permissions: [] }) },
-    );
-    fireEvent.click(screen.getByRole("button", { name: "Act…" }));
-    expect(location.search).toBe(search);
-  });
+  ])(
+    "opens rewind for a past step and send otherwise (past revision: %s, URL query: %s)",
+    (pastRevision, search) => {
+      renderWithMockServer(
+        <ActButton moment={makeMoment()} pastRevision={pastRevision} renderPreview={() => null} />,
+        { "session.me": () => ({ role: "viewer", permissions: [] }) },
+      );
+      fireEvent.click(screen.getByRole("button", { name: "Act…" }));
+      expect(location.search).toBe(search);
+    },
+  );
   it("shows an error and a retry button when permissions cannot be loaded", async () => {
     renderWithMockServer(button, {
       "session.me": () => {

@@ -96,7 +96,7 @@ async function sendPayEvent() {
 }
 
 describe("ActionDialog", () => {
-  it("dry-runs a selected event immediately, but a typed event only on request", async () => {
+  it("starts a dry run as soon as an event is picked from the list, but for a typed event only when 'Dry run' is clicked", async () => {
     const sent = renderDialog();
     for (const text of ["O", "OD", "ODD"]) fireEvent.change(typed(), { target: { value: text } });
     await settle();
@@ -108,7 +108,7 @@ describe("ActionDialog", () => {
     expect(sent()).toMatchObject([{ event: "ODD" }, { event: "PAY" }]);
   });
 
-  it("keeps typed text that begins with the name of a listed event", () => {
+  it("keeps a typed event name such as PAYMENT when its prefix PAY is a listed event", () => {
     renderDialog();
     fireEvent.change(typed(), { target: { value: "PAY" } });
     expect(typed().value).toBe("PAY");

@@ -24,7 +24,7 @@ describe("readForm", () => {
     expect(orderOf("rewind", form({}))).toBe("revision");
   });
 
-  it("distinguishes a failed call from a dead letter as the resume target, allowing colons in the dead letter's id", () => {
+  it("parses the resume target as a failed call or as a dead letter, whose id may contain colons", () => {
     expect(orderOf("resume", form({ failure: "call:reserve" }))).toEqual({
       kind: "resume",
       call: "reserve",

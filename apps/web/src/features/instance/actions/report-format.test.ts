@@ -66,7 +66,7 @@ describe("verdictOf", () => {
 });
 
 describe("factLines", () => {
-  it("states explicitly that nothing is published", () => {
+  it("says 'nothing in this step' when an action would publish no events", () => {
     expect(factLines(report())).toEqual([
       { name: "Would publish", value: "nothing in this step", mono: false },
     ]);
@@ -134,7 +134,10 @@ describe("actionDisabledReason", () => {
     ["Waiting for the dry run.", { isRunning: true }],
     ["Enter a reason.", { reason: "  " }],
     ["In progress.", { isInFlight: true }],
-  ])("returns the message '%s' when that requirement is not met", (words, more) => {
-    expect(actionDisabledReason({ ...ready, ...more })).toBe(words);
-  });
+  ])(
+    "disables the action with the message '%s' when the matching condition applies",
+    (words, more) => {
+      expect(actionDisabledReason({ ...ready, ...more })).toBe(words);
+    },
+  );
 });

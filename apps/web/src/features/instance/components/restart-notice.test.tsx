@@ -23,7 +23,7 @@ describe("a restarted saga", () => {
     [3, [3], [1]],
     [2, [1, 2], [5]],
   ])(
-    "when step %s is viewed, the chart shows only the run that contains it",
+    "the chart shows only the steps on the same side of the restart as the viewed step (%s)",
     (revision, steps, attempts) => {
       const facts = buildFacts(viewing(revision), at(60));
       expect(facts.history.map((step) => step.revision)).toEqual(steps);
@@ -31,13 +31,13 @@ describe("a restarted saga", () => {
     },
   );
 
-  it("the chart omits the summarised steps of an earlier run", () => {
+  it("the chart omits summarised steps from before the restart, unless a step from before it is viewed", () => {
     const earlier = { visits: [], taken: [], from: 1 };
     expect(buildFacts({ ...viewing(), earlier }, at(60)).earlier).toBeUndefined();
     expect(buildFacts({ ...viewing(2), earlier }, at(60)).earlier).toBe(earlier);
   });
 
-  it("the notice shows when the saga was restarted and which run is drawn", () => {
+  it("the notice gives the restart time and says whether the chart shows the saga before or after it", () => {
     expect(read(viewing())).toMatch(
       /^Restarted .+ \(step 3\)\. The earlier run failed and was compensated\. The chart shows only the latest run\.$/,
     );

@@ -27,7 +27,7 @@ function renderStep(more: Partial<Step>): string {
 }
 
 describe("StepEntry for a step that published envelopes", () => {
-  it("shows the total and the number listed when only some envelopes are listed", () => {
+  it("shows how many of the total are listed when the list of envelopes is truncated", () => {
     expect(renderStep({ published: ENVELOPES, morePublished: 1_232 })).toContain(
       "1,234 envelopes published",
     );
@@ -36,14 +36,14 @@ describe("StepEntry for a step that published envelopes", () => {
     ).toBeDefined();
   });
 
-  it("notes that the envelopes are not listed when none is", () => {
+  it("shows the count with 'not listed' when the list of envelopes is empty", () => {
     renderStep({ morePublished: 40 });
     expect(
       screen.getByText("40 envelopes, not listed, published in the same commit."),
     ).toBeDefined();
   });
 
-  it("shows no note when all envelopes are listed", () => {
+  it("shows no truncation note when all envelopes are listed", () => {
     expect(renderStep({ published: ENVELOPES })).toContain("2 envelopes published");
     expect(screen.queryByText(/newest|not listed/)).toBeNull();
   });
@@ -75,7 +75,7 @@ it.each([
   ["compensating.charge", "compensating.reserve", "undo charge → undo reserve"],
   ["compensating.reserve", "failed", "undo reserve → failed"],
 ])(
-  "StepEntry names compensations as the chart does, for the transition from %s to %s",
+  "StepEntry labels compensation states 'undo <step>' in the transition from %s to %s",
   (from, to, words) => {
     const transitions = [{ id: "t", event: "e", from, to: [to], actions: [] }];
     expect(renderStep({ transitions, entered: [to], states: [to] })).toContain(words);

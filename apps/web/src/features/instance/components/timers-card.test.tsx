@@ -22,7 +22,7 @@ function cardTextAtPastStep(timers: Instance["timers"]): string {
 }
 
 describe("TimersCard", () => {
-  it("shows a timeout as paused while its call is delayed by a service limit", () => {
+  it("shows a timeout as paused while its service call is held back by a rate or concurrency limit", () => {
     const chart = parseChart({ id: "fulfil", initial: "reserve", states: { reserve: {} } });
     const pausedTimers = [{ ref: "t", label: "after.5000", state: "reserve" }];
     const instance = makeInstance({ revision: 1, timers: [], pausedTimers });

@@ -33,7 +33,7 @@ beforeAll(() => {
 afterEach(cleanup);
 
 describe("BulkActionButton", () => {
-  it("creates a frozen selection from the filter and action, and opens its dry run", async () => {
+  it("saves the filter and action as a fixed selection of instances, and opens the selection's dry run", async () => {
     const { callsOf } = await startDryRun(3);
     await waitFor(() => expect(push).toHaveBeenCalledWith("/replay-jobs/j-1"));
     expect(callsOf("instanceJobs.preview")[0]?.input).toEqual({

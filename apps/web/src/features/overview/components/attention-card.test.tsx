@@ -8,17 +8,20 @@ afterEach(cleanup);
 it.each([
   [["order"], undefined],
   [["order", "payment"], "2 items, most severe first"],
-])("AttentionCard mentions the sort order only for several items: %o", (machines, words) => {
-  const overview = {
-    at: new Date(),
-    workersAlive: 1,
-    queue: { waiting: 0, oldestMs: null },
-    held: [],
-    inputs: [],
-    causes: [],
-    stuckGroups: [],
-    overdueByMachine: machines.map((machineId) => ({ machineId, count: 1, byMs: 60_000 })),
-  } as unknown as Overview;
-  render(<AttentionCard overview={overview} />);
-  expect(screen.queryByText(/first$/)?.textContent).toBe(words);
-});
+])(
+  "AttentionCard says 'most severe first' only when it lists several items (machines: %o)",
+  (machines, words) => {
+    const overview = {
+      at: new Date(),
+      workersAlive: 1,
+      queue: { waiting: 0, oldestMs: null },
+      held: [],
+      inputs: [],
+      causes: [],
+      stuckGroups: [],
+      overdueByMachine: machines.map((machineId) => ({ machineId, count: 1, byMs: 60_000 })),
+    } as unknown as Overview;
+    render(<AttentionCard overview={overview} />);
+    expect(screen.queryByText(/first$/)?.textContent).toBe(words);
+  },
+);

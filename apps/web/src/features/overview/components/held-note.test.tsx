@@ -14,7 +14,7 @@ const RENTAL = {
 afterEach(cleanup);
 
 describe("HeldNote", () => {
-  it("is absent when no instance is held", () => {
+  it("renders nothing when no instance is held because of missing code", () => {
     render(<HeldNote held={[]} />);
     expect(screen.queryByRole("alert")).toBeNull();
   });
@@ -23,7 +23,7 @@ describe("HeldNote", () => {
     ["rental", "9 instances of rental are held."],
     ["repair", "9 instances of 2 machines are held."],
   ])(
-    "adds the held instances of a second chart version, of machine %s, to the total, and links to the largest group",
+    "totals the held instances of all chart versions and links to an instance of the largest group (second machine: %s)",
     (machineId, title) => {
       render(
         <HeldNote held={[RENTAL, { ...RENTAL, machineId, chartId: 2, example: "x", count: 2 }]} />,

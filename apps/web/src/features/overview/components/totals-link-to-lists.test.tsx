@@ -53,31 +53,34 @@ const hrefOf = (name: RegExp) => screen.getByRole("link", { name }).getAttribute
 afterEach(cleanup);
 
 describe("the overview's totals", () => {
-  it.each(["1h", "24h", "7d"] as const)("link to the matching lists for the range %s", (range) => {
-    render(
-      <>
-        <TotalsCard overview={overview} range={range} />
-        <ChartsRow overview={overview} range={range} />
-        <MachinesCard overview={overview} range={range} />
-      </>,
-    );
-    expect(hrefOf(/^Completed/)).toBe(`/instances?is=completed&ended=${range}`);
-    expect(hrefOf(/^Compensated/)).toBe(`/instances?is=compensated&ended=${range}`);
-    expect(hrefOf(/^5$/)).toBe(`/instances?machine=fulfil&is=completed&ended=${range}`);
-    expect(hrefOf(/^6$/)).toBe(`/instances?machine=fulfil&is=compensated&ended=${range}`);
-    expect(hrefOf(/ per second$/)).toBe(`/pipes?range=${range}#dispatchers`);
-    expect(hrefOf(/% completed$/)).toBe(`/instances?status=done&ended=${range}`);
-    expect(hrefOf(/retried$/)).toBe(`/pipes?range=${range}#dispatchers`);
-  });
+  it.each(["1h", "24h", "7d"] as const)(
+    "link to lists that are filtered to the same time range (%s)",
+    (range) => {
+      render(
+        <>
+          <TotalsCard overview={overview} range={range} />
+          <ChartsRow overview={overview} range={range} />
+          <MachinesCard overview={overview} range={range} />
+        </>,
+      );
+      expect(hrefOf(/^Completed/)).toBe(`/instances?is=completed&ended=${range}`);
+      expect(hrefOf(/^Compensated/)).toBe(`/instances?is=compensated&ended=${range}`);
+      expect(hrefOf(/^5$/)).toBe(`/instances?machine=fulfil&is=completed&ended=${range}`);
+      expect(hrefOf(/^6$/)).toBe(`/instances?machine=fulfil&is=compensated&ended=${range}`);
+      expect(hrefOf(/ per second$/)).toBe(`/pipes?range=${range}#dispatchers`);
+      expect(hrefOf(/% completed$/)).toBe(`/instances?status=done&ended=${range}`);
+      expect(hrefOf(/retried$/)).toBe(`/pipes?range=${range}#dispatchers`);
+    },
+  );
 
-  it("explain what counts as stuck", () => {
+  it("explain 'Stuck' in a tooltip", () => {
     render(<TotalsCard overview={overview} range="1h" />);
     const tile = screen.getByRole("link", { name: /^Stuck/ });
     expect(tile.title).toContain("no event can move it");
     expect(tile.textContent).not.toContain("no event can move it");
   });
 
-  it("stay consistent with the Outcomes chart after failed sagas were restarted", () => {
+  it("do not override the Outcomes chart's completion percentage, which still counts failed sagas that were later restarted", () => {
     const none = { count: 0, trend: [0, 0] };
     const charts = { ...overview.charts, completed: [0, 25], compensated: [25, 0], failed: [0, 0] };
     render(

@@ -41,7 +41,7 @@ beforeAll(() => {
 afterEach(cleanup);
 
 describe("ApplyButton", () => {
-  it("starts the job with its limits once the count is typed", async () => {
+  it("starts the bulk job with the entered rate limit once the user types the instance count to confirm", async () => {
     const { apply, confirm, callsOf } = open(DRY_RUN);
     fireEvent.change(screen.getByLabelText(/^Rate limit/), { target: { value: "7" } });
     expect(apply.disabled).toBe(true);

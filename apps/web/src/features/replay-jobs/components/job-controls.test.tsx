@@ -23,7 +23,7 @@ const concurrency = () => screen.getByRole<HTMLInputElement>("textbox", { name: 
 afterEach(cleanup);
 
 describe("JobControls", () => {
-  it("keeps an edited field when another user changes the limits, and updates the other field", () => {
+  it("keeps the limit being edited, but updates the other limit field, when another user changes the job's limits", () => {
     const { draw } = renderWithMockServer(controls(JOB), {});
     rate().focus();
     fireEvent.change(rate(), { target: { value: "50" } });

@@ -27,7 +27,7 @@ function Page() {
 }
 
 describe("RoleDialog", () => {
-  it("refetches the list after saving, even while a stale first request is in flight", async () => {
+  it("refetches the role list after saving, even if the list's initial request is still in flight", async () => {
     let end = (): void => {};
     const first = new Promise<unknown>((resolve) => {
       end = () => resolve([{ name: "viewer" }]);

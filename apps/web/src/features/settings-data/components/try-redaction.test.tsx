@@ -21,7 +21,7 @@ const preview = (masked: readonly object[]) => ({ text: '{"email":"[masked]"}', 
 afterEach(cleanup);
 
 describe("TryRedaction", () => {
-  it("sends a request only on click, and only one at a time", async () => {
+  it("requests a redaction preview only on click, and only one at a time", async () => {
     const { callsOf } = renderWithMockServer(<TryRedaction />, {
       ...RULES,
       [PATH]: () => NEVER_RESPONDS,
@@ -38,18 +38,21 @@ describe("TryRedaction", () => {
   it.each([
     ["BAD_REQUEST", "this is no JSON"],
     ["FORBIDDEN", "the role 'clerk' may not do this"],
-  ] as const)("shows a %s error instead of reporting that nothing is masked", async (code, why) => {
-    renderWithMockServer(<TryRedaction />, {
-      ...RULES,
-      [PATH]: () => {
-        throw refusal(code, why);
-      },
-    });
-    fireEvent.click(show());
-    expect((await screen.findByText(why)).getAttribute("role")).toBe("alert");
-    expect(screen.queryByText(NOTHING)).toBeNull();
-    expect(show().disabled).toBe(false);
-  });
+  ] as const)(
+    "shows a %s error instead of 'Nothing is masked' when the redaction preview fails",
+    async (code, why) => {
+      renderWithMockServer(<TryRedaction />, {
+        ...RULES,
+        [PATH]: () => {
+          throw refusal(code, why);
+        },
+      });
+      fireEvent.click(show());
+      expect((await screen.findByText(why)).getAttribute("role")).toBe("alert");
+      expect(screen.queryByText(NOTHING)).toBeNull();
+      expect(show().disabled).toBe(false);
+    },
+  );
 
   it("lists each masked field with its reason, or reports that there are none", async () => {
     const answers = [preview([{ path: "/email", by: "key" }]), preview([])];

@@ -12,7 +12,7 @@ const results: PaletteResults = {
   ],
 };
 
-describe("the palette's results", () => {
+describe("the command palette's results", () => {
   it("are navigated across groups with the arrow keys, wrapping around at both ends", () => {
     const groups = visibleGroups(results, undefined);
     expect(movedItem(groups, "b", 1)?.id).toBe("c");

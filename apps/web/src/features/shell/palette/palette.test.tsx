@@ -87,7 +87,7 @@ describe("Palette", () => {
     expect(push).not.toHaveBeenCalled();
   });
 
-  it("filters by kind with Tab", async () => {
+  it("filters the results by kind when Tab is pressed", async () => {
     const box = open(async () => RESULTS);
     fireEvent.change(box, { target: { value: "42" } });
     await waitFor(() => expect(options()).toHaveLength(2));
@@ -107,7 +107,7 @@ describe("Palette", () => {
     await screen.findByText(/The search failed: the database did not answer. There may be matches/);
   });
 
-  it("on Enter, waits for the full query's results instead of opening a stale result", async () => {
+  it("waits for the results of the latest query when Enter is pressed, instead of opening an outdated result", async () => {
     const order = (name: string): PaletteResults => ({
       found: 1,
       groups: [
@@ -151,7 +151,7 @@ describe("Palette", () => {
     expect(screen.queryByText(/0 found/)).toBeNull();
   });
 
-  it("on Enter, waits for a sibling console only if there are no local results", async () => {
+  it("waits for another configured console's results when Enter is pressed only if this console has none", async () => {
     const href = "https://eu.test/o";
     const pending = {
       groups: [],
