@@ -168,7 +168,7 @@ describe("a service call that was running when workers crashed", () => {
     await runner.stop(0);
   });
 
-  it("fails for good if its last attempt crashed the worker, but still runs if other calls caused the crashes", async () => {
+  it("fails permanently if its last attempt crashed the worker, but not if other calls caused the crashes", async () => {
     const { advance, log, results, runner, effect } = setUp();
     const died = { name: WORKER_DIED, message: "died", at: "2026-01-01T00:00:00.000Z", attempt: 5 };
     runner.start([

@@ -89,7 +89,7 @@ describe("decodeEnvelope", () => {
   );
 
   it.each(fromJson.map((row) => ({ ...row, ids: idsProvenBy(row) })))(
-    "rejects the invalid golden input $name [$ids]",
+    "rejects the invalid input $name from the golden file [$ids]",
     ({ name, text, max_bytes, error, message }) => {
       const input = text ?? GENERATED[name] ?? "";
       const failure = failureOf(() =>

@@ -8,7 +8,7 @@ import { startInstance, stepInstance } from "./step.ts";
 describe("effect planning in a step", () => {
   const services = { work: async () => null, other: async () => null };
 
-  it("plans a state's service, and takes onDone with its result", () => {
+  it("plans a call to the service that a state invokes, and takes the onDone transition with its result", () => {
     const machine = machineOf(
       {
         context: { got: null },
@@ -129,7 +129,7 @@ describe("effect planning in a step", () => {
     ]);
   });
 
-  it("plans a service that pure logic spawns by name", () => {
+  it("plans a call to a service that a spawnChild action starts by name", () => {
     const machine = machineOf(
       { states: { a: { entry: "spawn" } } },
       { actions: { spawn: spawnChild("other", { id: "kid" }) }, services },
@@ -140,7 +140,7 @@ describe("effect planning in a step", () => {
     ]);
   });
 
-  it("resolves enqueueActions inside the step", () => {
+  it("runs enqueueActions within the step, and plans only the enqueued side effects", () => {
     const machine = machineOf(
       { context: { n: 0 }, states: { a: { on: { GO: { actions: "many" } } } } },
       {

@@ -5,8 +5,8 @@ import { failureOf, machineOf, runEvents } from "../testing/fixtures/step-makers
 import { serviceFailed } from "./machine-events.ts";
 import { startInstance } from "./step.ts";
 
-describe("a failed step", () => {
-  it("includes the error that a guard threw", () => {
+describe("a machine step", () => {
+  it("fails with the guard's error message when a guard throws", () => {
     const guard = () => {
       throw new RangeError("bad total");
     };
@@ -26,7 +26,7 @@ describe("a failed step", () => {
     expect(error.message).toContain("bad total");
   });
 
-  it("reports an assigner that throws in the initial step", () => {
+  it("fails when an assign action throws while the instance starts", () => {
     const machine = machineOf(
       { states: { a: { entry: "x" } } },
       { actions: { x: assign(() => JSON.parse("{")) } },
@@ -35,7 +35,7 @@ describe("a failed step", () => {
     expect(failureOf(() => startInstance(machine))).toMatchObject({ reason: "threw" });
   });
 
-  it("reports an unhandled service error", () => {
+  it("fails when the chart does not handle a service error", () => {
     const machine = machineOf(
       { states: { a: { invoke: { id: "w", src: "w" } } } },
       { services: { w: async () => null } },
@@ -49,7 +49,7 @@ describe("a failed step", () => {
     expect(error.message).toContain("down");
   });
 
-  it("reports an endless loop of always transitions", () => {
+  it("fails on an endless loop of `always` transitions", () => {
     const machine = machineOf({
       states: { a: { on: { GO: "b" } }, b: { always: "c" }, c: { always: "b" } },
     });
@@ -79,7 +79,7 @@ describe("a failed step", () => {
       { actions: { act: enqueueActions(({ enqueue }) => enqueue.emit({ type: "E" })) } },
       "'xstate.emit' is not in logic.actions",
     ],
-  ])("results from %s", (_what, part, expected) => {
+  ])("fails with an explanatory error for %s", (_what, part, expected) => {
     const machine = machineOf(
       {
         states: { a: { on: { GO: { guard: "may", actions: "act" } } } },

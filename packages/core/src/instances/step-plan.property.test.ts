@@ -124,7 +124,7 @@ function countInterpreted({ internals: { interpreter } }: CompiledMachine) {
 }
 
 describe("a step replayed from its cached plan", () => {
-  it("matches XState's result, on random charts with all kinds of logic", {
+  it("gives the same result as XState for random charts with guards, actions and services", {
     timeout: TIMEOUT_MS,
   }, () => {
     const seen = { steps: 0, interpreted: 0, effects: 0, publications: 0 };

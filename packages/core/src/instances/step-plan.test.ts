@@ -25,7 +25,7 @@ const counter = { context: { n: 0, items: [] }, states: { a: { on: { GO: { actio
 const stored = (snapshot: JsonValue): JsonValue => JSON.parse(JSON.stringify(snapshot));
 
 describe("a cached step plan", () => {
-  it("is reused for every instance in the same configuration, whatever the snapshot's origin", () => {
+  it("is reused for any instance with the same active states, including one loaded from storage", () => {
     const machine = machineOf(counter, { actions: { act: countOne } });
     const { snapshot } = startInstance(machine);
     const seen = watched(machine);
@@ -68,7 +68,7 @@ describe("a cached step plan", () => {
     expect(seen.interpreted).toBe(1);
   });
 
-  it("is never used for a step that evaluated a guard, a delay or a conditional action", () => {
+  it("is never used for a step that evaluated a guard, a delay function or a conditional action", () => {
     const steps = {
       guard: machineOf(
         { context: { n: 0 }, states: { a: { on: { GO: { guard: "may", actions: "act" } } } } },
@@ -112,7 +112,7 @@ describe("a cached step plan", () => {
     expect([once, twice].map(({ timers }) => timers[0]?.delayMs)).toEqual([1_000, 2_000]);
   });
 
-  it("protects the snapshot and event from mutation by logic", () => {
+  it("does not let actions mutate the input snapshot or event", () => {
     const act = assign(({ context, event }: LogicArgs) => {
       context.items.push(event.payload.id);
       event.payload.touched = true;
@@ -130,7 +130,7 @@ describe("a cached step plan", () => {
     expect((snapshot as JsonObject).context).toEqual({ n: 0, items: [] });
   });
 
-  it("returns deeply frozen results, and shares unchanged parts", () => {
+  it("returns a deeply frozen context that reuses unchanged objects from the previous context", () => {
     const act = assign(markPureLogic(({ event }: LogicArgs) => ({ last: event.payload })));
     const machine = machineOf(
       { ...counter, context: { last: null, big: { list: [1] } } },
@@ -150,7 +150,7 @@ describe("a cached step plan", () => {
     expect(big).toBe(first.context.big);
   });
 
-  it("reports a failing assign the same way as an interpreted step", () => {
+  it("reports an assign action that throws with the same error as an uncached step", () => {
     const act = assign(({ event }: LogicArgs) => {
       if (event.payload === "bad") throw new Error("no such thing");
       return {};
@@ -166,7 +166,7 @@ describe("a cached step plan", () => {
     expect(replayed).toMatchObject({ reason: "threw", message: interpreted.message });
   });
 
-  it("rejects an assign that spawns an actor only for some events", () => {
+  it("fails the step if an assign action calls spawn() although it did not when the plan was recorded", () => {
     const act = assign(({ event, spawn }: LogicArgs & { spawn?: (src: string) => void }) => {
       if (event.payload === "spawn") spawn?.("work");
       return {};
@@ -182,7 +182,7 @@ describe("a cached step plan", () => {
     expect(failure.cause).toMatchObject({ message: expect.stringContaining("spawn()") });
   });
 
-  it("is not recorded for a guarded step, even when its logic runs a nested step", () => {
+  it("is not recorded for a step with a guard, even if an action steps another machine before the guard runs", () => {
     const inner = machineOf(counter, { actions: { act: countOne } });
     const act = assign(() => {
       stepInstance(inner, startInstance(inner).snapshot, { type: "GO" });
@@ -211,7 +211,7 @@ describe("a cached step plan", () => {
     expect(states).toEqual(["c", "b", "c"]);
   });
 
-  it("is cached for at most 200 event types per configuration", () => {
+  it("is kept for at most 200 event types per set of active states", () => {
     const machine = machineOf(counter, { actions: { act: countOne } });
     const { snapshot } = startInstance(machine);
     const seen = watched(machine);
@@ -232,7 +232,7 @@ describe("a cached step plan", () => {
   });
 });
 
-it("XState interprets each of a saga's steps only once, regardless of the number of instances", () => {
+it("step plan caching lets XState interpret each saga step only once, however many instances run", () => {
   const saga = sagaBuilder("fulfil", { startEvent: "START" })
     .step("reserve", { invoke: "reserve", compensate: "release", timeoutMs: 5_000 })
     .step("ship", { invoke: "ship" });

@@ -3,7 +3,7 @@ import type { JsonObject, JsonValue } from "../kernel/json.ts";
 import { countOne, failureOf, machineOf, runEvents } from "../testing/fixtures/step-makers.ts";
 import { startInstance } from "./step.ts";
 
-describe("publications", () => {
+describe("event publishing in a step", () => {
   const chart = (meta: object, rest: object = {}) => ({
     context: { total: 7, email: "a@b.c" },
     states: { a: { on: { GO: { target: "b", meta } } }, b: {}, ...rest },
@@ -11,19 +11,19 @@ describe("publications", () => {
   const published = (meta: object) =>
     runEvents(machineOf(chart(meta)), { type: "GO" }).publications;
 
-  it("publishes what the chart declares and nothing else [OBX-01, OBX-09]", () => {
+  it("publishes an event only when the chart declares one [OBX-01, OBX-09]", () => {
     expect(published({ publish: "paid" }).map(({ type }) => type)).toEqual(["paid"]);
     expect(published({})).toEqual([]);
     expect(published({ publish: false })).toEqual([]);
   });
 
-  it("copies the declared context fields, missing ones as null [OBX-02]", () => {
+  it("copies the declared context fields into the event's data, with null for missing fields [OBX-02]", () => {
     expect(published({ publish: { type: "paid", data: ["total", "gone"] } })).toEqual([
       { type: "paid", data: { total: 7, gone: null }, source: "transition" },
     ]);
   });
 
-  it("copies the context as it is after the transition [OBX-02]", () => {
+  it("takes the event's data from the context after the transition [OBX-02]", () => {
     const machine = machineOf(
       {
         context: { n: 0 },
@@ -42,7 +42,7 @@ describe("publications", () => {
     expect(runEvents(machine, { type: "GO" }).publications).toMatchObject([{ data: { n: 2 } }]);
   });
 
-  it("publishes a type given as a string without data, and names `publish: true` after the target state, or the source state if there is no target [OBX-03]", () => {
+  it("uses a `publish` string as the event type, and derives the type from the state name for `publish: true` [OBX-03]", () => {
     const stay = { states: { a: { on: { GO: { meta: { publish: true } } } } } };
 
     expect(published({ publish: "paid" })).toEqual([{ type: "paid", source: "transition" }]);
@@ -54,7 +54,7 @@ describe("publications", () => {
     ]);
   });
 
-  it("publishes the whole context, redacted, when a tagged state is entered [OBX-06]", () => {
+  it("publishes the whole context, redacted, on entering a state tagged `publish` [OBX-06]", () => {
     const redact = (value: JsonValue) => ({ ...(value as JsonObject), email: "***" });
     const tagged = chart({}, { b: { tags: ["publish"] } });
 
@@ -65,7 +65,7 @@ describe("publications", () => {
     ]);
   });
 
-  it("lists the transition's publication first, then those of the entered states sorted by id [OBX-09]", () => {
+  it("publishes the transition's event first, then the entered states' events sorted by state id [OBX-09]", () => {
     const leaf = { initial: "x", states: { x: { tags: ["publish"] } } };
     const parallel = { b: { type: "parallel", states: { z: leaf, a: leaf } } };
 
@@ -80,7 +80,7 @@ describe("publications", () => {
     ]);
   });
 
-  it("publishes for a transient state too, with the context at each microstep", () => {
+  it("publishes for a state that is entered and exited within the step, using the context at that moment", () => {
     const machine = machineOf(
       {
         context: { n: 0 },

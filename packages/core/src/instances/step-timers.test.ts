@@ -4,8 +4,8 @@ import { failureOf, machineOf, runEvents } from "../testing/fixtures/step-makers
 import { timerFired } from "./machine-events.ts";
 import { startInstance } from "./step.ts";
 
-describe("timers", () => {
-  it("plans a timer on entry, handles its event, and stops it on exit", () => {
+describe("timer planning in a step", () => {
+  it("starts an `after` timer when its state is entered, and stops it when the state is exited", () => {
     const machine = machineOf({
       states: { a: { after: { 5000: "b" }, on: { GO: "c" } }, b: {}, c: {} },
     });
@@ -63,7 +63,7 @@ describe("timers", () => {
     expect(runEvents(machine, { type: "STOP" }).stoppedTimers).toEqual(["r"]);
   });
 
-  it("consumes an undelayed raise inside the step", () => {
+  it("handles a raise without a delay within the same step, without a timer", () => {
     const machine = machineOf(
       { states: { a: { on: { GO: { actions: "next" }, NEXT: "b" } }, b: {} } },
       { actions: { next: raise({ type: "NEXT" }) } },

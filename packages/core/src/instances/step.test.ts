@@ -7,7 +7,7 @@ import { serviceDone } from "./machine-events.ts";
 import { startInstance, stepInstance } from "./step.ts";
 
 describe("a step", () => {
-  it("reports transitions and exited and entered states in order, with the chart's names", () => {
+  it("reports its transitions and the exited and entered states in order, named as in the chart", () => {
     const machine = machineOf(
       {
         context: { n: 0 },
@@ -30,7 +30,7 @@ describe("a step", () => {
     expect(result).toMatchObject({ states: ["p.r"], tags: ["x"], context: { n: 1 } });
   });
 
-  it("stays in a parallel state after a transition from inside to its history state", () => {
+  it("keeps a parallel state active when one of its regions transitions to that state's history state", () => {
     const machine = machineOf({
       states: {
         a: { on: { GO: "p" } },
@@ -92,7 +92,7 @@ describe("a step", () => {
     expect(snapshot).toEqual(stored);
   });
 
-  it("protects its input snapshot and event from mutation by logic", () => {
+  it("does not let actions mutate the input snapshot or event", () => {
     const push = assign(({ context, event }: LogicArgs) => {
       context.items.push(event.payload);
       event.payload.touched = true;
@@ -180,7 +180,7 @@ describe("a step", () => {
     expect(result.transitions.map(({ to }) => to)).toEqual([["b"]]);
   });
 
-  it("does not match internal events against the wildcard", () => {
+  it("does not trigger a wildcard (*) transition with an internal event such as a service result", () => {
     const machine = machineOf(
       { states: { a: { invoke: { id: "w", src: "w" }, on: { "*": "b" } }, b: {} } },
       { services: { w: async () => null } },

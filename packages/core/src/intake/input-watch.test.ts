@@ -23,7 +23,7 @@ function scene({ countsImported = false, isPaused = false } = {}) {
   return { world, watch, probeAfter };
 }
 
-it("an input watch does not count empty reads as a success while the broker is unresponsive", async () => {
+it("watchInput keeps reporting a broker input as failing after an empty read if the broker is unresponsive", async () => {
   const { world, watch, probeAfter } = scene();
   watch.worked(0);
   expect(await probeAfter(0)).toMatchObject({ state: "reading", readAgoMs: 0, depth: 0 });
@@ -41,7 +41,7 @@ it("an input watch does not count empty reads as a success while the broker is u
   });
 });
 
-it("an input stays failing while its queue can be inspected but not read, and the reported error is masked", async () => {
+it("watchInput reports a broker input as failing, with a masked error, while its queue can be inspected but not read", async () => {
   const { watch, probeAfter } = scene();
   expect(await probeAfter(0)).toMatchObject({ state: "unknown", readAgoMs: undefined });
   watch.failed(new Error("refused hunter2\0"));
@@ -55,13 +55,13 @@ it("an input stays failing while its queue can be inspected but not read, and th
   expect(watch.report()).toMatchObject({ state: "reading", error: { agoMs: 30_000 } });
 });
 
-it("an input whose read has not returned is reported as failing only if the queue may hold messages", async () => {
+it("watchInput reports a broker input with a hanging read as failing only if its queue may hold messages", async () => {
   const { probeAfter } = scene();
   expect((await probeAfter(2 * READ_TIMEOUT_MS)).state).toBe("reading");
   expect((await probeAfter(0, { messages: 3 })).state).toBe("failing");
 });
 
-it("an input is reported as caught up only when its queue has no backlog", async () => {
+it("watchInput reports a broker input as caught up only when its queue has no backlog", async () => {
   const { watch, probeAfter } = scene();
   watch.worked(0);
   expect((await probeAfter(1_000, { messages: 500 })).caughtUpAgoMs).toBeUndefined();
@@ -76,7 +76,7 @@ it("an input is reported as caught up only when its queue has no backlog", async
   expect((await keeping.probeAfter(1_000, { messages: 500 })).caughtUpAgoMs).toBe(1_500);
 });
 
-it("an input stays healthy if its account was never allowed to inspect the queue, but fails if the account loses that permission", async () => {
+it("watchInput treats a denied queue inspection as a failure only if inspection was allowed before", async () => {
   const denied = new BrokerDeniedError("b", "no");
   const limited = scene();
   limited.watch.worked(0);
@@ -87,7 +87,7 @@ it("an input stays healthy if its account was never allowed to inspect the queue
   expect((await rotated.probeAfter(0, denied)).state).toBe("failing");
 });
 
-it("an input whose queue does not exist is reported as missing, unless the source is paused", async () => {
+it("watchInput reports a broker input whose queue does not exist as missing, unless the input is paused", async () => {
   const missing = new BrokerAddressMissingError("b", "queue 'q'");
   expect((await scene().probeAfter(0, missing)).state).toBe("missing");
   expect(await scene({ isPaused: true }).probeAfter(0, missing)).toMatchObject({

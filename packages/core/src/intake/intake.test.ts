@@ -60,7 +60,7 @@ function begin(
 const envelopeOf = (subject: string, n: number) =>
   createEnvelope({ type: "t", source: "/s", subject, data: { n } });
 
-describe("an intake", () => {
+describe("a broker intake", () => {
   it("stores a topic's messages byte for byte and in order, then acknowledges them", async () => {
     const { broker, stored, intake } = begin();
     const text =
@@ -95,7 +95,7 @@ describe("an intake", () => {
     expect(broker.health()).toMatchObject({ healthy: false, problem });
   });
 
-  it("releases messages while the store is down, and stores them later, in order", async () => {
+  it("returns messages to the broker while the store is down, and stores them in order once it recovers", async () => {
     let calls = 0;
     const { broker, stored, intake, letters } = begin(() => {
       calls += 1;
@@ -124,7 +124,7 @@ describe("an intake", () => {
     });
   });
 
-  it("dead-letters a message that is not an envelope, with its body and headers sealed and not in the clear [BRK-29]", async () => {
+  it("dead-letters a message that is not an envelope, and stores its body and headers only in encrypted form [BRK-29]", async () => {
     const { server, stored, letters, broker, intake } = begin();
     server.put("in", "x", Buffer.from("password=hunter2"), { pin: "hunter2" });
     await broker.publish("in", envelopeOf("a", 1));
@@ -143,7 +143,7 @@ describe("an intake", () => {
     expect(JSON.stringify(letter)).not.toContain("hunter2");
   });
 
-  it("does not acknowledge a rejected message when there are no seal keys for its dead letter, and names the missing setting [BRK-29]", async () => {
+  it("leaves a rejected message on the broker when no encryption keys are configured for its dead letter, and names the missing setting [BRK-29]", async () => {
     const reject = (events: readonly ReceivedEvent[]) => {
       if (events.some(({ envelope }) => envelope.subject === "bad")) throw new RangeError("no");
     };
@@ -163,7 +163,7 @@ describe("an intake", () => {
     ["cloudEvents:", "a%20b"],
     ["ce-", "a b"],
   ])(
-    "records a binary-mode message with header prefix %s using the attributes in its headers, even if its body is itself an event",
+    "reads a binary-mode message's attributes from headers prefixed %s, even if its body is itself an event",
     async (prefix, subject) => {
       const { server, stored, intake } = begin();
       const inner = encodeEnvelope(envelopeOf("inner", 1));

@@ -48,7 +48,7 @@ async function open(options: BrokerOptions, isLost = (_entries: readonly unknown
 }
 
 describe.skipIf(isMissing)(
-  `a subject's order on Redis${skipReason(isMissing, "a Redis server")}`,
+  `the order of one subject's messages on Redis${skipReason(isMissing, "a Redis server")}`,
   () => {
     it("is preserved when a fetch fails for another shard", async () => {
       let failures = 1;

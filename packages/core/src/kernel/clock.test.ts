@@ -5,7 +5,7 @@ const MONTH_MS = 30 * 86_400_000;
 
 afterEach(() => vi.useRealTimers());
 
-it("a timer of 30 days runs on time, and can be cancelled until then", () => {
+it("systemTimers fires a 30-day timer on time, and lets it be cancelled until then", () => {
   vi.useFakeTimers();
   const [kept, cancelled] = [vi.fn(), vi.fn()];
   systemTimers.after(MONTH_MS, kept);

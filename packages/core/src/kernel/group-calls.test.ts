@@ -35,7 +35,7 @@ describe("groupCalls", () => {
     expect([groups, await all]).toEqual([[[1, 2, 3]], [10, 20, 30]]);
   });
 
-  it("queues calls while a batch is in flight, and caps the next batch by weight", async () => {
+  it("queues calls while a batch is in flight, and limits the total weight of the next batch", async () => {
     const { call, groups, next } = setup();
     const first = call(1);
     await new Promise(setImmediate);
@@ -82,7 +82,7 @@ describe("groupCalls", () => {
     expect(groups).toEqual([[1, -2, 3], [1], [-2], [3]]);
   });
 
-  it("rejects every call in the batch on a shared error, without retrying", async () => {
+  it("rejects every call in the batch, without retrying, when the error is not specific to one item", async () => {
     const { call, groups, next } = setup();
     const all = Promise.allSettled([call(1), call(2)]);
     await next(new TypeError("gone"));

@@ -14,7 +14,7 @@ interface IdsGolden {
 const UUID_V7 = /^[0-9a-f]{8}-[0-9a-f]{4}-7[0-9a-f]{3}-[89ab][0-9a-f]{3}-[0-9a-f]{12}$/;
 
 describe("createIdMinter", () => {
-  it("generates the golden sequence from fixed random bytes, even when the clock goes back [ENV-28]", () => {
+  it("generates the ids in the golden file from fixed random bytes, even when the clock goes back [ENV-28]", () => {
     const { cases } = readGolden<IdsGolden>("ids");
     let random = "";
     const mint = createIdMinter({ randomTen: () => Buffer.from(random, "hex") });

@@ -22,7 +22,7 @@ function failureOf(act: () => unknown): InvalidJsonError {
 const reasonOf = (act: () => unknown) => failureOf(act).reason;
 
 describe("parseJson", () => {
-  it("keeps a __proto__ key as a key and changes no prototype", () => {
+  it("treats __proto__ as an ordinary key, without polluting any prototype", () => {
     const value = parseJson('{"__proto__":{"admin":true},"constructor":{"prototype":1}}', limits);
 
     expect(Object.keys(value as object)).toEqual(["__proto__", "constructor"]);
@@ -57,7 +57,7 @@ describe("parseJson", () => {
     expect(parseJson(Buffer.from("\ufeff1"), limits)).toBe(1);
   });
 
-  it("rejects 200,000 levels without overflowing the stack", () => {
+  it("rejects 200,000 levels of nesting without overflowing the stack", () => {
     const deep = "[".repeat(200_000) + "]".repeat(200_000);
 
     expect(reasonOf(() => parseJson(deep, limits))).toBe("depth");
@@ -77,7 +77,7 @@ describe("parseJson", () => {
     }
   });
 
-  it("never quotes the input in its message", () => {
+  it("never includes the input in its error messages", () => {
     const error = failureOf(() => parseJson('{"password": hunter2}', limits));
     const cutOff = failureOf(() => parseJson('{"id":"1"', limits));
 
@@ -106,7 +106,7 @@ describe("jsonDepthExceeds", () => {
 });
 
 describe("toJsonValue", () => {
-  it("copies any JSON value by value", () => {
+  it("returns an equal copy of any JSON value", () => {
     fc.assert(
       fc.property(fc.jsonValue({ noUnicodeString: false }), (value) => {
         expect(toJsonValue(value)).toEqual(JSON.parse(JSON.stringify(value)));
@@ -149,7 +149,7 @@ describe("toJsonValue", () => {
     });
   });
 
-  it("keeps a __proto__ key as a key", () => {
+  it("treats __proto__ as an ordinary key", () => {
     const copy = toJsonValue(JSON.parse('{"__proto__":{"admin":true}}')) as object;
 
     expect(Object.keys(copy)).toEqual(["__proto__"]);

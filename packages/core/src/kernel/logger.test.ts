@@ -69,7 +69,7 @@ describe("jsonLogger", () => {
 });
 
 describe("silentLogger", () => {
-  it("accepts every level", () => {
+  it("accepts calls at every log level without throwing", () => {
     for (const level of ["debug", "info", "warn", "error"] as const) {
       expect(silentLogger[level]("x", { a: 1 })).toBeUndefined();
     }

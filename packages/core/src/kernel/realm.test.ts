@@ -34,7 +34,7 @@ async function runSaga(input: object, output: object): Promise<unknown> {
 }
 
 it.each(VALUES)(
-  "sagas, toJsonValue and redaction treat %s from another realm (vm context) like a value from this realm",
+  "sagas, toJsonValue and redaction handle %s the same whether or not it was created in another vm context",
   async (source) => {
     const uses = [
       (value: object) => runSaga(value, {}),
@@ -50,12 +50,12 @@ it.each(VALUES)(
   },
 );
 
-it("a saga runs with plain input and output objects from another realm", async () => {
+it("a saga accepts plain input and output objects created in another vm context", async () => {
   const value = runInNewContext("({ amount: 5 })");
   expect(await runSaga(value, value)).toMatchObject({ save: { amount: 5 } });
 });
 
-it("a socket error from another realm counts as an outage", () => {
+it("isDestinationOutage recognizes a socket error created in another vm context", () => {
   expect(
     isDestinationOutage(runInNewContext("Object.assign(new Error(), { code: 'ECONNREFUSED' })")),
   ).toBe(true);

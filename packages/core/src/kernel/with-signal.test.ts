@@ -2,7 +2,7 @@ import { describe, expect, it, vi } from "vitest";
 import { withSignal } from "./with-signal.ts";
 
 describe("withSignal", () => {
-  it("reads the signal lazily, and includes it in a spread copy", () => {
+  it("returns an object whose signal is read lazily and survives a spread copy", () => {
     const { signal } = new AbortController();
     const ask = vi.fn(() => signal);
     const call = withSignal(
@@ -19,7 +19,7 @@ describe("withSignal", () => {
     expect({ ...call }.signal).toBe(signal);
   });
 
-  it("exposes the signal through a proxy and to inheriting objects", () => {
+  it("returns an object whose signal is also readable through a Proxy or a derived object", () => {
     const source = new AbortController();
     const call = withSignal(source, {});
 

@@ -21,26 +21,26 @@ function chainOf(count: number) {
 }
 
 describe("findBrokenRow", () => {
-  it("returns undefined for an intact or empty chain", () => {
+  it("returns undefined for an intact or empty audit hash chain", () => {
     expect(findBrokenRow(chainOf(5))).toBeUndefined();
     expect(findBrokenRow([])).toBeUndefined();
   });
 
   it.each(["actor", "action", "target", "reason", "outcome", "detail", "at"] as const)(
-    "finds a row whose %s was changed",
+    "finds an audit row whose %s was changed",
     (field) => {
       const rows = chainOf(5).map((row) => (row.seq === "3" ? { ...row, [field]: "x" } : row));
       expect(findBrokenRow(rows)).toBe("3");
     },
   );
 
-  it("finds a missing row and an inserted row", () => {
+  it("detects a deleted or inserted audit row", () => {
     const rows = chainOf(5);
     expect(findBrokenRow(rows.filter(({ seq }) => seq !== "2"))).toBe("3");
     expect(findBrokenRow([...rows.slice(0, 2), ...rows.slice(1)])).toBe("2");
   });
 
-  it("continues from the last row of the previous page", () => {
+  it("checks a page of audit rows against the last row of the previous page", () => {
     const rows = chainOf(6);
     expect(findBrokenRow(rows.slice(3), rows[2])).toBeUndefined();
     expect(findBrokenRow(rows.slice(3), rows[1])).toBe("4");

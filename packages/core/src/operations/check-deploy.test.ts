@@ -36,10 +36,10 @@ function inline(ran: string[], name: string, { more = {}, version = "1" } = {}) 
   });
 }
 
-describe("a deploy with inline code", () => {
+describe("deploying an XState machine with inline (unnamed) functions", () => {
   const EDITED = { more: { CANCEL: "done" }, version: "2" };
 
-  it("holds a running instance when the chart was edited, and continues it once the old version is listed", async () => {
+  it("suspends a running instance whose chart was edited, until the old version is listed under `previous`", async () => {
     const ran: string[] = [];
     const edited = deploy(
       fromXState(inline(ran, "new", EDITED)),
@@ -65,7 +65,7 @@ describe("a deploy with inline code", () => {
     expect([ran, problemsOf(both)]).toEqual([["old"], [undefined]]);
   });
 
-  it("does not run a pending call on a different function at the same position, or use up its attempts", async () => {
+  it("leaves a pending call waiting, without using its attempts, when an edited chart has a new function in its place", async () => {
     const ran: string[] = [];
     const failing = { push: () => Promise.reject.call(undefined) } as never;
     const first = await running(inline(failing, "old"));
@@ -79,7 +79,7 @@ describe("a deploy with inline code", () => {
     expect(await edited.inspect.effects()).toMatchObject([{ status: "pending", attempts: 1 }]);
   });
 
-  it("runs a fixed function body on existing instances, but reports a problem if the version was raised", async () => {
+  it("applies a change to a function's body to existing instances, but reports a problem if the machine's version also changed", async () => {
     const ran: string[] = [];
     const fixed = deploy(fromXState(inline(ran, "fixed")), await running(inline(ran, "old")));
     await fixed.client.send("m", "s", { type: "GO" });
@@ -103,7 +103,7 @@ describe("a deploy with inline code", () => {
     expect(ran).toEqual(["mail", "bill"]);
   });
 
-  it("holds an instance whose inline actors were swapped, but not one whose actor was only fixed", async () => {
+  it("suspends an instance whose inline actors were reordered, but not if only an actor's body changed", async () => {
     const ran: string[] = [];
     let isUp = false;
     const mail = { src: fromPromise(async () => ran.push("mail")) };
@@ -126,14 +126,14 @@ describe("a deploy with inline code", () => {
     expect(ran).toEqual(["mail", "bill"]);
   });
 
-  it("holds an instance whose spawned child machines were swapped", async () => {
+  it("reports a problem for an instance whose spawned child machines were reordered", async () => {
     const spawning = (...ids: string[]) =>
       createMachine({ id: "m", entry: ids.map((id) => spawnChild(createMachine({}), { id })) });
     const swapped = deploy(fromXState(spawning("b", "a")), await running(spawning("a", "b")));
     expect(problemsOf(swapped)).toEqual([expect.stringContaining("its inline code belongs to")]);
   });
 
-  it("migrates a waiting instance, but refuses to migrate an instance with a running inline actor", async () => {
+  it("allows migrating a waiting instance, but not one with a running inline actor", async () => {
     const ran: string[] = [];
     const edited = deploy(
       fromXState(inline(ran, "new", EDITED)),
@@ -158,7 +158,7 @@ describe("a deploy with inline code", () => {
   });
 });
 
-describe("a deploy with named code only", () => {
+describe("deploying an XState machine whose actions and actors are all named", () => {
   const named = (ran: string[], action: string, child = createMachine({ id: "kid" })) =>
     setup({
       actions: { [action]: () => void ran.push(action), other: () => undefined },
@@ -173,7 +173,7 @@ describe("a deploy with named code only", () => {
       },
     } as never);
 
-  it("continues an instance on its original chart as long as the names in that chart are implemented", async () => {
+  it("keeps an instance running on its original chart if every name in that chart still has an implementation", async () => {
     const ran: string[] = [];
     const next = named(ran, "second").provide({
       actions: { first: () => void ran.push("first, fixed") },
@@ -184,7 +184,7 @@ describe("a deploy with named code only", () => {
     expect(ran).toEqual(["first, fixed"]);
   });
 
-  it("holds an instance when an actor that only spawn() starts was renamed", async () => {
+  it("reports a problem when an actor that is started only by spawn() was renamed", async () => {
     const spawning = (name: string) =>
       setup({ actors: { [name]: fromPromise(async () => 1) } }).createMachine({
         id: "m",
@@ -196,7 +196,7 @@ describe("a deploy with named code only", () => {
     ]);
   });
 
-  it("holds an instance when a name was removed or a child machine has changed", async () => {
+  it("reports a problem when an action was removed or a child machine has changed", async () => {
     const first = await running(named([], "first"));
     expect(problemsOf(deploy(fromXState(named([], "second")), first))).toEqual([
       expect.stringContaining("action 'first' has no implementation"),
@@ -208,7 +208,7 @@ describe("a deploy with named code only", () => {
   });
 });
 
-it("after a deploy, an instance of a JSON chart runs the logic that is listed with its own version", async () => {
+it("after a deploy, an instance of a JSON chart runs the logic of its own version, not of the newest", async () => {
   const ran: string[] = [];
   const version = (name: string) => ({
     chart: { id: "m", version: name, on: { GO: { actions: "note" } } },

@@ -72,7 +72,7 @@ describe("groupCommits", () => {
     expect(await ends).toHaveLength(4);
   });
 
-  it("commits dead letters without a subject together", async () => {
+  it("groups commits that have no subject into one transaction", async () => {
     const { store, groups, answer } = slowStore();
     const { ends } = await commitAll(store, ["x", "", ""]);
     for (let turn = 0; turn < 2; turn += 1) await answer();

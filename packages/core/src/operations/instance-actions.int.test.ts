@@ -104,7 +104,7 @@ const reportOf = (command: CommandView | undefined): InstanceReport => {
 
 const historyOf = (subject: string) => listHistory(fromPg(database.pool), "order", subject);
 
-describe("an action on an instance over Postgres", () => {
+describe("an operator action on an instance in Postgres", () => {
   it.each<[string, InstanceAction]>([
     ["send", { kind: "send", event: "SHIPPED" }],
     ["rewind", { kind: "rewind", revision: 1 }],
@@ -243,7 +243,7 @@ describe("an action on an instance over Postgres", () => {
   });
 });
 
-describe("a command on an instance", () => {
+describe("an operator command on an instance", () => {
   /** The dependencies for two workers to execute commands while no engine is running the project. */
   async function twoWorkers(): Promise<{
     readonly workers: readonly OperationDependencies[];
@@ -360,7 +360,7 @@ describe("a command on an instance", () => {
     expect(await historyOf("twice")).toHaveLength(2);
   });
 
-  it("is serialized with its instance's events, whichever of two workers owns the lane", async () => {
+  it("runs one at a time with the instance's events when two workers are running", async () => {
     const SUBJECTS = 12;
     const ROUNDS = 8;
     const counter = {

@@ -16,7 +16,7 @@ describe("applyEdit", () => {
     [{ op: "add", path: "/data/lines/0", value: 7 }, { lines: [7, { sku: "a" }, { sku: "b" }] }],
     [{ op: "remove", path: "/data/lines/0" }, { lines: [{ sku: "b" }] }],
     [{ op: "replace", path: "/data/a~1b", value: null }, { "a/b": null }],
-  ] as const)("applies %j", (step, change) => {
+  ] as const)("applies the JSON Patch operation %j without mutating the input", (step, change) => {
     const before = structuredClone(envelope);
     const edited = applyEdit(envelope, parseLetterEdit([step]));
     expect(edited.data).toEqual(JSON.parse(JSON.stringify({ ...envelope.data, ...change })));
@@ -45,7 +45,7 @@ describe("parseLetterEdit", () => {
     [[{ op: "add", path: "/data/x" }], "edit[0].value is missing"],
     [[{ op: "add", path: "/data/x", value: 1, from: "/data/y" }], "edit[0].from is not known"],
     [[{ op: "add", path: "/data/x", value: "x".repeat(300_000) }], "must be at most"],
-  ])("refuses %j", (given, problem) => {
+  ])("rejects the invalid edit %j", (given, problem) => {
     expect(() => parseLetterEdit(given)).toThrow(problem);
   });
 });
@@ -77,7 +77,7 @@ describe("a replay with edited data", () => {
 
   const GENUINE = [{ op: "replace", path: "/data/counterfeit", value: false }];
 
-  it("creates a new envelope caused by the original, with all other data unchanged", async () => {
+  it("creates a new event that differs from the original only in the edited fields, and records the original as its cause", async () => {
     const scene = await sceneWith();
     const dry = await replay(scene, GENUINE, true);
     expect(dry).toMatchObject({

@@ -162,7 +162,7 @@ describe("migrating an instance", () => {
     expect((await next.inspect.effects())[0]).toMatchObject({ status: "cancelled" });
   });
 
-  it("migrates back to an earlier version by name, and only to registered versions [LIM-13]", async () => {
+  it("can return to an earlier version by name, and is refused for an unregistered version [LIM-13]", async () => {
     const { first, deploy } = bench();
     await first.handle(orderEvent("PLACE"));
     const next = await deploy(version2({}));

@@ -25,10 +25,13 @@ const TEXTS = [
   "no JSON at all\r\n\t",
 ];
 
-describe("the original that a replay sends", () => {
-  it.each(TEXTS)("is byte-identical to the one that was sealed: %j [RPL-07]", (text) => {
-    const sealed = seal(TEST_SEAL_KEYS, Buffer.from(text), LETTER.id);
-    const opened = openOriginal({ ...LETTER, sealed }, TEST_SEAL_KEYS);
-    expect(opened).toEqual({ kind: "original", text });
-  });
+describe("openOriginal", () => {
+  it.each(TEXTS)(
+    "decrypts a dead letter's original payload to exactly the text that was stored: %j [RPL-07]",
+    (text) => {
+      const sealed = seal(TEST_SEAL_KEYS, Buffer.from(text), LETTER.id);
+      const opened = openOriginal({ ...LETTER, sealed }, TEST_SEAL_KEYS);
+      expect(opened).toEqual({ kind: "original", text });
+    },
+  );
 });

@@ -63,7 +63,7 @@ describe("resuming a dead-lettered call", () => {
     ]);
   });
 
-  it("suggests a replay for an envelope's dead letter", async () => {
+  it("is refused with a suggestion to replay if the dead letter holds an event instead of a call", async () => {
     const { engine } = orderBench();
     await engine.handle(orderEvent("PLACE"));
     await engine.handle(orderEvent("SHIPPED"));
@@ -98,7 +98,7 @@ describe("resuming from a dead-letter state", () => {
     expect(await onlyLetter(engine)).toMatchObject({ revision: 5, occurrences: 1 });
   });
 
-  it("requires a revision if the instance has moved on, and returns to the chosen revision", async () => {
+  it("requires an explicit revision to return to if the instance has advanced since it failed", async () => {
     const { engine, find, shop } = orderBench();
     await engine.handle(orderEvent("PLACE"));
     await engine.advance(HOUR_MS);

@@ -59,7 +59,7 @@ describe("rewinding an instance", () => {
     expect(inputs[1]).toEqual(inputs[0]);
   });
 
-  it("cancels the in-flight call, whose late result has no effect", async () => {
+  it("cancels the in-flight call and does not apply its late result", async () => {
     const { engine, clock, shop, find } = orderBench();
     await engine.handle(orderEvent("SHIPPED")); // revision 1: idle
     let call = 0;
@@ -80,7 +80,7 @@ describe("rewinding an instance", () => {
     ]);
   });
 
-  it("does not repeat a call that had finished by that revision, although its state was still active", async () => {
+  it("does not repeat a call that had already finished at the target revision, even if its state was still active", async () => {
     const { engine, shop } = orderBench({
       id: "order",
       initial: "idle",
@@ -118,7 +118,7 @@ describe("rewinding an instance", () => {
     expect(await find()).toMatchObject({ states: ["late"] });
   });
 
-  it("undoes a cancellation, and resolves the dead letters of undone states", async () => {
+  it("undoes a cancellation, and resolves the dead letters created by the undone steps", async () => {
     const { engine, find } = orderBench();
     await engine.handle(orderEvent("PLACE"));
     await engine.advance(HOUR_MS);
@@ -133,7 +133,7 @@ describe("rewinding an instance", () => {
     ]);
   });
 
-  it("is refused for revisions that are not earlier", async () => {
+  it("is refused unless the target revision is earlier than the current one", async () => {
     const { engine } = orderBench();
     await engine.handle(orderEvent("PLACE"));
     expect((await operate(engine, { kind: "rewind", revision: 2 })).refusals).toEqual([

@@ -122,7 +122,7 @@ describe("sending an event to an instance", () => {
 });
 
 describe("skipping a step", () => {
-  it("supplies null as the default result, and aborts the call", async () => {
+  it("aborts the pending call and uses null as its result by default", async () => {
     const { engine, clock, statesOf, history } = await waitingOrder();
 
     const report = await operate(engine, { kind: "skip" });
@@ -144,7 +144,7 @@ describe("skipping a step", () => {
     expect(clock.count()).toBe(0); // The call was aborted, so its sleep timer is gone.
   });
 
-  it("supplies the operator's output, also for a dead-lettered call", async () => {
+  it("uses the operator's output as the result of a dead-lettered call", async () => {
     const { engine, shop } = bench();
     shop.services.chargeCard = () => {
       throw new Error("card service down");
@@ -167,7 +167,7 @@ describe("skipping a step", () => {
     });
   });
 
-  it("is refused when the instance waits for no call, or not for the named one", async () => {
+  it("is refused when the instance has no pending call, or the named call is not pending", async () => {
     const { engine } = await waitingOrder();
     expect((await operate(engine, { kind: "skip", call: "ship" })).refusals).toEqual([
       "the instance does not wait for 'ship', but for 'charge'",
@@ -243,7 +243,7 @@ describe("cancelling an instance", () => {
     ]);
   });
 
-  it("resolves the dead letter of a call that can no longer be replayed", async () => {
+  it("resolves the dead letter of the instance's failed call as cancelled", async () => {
     const { engine, shop } = bench();
     shop.services.chargeCard = () => {
       throw new Error("card service down");
@@ -284,7 +284,7 @@ describe("a dry run of an action on an instance", () => {
     { kind: "send", event: "PLACE" },
     { kind: "skip", output: 1 },
     { kind: "cancel" },
-  ] as const)("changes nothing: $kind", async (action) => {
+  ] as const)("changes nothing when the action is $kind", async (action) => {
     const { engine } = await waitingOrder();
     const before = await everythingIn(engine);
     const report = await operate(engine, action, { dryRun: true });
@@ -311,8 +311,8 @@ describe("a dry run of an action on an instance", () => {
   });
 });
 
-describe("a command that is concurrent with its instance's events", () => {
-  it("is serialized in the lane, so that no commit conflicts", async () => {
+describe("an operator command that arrives at the same time as its instance's events", () => {
+  it("runs one at a time with those events, so that no commit conflicts", async () => {
     const shop = fakeShop();
     const conflicts: unknown[] = [];
     const counter = {

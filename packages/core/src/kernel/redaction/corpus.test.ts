@@ -35,7 +35,7 @@ it("redaction keeps the text around a secret", () => {
   );
 });
 
-it("redaction masks the value in a header tuple, but not a list of field names", () => {
+it("redaction masks the value in a ('Cookie', value) header pair, but leaves a list of field names unchanged", () => {
   expect(redactSample("[('Cookie', 'a=b'), ('Accept', 'c')] lacks ['password', 'email']")).toBe(
     "[('Cookie', '***'), ('Accept', 'c')] lacks ['password', 'email']",
   );

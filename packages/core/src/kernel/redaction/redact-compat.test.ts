@@ -24,7 +24,7 @@ interface ScrubCase {
 describe("substringRedactor", () => {
   const golden = readGolden<RedactionGolden>("redaction");
 
-  it("uses the same keys and mask as xstate-statemachine [RED-02]", () => {
+  it("uses the same secret key names and mask string as the xstate-statemachine library [RED-02]", () => {
     expect(COMPAT_SECRET_KEYS).toEqual(golden.default_keys);
     expect(MASK).toBe(golden.marker);
   });

@@ -72,7 +72,7 @@ describe("redact by key", () => {
     expect(original).toEqual(before);
   });
 
-  it("matches extraKeys in any spelling, and leaves allowedKeys alone", () => {
+  it("masks extraKeys regardless of case and separators, and does not mask allowedKeys", () => {
     const redactor = createRedactor({ extraKeys: ["vat id"], allowedKeys: ["token_count"] });
 
     expect(redactor.redact({ vatId: 1, VAT_ID: 2, tokenCount: "3", token: 4 }).value).toEqual({
@@ -83,7 +83,7 @@ describe("redact by key", () => {
     });
   });
 
-  it("replaces the default keys with a custom list, and disables them with an empty list [RED-05]", () => {
+  it("uses a custom `keys` list instead of the default secret keys, so an empty list masks no keys [RED-05]", () => {
     const value = { password: "p", nickname: "n" };
 
     expect(createRedactor({ keys: ["nickname"] }).redact(value).value).toEqual({
@@ -131,14 +131,14 @@ describe("redact by pattern", () => {
     ["prose", "bearer authentication, basic knowledge, session: 3, a=b"],
     ["an e-mail address, unless asked to", "ada@example.org"],
     ["JSON without secrets", '{ "n" : 1 }'],
-  ])("leaves %s alone", (_name, text) => {
+  ])("does not mask %s", (_name, text) => {
     expect(redact([text, Number(text) || 0])).toEqual({
       value: [text, Number(text) || 0],
       paths: [],
     });
   });
 
-  it("masks a card number that is too long for a double, unless it is an id", () => {
+  it("masks a card number that is too long for a double, unless its key marks it as an id", () => {
     const long = { "$sagascope.number": "4111111111111111110" };
     expect(redact({ n: long, orderId: long }).value).toEqual({ n: "***", orderId: long });
   });
@@ -150,13 +150,13 @@ describe("redact by pattern", () => {
     });
   });
 
-  it("masks e-mail addresses when emails is set", () => {
+  it("masks e-mail addresses when the `emails` option is on", () => {
     const { value } = createRedactor({ emails: true }).redact("to ada.l+x@example.co.uk now");
 
     expect(value).toBe("to *** now");
   });
 
-  it("checks only keys when values is false", () => {
+  it("masks by key only when the `values` option is false", () => {
     expect(createRedactor({ values: false }).redact({ a: CARD, pin: 1 }).value).toEqual({
       a: CARD,
       pin: "***",
@@ -165,7 +165,7 @@ describe("redact by pattern", () => {
 });
 
 describe("redact on unusual input", () => {
-  it("describes cycles, throwing getters, bytes and other non-JSON values", () => {
+  it("converts cycles, throwing getters, bytes and other non-JSON values to JSON or placeholder text", () => {
     const odd: Record<string, unknown> = {
       big: 12n,
       at: new Date(0),
@@ -201,14 +201,14 @@ describe("redact on unusual input", () => {
     });
   });
 
-  it("keeps a __proto__ key as a key", () => {
+  it("treats __proto__ as an ordinary key", () => {
     const { value } = redact(JSON.parse('{"__proto__":{"pin":1}}'));
 
     expect(Object.keys(value as object)).toEqual(["__proto__"]);
     expect(JSON.stringify(value)).toBe('{"__proto__":{"pin":"***"}}');
   });
 
-  it("throws UnredactableError when it cannot traverse a value, and provides a placeholder", () => {
+  it("throws UnredactableError for a value that is too deep, too large or unreadable", () => {
     let deep: unknown = 1;
     for (let level = 0; level < 100_000; level += 1) deep = [deep];
     const { proxy, revoke } = Proxy.revocable({}, {});
@@ -275,7 +275,7 @@ describe("redact on unusual input", () => {
 });
 
 describe("redactErrorText", () => {
-  it("masks secret values found at any depth of the context, and secrets that match a pattern", () => {
+  it("masks text that equals a secret anywhere in the given context, or that matches a secret pattern", () => {
     const context = { order: { card_token: "tok_live_123", auth: { key: "s3cr3t" } }, pin: "12" };
     const message = `declined tok_live_123, s3cr3t, pin 12, Authorization: Basic dXNlcjpwdw==, ${CARD}`;
 
@@ -284,7 +284,7 @@ describe("redactErrorText", () => {
     );
   });
 
-  it("masks the longer of two secrets first", () => {
+  it("fully masks a secret that starts with another, shorter secret", () => {
     expect(redactErrorText("hunter22 hunter2", { pwd: "hunter2", secret: "hunter22" })).toBe(
       "*** ***",
     );
@@ -298,8 +298,8 @@ describe("redactErrorText", () => {
   });
 });
 
-describe("an error stored as data", () => {
-  it("has the secrets that it quotes from the surrounding value masked, while other strings are left alone", () => {
+describe("redacting an object that contains an error", () => {
+  it("masks the object's secrets where the error message quotes them, but not in other strings", () => {
     const quote = "account 55779911 is closed";
     const context = { accountNumber: "55779911", lastError: { message: quote }, label: quote };
     expect(createRedactor().redact(context)).toEqual({

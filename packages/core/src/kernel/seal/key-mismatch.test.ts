@@ -28,7 +28,7 @@ describe("findKeyMismatch", () => {
     ["a rotation that dropped a key of open dead letters", NEXT, [A, A, NEXT], [], true],
     ["a key that no running worker has", B, [], [A], true],
   ])(
-    "detects whether the key ring is wrong, given %s",
+    "reports whether the configured encryption keys are wrong for the database, given %s",
     (_what, keys, [oldest, oldestOpen, newest], workers, isWrongKey) => {
       const mismatch = findKeyMismatch(parseSealKeys(keys), {
         oldest: sampleOf(oldest),

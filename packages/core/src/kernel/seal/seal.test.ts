@@ -11,8 +11,8 @@ const newKey = generateSealKey();
 const ring = parseSealKeys(`k2:${newKey}, k1:${oldKey}`);
 const text = Buffer.from("the original envelope");
 
-describe("seal", () => {
-  it("round-trips any bytes", () => {
+describe("seal and unseal (encryption)", () => {
+  it("round-trip any bytes", () => {
     fc.assert(
       fc.property(fc.uint8Array({ maxLength: 2_000 }), fc.string(), (bytes, aad) => {
         expect(unseal(ring, seal(ring, bytes, aad), aad)).toEqual(Buffer.from(bytes));
@@ -20,24 +20,24 @@ describe("seal", () => {
     );
   });
 
-  it("seals with the first key and stores its id in the clear", () => {
+  it("encrypt with the first key in the key ring, and store that key's id unencrypted", () => {
     const sealed = seal(ring, text, "letter-1");
 
     expect(sealedKeyId(sealed)).toBe("k2");
     expect(sealed.includes(text)).toBe(false);
   });
 
-  it("produces different ciphertext each time", () => {
+  it("produce different ciphertext each time", () => {
     expect(seal(ring, text, "a")).not.toEqual(seal(ring, text, "a"));
   });
 
-  it("unseals data from before a rotation with the older key", () => {
+  it("decrypt data from before a key rotation with the older key", () => {
     const sealed = seal(parseSealKeys(`k1:${oldKey}`), text, "letter-1");
 
     expect(unseal(ring, sealed, "letter-1")).toEqual(text);
   });
 
-  it("names the missing key when the ring cannot unseal the data", () => {
+  it("name the missing key when the key ring lacks the key that encrypted the data", () => {
     const sealed = seal(ring, text, "letter-1");
 
     expect(() => unseal(parseSealKeys(`k1:${oldKey}`), sealed, "letter-1")).toThrow(
@@ -45,7 +45,7 @@ describe("seal", () => {
     );
   });
 
-  it("rejects data in which any single byte was changed", () => {
+  it("reject data in which any single byte was changed", () => {
     const sealed = seal(ring, text, "letter-1");
     for (let at = 0; at < sealed.byteLength; at += 1) {
       const changed = Buffer.from(sealed);
@@ -55,14 +55,14 @@ describe("seal", () => {
     }
   });
 
-  it("rejects data truncated at any length", () => {
+  it("reject data truncated at any length", () => {
     const sealed = seal(ring, text, "letter-1");
     for (let length = 0; length < sealed.byteLength; length += 1) {
       expect(() => unseal(ring, sealed.subarray(0, length), "letter-1")).toThrow(SealBrokenError);
     }
   });
 
-  it("rejects data sealed for another record, or relabelled with another key id in the ring", () => {
+  it("reject data that was encrypted for another record, or whose key id was changed", () => {
     const sealed = seal(ring, text, "letter-1");
     const sameKeyTwice = createSealKeyRing([
       ["k2", Buffer.from(newKey, "base64")],
@@ -77,11 +77,11 @@ describe("seal", () => {
 });
 
 describe("parseSealKeys", () => {
-  it("puts the current key first", () => {
+  it("uses the first listed key as the current key", () => {
     expect(ring).toEqual({ currentKeyId: "k2", keyIds: ["k2", "k1"] });
   });
 
-  it("never shows a key when it is printed or serialised", () => {
+  it("returns a key ring that never reveals a key when printed or serialised", () => {
     const shown = inspect(ring, { showHidden: true, depth: 9 }) + JSON.stringify(ring);
 
     expect(shown).not.toContain(newKey);
@@ -97,7 +97,7 @@ describe("parseSealKeys", () => {
     ["a key that is not base64", "k1:???"],
     ["a key twice", `k1:${newKey},k1:${newKey}`],
     ["id and key swapped", `${newKey}:k1`],
-  ])("rejects %s without quoting a key", (_name, keys) => {
+  ])("rejects a key list with %s, without revealing a key in the error", (_name, keys) => {
     expect(() => parseSealKeys(keys)).toThrow(InvalidConfigError);
     try {
       parseSealKeys(keys);

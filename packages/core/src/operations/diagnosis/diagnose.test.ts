@@ -136,7 +136,7 @@ describe("diagnose", () => {
     ]);
   });
 
-  it("reports a held producer as blocked, although its call is pending", () => {
+  it("reports a waiting instance as blocked when the event's producer is suspended for missing code", () => {
     const calls = [{ ...DEAD, isDead: false, attempts: 0, error: undefined }];
     const held = at("payment", "capturing", { calls, heldBecause: "its code is missing" });
     expect(diagnosed([PAYING, held]).diagnosis).toMatchObject({
@@ -171,7 +171,7 @@ describe("diagnose", () => {
     });
   });
 
-  it("states the common prefix of several causes only once", () => {
+  it("mentions the awaited event only once when it lists several possible causes", () => {
     const calls = [DEAD, { ...DEAD, id: "2", src: "checkFraud" }];
     const both = at("payment", "capturing", { calls });
     expect(diagnosed([PAYING, both], { letters: [LETTER] }).instances[0]?.diagnosis.summary).toBe(
@@ -212,7 +212,7 @@ describe("diagnose", () => {
       "the call to capturePayment is in flight.",
     ],
   ])(
-    "reports the status %s for an instance whose producer is in that status",
+    "reports a waiting instance as %s when the producer of its awaited event has that status",
     (status, call, clause) => {
       const { diagnosis } = diagnosed([PAYING, at("payment", "capturing", { calls: [call] })]);
       expect(diagnosis).toMatchObject({
@@ -229,14 +229,14 @@ describe("diagnose", () => {
     );
   });
 
-  it("finds the dead letter that kept the producer from starting", () => {
+  it("finds the dead letter that kept the awaited event's producer from starting", () => {
     const letter = { ...LETTER, source: "envelope", eventType: "pay", effectId: undefined };
     expect(diagnosed([PAYING], { letters: [letter] }).diagnosis?.summary).toBe(
       `${WAITS} payment cannot publish it: processing pay failed 4 times (503).`,
     );
   });
 
-  it("reports a producer that was terminated as the cause", () => {
+  it("reports a waiting instance as blocked when the awaited event's producer was terminated", () => {
     const cancelled = at("payment", "capturing", { status: "cancelled", phase: "cancelled" });
     expect(diagnosed([PAYING, cancelled]).diagnosis).toMatchObject({
       status: "blocked",
@@ -244,14 +244,14 @@ describe("diagnose", () => {
     });
   });
 
-  it("mentions a producer that finished without publishing, and the other events that may advance the instance", () => {
+  it("explains that the producer finished without publishing the awaited event, and lists the other events that the instance accepts", () => {
     const declined = at("payment", "declined", { status: "done", phase: "completed" });
     expect(diagnosed([PAYING, declined]).diagnosis?.summary).toMatch(
       /it ended in the state declined\. order is waiting for cancel\./,
     );
   });
 
-  it("reports an unknown cause when the event was recorded but not acted on", () => {
+  it("reports an unknown cause when the awaited event was recorded but caused no transition", () => {
     const events = [{ id: "e-1", subject: SUBJECT, topic: "events", type: "payment.captured" }];
     const done = at("payment", "captured", { status: "done", phase: "completed" });
     expect(diagnosed([PAYING, done], { events }).diagnosis).toMatchObject({
@@ -272,7 +272,7 @@ describe("diagnose", () => {
     );
   });
 
-  it("follows a keyed route to a producer under another subject", () => {
+  it("finds a producer with a different subject when the event's route is keyed by another field", () => {
     const routes = ROUTES.map((route) => ({ ...route, isKeyed: true }));
     const letters = [{ ...LETTER, subject: "pay-7" }];
     const { diagnosis, instances } = diagnosed([PAYING, { ...FAILED, subject: "pay-7" }], {
@@ -312,7 +312,7 @@ describe("diagnose", () => {
     });
   });
 
-  it("reports an instance with no call, timer or event as stuck, also in the diagnosis of instances that wait for it", () => {
+  it("reports an instance as stuck when no call, timer or event can advance it, and shows that to instances waiting for it", () => {
     const stuck = at("payment", "capturing");
     const text = "payment is stuck in capturing: it has no call or timer";
     expect(diagnosed([PAYING, stuck]).instances.map(({ diagnosis }) => diagnosis)).toMatchObject([
@@ -322,7 +322,7 @@ describe("diagnose", () => {
     expect(diagnosed([{ ...stuck, timers: ["after.5"] }]).diagnosis?.status).toBe("waiting");
   });
 
-  it("reports a dead letter that belongs to no machine, and gives no diagnosis for an unknown subject", () => {
+  it("reports a relay's dead letter for a subject without instances, and nothing for an unknown subject", () => {
     const letter = {
       ...LETTER,
       machineId: undefined,
@@ -365,12 +365,15 @@ describe("the diagnosis of a saga", () => {
   it.each([
     ["step 'charge' may have taken effect", "step 'charge' may have taken effect"],
     ["503", "capturePayment may have taken effect, and its compensation failed (503)"],
-  ])("is blocked, not compensated, while an outcome is unknown: %s", (error, clause) => {
-    const letter = { ...LETTER, reason: "unknown_outcome", effectId: undefined, error };
-    expect(saga("failed", { status: "done", phase: "compensated" }, [letter])).toMatchObject({
-      status: "blocked",
-      summary: `payment ended in failed, but ${clause}. A replay of the dead letter runs the compensation.`,
-      causes: [{ letterId: LETTER.id }],
-    });
-  });
+  ])(
+    "reports the status blocked, not compensated, while a step's outcome is unknown: %s",
+    (error, clause) => {
+      const letter = { ...LETTER, reason: "unknown_outcome", effectId: undefined, error };
+      expect(saga("failed", { status: "done", phase: "compensated" }, [letter])).toMatchObject({
+        status: "blocked",
+        summary: `payment ended in failed, but ${clause}. A replay of the dead letter runs the compensation.`,
+        causes: [{ letterId: LETTER.id }],
+      });
+    },
+  );
 });

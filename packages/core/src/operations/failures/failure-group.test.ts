@@ -12,14 +12,14 @@ const group = (message: string, more: Partial<StepFailure> = {}) =>
     (text) => text,
   );
 
-describe("a group of failed sagas", () => {
-  it("ignores ids and amounts, and omits them from its title", () => {
+describe("groupFailure", () => {
+  it("groups saga failures that differ only in ids and amounts, and omits those from the group's title", () => {
     const one = group("card answered 503 for order-42 of 12.90");
     expect(group("card answered 503 for order-43 of 7").fingerprint).toBe(one.fingerprint);
     expect(failureTitle(one)).toBe("card answered 503 for <id> of <n>");
   });
 
-  it("differs by step, status code, underlying error, and whether the failure was in a compensation", () => {
+  it("separates saga failures that differ in step, status code, underlying error, or whether a compensation failed", () => {
     const message = "card answered 503";
     const groups = [
       group(message),
@@ -32,7 +32,7 @@ describe("a group of failed sagas", () => {
     expect(groups.at(-1)?.error).toBe("card answered 503: getaddrinfo ENOTFOUND bank");
   });
 
-  it("does not depend on how many items of a forEach failed", () => {
+  it("puts forEach failures in the same group however many items failed", () => {
     const items = { type: "ItemsFailedError", causes: [{ name: "Error", message: "sold out" }] };
     expect(group("1 of 3 items failed: a[0]: sold out", items)).toEqual(
       group("2 of 3 items failed: a[0]: sold out; a[1]: sold out", items),
@@ -40,7 +40,7 @@ describe("a group of failed sagas", () => {
   });
 });
 
-describe("a rise in failed sagas", () => {
+describe("minutesSinceRise", () => {
   const steady = (count: number) => Array.from({ length: RISE_MINUTES }, () => count);
   const day = (share: number) => ({ failedBefore: 100_000 * share, endedBefore: 100_000 });
 
@@ -68,12 +68,12 @@ describe("a rise in failed sagas", () => {
       { failed: steady(100), ended: steady(100), ...day(0.6) },
       0,
     ],
-  ])("is detected or ruled out correctly for %s", (_, counts, minutes) => {
+  ])("reports whether and when the saga failure rate rose, given %s", (_, counts, minutes) => {
     expect(minutesSinceRise(counts)).toBe(minutes);
   });
 });
 
-describe("a saga that failed in a release that did not record unknown outcomes", () => {
+describe("reviewFailure for a saga that failed on an older Sagascope version", () => {
   const chart = parseChart(
     sagaBuilder("fulfil").step("charge", { invoke: "charge", compensate: "refund" }).build(),
   );
@@ -82,7 +82,7 @@ describe("a saga that failed in a release that did not record unknown outcomes",
     [{ name: "Error", message: "socket hang up", code: "ECONNRESET" }, ["charge"]],
     [{ name: "Error", message: "card answered 504" }, ["charge"]],
     [{ name: "Error", message: "card answered 503" }, []],
-  ])("has its unknown outcomes inferred from its stored error %o", (error, unknown) => {
+  ])("infers from the stored error %o whether the step may have taken effect", (error, unknown) => {
     const context = { results: {}, compensated: [], error: { step: "charge", reason: "error" } };
     const call = {
       ref: "charge",

@@ -14,7 +14,7 @@ it.each([
   ["cancelled", {}, "ship", "cancelled"],
   [null, {}, "ship", "lost"],
 ])(
-  "restartOutcomeOf a saga in phase %s with context %j, which had failed at step %s, is %s",
+  "restartOutcomeOf maps a restarted saga (phase %s, context %j, earlier failed step %s) to the outcome %s",
   (phase, context, failedStep, outcome) => {
     expect(restartOutcomeOf({ phase, snapshot: { context }, failedStep })).toBe(outcome);
   },

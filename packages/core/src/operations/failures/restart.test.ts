@@ -81,7 +81,7 @@ const carrierDown = ({ carrier }: ReturnType<typeof shop>) => {
 };
 
 describe("restarting a failed saga", () => {
-  it("charges exactly once after the refund, even when restarted twice", async () => {
+  it("charges the refunded payment again exactly once, even when the restart is requested twice", async () => {
     const { bank, carrier, inputs, restart, phase } = await failed(carrierDown);
     expect([bank.held.size, await phase()]).toEqual([0, "compensated"]);
     carrier.isDown = false;
@@ -139,7 +139,7 @@ describe("restarting a failed saga", () => {
     expect(bank.held.size).toBe(1);
   });
 
-  it("is allowed after a lost response that the saga compensated itself", async () => {
+  it("is allowed if the saga already compensated the step whose response was lost", async () => {
     const { bank, restart, phase } = await failed(
       ({ bank }) => {
         bank.faults = ["lost", "refused"];
@@ -190,14 +190,14 @@ describe("restarting a failed saga", () => {
     expect(bank.held.size).toBe(2);
   });
 
-  it("is refused after a cancellation that the failed saga ignored", async () => {
+  it("is refused if a cancellation was requested after the saga failed", async () => {
     const { bench, restart } = await failed(carrierDown);
     await bench.client.cancel("order", "o-1");
     await bench.runUntilQuiet();
     expect((await restart()).refusals).toEqual(["a cancellation was requested for this subject"]);
   });
 
-  it("calls every item of a forEach again, but only if none is left uncompensated", async () => {
+  it("reruns every item of a forEach step, and is refused if any item was left uncompensated", async () => {
     const run = async (faults: ("refused" | "lost")[]) => {
       const stock = fakeProvider();
       const bench = sagaBench(() =>
@@ -223,7 +223,7 @@ describe("restarting a failed saga", () => {
     expect(await run(["lost"])).toEqual(["refused", 1]);
   });
 
-  it("sends a request with a new id, and is refused if a request was never answered", async () => {
+  it("resends an unanswered request with a new id, but only if its step is listed in `repeat`", async () => {
     const bench = sagaBench(() =>
       sagaBuilder("order")
         .request("open", {
@@ -250,7 +250,7 @@ describe("restarting a failed saga", () => {
     ["refunding", [expect.stringMatching(/^machine 'checkout' no longer waits/)], 0],
     ["review", [], 1],
   ])(
-    "is allowed only if the parent still waits for the saga, when the failure moved the parent to %s",
+    "is allowed only if the parent machine still waits for the saga (parent state: %s)",
     async (target, refusals, charges) => {
       const { bank, carrier, machine } = shop();
       const chart = {

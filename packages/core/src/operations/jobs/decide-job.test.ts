@@ -29,12 +29,12 @@ const job = (
 });
 
 describe("decideJob", () => {
-  it("dispatches up to the concurrency limit", () => {
+  it("dispatches a replay job's dead letters up to its concurrency limit", () => {
     expect(decideJob(job({ counts: { open: 3 } }))).toMatchObject({ handOut: 5 });
     expect(decideJob(job({ counts: { open: 9 } }))).toMatchObject({ handOut: 0 });
   });
 
-  it("finishes only when every dead letter has an outcome", () => {
+  it("marks a job as done only when every dead letter has an outcome", () => {
     const counts = { succeeded: 90, failed: 4, held: 3, skipped: 3 };
     expect(decideJob(job({ counts }))).toMatchObject({ state: "done", handOut: 0 });
     expect(decideJob(job({ counts: { ...counts, skipped: 2, open: 1 } })).state).toBe("running");
@@ -45,7 +45,7 @@ describe("decideJob", () => {
     expect(decideJob(job({ state }))).toMatchObject({ state, handOut: 0 });
   });
 
-  it("waits for the whole canary before dispatching the rest", () => {
+  it("waits for all canary replays to succeed before dispatching the rest", () => {
     const canary = { canary: 3, canaryPassed: false };
     expect(decideJob(job(canary))).toMatchObject({ handOut: 3, canaryPassed: false });
     const waiting = job({ ...canary, handedOut: 3, counts: { open: 1, succeeded: 2 } });
@@ -56,7 +56,7 @@ describe("decideJob", () => {
     expect(decideJob(failed)).toMatchObject({ state: "paused", why: "1 of the first 3 failed" });
   });
 
-  it("pauses when the failure share exceeds pauseShare, once the sample is large enough", () => {
+  it("pauses a job when the fraction of failed replays exceeds pauseShare, once enough have finished", () => {
     const lately = (ended: number, failed: number) => decideJob(job({ lately: { ended, failed } }));
     expect(lately(9, 9).state).toBe("running");
     expect(lately(10, 2).state).toBe("running");
@@ -68,7 +68,7 @@ describe("decideJob", () => {
     expect(decideJob(few).state).toBe("paused");
   });
 
-  it("dispatches what the rate limit allows, with a burst of at most one second", () => {
+  it("dispatches only as many replays as the rate limit allows, with a burst of at most one second's worth", () => {
     const earned = (unusedRateMs: number, ratePerSecond = 4) =>
       decideJob(job({ ratePerSecond, unusedRateMs })).handOut;
     expect([earned(0), earned(249), earned(250), earned(600_000)]).toEqual([0, 0, 1, 4]);
